@@ -12,6 +12,8 @@
 
 mod action;
 #[doc(hidden)] // internal
+pub mod advice;
+#[doc(hidden)] // internal
 pub mod answers;
 #[cfg(not(without_audits))]
 #[doc(hidden)]
@@ -63,7 +65,7 @@ pub use action::{Action, Offer, offer, offers};
 #[doc(hidden)] // internal
 pub use action::{describe_side, redirect_write, write_after};
 #[doc(hidden)] // internal
-pub use insight::explain_trouble;
+pub use insight::{Diagnosis, diagnose};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
 #[doc(hidden)] // internal

@@ -14,7 +14,7 @@ mod difference;
 pub(crate) mod elections;
 mod explanation;
 mod last_change;
-mod majority;
+pub(crate) mod majority;
 mod ruling;
 mod sentence;
 pub(crate) mod stalls;

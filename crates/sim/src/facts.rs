@@ -22,6 +22,7 @@
 //! | What is wrong with this server or link? | [`ProcessState`], [`ClockState`], [`DiskState`], [`Connection`] |
 //! | Which servers are near each other? | [`Regions`] |
 //! | What is this server in the middle of? | [`Activity`] |
+//! | Do the timeouts suit the delays? | [`Timing`] |
 //! | Will a new write be saved? | [`prospects`] |
 //! | Which keys could a shortened key be mistaken for? | [`list_long_keys`] |
 //!
@@ -45,10 +46,11 @@ mod saved;
 mod sending;
 mod servers;
 mod standing;
+mod timing;
 mod trace;
 mod watches;
 
-pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeRequest, ChangeState};
+pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState};
 pub use crate::sim::committed::CommittedEntry;
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Repeat};
@@ -56,7 +58,7 @@ pub use crate::sim::observed::{Freshness, Repeat};
 pub use regions::{RegionDelay, Regions};
 pub use {
     activity::*, changes::*, elections::*, expiry::*, faults::*, keys::*, majority::*, refusals::*,
-    replication::*, reply::*, saved::*, sending::*, servers::*, standing::*, trace::*, watches::*,
+    replication::*, reply::*, saved::*, sending::*, servers::*, standing::*, timing::*, trace::*, watches::*,
 };
 
 #[cfg(test)]

@@ -38,7 +38,7 @@ pub use caption::{Weight, caption, caption_after, caption_in, main_news, weight}
 pub use client::system_label;
 pub use client::{answer, payload};
 #[doc(hidden)] // internal
-pub use grammar::{count_letters, gap_after, join_sentences, with_gap};
+pub use grammar::{count_letters, format_rounded_time, gap_after, join_sentences, with_gap};
 pub use grammar::{format_list, format_time, span};
 #[doc(hidden)] // internal
 pub use message::describe_message;
@@ -52,7 +52,8 @@ pub use status::{
 };
 #[doc(hidden)] // internal
 pub use {
-    caption::caption_phrase, caption::explain_refusal, status::describe_minority, status::name_rules_off,
+    caption::caption_phrase, caption::explain_refusal, stability::describe_timing, status::describe_minority,
+    status::name_rules_off,
 };
 
 /// A sentence, with a reference for further reading.

@@ -39,3 +39,41 @@ pub(crate) fn name_in_list(rule: Rule) -> String {
         None => name_rule(rule),
     }
 }
+
+/// The names of Figure 2, each with the row of our page *Figure 2* that explains it, and the rules that are about it.
+pub(crate) const VARIABLES: [(&str, &str, &[Rule]); 14] = [
+    (
+        "currentTerm",
+        "persistent-term",
+        &[
+            Rule::PersistTerm,
+            Rule::AdoptHigherTerm,
+            Rule::RefuseStaleTerm,
+            Rule::StepDown,
+            Rule::CommitOwnTerm,
+        ],
+    ),
+    ("votedFor", "persistent-vote", &[Rule::PersistVote, Rule::OneVoteATerm]),
+    ("commitIndex", "volatile-commit", &[Rule::MajorityCommits, Rule::CommitOwnTerm, Rule::CommitUpToNew]),
+    ("lastApplied", "volatile-applied", &[Rule::ApplyInOrder]),
+    ("nextIndex", "volatile-next", &[Rule::BackUpNextIndex]),
+    (
+        "matchIndex",
+        "volatile-match",
+        &[Rule::MatchNeverGoesBack, Rule::MatchWhatWasAcknowledged, Rule::MajorityCommits],
+    ),
+    ("leaderId", "append-1", &[]),
+    ("prevLogIndex", "append-2", &[Rule::LogMatchingCheck]),
+    ("prevLogTerm", "append-2", &[Rule::LogMatchingCheck]),
+    ("leaderCommit", "append-5", &[Rule::CommitUpToNew]),
+    ("candidateId", "vote-2", &[Rule::OneVoteATerm]),
+    ("voteGranted", "vote-2", &[Rule::MajorityElects]),
+    ("lastLogIndex", "vote-2-log", &[Rule::VoteForFreshLog, Rule::FreshByLength]),
+    ("lastLogTerm", "vote-2-log", &[Rule::VoteForFreshLog, Rule::FreshByTerm]),
+];
+
+/// Returns the names of Figure 2 that a rule is about, separated by commas.
+pub(crate) fn list_variables(rule: Rule) -> String {
+    Vec::from_iter(VARIABLES.iter().filter(|(.., rules)| rules.contains(&rule)).map(|(name, ..)| *name))
+        .join(", ")
+}

@@ -142,7 +142,6 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
 
 fn dialog_content(open: Dialog, props: &DialogsProps) -> Html {
     let send = &props.send;
-    let cluster = props.moment.as_ref().map(|it| &it.cluster);
     let (title, body) = match open {
         Dialog::Keys | Dialog::Palette => return dialogs::search(open, &props.palette, send),
         Dialog::Menu | Dialog::Look | Dialog::About => {
@@ -155,11 +154,7 @@ fn dialog_content(open: Dialog, props: &DialogsProps) -> Html {
         ),
         Dialog::Why => (
             phrase!("stage.why"),
-            props
-                .reason
-                .iter()
-                .map(|it| why::short_answer(why::reason_view(it, cluster, send), send))
-                .collect(),
+            props.reason.iter().map(|it| why::short_answer(why::draw_given_reason(it, send), send)).collect(),
         ),
         Dialog::Runs => (phrase!("library.runs"), runs::view(&props.runs, send)),
         Dialog::NewRun => (phrase!("top.new_run"), html! { <new_run::NewRun send={send.clone()} /> }),

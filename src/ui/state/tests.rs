@@ -1,6 +1,7 @@
 //! Tests of the model, which run without a browser.
 
 mod activities;
+mod advice;
 mod article;
 pub(crate) mod assignment;
 pub(crate) mod branches;
@@ -30,6 +31,7 @@ pub(crate) mod newcomers;
 mod order;
 pub(crate) mod origins;
 pub(crate) mod palette;
+mod past;
 mod probes;
 mod puzzles;
 mod real_time;

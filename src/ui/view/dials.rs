@@ -8,7 +8,7 @@ pub(crate) mod slider;
 
 use yew::prelude::*;
 
-use crate::script::settings::{SETTINGS, SettingInfo, all};
+use crate::script::settings::{SETTINGS, SettingInfo, all, name_and_value};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
@@ -26,24 +26,32 @@ pub struct Props {
 
 #[component]
 pub fn SettingsPanel(props: &Props) -> Html {
-    let (settings, send) = (&all(&props.moment.cluster.settings, props.moment.cluster.rules), &props.send);
+    draw_panel(&props.moment, &[], &props.send)
+}
+
+/// Draws the panel. The drop-down lists come first if they have one of the settings that a task has `wanted`.
+pub(crate) fn draw_panel(moment: &Moment, wanted: &[Setting], send: &Callback<Msg>) -> Html {
+    let settings = &all(&moment.cluster.settings, moment.cluster.rules);
+    let are_lists_first =
+        wanted.iter().any(|it| CHOICES.iter().any(|(name, _)| *name == name_and_value(*it).0));
     let slider = |(name, turn): &(&'static str, slider::ValueKind)| {
         html! { <Slider key={*name} info={info(name)} turn={*turn} value={value(settings, name)} send={send.clone()} /> }
     };
     let choice = |(name, counts): &(&'static str, &'static [u64])| {
         html! { <SettingSelect key={*name} info={info(name)} counts={*counts} value={value(settings, name)} send={send.clone()} /> }
     };
+    let lists = || html! { <div class="dials">{ for CHOICES.iter().map(choice) }</div> };
     html! {
         <div class="panel">
-
+            if are_lists_first { { lists() } }
             <fieldset class="presets">
                 <legend>{ "Presets" }</legend>
                 { for PRESETS.iter().map(|preset| preset_button(settings, preset, send)) }
             </fieldset>
             <div class="dials">{ for SLIDERS.iter().map(slider) }</div>
-            <div class="dials">{ for CHOICES.iter().map(choice) }</div>
+            if !are_lists_first { { lists() } }
             <p>{ "Changes apply from now on, to every link. To change one link, unfold “Every link and machine”. Type help settings for the full list." }</p>
-            <Concerns moment={props.moment.clone()} />
+            <Concerns moment={moment.clone()} />
         </div>
     }
 }

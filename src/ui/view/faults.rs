@@ -8,6 +8,7 @@ use std::iter::once;
 
 use yew::prelude::*;
 
+use crate::facts::seated_servers;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
@@ -27,7 +28,7 @@ pub struct Props {
 #[component]
 pub fn Faults(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
-    let ids: Vec<ServerId> = cluster.machines.keys().copied().collect();
+    let ids: Vec<ServerId> = seated_servers(cluster).collect();
     let heal = props.send.reform(|_: MouseEvent| Msg::Say(Statement::Heal(None)));
     html! {
         <div class="panel faults">

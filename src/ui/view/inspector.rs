@@ -54,7 +54,7 @@ pub(crate) fn Details(props: &Props) -> Html {
             if let Some(portrait) = portrait {
                 <div class="brief">
                     <p>{ &portrait.text }</p>
-                    { for portrait.commit_problem.iter().map(|trouble| why::reason_view(trouble, Some(&props.moment.cluster), &props.send)) }
+                    { for portrait.commit_problem.iter().map(|trouble| why::draw_commit_problem(portrait.server, trouble, &props.send)) }
                 </div>
             }
             { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }

@@ -43,7 +43,7 @@ pub fn ReadComparison(props: &Props) -> Html {
         true => "Each read runs in a copy of the cluster, so your run is not affected.".to_string(),
         false => {
             let so = if past { "; press Compare to ask again" } else { "" };
-            format!("Asked at {}, in copies of the cluster{so}.", words::format_time(comparison.at))
+            format!("Asked at {}, in copies of the cluster{so}.", words::format_rounded_time(comparison.at))
         }
     };
     html! {

@@ -69,6 +69,7 @@ fn matches_filter(info: &RuleInfo, filter: &str) -> bool {
         info.id,
         &name_rule(info.rule),
         &paper_rules::cite_name(info.rule).unwrap_or_default(),
+        &paper_rules::list_variables(info.rule),
         info.text,
         info.source,
         words::rule_citation(info.rule),
@@ -139,7 +140,9 @@ fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
 
 fn switch(props: &Props, info: &RuleInfo, id: String) -> Html {
     let (rule, on) = (info.rule, props.rules.keep(info.rule));
-    let toggle = props.send.reform(move |_: Event| {
+    let toggle = props.send.reform(move |event: Event| {
+        // The change may be refused, and nothing is drawn again then.
+        event.target_unchecked_into::<HtmlInputElement>().set_checked(on);
         Msg::Say(if on { Statement::Break(vec![rule]) } else { Statement::Mend(vec![rule]) })
     });
     html! { <input type="checkbox" role="switch" {id} checked={on} disabled={info.breaks.is_none()} onchange={toggle} /> }
@@ -196,6 +199,7 @@ mod tests {
         assert_eq!(found("§5.4.2"), ["commit-own-term"]);
         assert_eq!(found("election restriction"), ["vote-for-fresh-log"]);
         assert_eq!(found("consistency check"), ["log-matching-check"]);
+        assert!(found("votedFor").contains(&"one-vote-a-term"));
         assert_eq!(found("VOTE pysync"), ["persist-vote"]);
         assert!(found("etcd").contains(&"refusal-carries-term"));
         assert!(found("election safety").contains(&"one-vote-a-term"));

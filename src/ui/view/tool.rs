@@ -131,11 +131,11 @@ fn commands(model: &Model, send: &Callback<Msg>) -> Html {
 fn explanation(model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
     let frame = &model.frame;
     let answer = match model.asked.as_deref() {
-        Some(asked) => why::view(Some(asked), false, &frame.cluster, send),
+        Some(asked) => why::draw_long_answer(asked, model, send),
         None if model.learning.is_asking() => {
             return html! { <p class="panel">{ phrase!("story.question.means").text() }</p> };
         }
-        None => why::draw_short_answer(&ShortAnswer::of(model, explanations), &frame.cluster, send),
+        None => why::draw_short_answer(&ShortAnswer::of(model, explanations), model, send),
     };
     let health = fold(Section::Health, phrase!("dialog.health_cluster").text(), model, send, || {
         health::details(frame, send)

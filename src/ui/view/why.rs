@@ -1,24 +1,27 @@
 //! The answer to *Why?*: a summary, the events that caused it, and the rule that
 //! decided it.
 
+mod repairs;
+
 use yew::prelude::*;
 
 use crate::check::invariants::Invariant;
+use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
-use crate::sim::statement::Statement;
-use crate::story::Reason;
+use crate::story::advice::{Proposals, Repair};
+use crate::story::{Diagnosis, Reason};
 use crate::ui::base::clock;
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
+use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::find::explain::{ExplainMsg, OpenExplanation};
 use crate::ui::view::button::button;
 use crate::ui::view::console;
-use crate::why::{Step, Subject, Why, code, other_remedy};
+use crate::why::{Step, Subject, Why, code};
 use crate::words;
 use crate::words::language::{Slot, phrase, translate};
-use crate::words::with_gap;
 
 /// Renders the answer, or the button that asks for it.
 pub fn view(
@@ -28,7 +31,12 @@ pub fn view(
     send: &Callback<Msg>,
 ) -> Html {
     match asked {
-        Some(asked) => answer(asked, cluster, send),
+        Some(asked) => {
+            let draw_repairs = |diagnosis: &Diagnosis| {
+                repairs::draw_all(&Proposals::of(cluster, diagnosis, &|_| true).try_on(cluster), send)
+            };
+            answer(asked, cluster, &draw_repairs, send)
+        }
         None if selected => html! {
             <p class="ask-why"><button class="btn small" title={phrase!("why.key").text()} onclick={on_click(send, ExplainMsg::Selected)}>{ phrase!("stage.why").text() }</button></p>
         },
@@ -36,18 +44,29 @@ pub fn view(
     }
 }
 
+/// Draws the answer about one subject, with the repairs that the open activity allows.
+pub(crate) fn draw_long_answer(asked: &OpenExplanation, model: &Model, send: &Callback<Msg>) -> Html {
+    answer(asked, &model.frame.cluster, &|diagnosis| repairs::view(model, diagnosis, send), send)
+}
+
 fn on_click(send: &Callback<Msg>, msg: ExplainMsg) -> Callback<MouseEvent> {
     send.reform(move |_: MouseEvent| Msg::Ask(msg))
 }
 
-fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, send: &Callback<Msg>) -> Html {
+fn answer(
+    OpenExplanation { why, news }: &OpenExplanation,
+    cluster: &Cluster,
+    draw_repairs: &dyn Fn(&Diagnosis) -> Html,
+    send: &Callback<Msg>,
+) -> Html {
+    let diagnosis = why.explanation.clone().map(Diagnosis::from);
     let begun = why.event.is_none().then_some(match cluster.is_replay() {
         true => phrase!("why.older").text(),
         false => phrase!("why.always").text(),
     });
     html! {
         <section class="why">
-            { for why.explanation.clone().map(|explanation| reason_view(&explanation.into(), Some(cluster), send)) }
+            { for diagnosis.map(|it| draw_problem(&it.reason, draw_repairs(&it))) }
             <p class="asked" role="status">{ &why.sentence }</p>
             { event_list(phrase!("why.steps").text(), &why.steps, why.earlier, why.event, send) }
             <p>{ begun.unwrap_or_default() }</p>
@@ -60,13 +79,13 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
 }
 
 /// Draws what the user's last action has done, the cluster's problem, and the earlier explanations.
-pub(crate) fn draw_short_answer(answer: &ShortAnswer, cluster: &Cluster, send: &Callback<Msg>) -> Html {
+pub(crate) fn draw_short_answer(answer: &ShortAnswer, model: &Model, send: &Callback<Msg>) -> Html {
     let paragraph =
         |(nth, text): (usize, &String)| html! { <p>if nth == 0 { <b>{ text }</b> } else { { text } }</p> };
     let action = html! {
         if !answer.action.is_empty() { <div class="cause action-card">{ for answer.action.iter().enumerate().map(paragraph) }</div> }
     };
-    let reason = answer.reason.as_ref().map(|reason| reason_view(reason, Some(cluster), send));
+    let reason = answer.diagnosis.as_ref().map(|it| draw_problem(&it.reason, repairs::view(model, it, send)));
     html! {
         <>
             { short_answer(html! { <>{ action }{ for reason }</> }, send) }
@@ -90,28 +109,23 @@ pub(crate) fn short_answer(explanation: Html, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Draws a problem's cause, consequence and fix, with a button that applies the fix. With a `cluster`, there is also a
-/// button for the settings that would help instead.
-pub(crate) fn reason_view(
-    Reason { cause, consequence, advice, remedy }: &Reason,
-    cluster: Option<&Cluster>,
-    send: &Callback<Msg>,
-) -> Html {
-    let label = match &remedy[..] {
-        [Statement::Heal(None)] => phrase!("story.heal").text().to_string(),
-        [Statement::Start(server)] => phrase!("story.start", servers = *server).to_string(),
-        _ => phrase!("why.remedy").text().into(),
-    };
-    let alternatives = cluster.and_then(|cluster| other_remedy(cluster, remedy)).map(|statement| {
-        let label = phrase!("why.remedy.other", statement = statement.to_string()).to_string();
-        html! { <>{ " " }{ button("btn", &label, Msg::Remedy(vec![statement]), send) }</> }
-    });
+/// Draws why a leader can't commit, with a button that opens *Why?* about it.
+pub(crate) fn draw_commit_problem(leader: ServerId, reason: &Reason, send: &Callback<Msg>) -> Html {
+    draw_problem(reason, repairs::draw_question(Msg::Ask(ExplainMsg::Of(Subject::Role(leader))), send))
+}
+
+/// Draws a reason that a program of an earlier release has passed in, with its remedy as it is.
+pub(crate) fn draw_given_reason(reason: &Reason, send: &Callback<Msg>) -> Html {
+    draw_problem(reason, repairs::draw_all(&[Repair::untried(&reason.advice, reason.remedy.clone())], send))
+}
+
+/// Draws a problem's cause and consequence above its `repairs`.
+fn draw_problem(reason: &Reason, repairs: Html) -> Html {
     html! {
         <div class="cause">
-            <p><b>{ console::sentence(cause) }</b></p>
-            <p>{ console::sentence(consequence) }</p>
-            if !advice.is_empty() { <p><b>{ with_gap(phrase!("why.helps").text()) }</b>{ console::sentence(advice) }</p> }
-            if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }{ for alternatives }</p> }
+            <p><b>{ console::sentence(&reason.cause) }</b></p>
+            <p>{ console::sentence(&reason.consequence) }</p>
+            { repairs }
         </div>
     }
 }

@@ -303,7 +303,7 @@ impl Prompt {
                 self.reset(self.session.setup.servers);
                 self.output.line(format!("A new run: {name}"));
             }
-            line => match self.session.names().check(line, text) {
+            line => match self.session.check_names(line, text) {
                 Ok(()) => self.execute(line),
                 Err(error) => {
                     self.report_error(&error, text);

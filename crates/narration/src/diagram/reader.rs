@@ -282,7 +282,8 @@ impl Reader {
     fn update_cuts(&mut self, cluster: &Cluster) -> Option<Cuts> {
         let mut sides: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
         sides.iter_mut().for_each(|side| side.retain(|id| !is_gone(cluster, *id)));
-        let ids = || cluster.machines.keys().copied().filter(|_| cluster.network.any_cut());
+        let has_cuts = cluster.network.any_cut();
+        let ids = || cluster.machines.keys().copied().filter(|id| has_cuts && !is_gone(cluster, *id));
         let are_apart = |one, other| sides.iter().any(|side| side.contains(&one) != side.contains(&other));
         let links = ids().flat_map(|from| ids().map(move |to| (from, to)));
         let links = links.filter(|&(from, to)| {

@@ -9,7 +9,7 @@ use crate::raft::Micros;
 use crate::raft::membership::Change;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::ClientId;
+use crate::sim::statement::{ClientId, Statement};
 use crate::store::{Command, Response, shown, text};
 use crate::words::language::{Phrase, phrase};
 use crate::words::span;
@@ -51,9 +51,12 @@ impl Answer {
                 (phrase!("result.catches_up"), phrase!("result.votes"))
             }
             ChangeGoal::Members(Change::Remove(_)) => (phrase!("result.leaves"), phrase!("result.removed")),
-            ChangeGoal::Members(
-                Change::Add { learner: true, .. } | Change::Demote(_) | Change::Reconfigure(_),
-            ) => (phrase!("result.unsaved"), phrase!("result.saved")),
+            ChangeGoal::Members(Change::Add { learner: true, .. }) => {
+                (phrase!("result.unsaved"), phrase!("result.no_vote"))
+            }
+            ChangeGoal::Members(Change::Demote(_) | Change::Reconfigure(_)) => {
+                (phrase!("result.unsaved"), phrase!("result.saved"))
+            }
             ChangeGoal::Handover(to) => (phrase!("result.hands_over"), phrase!("result.leads", s = to)),
         };
         let obstacle = ChangeObstacle::of(cluster, request).map(describe_obstacle);
@@ -77,15 +80,19 @@ impl Answer {
             }
             ChangeState::Preparing | ChangeState::Saving => pending(under_way),
             ChangeState::Undoing => pending(phrase!("result.undoing")),
-            ChangeState::Done => {
-                Answer { took: Some(request.updated_at - request.asked_at), ..finished(done, obstacle) }
-            }
+            ChangeState::Done => Answer {
+                took: Some(request.updated_at - request.asked_at),
+                ..finished(done, request.obstacle.map(describe_past_obstacle))
+            },
             ChangeState::NotDone(why) if matches!(request.goal, ChangeGoal::Members(Change::Add { .. })) => {
-                failed(phrase!("result.not_joined"), describe_failure(cluster, request, why))
+                let result = match request.has_admitted_learner() {
+                    Some(true) => phrase!("result.no_vote"),
+                    Some(false) => phrase!("result.not_joined"),
+                    None => phrase!("result.not_done"),
+                };
+                failed(result, describe_failure(request, why))
             }
-            ChangeState::NotDone(why) => {
-                failed(phrase!("result.not_done"), describe_failure(cluster, request, why))
-            }
+            ChangeState::NotDone(why) => failed(phrase!("result.not_done"), describe_failure(request, why)),
         }
     }
 }
@@ -136,10 +143,37 @@ pub fn name_remedy(obstacle: ChangeObstacle) -> Phrase {
     }
 }
 
-/// Says why a change wasn't carried out.
-pub(super) fn describe_failure(cluster: &Cluster, request: &ChangeRequest, why: ChangeFailure) -> Phrase {
-    if let Some(obstacle) = ChangeObstacle::of(cluster, request) {
-        return describe_obstacle(obstacle);
+/// Returns the label and the statement of the button that gives an added server its vote; `None` unless the change has
+/// left the server a learner, it still is one, and the leader would accept the statement.
+pub fn offer_promotion(cluster: &Cluster, request: &ChangeRequest) -> Option<(Phrase, Statement)> {
+    let ChangeGoal::Members(Change::Add { server, learner }) = request.goal else { return None };
+    let has_no_vote = match request.state {
+        ChangeState::Done => learner,
+        ChangeState::NotDone(_) => request.has_admitted_learner() == Some(true),
+        ChangeState::Preparing | ChangeState::Saving | ChangeState::Undoing => false,
+    };
+    let leader = facts::running_server(cluster, cluster.leader().filter(|_| has_no_vote)?)?;
+    if !leader.configuration().learners.contains(&server) || !facts::prospects::is_at_rest(leader) {
+        return None;
+    }
+    // `promote` is refused while the learner lacks entries. `add` lets it catch up first.
+    let changes = [Change::Promote(server), Change::Add { server, learner: false }];
+    let change = changes.into_iter().find(|change| leader.check_change(change).is_ok())?;
+    Some((phrase!("result.promote", s = server), ChangeGoal::Members(change).statement()))
+}
+
+fn describe_past_obstacle(obstacle: ChangeObstacle) -> Phrase {
+    match obstacle {
+        ChangeObstacle::Off(id) => phrase!("result.why.off.past", s = id),
+        ChangeObstacle::Paused(id) => phrase!("result.why.paused.past", s = id),
+        ChangeObstacle::Cut(id) => phrase!("result.why.cut.past", s = id),
+    }
+}
+
+/// Says why a change wasn't carried out. It takes no cluster, because nothing that happens later may change the reason.
+pub(super) fn describe_failure(request: &ChangeRequest, why: ChangeFailure) -> Phrase {
+    if let Some(obstacle) = request.obstacle {
+        return describe_past_obstacle(obstacle);
     }
     match why {
         ChangeFailure::TooSlow => phrase!("result.why.slow"),

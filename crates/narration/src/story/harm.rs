@@ -1,17 +1,21 @@
 //! The red line, which says what harm was done to whom, and what allowed it. Single runs, comparisons and saved
 //! pictures share it.
 
+use std::borrow::Cow;
+
 use super::data::{Agreement, Data, Sight};
-use super::writes::describe_loss;
+use super::writes::{describe_loss, recent_calls};
 use crate::check::{Invariant, Violation};
-use crate::facts::{self, find_rival_commits, lost_entries};
+use crate::facts::{self, Freshness, Repeat, Reply, find_rival_commits, lost_entries};
 use crate::raft::log::Payload;
 use crate::raft::server::Server;
 use crate::raft::{Index, Time};
+use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail};
-use crate::sim::statement::Statement;
-use crate::store::decode_command;
+use crate::sim::settings::Reads;
+use crate::sim::statement::{ReadMode, Statement};
+use crate::store::{Command, decode_command};
 use crate::why::{Explanation, RootCause, explain_main_problem};
 use crate::words::join_sentences;
 use crate::words::language::current::has_paper_words;
@@ -41,6 +45,7 @@ pub fn list_sentences(
     events: &[Event],
     since: Time,
 ) -> Vec<String> {
+    let violations = add_latest_repeat(cluster, violations);
     let violations = &violations[violations.partition_point(|it| it.at < since)..];
     let is_new_loss = cluster.has_lost_committed_entry() && cluster.committed().lost_at() >= since;
     let loss = describe_rival_commits(cluster).or_else(|| is_new_loss.then(|| name_loss(cluster)));
@@ -78,7 +83,35 @@ pub fn find_latest(cluster: &Cluster, violations: &[Violation]) -> Time {
         violation.index == Some(lost) || violation.invariant == Invariant::StateMachineSafety
     };
     let is_new = |it: &&Violation| !lost_entries(cluster).iter().any(|lost| is_echo(it, lost.index));
+    let violations = add_latest_repeat(cluster, violations);
     violations.iter().rfind(is_new).map_or(Time(0), |it| it.at).max(cluster.committed().lost_at())
+}
+
+/// Returns the violations, and one more for the latest wrong answer that repeats an earlier harm. The check reports only the
+/// first wrong answer for each key, because no order of that key's calls is left to judge the later ones by.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn add_latest_repeat<'a>(cluster: &Cluster, violations: &'a [Violation]) -> Cow<'a, [Violation]> {
+    let mut all = Cow::Borrowed(violations);
+    let Some(reported) = violations.iter().rfind(|it| it.invariant == Invariant::Linearizability) else {
+        return all;
+    };
+    let wrong = cluster.clients.values().flat_map(recent_calls).filter(|call| has_wrong_answer(call));
+    let latest = wrong.filter_map(|call| call.end.as_ref()).max_by_key(|end| end.event);
+    if let Some(end) = latest.filter(|end| end.event > reported.event) {
+        let position = violations.partition_point(|it| it.event <= end.event);
+        all.to_mut().insert(position, Violation { event: end.event, at: end.at, ..reported.clone() });
+    }
+    all
+}
+
+/// Returns whether a read that was promised the latest value got an old one, or a counter was raised twice.
+fn has_wrong_answer(call: &Call) -> bool {
+    let operation = &call.operation;
+    let is_promised =
+        operation.revision.is_none() && (operation.how != ReadMode::Local || call.read_mode == Reads::Local);
+    let is_doubled = matches!(operation.command, Command::Incr { .. })
+        && facts::repeat_of(call) == Some(Repeat::CarriedOut);
+    matches!(Reply::of(call), Reply::Answered(_, freshness) if is_doubled || is_promised && freshness == Freshness::Old)
 }
 
 /// Returns whether the harm goes on: two servers lead one term, two leaders have saved different entries, or two stores

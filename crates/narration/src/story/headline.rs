@@ -84,7 +84,7 @@ fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
         {
             phrase!("story.leads.disturbed", s = leader, other = other)
         }
-        None if cluster.network.any_cut() || scene.running_voters() < scene.voters.len() => {
+        None if facts::has_cuts(cluster) || scene.running_voters() < scene.voters.len() => {
             phrase!("story.leads.some", s = leader)
         }
         None if Doubt::of(cluster).is_some() => phrase!("story.leads.some", s = leader),
@@ -199,6 +199,8 @@ fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     };
     match &scene.voters_that_are(cluster, ProcessState::Crashed)[..] {
         [] => asks,
+        // A follower's crash starts no election, so it would be mistaken for the cause.
+        down if facts::latest_winner(cluster).is_some_and(|leader| !down.contains(&leader)) => asks,
         down => phrase!("story.crashed", servers = name_servers(down), n = down.len(), then = asks),
     }
 }

@@ -122,7 +122,7 @@ fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option
         };
         return Some((phrase!("story.apart", servers = name_servers(&apart), n = apart.len()), means));
     }
-    let has_cuts = cluster.network.any_cut();
+    let has_cuts = facts::has_cuts(cluster);
     let verdict = match (
         &scene.voters_that_are(cluster, ProcessState::Crashed)[..],
         &scene.voters_that_are(cluster, ProcessState::Paused)[..],

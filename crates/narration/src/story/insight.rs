@@ -47,7 +47,7 @@ pub struct Reason {
 }
 
 impl Reason {
-    /// Returns whether the advice ends with starting over, because no statement brings back what is lost.
+    /// Returns whether starting over should be offered too, because no statement brings back what is lost.
     #[doc(hidden)] // internal
     pub fn needs_new_run(&self, violations: &[Violation]) -> bool {
         let stops_losses = match self.remedy.first() {
@@ -64,6 +64,35 @@ impl From<Explanation> for Reason {
     }
 }
 
+/// An explanation, and the fault that its remedy has to remove.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagnosis {
+    pub reason: Reason,
+    /// `None` if the explanation is only news.
+    pub(super) fault: Option<Fault>,
+}
+
+/// The cause that a diagnosis names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Fault {
+    Root(RootCause),
+    Doubt(Doubt),
+    /// This server was removed, and still asks for votes.
+    Disturber(ServerId),
+}
+
+impl From<Explanation> for Diagnosis {
+    fn from(explanation: Explanation) -> Diagnosis {
+        Diagnosis { fault: Some(Fault::Root(explanation.root_cause.clone())), reason: explanation.into() }
+    }
+}
+
+impl From<Reason> for Diagnosis {
+    fn from(reason: Reason) -> Diagnosis {
+        Diagnosis { reason, fault: None }
+    }
+}
+
 /// Says what to notice after an action.
 pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
     let scene = Scene::of(cluster);
@@ -76,7 +105,7 @@ pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
 
 /// Answers *Why?* for the whole cluster. Explains its most serious problem or, if it has none, the current situation.
 pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Reason {
-    explain_trouble(cluster, violations, events).unwrap_or_else(|| {
+    diagnose(cluster, violations, events).map(|it| it.reason).unwrap_or_else(|| {
         let scene = Scene::of(cluster);
         let writing = scene.working_leader().and_then(|leader| writes::pending_write(cluster, leader));
         let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
@@ -86,9 +115,12 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
 
 /// Explains the cluster's most serious problem, or its latest news; `None` if there is neither.
 #[doc(hidden)] // internal
-pub fn explain_trouble(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<Reason> {
+pub fn diagnose(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<Diagnosis> {
     if let Some(removed) = facts::disturber(cluster).filter(|_| violations.is_empty()) {
-        return Some(explain_disturber(removed));
+        return Some(Diagnosis {
+            reason: explain_disturber(removed),
+            fault: Some(Fault::Disturber(removed)),
+        });
     }
     let scene = Scene::of(cluster);
     let waiting = cluster.clients.values().filter(|client| client.open.is_some());
@@ -98,18 +130,18 @@ pub fn explain_trouble(cluster: &Cluster, violations: &[Violation], events: &[Ev
     if trouble.is_none()
         && let Some(news) = explain_old_value(cluster, events).or_else(|| explain_old_leader(cluster, &scene))
     {
-        return Some(news);
+        return Some(news.into());
     }
     let trouble =
         trouble.or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
-    let trouble = trouble.or_else(|| stalls::explain_loss(cluster)).map(Reason::from);
+    let trouble = trouble.or_else(|| stalls::explain_loss(cluster)).map(Diagnosis::from);
     trouble
         .or_else(|| explain_obstacle(cluster))
-        .or_else(|| explain_defeat(cluster, &scene, events))
-        .or_else(|| explain_repeat(cluster, &scene))
-        .or_else(|| explain_late_message(events))
+        .or_else(|| explain_defeat(cluster, &scene, events).map(Diagnosis::from))
+        .or_else(|| explain_repeat(cluster, &scene).map(Diagnosis::from))
+        .or_else(|| explain_late_message(events).map(Diagnosis::from))
         .or_else(|| explain_doubt(cluster, &scene))
-        .or_else(|| stalls::explain_client_timeout(cluster).map(Reason::from))
+        .or_else(|| stalls::explain_client_timeout(cluster).map(Diagnosis::from))
 }
 
 fn without_advice(cause: &Phrase, consequence: &Phrase) -> Reason {
@@ -162,7 +194,7 @@ fn explain_late_message(events: &[Event]) -> Option<Reason> {
 }
 
 /// Explains what holds up the latest change of members or handover.
-fn explain_obstacle(cluster: &Cluster) -> Option<Reason> {
+fn explain_obstacle(cluster: &Cluster) -> Option<Diagnosis> {
     let request = facts::recent_changes(cluster).next().filter(|it| it.state == ChangeState::Preparing)?;
     let obstacle = ChangeObstacle::of(cluster, request)?;
     let remedy = obstacle.remedy(cluster);
@@ -172,11 +204,17 @@ fn explain_obstacle(cluster: &Cluster) -> Option<Reason> {
         ChangeObstacle::Paused(id) => phrase!("helps.resume", servers = id),
         ChangeObstacle::Cut(_) => phrase!("helps.heal"),
     };
-    Some(Reason {
+    let root = match obstacle {
+        ChangeObstacle::Off(id) => RootCause::Down(vec![id]),
+        ChangeObstacle::Paused(id) => RootCause::Paused(vec![id]),
+        ChangeObstacle::Cut(_) => RootCause::Cut,
+    };
+    let reason = Reason {
         advice: advice.to_string(),
         remedy: Vec::from_iter(remedy),
         ..without_advice(&describe_obstacle(obstacle), &phrase!("follows.obstacle", s = request.leader))
-    })
+    };
+    Some(Diagnosis { reason, fault: Some(Fault::Root(root)) })
 }
 
 /// Explains why nobody leads, if the latest election was lost or split.
@@ -187,13 +225,13 @@ fn explain_defeat(cluster: &Cluster, scene: &Scene, events: &[Event]) -> Option<
 }
 
 /// Explains why the health line makes no forecast.
-fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
+pub(super) fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Diagnosis> {
     let doubt = Doubt::of(cluster)?;
     let (cause, consequence) = describe_doubt(scene, doubt);
     let timing = (doubt == Doubt::Timing).then(|| elections::explain_settings(cluster)).flatten();
-    if let Some(timing) = timing.filter(|it| it.root_cause == RootCause::ShortTimeout) {
+    if let Some(timing) = timing {
         // The explanation's own consequence says that no leader lasts, which isn't known here.
-        return Some(Reason { consequence: consequence.to_string(), ..timing.into() });
+        return Some(Explanation { consequence: consequence.to_string(), ..timing }.into());
     }
     let (advice, remedy) = match doubt {
         Doubt::Held => (Some(phrase!("helps.release")), vec![Statement::Release(None)]),
@@ -206,12 +244,8 @@ fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
             (None, Vec::new())
         }
     };
-    Some(Reason {
-        cause: cause.to_string(),
-        consequence: consequence.to_string(),
-        advice: join_sentences(advice),
-        remedy,
-    })
+    let reason = Reason { advice: join_sentences(advice), remedy, ..without_advice(&cause, &consequence) };
+    Some(Diagnosis { reason, fault: Some(Fault::Doubt(doubt)) })
 }
 
 /// Explains what a removed server does to the others while it runs.

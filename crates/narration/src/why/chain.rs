@@ -1,7 +1,8 @@
 //! Traces an event back through its causes. Every event records the one that caused it.
 
 use super::{Step, last_change, step};
-use crate::raft::note::{CommittedBy, Note};
+use crate::facts::{find_handled_message, find_refusal};
+use crate::raft::note::{CommittedBy, Denial, Note, Refusal};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::{Event, EventDetail, EventId, Loss, Trigger};
 use crate::sim::statement::Party;
@@ -50,7 +51,7 @@ fn is_routine_repeat(event: &Event, cause: &Event) -> bool {
 }
 
 /// Returns the other events that contributed to this one: the votes of an election, the acknowledgements of
-/// an entry, or the fault that lost a message.
+/// an entry, the ground for a refusal, or the fault that lost a message.
 pub(super) fn contributing_events(events: &[Event], event: &Event) -> Vec<Step> {
     event
         .notes()
@@ -61,7 +62,30 @@ pub(super) fn contributing_events(events: &[Event], event: &Event) -> Vec<Step> 
             }
             _ => None,
         })
-        .unwrap_or_else(|| cause_of_loss(events, event))
+        .unwrap_or_else(|| {
+            ground_for_refusal(events, event).into_iter().chain(cause_of_loss(events, event)).collect()
+        })
+}
+
+/// Returns the event that gave a server the term, the vote or the log because of which it refuses. The refusal is decided,
+/// sent or received in `event`.
+fn ground_for_refusal(events: &[Event], event: &Event) -> Option<Step> {
+    let packets = find_handled_message(event).into_iter().chain(event.sent().map(|packet| &**packet));
+    let own = event.news.iter().map(|news| (event, news));
+    own.chain(packets.filter_map(|packet| find_refusal(events, packet))).find_map(|(decision, news)| {
+        let EventDetail::Server(server, note) = news else { return None };
+        let is_ground: fn(&Note) -> bool = match note {
+            Note::VoteDenied { why: Denial::StaleTerm, .. }
+            | Note::Refused { why: Refusal::StaleTerm, .. }
+            | Note::StaleIgnored { .. } => last_change::changes_the_term,
+            Note::VoteDenied { why: Denial::AlreadyVoted(_), .. } => last_change::is_a_vote,
+            Note::VoteDenied { why: Denial::LeaderNear, .. } => last_change::changes_the_role,
+            Note::VoteDenied { .. } | Note::Refused { .. } => last_change::changes_the_log,
+            _ => return None,
+        };
+        let before = &events[..events.partition_point(|other| other.id < decision.id)];
+        Some(step_for_note(last_change::latest_note(before, *server, is_ground)?, is_ground, *server))
+    })
 }
 
 /// Returns the cut or crash that made this event lose a message.

@@ -7,7 +7,7 @@ use crate::facts::{Connection, DiskState, ProcessState};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
-use crate::sim::statement::{ClientId, Statement};
+use crate::sim::statement::{ClientId, Ends, Statement};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -15,6 +15,10 @@ use crate::words::language::{Phrase, phrase};
 pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Option<Explanation> {
     let call = cluster.clients.get(&id)?.open.as_ref()?;
     let asked = call.asked;
+    let leader = cluster.leader().filter(|leader| call.operation.at.is_none_or(|named| named == *leader));
+    if let Some(explanation) = leader.and_then(|leader| explain_cut_from_leader(cluster, id, leader)) {
+        return Some(explanation);
+    }
     if let Some((root, cause)) = cause_of_silence(cluster, id, asked) {
         return Some(explain_silence(cluster, id, root, cause));
     }
@@ -25,6 +29,23 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Opti
     explain_cluster(cluster)
         .or_else(|| explain_isolated_server(cluster, id, asked))
         .or_else(|| elections::explain(cluster, events))
+}
+
+/// Explains that no server can help a client whose link with the leader is cut; `None` if that link works.
+fn explain_cut_from_leader(cluster: &Cluster, client: ClientId, leader: ServerId) -> Option<Explanation> {
+    let link = match Connection::between(cluster, client.into(), leader.into()) {
+        Connection::Open => return None,
+        Connection::OnlySends => Ends { from: leader.into(), to: client.into(), both: true },
+        Connection::OnlyReceives | Connection::Cut => {
+            Ends { from: client.into(), to: leader.into(), both: true }
+        }
+    };
+    let sentences = Sentences {
+        cause: vec![phrase!("cause.client.cut", c = client, s = leader)],
+        consequence: vec![phrase!("follows.sent_back", c = client, s = leader)],
+        advice: vec![phrase!("helps.heal.link", leader = leader, s = client)],
+    };
+    Some(sentences.explain(RootCause::Cut, vec![Statement::Heal(Some(link))]))
 }
 
 /// Finds out why the server that was asked cannot answer, if it can't.
@@ -55,9 +76,11 @@ fn explain_silence(cluster: &Cluster, client: ClientId, root: RootCause, cause: 
     let deadline = cluster.clients.get(&client).and_then(|client| client.deadline);
     let follows = match deadline.filter(|_| cluster.settings.timers) {
         Some(deadline) if only_here => {
-            phrase!("follows.gives_up", c = client, at = words::format_time(deadline.at))
+            phrase!("follows.gives_up", c = client, at = words::format_rounded_time(deadline.at))
         }
-        Some(deadline) => phrase!("follows.asks_next", c = client, at = words::format_time(deadline.at)),
+        Some(deadline) => {
+            phrase!("follows.asks_next", c = client, at = words::format_rounded_time(deadline.at))
+        }
         None => phrase!("follows.waits", c = client),
     };
     let helps = match only_here {

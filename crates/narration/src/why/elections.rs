@@ -4,7 +4,10 @@ use std::collections::BTreeMap;
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::stalls;
-use crate::facts::{is_deaf, is_removed, reaches_majority, running_server, would_win};
+use crate::facts::{
+    ClockState, NORMAL_CLOCK_RATE, Timing, is_deaf, is_removed, list_cuts, reaches_majority, running_server,
+    would_win,
+};
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
 use crate::raft::{Micros, ServerId, Term};
@@ -51,8 +54,13 @@ struct MissedLeader {
 /// Explains repeated elections; `None` if there are few, or no cause is found.
 pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
     let recent = recent_events(cluster, events);
-    let begun: Vec<(&Event, ServerId)> =
-        recent.iter().filter_map(|event| Some((event, started_by_timer(event)?))).collect();
+    // An election whose timer was set under other settings says nothing about the present ones.
+    let changed_in = recent.first().filter(|event| changes_elections(event)).map(|event| event.id);
+    let begun: Vec<(&Event, ServerId)> = recent
+        .iter()
+        .filter(|event| changed_in.is_none() || event.cause > changed_in)
+        .filter_map(|event| Some((event, started_by_timer(event)?)))
+        .collect();
     if begun.len() < MIN_REPEATED_ELECTIONS {
         return None;
     }
@@ -136,10 +144,11 @@ fn starts_election(event: &Event, wanted: Term) -> bool {
     event.notes().any(|(_, note)| matches!(note, Note::ElectionStarted { term, .. } if *term == wanted))
 }
 
-/// Returns the events of the last [`LOOKBACK_IN_TIMEOUTS`] election timeouts.
+/// Returns the events of the last [`LOOKBACK_IN_TIMEOUTS`] election timeouts, from the latest change of the conditions on.
 fn recent_events<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
     let span = Micros(LOOKBACK_IN_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
-    &events[events.partition_point(|event| event.at + span < cluster.now)..]
+    let recent = &events[events.partition_point(|event| event.at + span < cluster.now)..];
+    &recent[recent.iter().rposition(changes_elections).unwrap_or(0)..]
 }
 
 /// Returns whether a higher term has made this leader step down.
@@ -178,45 +187,49 @@ fn diagnose(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId
     };
     let has_sent = waited.iter().any(|event| event.sent().any(|packet| is_from_leader(packet)));
     let machine = cluster.machines.get(&leader)?;
-    // The current disks, clocks and timeouts can explain the election only if they were the same when it began. This
-    // finds the events that change them.
-    let changes_timing = |event: &Event| {
-        let Trigger::Act(statement) = &event.trigger else { return false };
-        match &**statement {
-            Statement::Set(settings) | Statement::Link(_, settings) => settings.iter().any(|setting| {
-                matches!(
-                    setting,
-                    Setting::ElectionTimeout(..)
-                        | Setting::Heartbeat(_)
-                        | Setting::Latency(..)
-                        | Setting::ClockDrift(_)
-                )
-            }),
-            other => matches!(other, Statement::Clock(..) | Statement::DiskFault(..)),
-        }
-    };
     let silence = match leader_outage(before, leader) {
         Some(silence) => silence,
         None if lost(Loss::Cut) => SilenceCause::LinkCut,
         None if lost(Loss::Chance) => SilenceCause::MessagesLost,
-        None if events[position(begun.id)..].iter().any(changes_timing) => return None,
+        // The current disks, clocks and timeouts can explain the election only if they were the same when it began.
+        None if events[position(begun.id)..].iter().any(changes_elections) => return None,
         None if !has_sent && matches!(machine.disk.fault, Some(DiskFault::Blocks(..))) => {
             SilenceCause::DiskBlocked
         }
         None => match skewed_clock(cluster, leader, server) {
             Some(id) => SilenceCause::ClockSkew(id),
-            None if is_timeout_short(cluster, leader, server) => SilenceCause::TimeoutTooShort,
+            None if !find_timing(cluster, leader, server).is_sound() => SilenceCause::TimeoutTooShort,
             None => return None,
         },
     };
     Some(MissedLeader { silence, leader, server })
 }
 
-/// Whether an election timer may run out before the next heartbeat has arrived.
-fn is_timeout_short(cluster: &Cluster, leader: ServerId, server: ServerId) -> bool {
-    let settings = &cluster.settings;
-    let link = cluster.network.link_settings(leader.into(), server.into()).unwrap_or(&settings.link);
-    settings.server.heartbeat.0 + link.latency.1.0 >= settings.server.election_timeout.0.0
+/// Returns whether an event changes a setting, a clock or a disk on which elections depend.
+fn changes_elections(event: &Event) -> bool {
+    let Trigger::Act(statement) = &event.trigger else { return false };
+    match &**statement {
+        Statement::Set(settings) | Statement::Link(_, settings) => settings.iter().any(|setting| {
+            matches!(
+                setting,
+                Setting::ElectionTimeout(..)
+                    | Setting::Heartbeat(_)
+                    | Setting::Latency(..)
+                    | Setting::Fsync(..)
+                    | Setting::Loss(_)
+                    | Setting::ClockDrift(_)
+                    | Setting::Prevote(_)
+                    | Setting::Stickiness(_)
+            )
+        }),
+        other => matches!(other, Statement::Clock(..) | Statement::Disk(..) | Statement::DiskFault(..)),
+    }
+}
+
+/// Returns the timing on the link from a leader to a server.
+fn find_timing(cluster: &Cluster, leader: ServerId, server: ServerId) -> Timing {
+    let link = cluster.network.link_settings(leader.into(), server.into());
+    Timing::of(cluster).on_link(link.unwrap_or(&cluster.settings.link))
 }
 
 /// Returns the most recently elected server. If the events contain no election, infers the leader from heartbeats.
@@ -312,7 +325,7 @@ impl MissedLeader {
 
     /// Names the cause, in the past tense if it is over.
     fn describe(self, cluster: &Cluster, is_over: bool) -> (RootCause, Phrase) {
-        let (MissedLeader { silence, leader, server: s }, settings) = (self, &cluster.settings);
+        let MissedLeader { silence, leader, server: s } = self;
         let in_tense = |past, present| if is_over { past } else { present };
         // A lasting cause may already have cost the leader its role.
         let by_role = |former, current| if cluster.leader() == Some(leader) { current } else { former };
@@ -345,14 +358,8 @@ impl MissedLeader {
                 (RootCause::Clock(id), phrase!("cause.clock", s = id, percent = percent))
             }
             SilenceCause::TimeoutTooShort => {
-                let cause = phrase!(
-                    "cause.timeout",
-                    leader = leader,
-                    heartbeat = span(settings.server.heartbeat),
-                    latency = span(self.latency(cluster)),
-                    timeout = span(settings.server.election_timeout.0)
-                );
-                (RootCause::ShortTimeout, cause)
+                let warning = words::describe_timing(&find_timing(cluster, leader, s)).unwrap_or_default();
+                (RootCause::ShortTimeout, phrase!("cause.timing", warning = warning))
             }
             SilenceCause::Crashed => {
                 let past = phrase!("cause.leader.down.past", leader = leader);
@@ -373,7 +380,7 @@ impl MissedLeader {
         let MissedLeader { silence, leader, server: s } = self;
         match silence {
             SilenceCause::LinkCut => advise_healing(cluster, leader, s),
-            SilenceCause::MessagesLost => (phrase!("helps.loss"), stalls::stop_loss(cluster)),
+            SilenceCause::MessagesLost => (stalls::advise_against_loss(cluster), stalls::stop_loss(cluster)),
             SilenceCause::DiskBlocked => {
                 // The next leader would fall silent in the same way.
                 let blocks =
@@ -382,23 +389,17 @@ impl MissedLeader {
                 let remedy = servers().map(|id| Statement::Disk(*id, None)).collect();
                 (phrase!("helps.disks", servers = Slot::list(servers())), remedy)
             }
-            SilenceCause::ClockSkew(id) => {
-                (phrase!("helps.clock", s = id), vec![Statement::Clock(id, Share(1_000_000))])
+            SilenceCause::ClockSkew(id) => reset_clock(id),
+            SilenceCause::TimeoutTooShort => {
+                longer_timeout(cluster, Micros(find_timing(cluster, leader, s).latency.1))
             }
-            SilenceCause::TimeoutTooShort => longer_timeout(cluster, self.latency(cluster)),
             SilenceCause::Crashed | SilenceCause::Paused => (phrase!("helps.nothing"), Vec::new()),
         }
     }
+}
 
-    /// Returns the longest time that a message takes from the leader to the server.
-    fn latency(self, cluster: &Cluster) -> Micros {
-        cluster
-            .network
-            .link_settings(self.leader.into(), self.server.into())
-            .unwrap_or(&cluster.settings.link)
-            .latency
-            .1
-    }
+fn reset_clock(id: ServerId) -> (Phrase, Vec<Statement>) {
+    (phrase!("helps.clock", s = id), vec![Statement::Clock(id, NORMAL_CLOCK_RATE)])
 }
 
 /// Advises healing the link from `leader` to `server`, together with all other cut links. If any of those stayed, the
@@ -406,10 +407,10 @@ impl MissedLeader {
 fn advise_healing(cluster: &Cluster, leader: ServerId, server: ServerId) -> (Phrase, Vec<Statement>) {
     let both = cluster.network.is_cut(server.into(), leader.into());
     let link = Ends { from: leader.into(), to: server.into(), both };
-    if cluster.network.cuts().all(|(from, to)| link.cover(from, to)) {
+    if list_cuts(cluster).all(|(from, to)| link.cover(from, to)) {
         return (phrase!("helps.heal.link", s = server, leader = leader), vec![Statement::Heal(Some(link))]);
     }
-    let advice = match cluster.network.cuts().all(|(from, to)| from == link.to || to == link.to) {
+    let advice = match list_cuts(cluster).all(|(from, to)| from == link.to || to == link.to) {
         true => phrase!("helps.heal.server", s = server),
         false => phrase!("helps.heal"),
     };
@@ -421,7 +422,9 @@ fn advise_healing(cluster: &Cluster, leader: ServerId, server: ServerId) -> (Phr
 fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>) {
     let settings = &cluster.settings;
     let votes = 4 * (latency.0 + settings.fsync.1.0);
-    let low = votes.max(3 * settings.server.heartbeat.0 + latency.0).next_multiple_of(10_000);
+    let low = votes.max(3 * settings.server.heartbeat.0 + latency.0);
+    // The advice rounds a time above one second to tenths, and must name the very times that its statement sets.
+    let low = low.next_multiple_of(if low > 330_000 { 100_000 } else { 10_000 });
     let present = settings.server.election_timeout.0;
     let is_long_enough = present.0 >= low;
     let low = present.max(Micros(low));
@@ -440,18 +443,22 @@ fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>
 
 /// Blames repeated elections on the settings, if there is a grave warning about them.
 pub(crate) fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
-    let concern = words::concerns(cluster).into_iter().find(|concern| concern.grave)?;
+    words::concerns(cluster).iter().find(|concern| concern.grave)?;
     // A longer timeout doesn't help against lost messages or wrong clocks, so rule those out before suggesting one.
     if let Some(loss) = stalls::explain_loss(cluster) {
         return Some(loss);
     }
-    let clocks = cluster.machines.keys().map(|id| (*id, Share(1_000_000))).collect::<Vec<_>>();
-    let concerns = words::concerns_for_settings(&cluster.settings, cluster.machines.len(), &clocks);
-    concerns.iter().find(|concern| concern.grave)?;
-    let (help, remedy) = longer_timeout(cluster, cluster.settings.link.latency.1);
+    let timing = Timing::of(cluster);
+    let cause = words::describe_timing(&timing)?;
+    let is_wrong = |id: &ServerId| ClockState::of(cluster, &cluster.machines[id]) != ClockState::Normal;
+    let are_settings_sound = Timing::of_settings(&cluster.settings, cluster.machines.len(), &[]).is_sound();
+    let (root_cause, (help, remedy)) = match timing.most_skewed_clock {
+        Some((id, _)) if are_settings_sound && is_wrong(&id) => (RootCause::Clock(id), reset_clock(id)),
+        Some(_) | None => (RootCause::ShortTimeout, longer_timeout(cluster, cluster.settings.link.latency.1)),
+    };
     Some(Explanation {
-        root_cause: RootCause::ShortTimeout,
-        cause: concern.text,
+        root_cause,
+        cause,
         consequence: phrase!("follows.no_winner").to_string(),
         advice: help.to_string(),
         remedy,

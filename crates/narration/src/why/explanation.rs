@@ -12,9 +12,9 @@ use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::settings::Setting;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{Ends, Party, Statement};
 use crate::words::join_sentences;
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::Phrase;
 
 /// The explanation of a problem, in a few sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,7 +95,6 @@ pub fn explain_main_problem(
         .or_else(slow)
         .or_else(|| stalls::explain_missing_entry(cluster))
         .or_else(|| elections::explain_instability(cluster, events))
-        .map(|explanation| add_other_remedy(cluster, explanation))
 }
 
 /// Returns the settings with which the cluster would cope with its cut links, if `remedy` is to heal them. Returns
@@ -106,23 +105,18 @@ pub fn explain_main_problem(
 #[doc(hidden)] // internal
 pub fn other_remedy(cluster: &Cluster, remedy: &[Statement]) -> Option<Statement> {
     let options = &cluster.settings.server;
-    let would_help = remedy.iter().any(|statement| matches!(statement, Statement::Heal(_)))
-        && !(options.prevote && options.stickiness && options.checkquorum)
-        && !cluster.rules.are_modified()
-        && Doubt::of(cluster).is_none()
-        && !prospects::are_cuts_clean(cluster)
-        && !prospects::has_open_change(cluster)
-        && has_sure_winner(cluster);
+    let joins_servers = |ends: Ends| matches!((ends.from, ends.to), (Party::Server(_), Party::Server(_)));
+    let would_help =
+        remedy.iter().any(|it| matches!(it, Statement::Heal(link) if link.is_none_or(joins_servers)))
+            && !(options.prevote && options.stickiness && options.checkquorum)
+            && !cluster.rules.are_modified()
+            && Doubt::of(cluster).is_none()
+            && !prospects::are_cuts_clean(cluster)
+            && !prospects::has_open_change(cluster)
+            && has_sure_winner(cluster);
     would_help.then(|| {
         Statement::Set(vec![Setting::Prevote(true), Setting::Stickiness(true), Setting::Checkquorum(true)])
     })
-}
-
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn add_other_remedy(cluster: &Cluster, explanation: Explanation) -> Explanation {
-    let Some(settings) = other_remedy(cluster, &explanation.remedy) else { return explanation };
-    let other = phrase!("helps.settings", statement = settings.to_string()).to_string();
-    Explanation { advice: join_sentences([explanation.advice, other]), ..explanation }
 }
 
 fn explain_total_loss(cluster: &Cluster) -> Option<Explanation> {
@@ -137,7 +131,7 @@ pub(super) fn explain(
     subject: Subject,
 ) -> Option<Explanation> {
     let missing_entry = |id| stalls::explain_missing_entry(cluster).filter(|_| cluster.leader() == Some(id));
-    let explanation = match subject {
+    match subject {
         Subject::Event(id) => {
             let broken = violations.iter().find(|violation| violation.event == id);
             let broken = broken.and_then(|found| violation::explain(cluster, violations, events, found));
@@ -168,6 +162,5 @@ pub(super) fn explain(
         }
         Subject::Term(_) => elections::explain(cluster, events),
         Subject::Vote(_) | Subject::Log(_) | Subject::Message(_) | Subject::Link(..) => None,
-    };
-    explanation.map(|explanation| add_other_remedy(cluster, explanation))
+    }
 }

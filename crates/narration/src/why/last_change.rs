@@ -70,19 +70,23 @@ fn latest(events: &[Event], wanted: impl Fn(&Event) -> bool) -> Option<&Event> {
     events.iter().rev().find(|event| wanted(event))
 }
 
-fn latest_note(events: &[Event], server: ServerId, wanted: impl Fn(&Note) -> bool) -> Option<&Event> {
+pub(super) fn latest_note(
+    events: &[Event],
+    server: ServerId,
+    wanted: impl Fn(&Note) -> bool,
+) -> Option<&Event> {
     latest(events, |event| event.notes().any(|(id, note)| id == server && wanted(note)))
 }
 
-fn changes_the_term(note: &Note) -> bool {
+pub(super) fn changes_the_term(note: &Note) -> bool {
     matches!(note, Note::ElectionStarted { .. } | Note::TermAdopted { .. })
 }
 
-fn is_a_vote(note: &Note) -> bool {
+pub(super) fn is_a_vote(note: &Note) -> bool {
     matches!(note, Note::ElectionStarted { .. } | Note::VoteGranted { pre: false, .. })
 }
 
-fn changes_the_role(note: &Note) -> bool {
+pub(super) fn changes_the_role(note: &Note) -> bool {
     matches!(
         note,
         Note::Elected { .. }
@@ -94,7 +98,7 @@ fn changes_the_role(note: &Note) -> bool {
     )
 }
 
-fn changes_the_log(note: &Note) -> bool {
+pub(super) fn changes_the_log(note: &Note) -> bool {
     matches!(
         note,
         Note::Appended { .. }

@@ -2,9 +2,9 @@
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
-    ChangeGoal, Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet,
-    can_save_change, has_left, is_removed, list_learners, may_lead, prospects, reaches_majority,
-    running_server, running_servers, would_win,
+    Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, can_save_change,
+    has_left, is_removed, list_learners, may_lead, prospects, reaches_majority, running_server,
+    running_servers, would_win,
 };
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
@@ -145,9 +145,26 @@ impl Reachability {
         (n > 0).then(|| phrase!("follows.learners", servers = Slot::list(&self.learners), n = n))
     }
 
-    /// Says that removing the crashed servers is no way out; `None` if the others would be a majority.
-    fn describe_lasting_loss(&self) -> Option<Phrase> {
-        (self.voters - self.down.len() < majority(self.voters)).then(|| phrase!("follows.no_removal"))
+    /// Adds that removing the crashed servers is no way out, unless the others would be a majority. If too many of them
+    /// can never start again, the only advice is a new cluster.
+    fn describe_lasting_loss(
+        &self,
+        cluster: &Cluster,
+        follows: &mut Vec<Phrase>,
+        advice: &mut Vec<Phrase>,
+        remedy: &mut Vec<Statement>,
+    ) {
+        let wiped: Vec<ServerId> =
+            self.down.iter().copied().filter(|id| is_lost_for_good(cluster, *id)).collect();
+        if self.voters - wiped.len() < majority(self.voters)
+            && (remedy.is_empty() || 2 * wiped.len() > self.voters)
+        {
+            follows.push(phrase!("helps.wiped", servers = Slot::list(&wiped), n = wiped.len()));
+            *advice = vec![phrase!("helps.new_cluster")];
+            remedy.clear();
+        } else if self.voters - self.down.len() < majority(self.voters) {
+            follows.push(phrase!("follows.no_removal"));
+        }
     }
 
     /// Returns a change of members that gives the leader a majority again, and that it can save; `None` if there is none.
@@ -188,15 +205,25 @@ impl Reachability {
     }
 }
 
+/// Returns whether a server can never start again, because its disk was wiped.
+fn is_lost_for_good(cluster: &Cluster, id: ServerId) -> bool {
+    cluster.machines[&id].disk.wiped && cluster.rules.keep(Rule::NewDiskNewServer)
+}
+
+/// Returns a change of members that gives the leader its majority back; `None` if it has one, or there is no such change.
+pub(crate) fn find_way_out(cluster: &Cluster) -> Option<Change> {
+    let leader = running_server(cluster, cluster.leader()?)?;
+    Reachability::of(cluster, leader.id).filter(|reach| !reach.has_majority())?.find_way_out(cluster, leader)
+}
+
 /// Returns the advice and the statements that bring the crashed servers in `down` back.
 ///
 /// A server whose disk was wiped gets only advice, because it can't start again while `Rule::NewDiskNewServer` is on. A
 /// failing disk is repaired before its server starts, or the server would crash again.
 fn restart(cluster: &Cluster, down: &[ServerId]) -> (Vec<Phrase>, Vec<Statement>) {
     let disk = |id: &ServerId| &cluster.machines[id].disk;
-    let (wiped, others): (Vec<ServerId>, Vec<ServerId>) = down
-        .iter()
-        .partition(|id| disk(id).wiped && cluster.rules.broken().all(|rule| rule != Rule::NewDiskNewServer));
+    let (wiped, others): (Vec<ServerId>, Vec<ServerId>) =
+        down.iter().partition(|id| is_lost_for_good(cluster, **id));
     let failing: Vec<ServerId> =
         others.iter().copied().filter(|id| disk(id).fault == Some(DiskFault::Fails)).collect();
     let advice = [
@@ -248,19 +275,14 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
     } else {
         follows.extend(describe_loyal_servers(cluster, id).filter(|_| newer.is_none()));
     }
-    let (mut advice, remedy) = reach.remedy(cluster);
+    let (mut advice, mut remedy) = reach.remedy(cluster);
     // Servers that are only cut off or paused may return, and a removal may then succeed.
     let is_beyond_repair = reach.voters - reach.down.len() < majority(reach.voters - 1)
         || reach.available.len() + reach.down.len() == reach.voters;
-    if let Some(change) = way_out {
+    if way_out.is_some() {
         follows.push(phrase!("follows.way_out"));
-        advice
-            .push(phrase!("helps.way_out", statement = ChangeGoal::Members(change).statement().to_string()));
     } else if is_beyond_repair && prospects::is_at_rest(server) && newer.is_none() {
-        follows.extend(reach.describe_lasting_loss());
-    }
-    if let Some(leader) = newer.filter(|_| reach.is_cut_off() && words::is_member(cluster, id)) {
-        advice.push(phrase!("helps.follows", s = id, leader = leader));
+        reach.describe_lasting_loss(cluster, &mut follows, &mut advice, &mut remedy);
     }
     Some(
         Sentences { cause: reach.causes(), consequence: follows, advice }.explain(reach.root_cause(), remedy),
@@ -357,8 +379,10 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
         ),
     }];
     follows.extend(best.describe_learners());
-    follows.extend(best.describe_lasting_loss().filter(|_| is_hopeless));
-    let (advice, remedy) = best.remedy(cluster);
+    let (mut advice, mut remedy) = best.remedy(cluster);
+    if is_hopeless {
+        best.describe_lasting_loss(cluster, &mut follows, &mut advice, &mut remedy);
+    }
     Some(Sentences { cause: best.causes(), consequence: follows, advice }.explain(best.root_cause(), remedy))
 }
 

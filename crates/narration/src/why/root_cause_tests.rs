@@ -183,7 +183,7 @@ fn repeated_elections_come_from_a_cut_link_a_short_timeout_or_losses() {
     );
     let short = Run::from_script("set heartbeat=400ms\nrun 5s").trouble().expect("leaders come and go");
     assert_eq!(short.root_cause, RootCause::ShortTimeout);
-    assert!(short.cause.contains("sends a heartbeat every 400 ms"), "{}", short.cause);
+    assert!(short.cause.contains("Heartbeats come every 400 ms"), "{}", short.cause);
     let never = Run::from_script("set latency=200ms\nrun 5s").trouble().expect("nobody is elected");
     assert!(never.cause.starts_with("No election can be won"), "{}", never.cause);
     let lossy = Run::from_script("cluster 5\nset loss=60%\nrun 5s").trouble().expect("leaders come and go");
@@ -409,13 +409,9 @@ fn total_loss_is_named_at_once() {
 #[test]
 fn a_leader_that_cannot_hear_is_cured_by_checkquorum_too() {
     let deaf = format!("{ELECT_S1}cut S2 -> S1\ncut S3 -> S1\nrun 1s\n");
-    assert!(
-        Run::from_script(&deaf)
-            .trouble()
-            .unwrap()
-            .advice
-            .contains("`set prevote=on stickiness=on checkquorum=on`")
-    );
+    let run = Run::from_script(&deaf);
+    let settings = super::other_remedy(&run.checked().cluster, &run.trouble().unwrap().remedy);
+    assert_eq!(settings.unwrap().to_string(), "set prevote=on stickiness=on checkquorum=on");
     let cured = Run::from_script(&format!(
         "{deaf}set prevote=on stickiness=on checkquorum=on\nrun 1s\nSET x 1\nrun 2s\nexpect S2 holds x=1"
     ));

@@ -2,38 +2,59 @@
 //! entry of its own term, or clients that stop waiting too soon.
 
 use super::explanation::{Explanation, RootCause, Sentences};
+use crate::facts::lasting_leader;
 use crate::facts::prospects::{self, Doubt};
 use crate::raft::Micros;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
-use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
+use crate::sim::statement::{ClientId, Ends, Operation, ReadMode, Statement};
 use crate::store::Command;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::span;
 
 /// Returns the statements that set the random loss of messages to zero on all links; empty if no link has such loss.
 #[doc(hidden)] // internal
 pub fn stop_loss(cluster: &Cluster) -> Vec<Statement> {
     let none = || vec![Setting::Loss(Share(0))];
-    let lossy = cluster.network.own_settings().filter(|(_, link)| link.loss.0 > 0);
     let common = (cluster.settings.link.loss.0 > 0).then(|| Statement::Set(none()));
-    common.into_iter().chain(lossy.map(|(ends, _)| Statement::Link(ends, none()))).collect()
+    common
+        .into_iter()
+        .chain(list_lossy_links(cluster).into_iter().map(|ends| Statement::Link(ends, none())))
+        .collect()
+}
+
+/// Returns the links whose own settings lose messages. A link that does so in both directions is listed once.
+fn list_lossy_links(cluster: &Cluster) -> Vec<Ends> {
+    let is_lossy = |from, to| cluster.network.link_settings(from, to).is_some_and(|link| link.loss.0 > 0);
+    let directions = cluster.network.own_settings().filter(|(_, link)| link.loss.0 > 0);
+    let links = directions.map(|(ends, _)| Ends { both: is_lossy(ends.to, ends.from), ..ends });
+    links.filter(|ends| !ends.both || ends.from < ends.to).collect()
+}
+
+/// Returns the advice that describes the statements of [`stop_loss`].
+pub(super) fn advise_against_loss(cluster: &Cluster) -> Phrase {
+    if list_lossy_links(cluster).is_empty() {
+        return phrase!("helps.no_loss");
+    }
+    phrase!(
+        "helps.no_loss.links",
+        statements = Slot::list(stop_loss(cluster).iter().map(|it| format!("`{it}`")))
+    )
 }
 
 /// Explains a network that loses messages; `None` if it loses none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain_loss(cluster: &Cluster) -> Option<Explanation> {
+    let lasts = lasting_leader(cluster)
+        .map(|(s, since)| phrase!("follows.loss.lasts", s = s, time = span(cluster.now - since)));
     let (cause, consequence) = match Doubt::of(cluster)? {
-        Doubt::TotalLoss => (phrase!("story.loss.all"), phrase!("follows.loss.all")),
-        Doubt::Loss => (phrase!("story.loss"), phrase!("follows.loss")),
+        Doubt::TotalLoss => (phrase!("story.loss.all"), vec![phrase!("follows.loss.all")]),
+        Doubt::Loss => (phrase!("story.loss"), lasts.into_iter().chain([phrase!("follows.loss")]).collect()),
         Doubt::Held | Doubt::Disk(_) | Doubt::Timing | Doubt::SlowLinks | Doubt::FullLog => return None,
     };
-    let advice = vec![phrase!("helps.no_loss")];
-    Some(
-        Sentences { cause: vec![cause], consequence: vec![consequence], advice }
-            .explain(RootCause::Loss, stop_loss(cluster)),
-    )
+    let advice = vec![advise_against_loss(cluster)];
+    Some(Sentences { cause: vec![cause], consequence, advice }.explain(RootCause::Loss, stop_loss(cluster)))
 }
 
 /// Explains a leader whose older entries or reads wait for an entry of its own term; `None` if there is none.

@@ -70,7 +70,12 @@ fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Expla
     let consequence = match newest == s {
         true => phrase!("follows.read.leader", s = s),
         false if still_leads(before, s) => {
-            phrase!("follows.read.deposed", s = s, leader = newest, at = words::format_time(elected.at))
+            phrase!(
+                "follows.read.deposed",
+                s = s,
+                leader = newest,
+                at = words::format_rounded_time(elected.at)
+            )
         }
         false => phrase!("follows.read.behind", s = s, leader = newest),
     };

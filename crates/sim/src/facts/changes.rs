@@ -1,8 +1,6 @@
 //! Finds the changes of members and the handovers that leaders have accepted, and judges whether they can succeed.
 
-use super::{
-    ChangeFailure, ChangeGoal, ChangeRequest, ChangeState, ProcessState, are_majority, running_server,
-};
+use super::{ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState, are_majority};
 use crate::raft::ServerId;
 use crate::raft::configuration::Configuration;
 use crate::raft::membership::Change;
@@ -88,15 +86,6 @@ pub fn has_majority_for(cluster: &Cluster, leader: &Server, change: &Change) -> 
     are_majority(&new, answers) && (!needs_old || are_majority(old, answers))
 }
 
-/// Why a server can't do its part in a change: catch up in order to join, or take over as the leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ChangeObstacle {
-    Off(ServerId),
-    Paused(ServerId),
-    /// Its link with the leader is cut, in at least one direction.
-    Cut(ServerId),
-}
-
 impl ChangeObstacle {
     /// Returns what holds a change up now, or what would make a change that was too slow fail again. `None` for a change
     /// in any other state, and if its servers are in order.
@@ -112,24 +101,7 @@ impl ChangeObstacle {
                 return None;
             }
         };
-        let members = running_server(cluster, leader)?.configuration();
-        let needed: Vec<ServerId> = match &request.goal {
-            ChangeGoal::Members(Change::Add { server, .. } | Change::Promote(server)) => vec![*server],
-            ChangeGoal::Members(Change::Reconfigure(voters)) => {
-                voters.difference(&members.voters).copied().collect()
-            }
-            ChangeGoal::Members(Change::Demote(_) | Change::Remove(_)) => Vec::new(),
-            ChangeGoal::Handover(to) => vec![*to],
-        };
-        needed.into_iter().filter(|id| members.contains(*id)).find_map(|id| {
-            match ProcessState::of(cluster.machines.get(&id)?) {
-                ProcessState::Crashed => Some(ChangeObstacle::Off(id)),
-                ProcessState::Paused => Some(ChangeObstacle::Paused(id)),
-                ProcessState::Running | ProcessState::Blocked => {
-                    (!cluster.can_talk(leader, id)).then_some(ChangeObstacle::Cut(id))
-                }
-            }
-        })
+        cluster.find_obstacle(&request.goal, leader)
     }
 
     /// Returns the statement that ends the obstacle; `None` if the server can't start, because its disk was wiped.

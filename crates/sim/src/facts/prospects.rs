@@ -3,7 +3,7 @@
 //! The predictions are cautious: when in doubt, they say neither that a write will succeed nor that it will fail.
 //! `story::audit` tests them by playing on in a copy of the cluster.
 
-use super::{are_majority, has_slow_disk, is_member, log_of, running_servers, would_win};
+use super::{Timing, are_majority, has_slow_disk, is_member, log_of, running_servers, would_win};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::options::Changes;
@@ -13,9 +13,9 @@ use crate::raft::{Index, Micros, ServerId};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::sim::settings::{LinkSettings, Settings, Share};
+use crate::sim::settings::{Settings, Share};
 
-/// The `Share` that means 100 %: all messages of a link, or the normal speed of a clock.
+/// The `Share` that means 100 % of the messages of a link.
 const WHOLE: Share = Share(1_000_000);
 
 /// A reason why the future can't be predicted: a condition under which chance or the user decides what happens next.
@@ -46,7 +46,7 @@ impl Doubt {
         let (common, server) = (&cluster.settings.link, &cluster.settings.server);
         let links = || cluster.network.own_settings().map(|(_, link)| link);
         let is_full = |machine: &Machine| server.max_uncommitted <= log_of(machine).last_index().0 + 1;
-        let fsync = cluster.settings.fsync.1;
+        let timing = Timing::of(cluster);
         Some(match cluster.machines.iter().find(|(_, machine)| has_bad_disk(cluster, machine)) {
             _ if links().chain([common]).all(|link| link.loss >= WHOLE) => Doubt::TotalLoss,
             _ if links().chain([common]).any(|link| link.loss.0 > 0) => Doubt::Loss,
@@ -55,15 +55,13 @@ impl Doubt {
             // In a replay of real servers, the settings don't show the real delays of network and disks, so skip the
             // remaining checks.
             None if cluster.is_replay() => return None,
-            None if !is_in_time(cluster, common, fsync)
-                || cluster.machines.values().any(|it| is_far_off(cluster, it)) =>
-            {
+            None if !timing.is_sound() || cluster.machines.values().any(|it| is_far_off(cluster, it)) => {
                 Doubt::Timing
             }
             None if !server.noop && server.max_uncommitted > 0 && cluster.machines.values().any(is_full) => {
                 Doubt::FullLog
             }
-            None if !links().all(|link| is_in_time(cluster, link, fsync)) => Doubt::SlowLinks,
+            None if !links().all(|link| timing.on_link(link).is_sound()) => Doubt::SlowLinks,
             None => return None,
         })
     }
@@ -71,22 +69,10 @@ impl Doubt {
 
 /// Returns whether a server is up, and its disk is faulty or so slow that the server may miss an election.
 pub fn has_bad_disk(cluster: &Cluster, machine: &Machine) -> bool {
-    let is_slow =
-        machine.disk.own.is_some_and(|(_, longest)| !is_in_time(cluster, &cluster.settings.link, longest));
+    let is_slow = machine.disk.own.is_some_and(|(shortest, longest)| {
+        !Timing { write_time: (shortest.0, longest.0), ..Timing::of(cluster) }.is_sound()
+    });
     machine.host.is_some() && (machine.disk.fault.is_some() || is_slow && has_slow_disk(cluster, machine))
-}
-
-/// Returns whether, with this link and this disk delay, heartbeats and votes always arrive before an election timer
-/// runs out, and the range of election timeouts is wide enough to end a split vote.
-fn is_in_time(cluster: &Cluster, link: &LinkSettings, fsync: Micros) -> bool {
-    let options = &cluster.settings.server;
-    let rates = || cluster.machines.values().map(|machine| u64::from(machine.clock.rate.0).max(1));
-    let scale = |span: Micros, rate: Option<u64>| span.0.saturating_mul(WHOLE.0.into()) / rate.unwrap_or(1);
-    let (shortest, heartbeat) =
-        (scale(options.election_timeout.0, rates().max()), scale(options.heartbeat, rates().min()));
-    let (hop, spread) =
-        (link.latency.1.0 + fsync.0, options.election_timeout.1.0 - options.election_timeout.0.0);
-    cluster.machines.len() == 1 || heartbeat + hop < shortest && 2 * hop < shortest && hop < spread
 }
 
 /// Returns whether a server's timer is due more than twice the longest election timeout from now. That happens after
@@ -203,9 +189,10 @@ pub fn can_elect(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool
 /// Returns whether the only doubt is `Doubt::SlowLinks`, and `leader` reaches a majority without using the slow links.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {
+    let timing = Timing::of(cluster);
     let is_fast = |from: ServerId, to: ServerId| {
         let own = cluster.network.link_settings(from.into(), to.into());
-        own.is_none_or(|link| is_in_time(cluster, link, cluster.settings.fsync.1))
+        own.is_none_or(|link| timing.on_link(link).is_sound())
     };
     let answers = |id| cluster.can_talk(leader, id) && is_fast(leader, id) && is_fast(id, leader);
     Doubt::of(cluster) == Some(Doubt::SlowLinks)

@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
-use crate::raft::ServerId;
 use crate::raft::configuration::Configuration;
 use crate::raft::progress::Leader;
 use crate::raft::server::{Role, Server};
+use crate::raft::{ServerId, Time};
 use crate::sim::client::Client;
 use crate::sim::cluster::Cluster;
 
@@ -52,4 +52,17 @@ pub fn list_learners(cluster: &Cluster) -> Vec<ServerId> {
 pub fn is_serving(cluster: &Cluster, server: ServerId, client: &Client) -> bool {
     let host = cluster.machines.get(&server).and_then(|machine| machine.host.as_ref());
     host.zip(client.open.as_ref()).is_some_and(|(host, call)| host.is_serving(client.id.0, call.sequence))
+}
+
+/// Returns the winner of the latest election, even if it no longer leads; `None` before the first.
+pub fn latest_winner(cluster: &Cluster) -> Option<ServerId> {
+    cluster.leaders.last().map(|leader| leader.server)
+}
+
+/// Returns the leader and the time of its election, if it has led for twice the longest election timeout.
+pub fn lasting_leader(cluster: &Cluster) -> Option<(ServerId, Time)> {
+    let id = cluster.leader()?;
+    let elected_at = cluster.leaders.iter().rfind(|it| it.server == id).map_or(Time(0), |it| it.elected.0);
+    let longest = cluster.settings.server.election_timeout.1;
+    (elected_at + longest + longest <= cluster.now).then_some((id, elected_at))
 }

@@ -1,15 +1,13 @@
 //! The progress of a server in a change of members, and which servers disturb a leader.
 
-use super::{configuration, is_member, log_of, running_server, running_servers};
+use super::{configuration, is_member, log_of, recent_changes, running_server, running_servers};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::raft::server::Server;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-
-/// Maximum number of new leaders after which a removal still counts as the latest news.
-const MAX_LEADERS_SINCE_REMOVAL: usize = 3;
+use crate::sim::statement::Party;
 
 /// Whether a server belongs to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +58,17 @@ pub fn seated_servers(cluster: &Cluster) -> impl Iterator<Item = ServerId> {
     cluster.machines.keys().copied().filter(|id| !has_left(cluster, *id))
 }
 
+/// Returns the cut directions of all links, except the links of servers that have left. A `partition` cuts those too.
+pub fn list_cuts(cluster: &Cluster) -> impl Iterator<Item = (Party, Party)> {
+    let is_gone = |party: Party| matches!(party, Party::Server(id) if has_left(cluster, id));
+    cluster.network.cuts().filter(move |(from, to)| !is_gone(*from) && !is_gone(*to))
+}
+
+/// Returns whether [`list_cuts`] has any.
+pub fn has_cuts(cluster: &Cluster) -> bool {
+    list_cuts(cluster).next().is_some()
+}
+
 /// Returns whether a server was started to join, and has no entry of the cluster's log that lets it in.
 pub fn has_failed_to_join(cluster: &Cluster, id: ServerId) -> bool {
     let (Some(machine), Some(newest)) = (cluster.machines.get(&id), newest_machine(cluster)) else {
@@ -76,9 +85,17 @@ pub fn first_with(cluster: &Cluster, wanted: Standing) -> Option<ServerId> {
     cluster.machines.keys().copied().find(|id| standing(cluster, *id) == wanted)
 }
 
-/// Returns the server that the leader's latest entry removed, apart from the entries that begin a term.
+/// Returns the server whose removal is still news: it is recent, and neither a write nor an election has followed, except
+/// the election that replaces a leader that has removed itself.
 pub fn just_removed(cluster: &Cluster, leader: &Server) -> Option<ServerId> {
-    let mut latest = leader.log.iter().rev().take(MAX_LEADERS_SINCE_REMOVAL + 1);
+    let longest = cluster.settings.server.election_timeout.1;
+    let request =
+        recent_changes(cluster).next().filter(|it| cluster.now < it.updated_at + longest + longest)?;
+    let elections = cluster.leaders.iter().filter(|it| it.elected.0 > request.updated_at).count();
+    if elections > usize::from(is_removed(cluster, request.leader)) {
+        return None;
+    }
+    let mut latest = leader.log.iter().rev().take(2);
     let (index, _) = latest.find(|(_, entry)| entry.payload != Payload::Noop)?;
     let is_removed = |id: &ServerId| {
         standing(cluster, *id) == Standing::Removed

@@ -16,6 +16,7 @@ use super::text::{self, Word};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Party, Statement};
+use crate::words::is_member;
 
 /// The servers and clients that exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,11 +42,25 @@ impl Names {
 
     /// Reports the first unknown name in the line. `source` is the line's text.
     pub fn check(&self, line: &Line, source: &str) -> Result<(), Error> {
+        self.check_and_list(line, source, &|| self.clone())
+    }
+
+    /// Like [`Names::check`], but the error doesn't list the servers that were removed from the `cluster`.
+    #[doc(hidden)] // internal
+    pub fn check_in(&self, cluster: &Cluster, line: &Line, source: &str) -> Result<(), Error> {
+        self.check_and_list(line, source, &|| {
+            let mut members = self.clone();
+            members.servers.retain(|id| !cluster.machines.contains_key(id) || is_member(cluster, *id));
+            members
+        })
+    }
+
+    fn check_and_list(&self, line: &Line, source: &str, listed: &dyn Fn() -> Names) -> Result<(), Error> {
         let mut named = NamedParties::default();
         named.line(line);
         let unknown = named.needed.iter().find(|party| !self.has(**party));
         unknown.map_or(Ok(()), |party| {
-            Err(Error::new(find_in_line(*party, line, source), self.unknown_name_message(*party))
+            Err(Error::new(find_in_line(*party, line, source), listed().unknown_name_message(*party))
                 .of_content())
         })
     }

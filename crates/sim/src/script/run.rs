@@ -169,7 +169,7 @@ impl Runner<'_> {
         // Names cannot be checked during the set-up, because a later line may add servers.
         let is_known = self.session.has_begun() || self.refusal_is_expected(index);
         let line = match line {
-            Ok(line) if is_known => self.session.names().check(line, text).map(|()| line),
+            Ok(line) if is_known => self.session.check_names(line, text).map(|()| line),
             Ok(line) => Ok(line),
             Err(error) => Err(error.clone()),
         };

@@ -69,6 +69,15 @@ impl Session {
         !line.is_set_up() && (self.has_begun() || !line.sets())
     }
 
+    /// Reports the first unknown name in a line. `source` is the line's text.
+    #[doc(hidden)] // internal
+    pub fn check_names(&self, line: &Line, source: &str) -> Result<(), super::error::Error> {
+        match &self.watched {
+            Some(watched) => self.names().check_in(&watched.cluster, line, source),
+            None => self.names().check(line, source),
+        }
+    }
+
     /// Returns the servers and clients that exist.
     pub fn names(&self) -> Names {
         let built = self.watched.as_ref().map(|watched| Names::of(&watched.cluster));

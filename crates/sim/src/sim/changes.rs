@@ -34,6 +34,10 @@ pub struct ChangeRequest {
     /// Why the leader has given a handover up; `None` if it hasn't. The handover stays open while the leader's order
     /// can still take effect.
     pub given_up: Option<ChangeFailure>,
+    /// What was wrong with a needed server when the leader ran out of time, or when a learner's entry was committed.
+    /// Later faults and repairs don't change it.
+    pub obstacle: Option<ChangeObstacle>,
+    admission: Admission,
     pub state: ChangeState,
     /// When `state` last changed.
     pub updated_at: Time,
@@ -73,6 +77,24 @@ pub enum ChangeFailure {
     TakenBack,
 }
 
+/// Why a server can't do its part in a change: catch up in order to join, or take over as the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangeObstacle {
+    Off(ServerId),
+    Paused(ServerId),
+    /// Its link with the leader is cut, in at least one direction.
+    Cut(ServerId),
+}
+
+/// What became of the entry that makes an added server a learner. A later leader may commit it after the change has failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Admission {
+    /// There is no such entry, or it was overruled.
+    None,
+    Open(Index, Term),
+    Committed,
+}
+
 /// The entries that the leader has appended for a change of members.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct ChangeEntries {
@@ -110,6 +132,8 @@ impl Cluster {
             term,
             entries: ChangeEntries::default(),
             given_up: None,
+            obstacle: None,
+            admission: Admission::None,
             state: ChangeState::Preparing,
             updated_at: self.now,
         });
@@ -119,6 +143,10 @@ impl Cluster {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn update_changes(&mut self, event: &Event) {
         for position in 0..self.changes.len() {
+            let admission = self.changes[position].judge_admission(self, event);
+            if admission != self.changes[position].admission {
+                Arc::make_mut(&mut self.changes)[position].admission = admission;
+            }
             let request = &self.changes[position];
             if !request.state.is_open() {
                 continue;
@@ -136,17 +164,79 @@ impl Cluster {
                 }
             };
             if state != request.state || entries != request.entries || given_up != request.given_up {
+                let too_slow = ChangeFailure::TooSlow;
+                let adds_learner =
+                    matches!(request.goal, ChangeGoal::Members(Change::Add { learner: true, .. }));
+                let is_decided = given_up == Some(too_slow)
+                    || state == ChangeState::NotDone(too_slow)
+                    || state == ChangeState::Done && adds_learner;
+                let obstacle = match is_decided && request.given_up.is_none() {
+                    true => self.find_obstacle(&request.goal, request.leader),
+                    false => request.obstacle,
+                };
                 let request = &mut Arc::make_mut(&mut self.changes)[position];
                 request.entries = entries;
                 request.given_up = given_up;
+                request.obstacle = obstacle;
                 request.state = state;
                 request.updated_at = event.at;
             }
         }
     }
+
+    /// Returns what keeps a server from doing its part in a change under this leader now; `None` if nothing does.
+    pub(crate) fn find_obstacle(&self, goal: &ChangeGoal, leader: ServerId) -> Option<ChangeObstacle> {
+        let members =
+            self.machines.get(&leader).filter(|it| it.is_running())?.host.as_ref()?.server.configuration();
+        let needed: Vec<ServerId> = match goal {
+            ChangeGoal::Members(Change::Add { server, .. } | Change::Promote(server)) => vec![*server],
+            ChangeGoal::Members(Change::Reconfigure(voters)) => {
+                voters.difference(&members.voters).copied().collect()
+            }
+            ChangeGoal::Members(Change::Demote(_) | Change::Remove(_)) => Vec::new(),
+            ChangeGoal::Handover(to) => vec![*to],
+        };
+        needed.into_iter().filter(|id| members.contains(*id)).find_map(|id| match self.machines.get(&id)? {
+            machine if machine.host.is_none() => Some(ChangeObstacle::Off(id)),
+            machine if machine.paused => Some(ChangeObstacle::Paused(id)),
+            _ => (!self.can_talk(leader, id)).then_some(ChangeObstacle::Cut(id)),
+        })
+    }
 }
 
 impl ChangeRequest {
+    /// Returns whether the change adds a server that has become a learner; `None` while that isn't decided.
+    pub fn has_admitted_learner(&self) -> Option<bool> {
+        match self.admission {
+            Admission::None => Some(false),
+            Admission::Open(..) => None,
+            Admission::Committed => Some(true),
+        }
+    }
+
+    fn judge_admission(&self, cluster: &Cluster, event: &Event) -> Admission {
+        let found = (event.id == self.event).then(|| self.find_admission(cluster)).flatten();
+        let admission = found.unwrap_or(self.admission);
+        let Admission::Open(index, term) = admission else { return admission };
+        match cluster.judge_entry(index, term) {
+            Commitment::Committed => Admission::Committed,
+            Commitment::Open => admission,
+            Commitment::Overruled => Admission::None,
+        }
+    }
+
+    /// Returns the state of the leader's latest configuration; `None` unless the added server is a learner in it.
+    fn find_admission(&self, cluster: &Cluster) -> Option<Admission> {
+        let ChangeGoal::Members(Change::Add { server, .. }) = &self.goal else { return None };
+        let leader = &cluster.machines.get(&self.leader)?.host.as_ref()?.server;
+        leader.configuration().learners.get(server)?;
+        let index = leader.configuration_index();
+        Some(match index <= leader.commit_index {
+            true => Admission::Committed,
+            false => Admission::Open(index, leader.log.term(index)?),
+        })
+    }
+
     fn leaders_notes<'a>(&self, event: &'a Event) -> impl Iterator<Item = &'a Note> {
         event.notes().filter(|(id, _)| *id == self.leader).map(|(_, note)| note)
     }

@@ -53,6 +53,11 @@ pub fn format_time(time: Time) -> String {
     }
 }
 
+/// Formats a time in whole milliseconds, as the page's clock does: `1.862 s`.
+pub fn format_rounded_time(time: Time) -> String {
+    format_time(Time(time.0 - time.0 % 1_000))
+}
+
 /// Formats a duration, rounded: `850 µs`, `41 ms`, `1.5 s`.
 pub fn span(span: Micros) -> String {
     match span.0 {

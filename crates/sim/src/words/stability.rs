@@ -5,6 +5,7 @@
 use super::grammar::{format_percent, span};
 use super::language::{Phrase, phrase};
 use crate::facts::prospects::time_beyond_client_timeout;
+use crate::facts::{Timing, list_clock_rates};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Reads, Settings, Share};
@@ -29,9 +30,8 @@ const SPLIT_WARNING_CHANCE: u64 = MILLION / 4 * 3;
 
 /// Returns the warnings about a cluster's current settings, grave ones first.
 pub fn concerns(cluster: &Cluster) -> Vec<Concern> {
-    let voters = super::configuration(cluster).map_or(cluster.machines.len(), |of| of.voters.len());
-    let clocks: Vec<_> = cluster.machines.iter().map(|(id, machine)| (*id, machine.clock.rate)).collect();
-    concerns_for_settings(&cluster.settings, voters, &clocks)
+    let clocks = list_clock_rates(cluster);
+    concerns_for_settings(&cluster.settings, clocks.len(), &clocks)
 }
 
 /// Like [`concerns`], for the given settings, number of voters and clock speeds.
@@ -43,12 +43,12 @@ pub fn concerns_for_settings(
     if voters < 2 || !settings.timers {
         return Vec::new();
     }
-    let timing = Timing::of(settings, voters as u64, clocks);
+    let timing = Timing::of_settings(settings, voters, clocks);
     let all = [
         check_heartbeat(&timing),
         check_vote_time(&timing),
         check_timeout_spread(&timing),
-        check_loss(&timing),
+        check_loss(&timing, settings.link.loss.0.into()),
         check_lease_clocks(settings, clocks),
         check_lease_length(settings, &timing),
         check_client_timeout(settings),
@@ -58,43 +58,18 @@ pub fn concerns_for_settings(
     found
 }
 
-/// The settings that affect stability, in microseconds of simulated time and adjusted for clock speeds.
-struct Timing {
-    voters: u64,
-    /// The shortest and the longest election timeout.
-    timeout: (u64, u64),
-    heartbeat: u64,
-    latency: (u64, u64),
-    write_time: (u64, u64),
-    loss: u64,
-    /// The clock that is furthest from normal speed; `None` if all are normal.
-    most_skewed_clock: Option<(ServerId, Share)>,
+/// Returns the first grave warning about a timing; `None` if a leader lasts with it.
+pub fn describe_timing(timing: &Timing) -> Option<String> {
+    let concern =
+        check_heartbeat(timing).or_else(|| check_vote_time(timing)).or_else(|| check_timeout_spread(timing));
+    concern.filter(|_| !timing.is_sound()).map(|concern| concern.text)
 }
 
-impl Timing {
-    fn of(settings: &Settings, voters: u64, clocks: &[(ServerId, Share)]) -> Timing {
-        let rate = |clock: &(ServerId, Share)| u64::from(clock.1.0).max(1);
-        let slowest = clocks.iter().map(rate).min().unwrap_or(MILLION);
-        let fastest = clocks.iter().map(rate).max().unwrap_or(MILLION);
-        let off = |clock: &&(ServerId, Share)| rate(clock).abs_diff(MILLION);
-        let (low, high) = settings.server.election_timeout;
-        Timing {
-            voters,
-            timeout: (low.0 * MILLION / fastest, high.0 * MILLION / slowest),
-            heartbeat: settings.server.heartbeat.0 * MILLION / slowest,
-            latency: (settings.link.latency.0.0, settings.link.latency.1.0),
-            write_time: (settings.fsync.0.0, settings.fsync.1.0),
-            loss: settings.link.loss.0.into(),
-            most_skewed_clock: clocks.iter().max_by_key(off).copied().filter(|clock| rate(clock) != MILLION),
-        }
-    }
-
-    /// Returns a clause that names the wrong clock, or an empty string.
-    fn clock_clause(&self) -> String {
-        self.most_skewed_clock.map_or_else(String::new, |(id, rate)| {
-            phrase!("settings.clock", s = id, rate = format_percent(rate.0.into())).to_string()
-        })
-    }
+/// Returns a clause that names the wrong clock, or an empty string.
+fn name_wrong_clock(timing: &Timing) -> String {
+    timing.most_skewed_clock.map_or_else(String::new, |(id, rate)| {
+        phrase!("settings.clock", s = id, rate = format_percent(rate.0.into())).to_string()
+    })
 }
 
 fn serious_concern(text: Phrase) -> Option<Concern> {
@@ -111,21 +86,22 @@ fn format_duration(micros: u64) -> String {
 
 /// A heartbeat must come before the shortest election timer runs out.
 fn check_heartbeat(timing: &Timing) -> Option<Concern> {
-    let (low, apart) = (timing.timeout.0, timing.heartbeat + timing.latency.1 - timing.latency.0);
+    let low = timing.timeout.0;
     if timing.heartbeat >= low {
         return serious_concern(phrase!(
             "settings.heartbeat",
             heartbeat = format_duration(timing.heartbeat),
             timeout = format_duration(low),
-            clock = timing.clock_clause()
+            clock = name_wrong_clock(timing)
         ));
     }
-    if apart >= low {
-        return minor_concern(phrase!(
+    // Late votes have the same cause, and do more harm.
+    if timing.has_late_heartbeats() && !timing.has_late_votes() {
+        return serious_concern(phrase!(
             "settings.heartbeat.apart",
-            apart = format_duration(apart),
+            apart = format_duration(timing.heartbeat_gap()),
             heartbeat = format_duration(timing.heartbeat),
-            hops = format_duration(timing.latency.1 - timing.latency.0),
+            hops = format_duration(timing.heartbeat_gap() - timing.heartbeat),
             timeout = format_duration(low)
         ));
     }
@@ -134,9 +110,7 @@ fn check_heartbeat(timing: &Timing) -> Option<Concern> {
 
 /// Votes must be back before the candidate's own timer runs out.
 fn check_vote_time(timing: &Timing) -> Option<Concern> {
-    let round = |hop: u64, write: u64| 2 * (hop + write);
-    let (fastest, slowest) =
-        (round(timing.latency.0, timing.write_time.0), round(timing.latency.1, timing.write_time.1));
+    let fastest = 2 * (timing.latency.0 + timing.write_time.0);
     if fastest >= timing.timeout.1 {
         return serious_concern(phrase!(
             "settings.vote.never",
@@ -144,10 +118,10 @@ fn check_vote_time(timing: &Timing) -> Option<Concern> {
             timeout = format_duration(timing.timeout.1)
         ));
     }
-    if slowest >= timing.timeout.0 {
+    if timing.has_late_votes() {
         return serious_concern(phrase!(
             "settings.vote.late",
-            most = format_duration(slowest),
+            most = format_duration(2 * timing.longest_hop()),
             timeout = format_duration(timing.timeout.0)
         ));
     }
@@ -156,16 +130,12 @@ fn check_vote_time(timing: &Timing) -> Option<Concern> {
 
 /// Election timeouts must vary by more than the time a request for votes takes to arrive.
 fn check_timeout_spread(timing: &Timing) -> Option<Concern> {
-    // With two voters, only one is left after the leader fails, so the vote cannot be split.
-    if timing.voters < 3 {
-        return None;
-    }
-    let (spread, request_time) =
-        (timing.timeout.1 - timing.timeout.0, timing.latency.1 + timing.write_time.1);
+    let spread = timing.spread;
+    let request_time = timing.longest_hop();
     if spread == 0 {
         return serious_concern(phrase!("settings.spread.none"));
     }
-    if spread <= request_time {
+    if timing.has_narrow_spread() {
         return serious_concern(phrase!(
             "settings.spread",
             spread = format_duration(spread),
@@ -173,14 +143,14 @@ fn check_timeout_spread(timing: &Timing) -> Option<Concern> {
         ));
     }
     // The probability that the second of n random timers fires within h of the first is 1 − (1 − h/range)ⁿ.
-    let apart = power((spread - request_time) * BILLION / spread, timing.voters - 1);
+    let apart = power((spread - request_time) * BILLION / spread, timing.servers - 1);
     let chance = MILLION - apart / (BILLION / MILLION);
     (chance >= SPLIT_WARNING_CHANCE).then(|| Concern {
         grave: false,
         text: phrase!(
             "settings.spread.second",
             chance = format_percent(chance),
-            voters = timing.voters,
+            voters = timing.servers,
             spread = format_duration(spread),
             heard = format_duration(request_time)
         )
@@ -189,27 +159,27 @@ fn check_timeout_spread(timing: &Timing) -> Option<Concern> {
 }
 
 /// Losing all heartbeats of one election timeout must be rare.
-fn check_loss(timing: &Timing) -> Option<Concern> {
-    if timing.loss >= MILLION {
+fn check_loss(timing: &Timing, loss: u64) -> Option<Concern> {
+    if loss >= MILLION {
         return serious_concern(phrase!("settings.loss.all"));
     }
     let (low, high) = timing.timeout;
     let rows = |timeout: u64| (timeout / timing.heartbeat.max(1)).clamp(1, 64);
-    let all_lost = |row: u64| power(timing.loss * (BILLION / MILLION), row);
+    let all_lost = |row: u64| power(loss * (BILLION / MILLION), row);
     // The number of timeouts, spread over the configured range, that are averaged.
     const SAMPLE_COUNT: u64 = 16;
     let drawn = (0..SAMPLE_COUNT).map(|draw| all_lost(rows(low + (high - low) * draw / (SAMPLE_COUNT - 1))));
-    let chance = drawn.sum::<u64>() / SAMPLE_COUNT * (timing.voters - 1);
+    let chance = drawn.sum::<u64>() / SAMPLE_COUNT * (timing.servers - 1);
     let stays = u128::from(timing.heartbeat) * u128::from(BILLION) / u128::from(chance.max(1));
     let stays = u64::try_from(stays).unwrap_or(u64::MAX);
     (stays < 10 * MIN_STABLE_TIMEOUTS * high).then(|| Concern {
         grave: stays < MIN_STABLE_TIMEOUTS * high,
         text: phrase!(
             "settings.loss",
-            loss = format_percent(timing.loss),
+            loss = format_percent(loss),
             row = rows(low),
             chance = format_percent(all_lost(rows(low)) / (BILLION / MILLION)),
-            followers = timing.voters - 1,
+            followers = timing.servers - 1,
             stays = format_duration(stays)
         )
         .to_string(),
@@ -309,8 +279,8 @@ mod tests {
         );
         check(
             "heartbeat=147ms",
-            false,
-            "Heartbeats may arrive 152 ms apart (they are sent every 147 ms, and latency varies by 5 ms)",
+            true,
+            "Heartbeats may arrive 155 ms apart (they are sent every 147 ms, and their delay varies by 8 ms)",
         );
     }
 
@@ -334,8 +304,6 @@ mod tests {
             false,
             "In 83% of elections among 5 servers, a second candidate",
         );
-        // Two voters cannot split the vote after the leader fails.
-        assert_eq!(concerns_for_settings(&settings_with("election-timeout=300ms"), 2, &[]), []);
     }
 
     #[test]

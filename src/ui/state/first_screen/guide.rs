@@ -9,17 +9,15 @@ use std::rc::Rc;
 
 use crate::raft::{ServerId, Time};
 use crate::recording::Player;
-use crate::recording::link::locks::Lock;
 use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
 use crate::ui::state::activities::live;
+use crate::ui::state::commands::keep_watching;
 use crate::ui::state::commands::statements::apply_from_ui;
-use crate::ui::state::commands::{can_manage, keep_watching};
 use crate::ui::state::first_screen::guide::alarm::Alarm;
-use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::guide::Guide;
@@ -94,28 +92,12 @@ pub(crate) fn explain(model: &mut Model) {
     }
 }
 
-/// Runs the statements that fix the cluster's problem, and resumes playback. If the advice of *Why?* is to start over, it
-/// opens a fresh cluster instead, which has all rules and sound disks.
+/// Runs the statements that fix the cluster's problem, and resumes playback.
 pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
-    let starts_over = model.screen.tool() == Some(Tool::Why) && calls_for_new_run(model, &statements);
     model.screen.dialog = None;
     model.screen.close_if_open(Tool::Why);
-    if starts_over {
-        return start_over(model, None, NewPace::AsBefore);
-    }
     statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
     model.playback.resume();
-}
-
-/// Returns whether `remedy` belongs to advice to start over, and no lesson or assignment keeps the visitor in this run.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn calls_for_new_run(model: &Model, remedy: &[Statement]) -> bool {
-    let reason = ShortAnswer::of(model, &[]).reason.unwrap_or_default();
-    reason.remedy == remedy
-        && Alarm::of(model) != Alarm::Shrunk
-        && reason.needs_new_run(&model.frame.violations)
-        && can_manage(model)
-        && !model.locks.has(Lock::Settings)
 }
 
 /// Returns whether the user has paused and then done something that has no result until playback resumes.

@@ -4,7 +4,7 @@ pub mod worker;
 
 use crate::raft::rules::Rule;
 use crate::ui::state::model::search::worker::{BestRun, WorkerReport};
-use crate::words::language::name_rule;
+use crate::words::language::{name_rule, phrase};
 
 /// The cluster sizes that are offered. Zero tries several sizes.
 pub const CLUSTER_SIZES: [u64; 6] = [0, 2, 3, 4, 5, 7];
@@ -101,12 +101,10 @@ impl SearchState {
                     format_event_count(best.events)
                 )
             }
-            SearchStatus::Opened { runs, events: count } => format!(
-                "Found in {} runs: {} without {}. Press Next to see what goes wrong.",
-                with_separators(*runs),
-                format_event_count(*count),
-                name_rule(*rule)
-            ),
+            SearchStatus::Opened { runs, events: count } => {
+                phrase!("found.opened", runs = with_separators(*runs), n = *count, rule = name_rule(*rule))
+                    .to_string()
+            }
             SearchStatus::Waits { best, .. } => format!(
                 "Found a run of {}. The open run is not kept and would be lost: export it, then open this one.",
                 format_event_count(best.events)

@@ -246,7 +246,7 @@ fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_he
 fn the_story_of_match_index_names_the_copy_that_does_not_exist() {
     let captions = tell(649);
     assert!(captions[1].starts_with("S2 sends entry 2 to S1. Here is the mistake"), "{captions:#?}");
-    assert_eq!(captions[2], "The network drops entry 2 on its way to S1.");
+    assert!(captions[2].starts_with("The network drops entry 2 on its way to S1,"), "{captions:?}");
     assert!(captions[3].ends_with("on S1 and S2. But the entry is missing on S1."), "{captions:#?}");
 }
 

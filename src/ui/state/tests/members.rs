@@ -84,8 +84,7 @@ fn a_leader_with_half_of_the_voters_can_change_them() {
         (2, "add S3 learner; run 100ms; kill S2; add S4", "remove S2", "Removed. Switched off."),
     ] {
         let mut model = after(servers, &format!("{faults}; run 200ms"));
-        let reason = ask_why(&model);
-        assert!(reason.advice.ends_with(&format!("Or type `{change}`.")), "{reason:?}");
+        assert_eq!(super::advice::list_buttons(&model).last().unwrap(), change);
         [change, "run 40ms"].iter().for_each(|line| enter(&mut model, line));
         assert!(replies(&model).contains(&format!("{change} → {answer}")), "{:?}", replies(&model));
     }
@@ -95,7 +94,7 @@ fn a_leader_with_half_of_the_voters_can_change_them() {
 
 #[test]
 fn a_joining_server_that_is_off_is_named_and_can_be_started() {
-    for (wait, answer) in [("1ms", "Waits: S5 is off."), ("4s", "Didn't join. S5 is off.")] {
+    for (wait, answer) in [("1ms", "Waits: S5 is off."), ("4s", "Joined without a vote. S5 was off.")] {
         let mut model = after(5, &format!("remove S5; run 200ms; add S5; run {wait}"));
         assert_eq!(replies(&model)[0], format!("add S5 → {answer} [Start S5]"));
         press_offer(&mut model, "Start S5");
@@ -105,6 +104,21 @@ fn a_joining_server_that_is_off_is_named_and_can_be_started() {
     let model = after(5, "remove S5; run 200ms; add S5");
     assert_eq!(story::narrate(&model.frame.cluster).headline, "S1 leads. S5 can't join while it is off.");
     assert_eq!(ask_why(&model).remedy, [Statement::Start(ServerId(5))]);
+}
+
+#[test]
+fn the_offer_to_promote_outlasts_the_next_change() {
+    let mut model = after(3, "add S4; run 19ms; timeout S2; run 1s; add S5; run 1s");
+    let find_offer = |model: &Model| {
+        let mut answers = model.transcript.items.iter().filter_map(|item| item.answer());
+        answers.find(|answer| answer.result == "Joined without a vote.").unwrap().offer.clone()
+    };
+    let (label, msg) = find_offer(&model).unwrap();
+    assert_eq!(label, "Promote S4");
+    update(&mut model, Msg::Stage(msg));
+    enter(&mut model, "run 200ms");
+    assert!(facts::configuration(&model.frame.cluster).unwrap().is_voter(ServerId(4)));
+    assert!(find_offer(&model).is_none());
 }
 
 #[test]

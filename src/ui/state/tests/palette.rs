@@ -3,6 +3,8 @@
 use super::*;
 use crate::raft::Term;
 use crate::raft::rules::Rule;
+use crate::ui::base::paper_rules::VARIABLES;
+use crate::ui::state::model::figure_2::ROWS;
 use crate::ui::state::model::keys::ACTIONS;
 use crate::ui::state::tools::find::palette::PaletteMsg;
 use crate::ui::state::tools::picture::{Format, View};
@@ -25,6 +27,16 @@ fn every_action_is_found_by_its_name() {
     for action in ACTIONS {
         assert_eq!(open(&mut model, action.name).first().map(String::as_str), Some(action.name));
     }
+}
+
+#[test]
+fn the_names_of_figure_2_lead_to_their_rows_and_rules() {
+    let (mut model, _) = with_a_leader();
+    for (name, row, _) in VARIABLES {
+        assert!(open(&mut model, name).contains(&format!("{name} in Figure 2")), "{name}");
+        assert!(ROWS.iter().any(|it| it.id == row), "{row}");
+    }
+    assert!(open(&mut model, "lastLogTerm").contains(&"Break fresh-by-term".into()));
 }
 
 #[test]

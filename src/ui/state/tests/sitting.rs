@@ -216,8 +216,9 @@ fn why_lists_the_earlier_explanations_and_says_nothing_twice() {
         "heal; run 1s",
     ] {
         page.enter(lines);
-        let ShortAnswer { action, reason, earlier } = ShortAnswer::of(&page.model, &page.shown.explanations);
-        let reason = reason.into_iter().flat_map(|it| [it.cause, it.consequence]);
+        let ShortAnswer { action, diagnosis, earlier } =
+            ShortAnswer::of(&page.model, &page.shown.explanations);
+        let reason = diagnosis.into_iter().flat_map(|it| [it.reason.cause, it.reason.consequence]);
         let all: Vec<String> = action.into_iter().chain(reason).chain(earlier).collect();
         for text in &all {
             assert_eq!(all.iter().filter(|other| other.contains(text)).count(), 1, "{text}: {all:#?}");

@@ -105,7 +105,7 @@ fn everything_that_is_not_normal_is_listed_and_undone_by_one_press() {
         "set loss=30%",
         "set latency=40..60ms",
         "set back-up=entry",
-        "set stickiness=on reads=lease",
+        "set stickiness=on",
         "link S1 - S3 latency=100ms",
         "pause S2",
         "clock S4 50%",

@@ -16,7 +16,7 @@ use crate::ui::state::model::time::room::{Needs, Room};
 use crate::ui::state::model::time::viewport::{Present, Viewport};
 use crate::ui::state::time::inside;
 use crate::ui::state::tools::picture::Drawing;
-use crate::words::format_time;
+use crate::words::format_rounded_time;
 use crate::words::language::phrase;
 
 /// The zoom levels to try, in order, for a picture of the whole run. Each comes with the maximum width of the picture
@@ -135,6 +135,6 @@ pub(crate) fn draw(model: &Model, is_whole: bool) -> Result<Drawing, String> {
         Ok(diagram::Drawing { marks, width, height }) => {
             Ok(Drawing { marks, width: width.into(), height: height.into() })
         }
-        Err(_) => Err(phrase!("diagram.too_long", time = format_time(model.latest)).to_string()),
+        Err(_) => Err(phrase!("diagram.too_long", time = format_rounded_time(model.latest)).to_string()),
     }
 }

@@ -3,12 +3,15 @@
 
 use yew::prelude::*;
 
+use crate::facts::{self, prospects};
 use crate::recording::Frame;
 use crate::script::settings::changed_settings;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
+use crate::sim::statement::Party;
 use crate::ui::base::moment::Moment;
 use crate::why;
+use crate::words::language::{Phrase, phrase};
 use crate::words::{self, Concern};
 
 /// How far back to look for elections, in election timeouts.
@@ -57,54 +60,55 @@ pub fn Concerns(props: &Props) -> Html {
 fn concerns(frame: &Frame) -> Vec<Concern> {
     let mut all = words::concerns(&frame.cluster);
     if !all.iter().any(|concern| concern.grave) {
-        let fault = why::explain_main_problem(&frame.cluster, &[], &[])
-            .map(|trouble| format!("{} {}", trouble.cause, trouble.advice));
-        if let Some(text) = fault.or_else(|| repeated_elections(frame)) {
+        let fault = why::explain_main_problem(&frame.cluster, &[], &[]).map(|trouble| trouble.cause);
+        if let Some(text) = fault.or_else(|| describe_elections(frame).map(|it| it.to_string())) {
             all.insert(0, Concern { grave: true, text });
         }
     }
     all
 }
 
-/// Describes a term that keeps rising; `None` if it has been steady lately.
-fn repeated_elections(Frame { cluster, figures, .. }: &Frame) -> Option<String> {
+/// Says that elections depose leaders, or are about to; `None` if a leader lasts. A rising term alone doesn't count, because
+/// the others may ignore the server that raises it.
+fn describe_elections(Frame { cluster, figures, .. }: &Frame) -> Option<Phrase> {
     let since =
         cluster.now.0.saturating_sub(LOOKBACK_IN_TIMEOUTS * cluster.settings.server.election_timeout.1.0);
-    let mut recent = figures.buckets().filter(|(start, _)| start.0 + 2 * figures.width().0 > since);
-    let (first, last) = (recent.next()?.1.term, recent.last()?.1.term);
-    if last.0 < first.0.max(1) + MIN_NEW_TERMS {
-        return None;
+    let recent = figures.buckets().filter(|(start, _)| start.0 + 2 * figures.width().0 > since);
+    let mut terms = recent.map(|(_, bucket)| bucket.term.0.max(1));
+    let new_terms = terms.next().zip(terms.last()).map_or(0, |(first, last)| last.saturating_sub(first));
+    let is_exposed = cluster.settings.timers
+        && !facts::is_ignoring_removed_servers(cluster)
+        && !prospects::are_cuts_clean(cluster);
+    let runs =
+        |party: Party| matches!(party, Party::Server(id) if facts::running_server(cluster, id).is_some());
+    let harms = |&(from, to): &(Party, Party)| {
+        runs(from) && runs(to) && (new_terms > 0 || cluster.leader().map(Party::from) == Some(from))
+    };
+    if is_exposed && let Some((a, b)) = facts::list_cuts(cluster).find(harms) {
+        return Some(phrase!("settings.cut", a = a, b = b));
     }
-    let servers = || cluster.machines.keys().copied();
-    let mut links = servers().flat_map(|from| servers().map(move |to| (from, to)));
-    Some(match links.find(|(from, to)| cluster.network.is_cut((*from).into(), (*to).into())) {
-        Some((from, to)) => format!(
-            "One election follows another, and the link between {from} and {to} is cut. Heal it, or turn on prevote and stickiness."
-        ),
-        None => {
-            "There were several elections just now. Select a server and ask Why? to see the cause.".into()
-        }
-    })
+    (new_terms >= MIN_NEW_TERMS && facts::lasting_leader(cluster).is_none())
+        .then(|| phrase!("settings.elections"))
 }
 
 fn draw_concern(concern: Option<&Concern>, cluster: &Cluster) -> Html {
     let (head, text) = match concern {
-        None => ("Stable ", summary(cluster)),
-        Some(concern) if concern.grave => ("Unstable ", concern.text.clone()),
-        Some(concern) => ("Slower ", concern.text.clone()),
+        None => (phrase!("settings.stable"), summary(cluster).to_string()),
+        Some(concern) if concern.grave => (phrase!("settings.unstable"), concern.text.clone()),
+        Some(concern) => (phrase!("settings.slower"), concern.text.clone()),
     };
-    html! { <><b>{ head }</b>{ text }</> }
+    html! { <><b>{ format!("{head} ") }</b>{ text }</> }
 }
 
 /// Lists the settings that differ from their defaults.
-fn summary(cluster: &Cluster) -> String {
+fn summary(cluster: &Cluster) -> Phrase {
     let settings = &cluster.settings;
     let changed: Vec<String> =
         changed_settings(settings, cluster.rules).iter().map(Setting::to_string).collect();
     match (changed.is_empty(), settings.timers) {
-        (true, _) => "These are the default settings.".into(),
-        (_, false) => "Timers are off: nothing happens by itself.".into(),
-        _ => format!("A leader can last with these settings. Changed: {}.", changed.join(", ")),
+        (true, _) => phrase!("settings.default"),
+        (_, false) => phrase!("settings.no_timers"),
+        _ => phrase!("settings.changed", settings = changed.join(", ")),
     }
 }
 
@@ -127,6 +131,17 @@ mod tests {
         let found = concerns_after(outage);
         assert!(found[0].grave && found[0].text.contains("between S1 and S3 is cut"), "{found:?}");
         assert_eq!(concerns_after(&format!("{outage}heal\nrun 5s")), []);
+    }
+
+    #[test]
+    fn the_verdict_follows_the_leader_and_not_the_term() {
+        for time in ["1ms", "500ms", "2s"] {
+            let after =
+                |setting| concerns_after(&format!("run 200ms\ncut S1 - S3\nset {setting}\nrun {time}"));
+            assert_eq!(after("stickiness=on"), [], "{time}");
+            let found = after("checkquorum=on");
+            assert!(found[0].grave && !found[0].text.contains("stickiness"), "{time}: {found:?}");
+        }
     }
 
     #[test]

@@ -280,7 +280,8 @@ fn record_row(key: &[u8], record: &StoredRecord, keys: &[store::Bytes]) -> Html 
 
 /// Formats a record's revision and, if it has one, its expiry in log time.
 fn record_metadata(record: &StoredRecord) -> String {
-    let until = record.deadline.map(|deadline| format!(" · until {}", words::format_time(Time(deadline))));
+    let until =
+        record.deadline.map(|deadline| format!(" · until {}", words::format_rounded_time(Time(deadline))));
     format!("rev {}{}", record.revision, until.unwrap_or_default())
 }
 

@@ -2,8 +2,12 @@
 
 use yew::prelude::*;
 
+use crate::lesson::means::parse_lines;
 use crate::raft::ServerId;
 use crate::recording::link::locks::Lock;
+use crate::script::Line;
+use crate::sim::settings::Setting;
+use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::first_screen::stage::network::{self, Choice, Row};
 use crate::ui::state::model::Model;
@@ -11,7 +15,7 @@ use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
-use crate::ui::view::dials::SettingsPanel;
+use crate::ui::view::dials;
 use crate::ui::view::faults::Faults;
 use crate::ui::view::new_run::NewRun;
 use crate::ui::view::tool::{fold, unless_locked};
@@ -29,7 +33,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         unless_locked(
             Lock::Settings,
             model.locks,
-            html! { <SettingsPanel moment={moment()} send={send.clone()} /> },
+            dials::draw_panel(&moment(), &list_wanted_settings(model), send),
         )
     };
     let new_run = || html! { <div class="panel"><NewRun send={send.clone()} /><p role="status">{ sentence(&model.runs.said) }</p></div> };
@@ -45,6 +49,14 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             if network::is_offered(model) { <p class="panel">{ choice(&network::edit_logs(model), send) }</p> }
         </>
     }
+}
+
+/// Returns the settings that the solution of the open task changes.
+fn list_wanted_settings(model: &Model) -> Vec<Setting> {
+    let lines = model.learning.task().into_iter().flat_map(|task| parse_lines(&task.solution));
+    lines
+        .flat_map(|line| if let Line::Act(Statement::Set(settings)) = line { settings } else { Vec::new() })
+        .collect()
 }
 
 fn choice(Choice { label, msg, is_current }: &Choice, send: &Callback<Msg>) -> Html {

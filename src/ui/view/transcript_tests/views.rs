@@ -11,7 +11,7 @@ use crate::story::inside::messages::{self, Summary};
 use crate::story::inside::questions;
 use crate::story::log::{LogCell, LogTable, Room};
 use crate::story::sides::sides;
-use crate::story::{self, Reason};
+use crate::story::{self, Diagnosis};
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::stage::answers;
@@ -47,6 +47,8 @@ pub(super) fn all(model: &Model) -> String {
     let narration = story::narrate_run(&frame.cluster, &frame.violations, events);
     let advice = guide::advise(model).and_then(|(_, card)| card);
     let second_line = guide::second_line::choose(model, &narration, advice.as_ref(), &[]);
+    let diagnosis = story::diagnose(&frame.cluster, &frame.violations, events)
+        .unwrap_or_else(|| story::reason(&frame.cluster, &frame.violations, events).into());
     [
         section("headline", [narration.headline]),
         section("line", [second_line.text]),
@@ -58,7 +60,7 @@ pub(super) fn all(model: &Model) -> String {
         section("log", logs(model)),
         section("data", [Data::of(&frame.cluster, !frame.violations.is_empty(), &Sight::default()).verdict]),
         section("history", [history(model)]),
-        section("why", reason(story::reason(&frame.cluster, &frame.violations, events))),
+        section("why", explain(model, &diagnosis)),
         section("console", console(model)),
         section("clients", clients(model)),
     ]
@@ -73,7 +75,7 @@ pub(super) fn explain_party(model: &Model, name: &str) -> String {
     };
     let answer = why::why(&model.frame.cluster, model.player.events(), subject).unwrap();
     let mut lines = vec![answer.sentence];
-    lines.extend(answer.explanation.into_iter().flat_map(|it| reason(it.into())));
+    lines.extend(answer.explanation.into_iter().flat_map(|it| explain(model, &it.into())));
     lines.extend(answer.steps.iter().rev().take(2).rev().map(|step| format!("- {}", step.text)));
     section(&format!("why {name}"), lines)
 }
@@ -84,8 +86,13 @@ pub(super) fn roles_in_paper_words(model: &Model) -> String {
     section("roles", [join(rows.map(|row| format!("{} {}", row.servers[0], row.role)), ", ")])
 }
 
-fn reason(Reason { cause, consequence, advice, remedy }: Reason) -> [String; 4] {
-    [cause, consequence, advice, join(remedy.iter().map(|statement| format!("[{statement}]")), " ")]
+fn explain(model: &Model, diagnosis: &Diagnosis) -> Vec<String> {
+    let mut lines = vec![diagnosis.reason.cause.clone(), diagnosis.reason.consequence.clone()];
+    for repair in guide::short_answer::propose_repairs(model, diagnosis).try_on(&model.frame.cluster) {
+        let button = join(repair.statements.iter().map(|statement| format!("[{statement}]")), " ");
+        lines.extend([repair.text, button, repair.remark]);
+    }
+    lines
 }
 
 fn card(model: &Model) -> Vec<String> {

@@ -7,6 +7,7 @@ use crate::raft::server::{Role, Server};
 use crate::sim::event::Outcome;
 use crate::sim::settings::{Reads, Settings};
 use crate::sim::statement::DiskFault;
+use crate::sim::statement::Party;
 use crate::store::Response;
 use crate::words::language::{Phrase, Slot};
 
@@ -47,6 +48,7 @@ const GENERAL: &[&str] = &[
     "card.handover.text",
     "card.removed.off",
     "card.try_again",
+    "result.promote",
     "card.why.leader",
     "card.why.receipts",
     "card.why.saved",
@@ -196,7 +198,8 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
     let voters = || facts.all_voters().into_iter();
     let (running, needed) = (facts.running_voters(), facts.needed());
     let is_quorum_right = || (slots.number("needed"), slots.number("voters")) == (needed, facts.voters.len());
-    let has_cuts = || facts.cluster.network.any_cut();
+    let is_gone = |party| matches!(party, Party::Server(id) if facts.is_down(id) && facts.is_out(id));
+    let has_cuts = || facts.cluster.network.cuts().any(|(from, to)| !is_gone(from) && !is_gone(to));
     let is_apart = |id| facts.leader().is_some_and(|leader| !facts.side_of(id).contains(&leader));
     Some(match slots.0.name {
         "story.healthy" => {
@@ -227,7 +230,9 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
                 && facts.learners.is_empty() == (slots.0.name == "story.too_few")
         }
         "story.no_voter_runs" => running == 0,
-        "story.too_few.links" => has_cuts() && !facts.anyone_can_save() && !facts.anyone_can_win(),
+        "story.too_few.links" => {
+            facts.cluster.network.any_cut() && !facts.anyone_can_save() && !facts.anyone_can_win()
+        }
         "story.stuck" | "story.stuck.alone" => !facts.anyone_can_save(),
         "story.stuck.means" | "story.takes" | "card.stuck.text" | "card.down.text" | "card.split.text"
         | "card.slow.text" => is_quorum_right() && facts.old_voters.is_empty() && facts.learners.is_empty(),
@@ -256,7 +261,7 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
             facts.anyone_can_save() && facts.running.iter().filter(|server| server.is_leader()).count() > 1
         }
         "story.apart" => slots.names_all("servers", voters(), is_apart),
-        "story.links" | "card.cut.some" => has_cuts(),
+        "story.links" | "card.cut.some" => facts.cluster.network.any_cut(),
         "story.links.deaf" => {
             facts.leader() == Some(s) && slots.names_only("servers", |id| facts.is_cut(s, id))
         }

@@ -44,6 +44,13 @@ pub(super) fn check_changes(Moment { facts, .. }: &Moment) -> Result<(), String>
         require(is_state_true(facts, change, answer.state), || {
             format!("false of `{}`: {answer:?}", change.statement)
         })?;
+        if let (Statement::Add { server, .. }, Some(result)) = (&change.statement, &answer.result) {
+            let has_joined =
+                facts.record.configurations.iter().any(|members| members.learners.contains(server));
+            require(has_joined || result.name != "result.no_vote", || {
+                format!("{server} never joined: {answer:?}")
+            })?;
+        }
     }
     Ok(())
 }
@@ -57,6 +64,10 @@ pub(super) fn about_change(facts: &Facts, change: &AskedChange, name: &str) -> O
         | "card.failed.remove"
         | "card.failed.change"
         | "card.failed.handover"
+        | "card.failed.vote"
+        | "result.why.off.past"
+        | "result.why.paused.past"
+        | "result.why.cut.past"
         | "result.why.slow"
         | "result.why.leader"
         | "result.why.replaced"

@@ -10,7 +10,7 @@ use crate::raft::membership::Change;
 use crate::raft::quorum::majority;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::story::answers::{describe_failure, describe_obstacle, joins_side, name_remedy};
+use crate::story::answers::{describe_failure, describe_obstacle, joins_side, name_remedy, offer_promotion};
 use crate::story::headline::describe_candidate;
 use crate::story::health::describe_majority;
 use crate::words::language::{Phrase, phrase};
@@ -173,8 +173,13 @@ fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &Cha
             return Card::new(title, describe_majority(&now.scene), phrase!("card.change.saved"));
         }
         ChangeState::NotDone(why) => {
-            let why = describe_failure(now.cluster, request, why);
+            let why = describe_failure(request, why);
             let status = match request.goal {
+                ChangeGoal::Members(Change::Add { server, .. })
+                    if request.has_admitted_learner() == Some(true) =>
+                {
+                    phrase!("card.failed.vote", s = server, why = why)
+                }
                 ChangeGoal::Members(Change::Add { server, .. }) => {
                     phrase!("card.failed.add", s = server, why = why)
                 }
@@ -189,6 +194,9 @@ fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &Cha
             let card = Card::new(title, text, status).with_line(Line::Status);
             return match ChangeObstacle::of(now.cluster, request) {
                 Some(obstacle) => offer_remedy(card, now, obstacle),
+                None if let Some((label, statement)) = offer_promotion(now.cluster, request) => {
+                    card.with_button(label, statement)
+                }
                 None => offer_to_try_again(card, now, &request.goal),
             };
         }

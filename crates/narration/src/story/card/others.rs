@@ -78,6 +78,9 @@ fn name_action(statement: &Statement) -> Phrase {
         Statement::Duplicate(_) => phrase!("card.you.copy"),
         Statement::Hold(_) if statement.handles().is_some() => phrase!("card.you.hold"),
         Statement::Release(_) if statement.handles().is_some() => phrase!("card.you.release"),
+        Statement::Set(settings) if statement.to_string().len() > MAX_STATEMENT_CHARS => {
+            phrase!("card.you.settings", n = settings.len())
+        }
         _ => {
             phrase!("card.other", statement = shown::abridge_to(&statement.to_string(), MAX_STATEMENT_CHARS))
         }

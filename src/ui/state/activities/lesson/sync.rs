@@ -15,6 +15,7 @@ use crate::ui::state::activities::lesson::{
 };
 use crate::ui::state::model::Model;
 use crate::ui::state::model::event_list::kind::note_of;
+use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::model::lesson::progress::StepOutcome;
@@ -238,7 +239,11 @@ pub fn after_action(model: &mut Model, statement: &Statement, before: EventId) {
     if !is_for_task(model, statement) {
         adopt_run(model);
     }
-    if !model.runs_script() {
+    // A challenge may need several settings, and each control changes only one.
+    let is_choosing = matches!(statement, Statement::Set(_))
+        && model.learning.sheet.is_some()
+        && model.screen.tool() == Some(Tool::Settings);
+    if !model.runs_script() && !is_choosing {
         consequence::show_effect(&mut playhead!(model), &model.learning, statement, before);
     }
 }

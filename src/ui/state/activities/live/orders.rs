@@ -33,12 +33,17 @@ pub(crate) fn take(
         live.outbox.queue.push_back(statement.clone());
         (live.answer, live.highlight) = (format!("{statement} …"), None);
         Some(Ok(()))
-    } else if is_live && matches!(statement, Statement::Cut(_) | Statement::Heal(_)) {
+    } else if is_live && is_refused(statement) {
         // One drag can cut many links. Simulating this one would open a branch, and the rest would be cut there.
         Some(Err(phrase!("live.real_cluster").text()))
     } else {
         None
     }
+}
+
+/// Returns whether a statement can neither be sent to a real cluster, nor be simulated in its place.
+pub(crate) fn is_refused(statement: &Statement) -> bool {
+    matches!(statement, Statement::Cut(_) | Statement::Heal(_)) && Order::of(statement).is_none()
 }
 
 /// Returns the next statement to send, if it is due.

@@ -1,7 +1,13 @@
 //! Puts together the short answer to *Why?*, so that it says nothing twice.
 
+use crate::recording::link::locks::Lock;
+use crate::sim::statement::Statement;
+use crate::story::advice::Proposals;
 use crate::story::card::SAFETY_TIPS;
-use crate::story::{self, Reason};
+use crate::story::{self, Diagnosis, Reason, harm};
+use crate::ui::state::activities::live::orders;
+use crate::ui::state::commands::can_manage;
+use crate::ui::state::commands::statements::are_allowed;
 use crate::ui::state::first_screen::guide::advise;
 use crate::ui::state::first_screen::guide::alarm::Alarm;
 use crate::ui::state::model::Model;
@@ -13,7 +19,7 @@ pub(crate) struct ShortAnswer {
     /// The sentences about the user's last action, its title first; empty if there was none.
     pub action: Vec<String>,
     /// The cluster's problem, or else a word about its situation; `None` if the action's sentences explain all there is.
-    pub reason: Option<Reason>,
+    pub diagnosis: Option<Diagnosis>,
     /// What the line under the headline has explained before, the latest first.
     pub earlier: Vec<String>,
 }
@@ -23,17 +29,16 @@ impl ShortAnswer {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(model: &Model, explanations: &[String]) -> ShortAnswer {
         let (cluster, events) = (&model.frame.cluster, model.player.events());
-        let all = &model.frame.violations;
+        let all = harm::add_latest_repeat(cluster, &model.frame.violations);
         let alarm = Alarm::of(model);
         let violations = match alarm {
             Alarm::Since(since) => &all[all.partition_point(|it| it.at < since)..],
             Alarm::None | Alarm::Shrunk => &[],
         };
         let card = advise(model).and_then(|(_, card)| card).filter(|_| violations.is_empty());
-        let reason = match card {
-            Some(_) => story::explain_trouble(cluster, violations, events),
-            None => Some(story::reason(cluster, violations, events)),
-        };
+        let situation = || card.is_none().then(|| story::reason(cluster, violations, events).into());
+        let diagnosis = story::diagnose(cluster, violations, events).or_else(situation);
+        let reason = diagnosis.as_ref().map(|it| &it.reason);
         let mut said: String =
             reason.iter().flat_map(|it| [&*it.cause, &it.consequence, &it.advice]).collect();
         let mut is_new = |text: &String| {
@@ -51,6 +56,23 @@ impl ShortAnswer {
         }
         action.retain(&mut is_new);
         let earlier = explanations.iter().rev().filter(|text| is_new(text)).cloned().collect();
-        ShortAnswer { action, reason, earlier }
+        ShortAnswer { action, diagnosis, earlier }
     }
+}
+
+/// Returns the repairs for a diagnosis that the open activity allows.
+pub(crate) fn propose_repairs(model: &Model, diagnosis: &Diagnosis) -> Proposals {
+    let is_refused = |statement: &Statement| model.is_live() && orders::is_refused(statement);
+    Proposals::of(&model.frame.cluster, diagnosis, &|statements| {
+        are_allowed(model, statements) && !statements.iter().any(is_refused)
+    })
+    .with_leaving(&model.stage.leaving)
+}
+
+/// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.
+pub(crate) fn offers_new_run(model: &Model, reason: &Reason) -> bool {
+    reason.needs_new_run(&model.frame.violations)
+        && Alarm::of(model) != Alarm::Shrunk
+        && can_manage(model)
+        && !model.locks.has(Lock::Settings)
 }

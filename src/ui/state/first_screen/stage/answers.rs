@@ -145,10 +145,10 @@ pub(super) fn find_answer_line(command: &IssuedCommand) -> Option<usize> {
 /// Returns the answer to `heal` if the network is still set to lose messages, with a button that stops the loss; `None`
 /// if the network loses no messages.
 fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
-    let remedy = why::stop_loss(cluster).into_iter().next()?;
-    Some(Answer {
+    let remedy = Vec::from_iter(why::stop_loss(cluster).iter().map(Statement::to_string));
+    (!remedy.is_empty()).then(|| Answer {
         detail: phrase!("story.loss").to_string(),
-        offer: Some((phrase!("card.stop_loss").to_string(), StageMsg::Run(remedy.to_string()))),
+        offer: Some((phrase!("card.stop_loss").to_string(), StageMsg::Run(remedy.join("\n")))),
         ..result(phrase!("result.done"))
     })
 }
@@ -391,6 +391,16 @@ fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
     answer.server = Some(request.leader);
     // The latest change may still get another button, or have its server switched off.
     answer.can_change = facts::recent_changes(cluster).next().is_some_and(|it| it.event == request.event);
+    if let Statement::Add { server, .. } = statement
+        && request.has_admitted_learner() != Some(false)
+    {
+        answer.can_change |= request.has_admitted_learner().is_none()
+            || cluster.leader().is_none()
+            || facts::list_learners(cluster).contains(server);
+        let promotion = answers::offer_promotion(cluster, request);
+        answer.offer =
+            promotion.map(|(label, statement)| (label.to_string(), StageMsg::Run(statement.to_string())));
+    }
     if let Some(obstacle) = ChangeObstacle::of(cluster, request)
         && let Some(remedy) = obstacle.remedy(cluster)
     {

@@ -49,11 +49,10 @@ fn find(model: &Model) -> Vec<Choice> {
     faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
 }
 
-/// Returns the changed settings as faults: one fault for each setting that *Network and size* offers, and
-/// one more for all other changed settings together. The settings with which the search controls a run are one fault too.
+/// Returns the changed settings as faults, one for each. The settings with which the search controls a run are one fault together.
 fn settings(cluster: &Cluster, setup: &Setup) -> Vec<Fault> {
     let defaults = all(&Settings::default(), Rules::default());
-    let (mut faults, mut names, mut resets) = (Vec::new(), Vec::new(), Vec::new());
+    let mut faults = Vec::new();
     let mut restarts = Vec::new();
     for setting in changed_settings(&cluster.settings, cluster.rules) {
         let default =
@@ -62,8 +61,15 @@ fn settings(cluster: &Cluster, setup: &Setup) -> Vec<Fault> {
             _ if !cluster.settings.timers && is_device_of_search(setting, setup) => restarts.push(default),
             Some(text) => faults.push((text, set_everywhere(cluster, default))),
             None => {
-                names.push(setting.to_string());
-                resets.push(default);
+                // A setting may depend on another, as leases do on stickiness. The two are then undone together.
+                let mut resets = vec![default];
+                if cluster.settings.clone().set_all(&resets).is_err() {
+                    resets.insert(0, Setting::Reads(Settings::default().reads));
+                }
+                faults.push((
+                    phrase!("fault.settings", settings = setting.to_string()),
+                    vec![Statement::Set(resets)],
+                ));
             }
         }
     }
@@ -73,8 +79,6 @@ fn settings(cluster: &Cluster, setup: &Setup) -> Vec<Fault> {
         phrase!("fault.timers")
     };
     faults.extend((!restarts.is_empty()).then(|| (stopped, vec![Statement::Set(restarts)])));
-    let rest = phrase!("fault.settings", settings = names.join(", "));
-    faults.extend((!resets.is_empty()).then(|| (rest, vec![Statement::Set(resets)])));
     faults
 }
 

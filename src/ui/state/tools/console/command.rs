@@ -127,7 +127,7 @@ pub(crate) fn without_slash(text: &str) -> &str {
 /// Parses a line, and checks that the servers and clients that it names exist.
 pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, LineError> {
     let (lines, known) = (parse_lines_with_cause(text)?, known_names(cluster));
-    lines.iter().try_for_each(|line| known.check(line, text))?;
+    lines.iter().try_for_each(|line| known.check_in(cluster, line, text))?;
     Ok(lines)
 }
 

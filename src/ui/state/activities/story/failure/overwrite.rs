@@ -19,8 +19,8 @@ use crate::store::{Command, Response};
 
 /// The number of steps after which an attempt to get a write answered, or overwritten, is given up.
 const MAX_ADDED_STEPS: usize = 80;
-/// The keys of the added writes. The first that the run doesn't use is taken.
-const KEYS: [&str; 4] = ["x", "y", "z", "seat"];
+/// The keys of the added writes. The first two that the run doesn't use are taken.
+const KEYS: [&str; 5] = ["x", "y", "z", "seat", "door"];
 
 /// Returns the run with its aftermath; `None` if it does another harm, or if its last leader can't replace the entry.
 /// Nothing is added before the step at position `earliest`.
@@ -233,7 +233,11 @@ impl<'a> Plan<'a> {
             }
             facts::leadership(cluster, self.successor)?;
             let needs_entry = leader.log.last_index() < index || leader.log.last_term() < leader.current_term;
-            let write = || needs_entry.then(|| self.writer.write(draft, self.successor));
+            let write = || {
+                needs_entry.then(|| {
+                    Writer { key: self.writer.other_key, ..self.writer }.write(draft, self.successor)
+                })
+            };
             let is_down =
                 |id: &&ServerId| cluster.machines[id].host.is_none() && !cluster.machines[id].disk.wiped;
             let restart = || servers.iter().find(is_down).map(|id| Statement::Start(*id));
@@ -247,6 +251,8 @@ impl<'a> Plan<'a> {
 /// The source of the writes that are added to a run.
 struct Writer {
     key: &'static str,
+    /// The key of the writes that replace a lost one. With the same key, the lost value would have been overwritten anyway.
+    other_key: &'static str,
     /// A client that the run doesn't use. Those with higher ids are free too.
     client: ClientId,
 }
@@ -257,9 +263,9 @@ impl Writer {
             let mut statements = run.steps.iter().map(|(_, statement)| statement);
             statements.any(|it| matches!(it, Statement::Ask { operation, .. } if operation.command.key() == key.as_bytes()))
         };
-        let key = KEYS.into_iter().find(|key| !is_used(key))?;
+        let mut keys = KEYS.into_iter().filter(|key| !is_used(key));
         let client = ClientId(end.clients.keys().last().map_or(1, |last| last.0 + 1));
-        Some(Writer { key, client })
+        Some(Writer { key: keys.next()?, other_key: keys.next()?, client })
     }
 
     /// Lets a client write until it gets OK, and returns the index of its entry.

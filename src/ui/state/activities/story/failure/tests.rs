@@ -135,6 +135,8 @@ fn a_run_that_endangers_an_empty_entry_goes_on_until_an_answered_write_is_overwr
         list_captions(&story).last().unwrap(),
         "The write SET x 1 is lost! c1 got OK for it, but S2 has saved another entry in its place."
     );
+    let script = story.recording().to_script(story.now());
+    assert!(script.contains("SET y 2") && !script.contains("SET x 2"), "{script}");
     let cluster = &story.checked().cluster;
     let lost = crate::facts::lost_entries(cluster).iter().map(|entry| (entry.index.0, entry.term.0));
     assert_eq!(lost.collect::<Vec<_>>(), [(1, 1), (2, 1)]);
@@ -205,7 +207,7 @@ fn two_leaders_go_on_until_each_has_answered_a_write() {
 fn counting_an_older_terms_copies_loses_a_write_whose_first_copies_were_dropped() {
     let story = tell(Rule::CommitOwnTerm);
     let text = list_captions(&story).join(" ");
-    assert!(text.contains("The network drops entry 1 on its way to S1 and S2."), "{text}");
+    assert!(text.contains("The network drops entry 1 on its way to S1 and S2,"), "{text}");
     assert!(text.contains("The write SET x 1 is lost!"), "{text}");
     let data = Data::of(&story.checked().cluster, true, &Sight { lines: 9, ..Sight::default() });
     let lost = data.lines.iter().filter(|line| line.remark == "lost write");
@@ -218,7 +220,7 @@ fn counting_an_older_terms_copies_loses_a_write_whose_first_copies_were_dropped(
 #[test]
 fn a_dropped_entry_is_named_only_for_the_server_that_misses_it() {
     let text = list_captions(&tell(Rule::LogMatchingCheck)).join(" ");
-    assert!(text.contains("drops entry 1 on its way to S3.") && !text.contains("drops entry 2"), "{text}");
+    assert!(text.contains("drops entry 1 on its way to S3,") && !text.contains("drops entry 2"), "{text}");
 }
 
 #[test]

@@ -188,10 +188,13 @@ fn runs(model: &Model) -> Vec<Item> {
 
 fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
     let id = rule.id();
-    let hint = match paper_rules::cite_name(rule) {
-        Some(name) => format!("{name} · {}", rule.info().text),
-        None => rule.info().text.into(),
-    };
+    let mut parts = vec![
+        paper_rules::cite_name(rule).unwrap_or_default(),
+        rule.info().text.into(),
+        paper_rules::list_variables(rule),
+    ];
+    parts.retain(|part| !part.is_empty());
+    let hint = parts.join(" · ");
     let text = hint.as_str();
     let mut items = Vec::new();
     if rule.info().breaks.is_some() {

@@ -1,5 +1,6 @@
 //! Palette items that select, cut and heal links.
 
+use crate::facts::seated_servers;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
@@ -10,7 +11,7 @@ use crate::words::language::{Phrase, phrase};
 
 /// Returns the items for all links between servers.
 pub fn all(cluster: &Cluster) -> Vec<Item> {
-    let ids: Vec<ServerId> = cluster.machines.keys().copied().collect();
+    let ids: Vec<ServerId> = seated_servers(cluster).collect();
     let pairs = ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to)));
     pairs.filter(|(from, to)| from != to).flat_map(|(from, to)| link_items(cluster, from, to)).collect()
 }

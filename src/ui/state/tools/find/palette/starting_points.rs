@@ -3,10 +3,12 @@
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
 use crate::sim::statement::Statement;
+use crate::ui::base::paper_rules::VARIABLES;
 use crate::ui::state::activities::lesson::loading::LoadState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::figure_2::find_shelf;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::data::IndexEntry;
 use crate::ui::state::model::lesson::link::Link;
@@ -55,6 +57,10 @@ pub fn all(model: &Model) -> Vec<Item> {
             phrase!("figure_2.hint").text(),
             Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))),
         )])
+        .chain(VARIABLES.map(|(name, row, _)| {
+            let open = Msg::Stage(StageMsg::OpenLibrary(find_shelf(row)));
+            Item::new("Lessons", phrase!("figure_2.variable", name = name).to_string(), "", open)
+        }))
         .chain([Item::new(
             "Lessons",
             phrase!("palette.decide").text(),
