@@ -207,7 +207,7 @@ impl Reachability {
 
 /// Returns whether a server can never start again, because its disk was wiped.
 fn is_lost_for_good(cluster: &Cluster, id: ServerId) -> bool {
-    cluster.machines[&id].disk.wiped && cluster.rules.keep(Rule::NewDiskNewServer)
+    cluster.machines[&id].disk.wiped && cluster.rules.broken().all(|rule| rule != Rule::NewDiskNewServer)
 }
 
 /// Returns a change of members that gives the leader its majority back; `None` if it has one, or there is no such change.
