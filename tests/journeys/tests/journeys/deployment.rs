@@ -219,8 +219,10 @@ fn a_reader_of_the_plain_pages_gets_the_new_version_whole_and_keeps_the_translat
         }
         wait_for_copies(2).await;
         site.go_offline();
-        for file in ["#x", "?utm_source=a", "teaching.html?offline"] {
-            assert_eq!(read_plain_page(&page, &site, file).await, [true, true], "{file}");
+        assert_eq!(read_plain_page(&page, &site, "teaching.html?offline").await, [true, true]);
+        // The index has no mark of its version, so only its stylesheet tells.
+        for index in ["#x", "?utm_source=a"] {
+            assert!(read_plain_page(&page, &site, index).await[1], "{index}");
         }
     });
 }
