@@ -27,6 +27,8 @@ pub mod clients;
 #[doc(hidden)] // internal
 pub mod colours;
 #[doc(hidden)] // internal
+pub mod commands;
+#[doc(hidden)] // internal
 pub mod data;
 #[doc(hidden)] // internal
 pub mod harm;

@@ -21,7 +21,7 @@ pub const EXAMPLES: &[Example] = &[
     },
     Example {
         title: "Figure 7",
-        text: "A new leader, and six followers whose logs differ from its own in every possible way.",
+        text: "S1 is about to lead. The logs of S2 to S7, the paper’s (a) to (f), differ from its own in every possible way.",
         script: include_str!("examples/figure-7.raft"),
     },
     Example {

@@ -76,6 +76,7 @@ impl App {
         let is_story = layout.narrator == Some(Narrator::Notes);
         let is_slide = is_lesson && model.screen.present;
         let slide = if is_slide { lesson::slide::frame_classes(&model.learning) } else { "" };
+        let subject = lesson::subject::of(model);
         let classes = [
             ("app", true),
             ("frame", true),
@@ -96,7 +97,10 @@ impl App {
             ("folds-logs", lesson::subject::folds_logs(&model.learning)),
             ("is-bare", layout.host != Host::Page),
             ("embedded", layout.host == Host::Embedded),
-            ("about-data", is_lesson && lesson::subject::of(model).has_data),
+            ("about-data", is_lesson && subject.has_data),
+            ("about-logs", subject.has_logs),
+            ("has-row-letters", subject.has_letters),
+            ("hides-data", !subject.has_data && lesson::subject::is_data_empty(cluster)),
             ("needs-headline", is_refusal || is_broken || awaits_play || model.learning.at.away),
             (
                 "has-remark",
@@ -209,6 +213,7 @@ impl App {
             filling: stage::filling_servers(model),
             readings: model.learning.link.as_ref().map(|_| view::lesson::readings::list(model).into()),
         };
+        let options = model.learning.link.as_ref().and_then(|_| view::lesson::options::view(model));
         html! {
                     <>
                         <section class="now" aria-label={phrase!("stage.now").text()}>
@@ -218,7 +223,7 @@ impl App {
                             }
                             { story.status.clone() }
                         </section>
-                        <div class="cluster" oncontextmenu={menu::expand_on_right_click(send)}>
+                        <div class={classes!("cluster", options.is_some().then_some("has-options"))} oncontextmenu={menu::expand_on_right_click(send)}>
                             if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
@@ -230,6 +235,7 @@ impl App {
                                 next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} tallies={self.ring.tallies.clone()} />
                             </ContextProvider<FreePlay>>
                             }
+                            { for options }
                         </div>
                         </>
         }
@@ -250,13 +256,13 @@ impl App {
         let has_terms = lesson::subject::of(model).has_terms
             || model.activity().is_mistake()
             || notes::are_told(model) && is_modified(&model.frame.cluster);
-        let purpose = if has_terms || model.learning.step().is_some() || notes::are_told(model) {
-            Purpose::Explanation
-        } else if model.screen.present {
-            Purpose::Presentation
-        } else {
-            Purpose::Play
-        };
+        let purpose =
+            if has_terms || model.learning.step().is_some() || notes::are_told(model) || model.screen.present
+            {
+                Purpose::Explanation
+            } else {
+                Purpose::Play
+            };
         match model.layout().picture {
             _ if model.comparison_shown().is_some() => Html::default(),
             Picture::Puzzle => Html::default(),

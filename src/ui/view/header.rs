@@ -2,7 +2,7 @@
 
 mod conditions;
 pub(crate) mod place;
-mod popover;
+pub(super) mod popover;
 
 use yew::prelude::*;
 

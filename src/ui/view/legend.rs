@@ -164,7 +164,14 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         }
         Topic::Entries => vec![
             (entry("stored"), phrase!("legend.copied_not").text()),
-            (entry("committed"), phrase!("legend.saved_committed").text()),
+            (
+                entry("committed"),
+                if plain {
+                    phrase!("legend.saved_committed").text()
+                } else {
+                    phrase!("log.key.known").text()
+                },
+            ),
             (entry("applied"), phrase!("legend.saved_applied").text()),
         ],
         Topic::Noop => {
@@ -175,8 +182,8 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         }
         Topic::Bookkeeping => {
             vec![
-                (pointer(POINTERS[0].0), POINTERS[0].1),
-                (pointer(POINTERS[1].0), phrase!("legend.next").text()),
+                (entry("unaware"), phrase!("log.key.unaware").text()),
+                (pointer(POINTERS[0].0), phrase!("legend.next").text()),
             ]
         }
         Topic::Regions => vec![

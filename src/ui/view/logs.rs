@@ -1,12 +1,15 @@
 //! The logs: a table with a row for each server and a column for each index. [`LogTable`] decides what fits.
 //!
 //! An entry is drawn more strongly as it advances: it is pale until it is saved (committed), then solid, and also
-//! underlined once its server has applied it. An outline holds the saved entries.
+//! underlined once its server has applied it. An outline holds the saved entries. In the paper's words, an entry is solid
+//! only once its own server knows that it is committed.
 
 #[cfg(test)]
 mod audit_tests;
 mod captions;
 mod cursor;
+mod key;
+mod lines;
 mod lost;
 pub(crate) mod row;
 
@@ -15,16 +18,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::diagram::svg::Ruler;
-use crate::facts::Status;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
-use crate::story::log::{
-    Column, Detail, Fill, LogCell, LogGroup, LogLine, LogTable, NUMBER_LETTERS, Purpose, Room,
-};
+use crate::story::log::{Column, LogGroup, LogTable, NUMBER_LETTERS, Purpose, Room};
 use crate::story::sides::is_gone;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::msg::Msg;
@@ -36,22 +35,11 @@ use crate::words::language::phrase;
 /// The width of a table that isn't measured, in characters, and that of a character, in pixels.
 const DEFAULT_LETTERS: usize = 80;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
-/// The width of the title, and of a mark in the legend with the space around it, in characters.
-const TITLE_LETTERS: usize = 4;
-const MARK_LETTERS: usize = 4;
-/// The width of a character, in em of the legend's type.
-const LEGEND_LETTER_WIDTH: f64 = 0.63;
-/// The width of the key of commitIndex in the line of the indexes, in characters.
-const KEY_LETTERS: usize = 11;
 /// Up to this number of servers, equal logs never share a row. The stylesheet makes room for all rows instead.
 const MAX_SERVERS_WITH_OWN_ROWS: usize = 7;
 /// The heights of the captions under a group and of a wall, in hundredths of a row. `styles/logs.css` has the same values.
 const CAPTION_HEIGHT: usize = 75;
 const WALL_HEIGHT: usize = 40;
-/// The height of the line with the newest command, and the height to which rows shrink to make room for that line, in
-/// hundredths of a row. With less room, the line is left out.
-const LINE_HEIGHT: usize = 83;
-const MIN_ROW_HEIGHT: usize = 86;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -103,10 +91,10 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
     use_effect_with(*selection, move |_| set.set(None));
     let selected =
         if let Some(Selection::Entry(server, index)) = *selection { Some((server, index)) } else { None };
-    let describe = |(server, index): Place| {
-        Detail::of(&moment.cluster, moment.cluster.machines.get(&server)?.log(), index, !plain)
+    let exists = |(server, index): &Place| {
+        moment.cluster.machines.get(server).is_some_and(|it| (1..=it.log().last_index().0).contains(&index.0))
     };
-    let (place, detail) = looked_up.or(selected).and_then(|it| Some((it, describe(it)?))).unzip();
+    let place = looked_up.or(selected).filter(exists);
     // An entry that is gone, as after *Start over*, must not hold the table again once a later entry has its index.
     let set = looked_up.setter();
     use_effect_with(place.is_none(), move |is_gone| {
@@ -133,21 +121,21 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
         has_paper_words: !plain,
         has_terms,
     };
-    let mut table = LogTable::of(&moment.cluster, room);
+    let table = LogTable::of(&moment.cluster, room);
     let node = use_node_ref();
     // Where the height is short, the captions go before the rows get too thin.
     let sides = table.groups.len();
     let bare = table.groups.iter().map(|it| 100 * it.rows.len()).sum::<usize>()
         + 100 * usize::from(!table.lost.is_empty())
         + WALL_HEIGHT * sides.saturating_sub(1);
-    let has_captions = bare + CAPTION_HEIGHT * sides <= free_height;
+    let has_captions = (bare + CAPTION_HEIGHT * sides) * lines::MIN_ROW_HEIGHT / 100 <= free_height;
     let height = bare + if has_captions { CAPTION_HEIGHT * sides } else { 0 };
-    use_effect_with((node.clone(), height), |(node, height)| {
-        AnimatedStyle::of(node, "--rows")
-            .into_iter()
-            .for_each(|style| style.set(format!("calc({height} / 100)")));
+    let lines = lines::count_rows(&table, free_height, height, place.is_some());
+    use_effect_with((node.clone(), height, lines), |(node, height, lines)| {
+        for (name, value) in [("--rows", format!("calc({height} / 100)")), ("--lines", lines.to_string())] {
+            AnimatedStyle::of(node, name).into_iter().for_each(|style| style.set(value.clone()));
+        }
     });
-    table.newest.take_if(|_| height * MIN_ROW_HEIGHT / 100 + LINE_HEIGHT > free_height);
     let table = Rc::new(table);
     let letter = if letter.0 > 0.0 { letter.0 } else { DEFAULT_LETTER_WIDTH };
     let onclick = {
@@ -162,16 +150,17 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
         "log",
         has_own_rows.then_some("own-rows"),
         (!has_captions).then_some("no-captions"),
-        table.newest.is_some().then_some("has-detail"),
+        (sides > 1 || !table.lost.is_empty()).then_some("has-extra-rows"),
     );
     html! {
         <section {class} ref={node}>
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
-            { header(&table, room) }
-            <div class="log-line">if detail.is_some() || table.newest.is_some() { { cursor.draw_line(detail, &table, letters) } }</div>
+            { key::header(&table, room, place.and_then(|_| cursor.draw_way_back(&table))) }
             <div class="log-rows log-scroll" tabindex="0" role="group" aria-label={phrase!("log.keys").text()} {onclick} {onkeydown}>
                 { draw_table(&table, (letters, letter), place, &[]) }
             </div>
+            if lines > 0 { { lines::draw(&table, lines, letters, place) } }
+            <p class="out-of-sight" aria-live="polite">{ for place.and_then(|place| cursor::announce(&table, place)) }</p>
         </section>
     }
 }
@@ -179,75 +168,6 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
 /// Returns the number of columns with nextIndex and matchIndex. Without a leader they are left empty.
 fn count_numbers(table: &LogTable) -> usize {
     if table.rows().any(|row| row.pointers.next.is_some()) { table.margins.numbers } else { 0 }
-}
-
-/// Draws the title, and as many explanations of marks as have room beside it.
-fn header(table: &LogTable, room: Room) -> Html {
-    let mut letters = TITLE_LETTERS;
-    let mut items = Vec::new();
-    for (mark, words) in list_explanations(table, room) {
-        letters += (text_width(words, 1.0) / LEGEND_LETTER_WIDTH).ceil() as usize
-            + if mark.is_some() { MARK_LETTERS } else { 1 };
-        if letters > room.letters && !items.is_empty() {
-            break;
-        }
-        items.push(html! { <li>{ for mark }{ words }</li> });
-    }
-    html! { <header><h2>{ phrase!("log.title").text() }</h2><ul class="pointers">{ for items }</ul></header> }
-}
-
-/// Returns the marks of a table with their meanings, the most important first. A hint about the whole table has no mark.
-fn list_explanations(table: &LogTable, room: Room) -> Vec<(Option<Html>, &'static str)> {
-    let sample = |class: &'static str| Some(html! { <i class={classes!("entry", class)}></i> });
-    let snapshot = phrase!("log.snapshot.short").text();
-    let mut items = Vec::new();
-    if table.is_empty() {
-        items.extend((!room.has_paper_words).then(|| (None, phrase!("log.subtitle").text())));
-        return items;
-    }
-    if table.rows().any(|row| row.conflict.is_some()) {
-        items.push((Some(html! { <b class="differs">{ "≠" }</b> }), phrase!("log.differs").text()));
-    }
-    let shows_repeat = |line: &LogLine| {
-        table.columns.iter().zip(&line.cells).any(|(column, cell)| table.original_of(column, cell).is_some())
-    };
-    if !room.is_quiz && table.rows().any(shows_repeat) {
-        items.push((sample("repeated"), phrase!("log.key.repeat").text()));
-    }
-    if table
-        .rows()
-        .flat_map(|row| &row.spans)
-        .any(|it| it.fill == Fill::Snapshot && !it.text.contains(snapshot))
-    {
-        items.push((sample("compacted"), snapshot));
-    }
-    if room.has_paper_words {
-        let has_marks = count_numbers(table) == 0 && table.rows().any(|row| row.pointers.next.is_some());
-        for (class, name) in &row::POINTERS[..if has_marks { row::POINTERS.len() } else { 1 }] {
-            items.push((Some(html! { <i class={*class}></i> }), *name));
-        }
-        return items;
-    }
-    let has_boxes = table.columns.iter().any(|column| !column.has_label);
-    let has_commands =
-        table.rows().flat_map(|row| &row.cells).any(|it| matches!(it, LogCell::Entry { key: Some(_), .. }));
-    if has_boxes || !has_commands {
-        let hint = match table.has_terms {
-            true => phrase!("log.terms"),
-            false if has_boxes => phrase!("log.terms.some"),
-            false => phrase!("log.subtitle"),
-        };
-        items.push((None, hint.text()));
-    }
-    if has_boxes || has_commands {
-        items.push((sample(Status::Stored.name()), phrase!("log.key.copied").text()));
-        items.push((sample(Status::Committed.name()), phrase!("log.saved").text()));
-        items.push((sample(Status::Applied.name()), phrase!("log.key.applied").text()));
-    }
-    if has_commands && !has_boxes {
-        items.push((Some(row::flag()), phrase!("log.key.crown").text()));
-    }
-    items
 }
 
 /// Returns the positions in a table that is `letters` characters of `letter` pixels wide.
@@ -267,8 +187,6 @@ pub(crate) fn draw_table(
     let edges = measure_edges(table, size);
     let ruler = edges.ruler;
     let numbers = count_numbers(table);
-    let has_key =
-        table.letters() + KEY_LETTERS <= size.0 && table.rows().any(|row| row.pointers.commit.is_some());
     let heading = |column: &Column| {
         let width = ruler.locate(column.index) - ruler.locate(column.first().previous());
         let (fold, name) = column.is_past().then(|| (column.index.to_string(), column.heading())).unzip();
@@ -302,7 +220,7 @@ pub(crate) fn draw_table(
                     if table.columns.iter().any(Column::is_past) { { row::frame_spans(&ruler.draw_band_headings("currentColor")) } }
                 </th>
                 <>{ for table.columns.iter().map(heading) }</>
-                <td>if has_key { <ul class="commit-key">{ pointer_items(1) }</ul> }</td>
+                <td></td>
                 if numbers > 0 { { number_headings(numbers, edges.letter) } }
             </tr></thead>
             <>{ for table.groups.iter().enumerate().map(group) }</>
@@ -340,7 +258,7 @@ fn number_headings(count: usize, letter: f64) -> Html {
             </th>
         }
     };
-    NUMBER_LETTERS[..count].iter().zip(&row::POINTERS[1..]).map(heading).collect()
+    NUMBER_LETTERS[..count].iter().zip(&row::POINTERS).map(heading).collect()
 }
 
 /// Draws a static table in the paper's words, without selection or scrolling.
@@ -355,15 +273,7 @@ pub fn static_view(cluster: &Cluster) -> Html {
     html! { <div class="log">{ draw_table(&LogTable::of(cluster, room), (DEFAULT_LETTERS, DEFAULT_LETTER_WIDTH), None, &[]) }</div> }
 }
 
-/// Draws a list item for each index of Figure 2 that points into a log.
+/// Draws a list item for each index of Figure 2 that has a mark in a log.
 pub fn legend_items() -> Html {
-    pointer_items(row::POINTERS.len())
-}
-
-/// Draws the first `count` of the [`legend_items`].
-fn pointer_items(count: usize) -> Html {
-    row::POINTERS[..count]
-        .iter()
-        .map(|(class, name)| html! { <li><i class={*class}></i>{ *name }</li> })
-        .collect()
+    row::POINTERS.iter().map(|(class, name)| html! { <li><i class={*class}></i>{ *name }</li> }).collect()
 }

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use super::bank::{Bank, Case};
 use super::dice::Dice;
 use super::mastery::Mastery;
+use super::run::Step;
 use super::topic::{Skill, Topic};
 
 pub const ROUND_LENGTH: usize = 10;
@@ -67,6 +68,11 @@ impl Bank {
         right_answer: fn(&Case) -> bool,
     ) -> Vec<u32> {
         let mut deck = Deck::new(self.cases(), seed);
+        // If the same reply has arrived before, nothing can change, and the answer needs no rule about terms.
+        let is_moot = |case: &&Case| {
+            case.topic == Topic::OwnTerm && case.history.contains(&Step::Deliver(case.arrival))
+        };
+        deck.pairs.retain(|pair| !pair.iter().any(is_moot));
         let mix_ups = mastery.list_mix_ups(&topics).into_iter().take(MAX_RETESTED_MIX_UPS);
         let mut wishes: Vec<Wish> = mix_ups.map(|it| (it.topic, Some(!it.answer))).collect();
         deck.dice.shuffle(&mut topics);

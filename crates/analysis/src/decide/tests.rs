@@ -58,6 +58,16 @@ fn every_value_is_the_one_that_figure_2_gives() {
 }
 
 #[test]
+fn the_place_of_a_button_does_not_give_the_term_away() {
+    let questions = list_decided().filter_map(|(case, decision)| case.ask_value(decision));
+    let terms = questions.filter(|it| it.variable == Variable::Term && it.after >= 4);
+    let places = Vec::from_iter(terms.map(|it| it.highest_choice - it.after));
+    for place in 0..4 {
+        assert!(places.iter().filter(|it| **it == place).count() * 3 < places.len() * 2, "{places:?}");
+    }
+}
+
+#[test]
 fn most_refusals_ask_for_the_lowered_next_index() {
     let refusals =
         list_decided().filter(|(case, it)| case.topic == Topic::ReplyRefused && !case.right_answer(it));

@@ -46,7 +46,9 @@ impl Case {
             Message::AppendEntries(request) => last_index.max(request.leader_commit.0),
             _ => last_index.max(old),
         };
-        let highest_choice = MIN_HIGHEST_CHOICE.max(highest_shown + 1);
+        // The answer is often the highest number shown, so the number of choices after that one varies.
+        let highest_choice =
+            MIN_HIGHEST_CHOICE.max(highest_shown + u64::from(self.number.div_ceil(2) % 4)).max(new);
         Some(ValueQuestion { variable, before: old, after: new, highest_choice, topic })
     }
 

@@ -251,7 +251,8 @@ impl Reader<'_> {
         if View::named(&block).is_none() {
             self.faults.push(body.fault_above(
                 "expected `ring` or `history` in a `view` block, or a close-up such as `inside S2`. \
-                 A line `labels:` may follow, with one of `commitIndex`, `nextIndex`, `data` and `deleted`",
+                 A line `labels:` may follow, with one of `commitIndex`, `nextIndex`, `data` and `deleted`, \
+                 and a line `subject:` with `ring`, `logs` or `data`",
             ));
             return show;
         }

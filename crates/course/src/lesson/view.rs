@@ -7,6 +7,42 @@ use crate::raft::ServerId;
 
 const COMMENT: &str = "# view: ";
 const LABELS: &str = "labels:";
+const SUBJECT: &str = "subject:";
+
+/// The part of the picture that an author gives the room to during one step.
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NamedSubject {
+    Ring,
+    Logs,
+    Data,
+}
+
+impl NamedSubject {
+    /// Returns the subject that a step's script names, if any.
+    pub fn of(script: &str) -> Option<NamedSubject> {
+        NamedSubject::named(find_value(script.lines().next_back()?.strip_prefix(COMMENT)?, SUBJECT)?)
+    }
+
+    fn named(name: &str) -> Option<NamedSubject> {
+        match name.trim().to_ascii_lowercase().as_str() {
+            "ring" => Some(NamedSubject::Ring),
+            "logs" => Some(NamedSubject::Logs),
+            "data" => Some(NamedSubject::Data),
+            _ => None,
+        }
+    }
+}
+
+/// Returns a text up to its first key.
+fn cut_at_key(text: &str) -> &str {
+    &text[..[LABELS, SUBJECT].into_iter().filter_map(|key| text.find(key)).min().unwrap_or(text.len())]
+}
+
+/// Returns what follows a key in a block; `None` if the block lacks the key.
+fn find_value<'a>(block: &'a str, key: &str) -> Option<&'a str> {
+    Some(cut_at_key(block.split_once(key)?.1))
+}
 
 /// A value that the ring shows beside each server during one step.
 #[doc(hidden)] // internal
@@ -21,8 +57,7 @@ pub enum Reading {
 impl Reading {
     /// Returns the reading that a step's script chooses, if any.
     pub fn of(script: &str) -> Option<Reading> {
-        let (_, name) = script.lines().next_back()?.strip_prefix(COMMENT)?.split_once(LABELS)?;
-        Reading::named(name)
+        Reading::named(find_value(script.lines().next_back()?.strip_prefix(COMMENT)?, LABELS)?)
     }
 
     fn named(name: &str) -> Option<Reading> {
@@ -56,11 +91,13 @@ impl View {
     }
 
     pub(super) fn named(block: &str) -> Option<View> {
-        let name = match block.split_once(LABELS) {
-            Some((name, reading)) => Reading::named(reading).and(Some(name))?,
-            None => block,
-        };
-        match name.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>()[..] {
+        if let Some(name) = find_value(block, LABELS) {
+            Reading::named(name)?;
+        }
+        if let Some(name) = find_value(block, SUBJECT) {
+            NamedSubject::named(name)?;
+        }
+        match cut_at_key(block).to_ascii_lowercase().split_whitespace().collect::<Vec<_>>()[..] {
             ["ring"] => Some(View::Ring),
             ["history"] => Some(View::History),
             ["inside", server] => {

@@ -21,6 +21,8 @@ use crate::words::language::phrase;
 
 /// If the rows are fewer pixels apart than this, optional captions are left out, because they would cover the lines.
 const MIN_ROOMY_DISTANCE: i32 = 34;
+/// If the rows are fewer pixels apart than this, a second line would cover the marks of the next row.
+const MIN_DISTANCE_FOR_TWO_LINES: i32 = 48;
 /// The maximum number of cut links that a description lists. Further links become `…`.
 const MAX_NAMED_LINKS: usize = 3;
 
@@ -65,7 +67,11 @@ impl Writer<'_> {
         let mut captions = Vec::new();
         for claim in self.list_claims(step, notes, violation) {
             let is_needed = self.is_needed(&claim);
-            let (tone, lines) = claim.describe(self.style);
+            let (tone, mut lines) = claim.describe(self.style);
+            let is_between_rows = matches!(claim.row(), Party::Server(_)) && !self.style.is_upright();
+            if is_between_rows && self.style.row_distance < MIN_DISTANCE_FOR_TWO_LINES {
+                lines.truncate(1);
+            }
             if (is_needed || has_room) && !lines.is_empty() {
                 let is_verdict = claim.is_verdict();
                 captions.push(Caption {

@@ -13,6 +13,7 @@ use crate::sim::event::Outcome;
 use crate::sim::statement::{ClientId, Party, Statement};
 use crate::store::Command;
 use crate::store::shown::{self, abridge_to};
+use crate::story::commands::{name_answer, name_request};
 use crate::story::tallies::{Ballot, Delivery};
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
@@ -226,7 +227,7 @@ impl RunClaim {
             Self::Cut(cuts) => one_line(Tone::Strong, cuts.describe()),
             Self::Invoked { client, command } => one_line(
                 Tone::Strong,
-                abridge_to(&format!("{client}: {}", shown::command(command)), MAX_LETTERS),
+                format!("{client}: {}", name_request(command, MAX_LETTERS - "c1: ".len())),
             ),
             Self::StopsWaiting(client) => {
                 one_line(Tone::Plain, format!("{client}: {}", phrase!("call.timed_out")))
@@ -238,7 +239,10 @@ impl RunClaim {
                     Outcome::Busy => phrase!("tag.busy").to_string(),
                     Outcome::Unknown => phrase!("diagram.unknown").to_string(),
                 };
-                one_line(Tone::Plain, abridge_to(&format!("{client}: {result}"), MAX_LETTERS))
+                one_line(
+                    Tone::Plain,
+                    format!("{client}: {}", name_answer(&result, MAX_LETTERS - "c1: ".len())),
+                )
             }
         }
     }

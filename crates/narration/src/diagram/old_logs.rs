@@ -7,9 +7,9 @@ use crate::facts::log_of;
 use crate::raft::log::Log;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
-use crate::store::shown::abridge;
-use crate::story::log::{Label, entry_label};
-use crate::words::count_letters;
+use crate::story::commands::{keep_words, name_lost_briefly};
+use crate::story::log::{Label, entry_command, entry_label};
+use crate::words::language::phrase;
 
 /// The number of characters of an entry's name.
 const MAX_NAME_LETTERS: usize = 24;
@@ -41,6 +41,9 @@ impl OldLogs {
     /// Returns the name of an entry that a server had; `None` if the entry has no name, or isn't known.
     pub fn name_entry(&self, cluster: &Cluster, id: ServerId, index: Index, style: Style) -> Option<String> {
         let log = self.logs.get(&id)?;
+        if let Some(command) = log.get(index).and_then(|entry| entry_command(&entry.payload)) {
+            return Some(name_lost_briefly(&command));
+        }
         match self.last_changes.get(&id) {
             Some(name) if index == log.last_index() => Some(name.clone()),
             _ => name_entry(cluster, log, index, style),
@@ -48,10 +51,11 @@ impl OldLogs {
     }
 }
 
-/// Returns what is written on an entry; `None` if it has no words, like a leader's empty entry, or if none fit.
+/// Returns what is written on an entry, or its index if that doesn't fit; `None` if it has no words, like a leader's empty entry.
 pub(super) fn name_entry(cluster: &Cluster, log: &Log, index: Index, style: Style) -> Option<String> {
     match entry_label(cluster, log, index, style.has_paper_words) {
-        Label::Words(words) => abridge(&words, &|words| count_letters(words) <= MAX_NAME_LETTERS),
+        Label::Words(words) => keep_words(&words, MAX_NAME_LETTERS)
+            .or_else(|| Some(phrase!("tally.entry", index = index).to_string())),
         Label::Blank | Label::Flag => None,
     }
 }

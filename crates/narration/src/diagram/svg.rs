@@ -3,6 +3,7 @@
 //!
 //! The page stacks the `layers` and moves them by itself. [`draw_still`] and `draw_file` join them into one picture.
 
+mod data_column;
 mod layers;
 mod legend;
 mod logs;

@@ -13,13 +13,15 @@ pub mod rows;
 use std::sync::Arc;
 
 use crate::raft::ServerId;
+use crate::raft::message::Message;
+use crate::raft::observation::Check;
 use crate::raft::server::Input;
 use crate::recording::Player;
 use crate::recording::observation::Observation;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::machine::Machine;
-use crate::sim::packet::{MessageId, Packet};
+use crate::sim::packet::{Body, MessageId, Packet};
 use crate::sim::statement::Party;
 use actions::Action;
 use memory::Memory;
@@ -105,6 +107,24 @@ impl CloseUp {
         Some(memory)
     }
 
+    /// Lets rule 3 decide a late message that brings nothing new, because that rule keeps the entries after the message's.
+    fn account_for_kept_tail(&mut self) {
+        let Some(at) = self.rows.iter().position(|row| row.decides && row.check == Check::EntriesAreNew)
+        else {
+            return;
+        };
+        let Cause::Message(packet) = &self.cause else { return };
+        let Body::Server(Message::AppendEntries(request)) = &packet.body else { return };
+        let end = request.prev_log_index.0.saturating_add(request.entries.len() as u64);
+        if let [.., conflicts, new] = &mut self.rows[..=at]
+            && conflicts.check == Check::NoConflict
+            && end < self.after.log().last_index().0
+        {
+            conflicts.decides = true;
+            new.decides = false;
+        }
+    }
+
     /// Removes the restarts of an election timer that doesn't run. If it runs and a server's message has not restarted it,
     /// says so.
     fn account_for_timer(&mut self, has_timers: bool) {
@@ -153,6 +173,7 @@ impl From<Observation> for CloseUp {
         };
         let (rows, later_actions) = rows::list(steps, server);
         let mut close_up = CloseUp { server, event: Some(event), cause, rows, later_actions, before, after };
+        close_up.account_for_kept_tail();
         close_up.account_for_timer(has_timers);
         close_up
     }

@@ -2,9 +2,9 @@
 //! saved, and what the last entry waits for.
 
 mod columns;
-mod detail;
 mod faces;
 mod labels;
+mod lines;
 mod lost;
 mod outline;
 mod past;
@@ -20,7 +20,7 @@ use crate::facts::{
     Repeat, RepeatedEntry, SavedEntries, Status, counts_receipts_for, has_applied, highest_index,
     is_old_leader, list_receipts, list_repeats, log_of as log, lost_entries,
 };
-use crate::raft::log::Log;
+use crate::raft::log::{Log, Payload};
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -29,12 +29,12 @@ use crate::words;
 use crate::words::language::{Phrase, phrase};
 
 pub use columns::{Column, name_range};
-pub use detail::Detail;
 use faces::Variant;
 pub use faces::{Face, mark_as_term};
-pub(crate) use labels::label as entry_label;
 pub use labels::{Label, key_name, label_changes, name_members};
+pub(crate) use labels::{command as entry_command, label as entry_label};
 pub(super) use labels::{command_label, name_servers};
+pub use lines::{EntryLine, Listing};
 pub use lost::LostCell;
 pub use past::{Band, Fill, Span};
 
@@ -68,8 +68,8 @@ pub struct LogTable {
     pub repeats: Vec<RepeatedEntry>,
     /// The lost entry of each column; empty if none was lost.
     pub lost: Vec<Option<LostCell>>,
-    /// The newest entry, for the line above the table; `None` if the table needs no such line.
-    pub newest: Option<Detail>,
+    /// The entries that may be spelled out under the table, the most important first; empty if the boxes have the commands.
+    pub lines: Vec<EntryLine>,
 }
 
 /// What is beside the columns.
@@ -139,8 +139,34 @@ pub struct LogLine {
     /// The first index at which the leader has another entry; `None` if there is none.
     pub conflict: Option<Index>,
     pub pointers: Pointers,
+    /// The index up to which the server knows that its entries are committed; `None` in everyday words.
+    pub known_to: Option<Index>,
     /// The data in its snapshot, such as `p = 7, q = 2`; empty if it has no snapshot.
     pub snapshot_data: String,
+}
+
+/// How strongly an entry is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(hidden)] // internal
+pub enum Shade {
+    /// Pale, with a dashed border: no leader has committed it.
+    Dashed,
+    /// Pale, with a whole border: it is committed, but its server doesn't know that. Only in the paper's words.
+    Pale,
+    /// In everyday words, it is saved. In the paper's words, its server knows that it is committed.
+    Solid,
+}
+
+impl Shade {
+    /// Returns the shade of the entry at an index, in a row with this [`LogLine::known_to`].
+    pub fn of(index: Index, status: Status, known_to: Option<Index>) -> Shade {
+        match known_to {
+            Some(known_to) if index <= known_to => Shade::Solid,
+            _ if status == Status::Stored => Shade::Dashed,
+            Some(_) => Shade::Pale,
+            None => Shade::Solid,
+        }
+    }
 }
 
 /// Consecutive entries of a log that have come equally far.
@@ -149,6 +175,7 @@ struct Run {
     first: Index,
     last: Index,
     status: Status,
+    shade: Shade,
     is_applied: bool,
 }
 
@@ -194,6 +221,7 @@ pub enum LogCell {
         is_applied: bool,
         /// Whether it is only in memory.
         is_unsynced: bool,
+        changes_members: bool,
     },
 }
 
@@ -225,9 +253,7 @@ pub enum Purpose {
     /// The table holds still, and keeps the servers' roles.
     #[default]
     Play,
-    /// Each entry gets a box, even if the roles must go.
-    Presentation,
-    /// Like `Presentation`, and as many entries as possible show their commands, because a text may speak of any of them.
+    /// Each entry gets a box, even if the roles must go, because a text or a speaker may point at any of them.
     Explanation,
 }
 
@@ -241,13 +267,13 @@ impl LogLine {
     /// Returns the pointers that get a mark in the row, given the number of columns that show them as numbers. With those
     /// columns, the row keeps only the marks that the numbers don't make plain at a glance.
     pub fn list_marks(&self, numbers: usize) -> Pointers {
-        let Pointers { commit, next, matched } = self.pointers;
-        let is_plain = numbers > 0 && self.pointers.guessed_next().is_none();
+        let Pointers { next, matched, .. } = self.pointers;
+        let is_plain = self.pointers.guessed_next().is_none();
         // The words after the log's end need that room.
         let is_free = |index: &Index| self.end_note.is_empty() || *index <= self.end;
         Pointers {
-            commit,
-            next: next.filter(|index| !is_plain && is_free(&index.previous())),
+            commit: None,
+            next: next.filter(|index| (!is_plain || numbers == 0) && is_free(&index.previous())),
             matched: matched.filter(|index| !is_plain && numbers < 2 && is_free(index)),
         }
     }
@@ -263,7 +289,7 @@ impl LogTable {
         let count = builder.servers.len();
         let shares_rows = count + 2 * sides.len() - 1 > room.rows || count >= MIN_GROUPED_SERVERS;
 
-        let columns::Layout { columns, margins, has_detail } = builder.lay_out();
+        let columns::Layout { columns, margins, has_lines } = builder.lay_out();
         let list_variants = |column: &Column| match column.is_past() {
             true => Vec::new(),
             false => builder.list_variants(column.index, if column.has_label { column.letters } else { 0 }),
@@ -274,10 +300,9 @@ impl LogTable {
         if shares_rows {
             groups.iter_mut().for_each(LogGroup::share_rows);
         }
-        let newest = builder.saved.newest.filter(|_| has_detail);
         LogTable {
             lost: builder.list_lost(&columns),
-            newest: newest.and_then(|log| Detail::of(cluster, log, log.last_index(), room.has_paper_words)),
+            lines: if has_lines && !room.is_bare { builder.list_lines(&groups) } else { Vec::new() },
             columns,
             margins,
             has_terms: room.shows_terms(),
@@ -399,6 +424,13 @@ impl<'a> Builder<'a> {
         (status, is_applied)
     }
 
+    /// Returns a server's commitIndex in the paper's words. A crashed server has lost it, and knows only its snapshot.
+    fn known_to(&self, machine: &Machine) -> Option<Index> {
+        let known_to =
+            machine.host.as_ref().map_or(log(machine).prefix.index, |host| host.server.commit_index);
+        self.room.has_paper_words.then_some(known_to)
+    }
+
     /// Divides a server's entries by how far they have come, oldest first.
     fn list_runs(&self, machine: &Machine) -> Vec<Run> {
         let own = log(machine);
@@ -406,8 +438,11 @@ impl<'a> Builder<'a> {
         let mut last = own.last_index();
         while last > own.prefix.index {
             let state @ (status, is_applied) = self.status(machine, last);
-            let first = self.find_run_start(own.first_index(), last, &|it| self.status(machine, it) == state);
-            runs.insert(0, Run { first, last, status, is_applied });
+            let shade_at = |index| Shade::of(index, status, self.known_to(machine));
+            let shade = shade_at(last);
+            let is_alike = |index| self.status(machine, index) == state && shade_at(index) == shade;
+            let first = self.find_run_start(own.first_index(), last, &is_alike);
+            runs.insert(0, Run { first, last, status, shade, is_applied });
             last = first.previous();
         }
         runs
@@ -494,6 +529,7 @@ impl<'a> Builder<'a> {
             has_receipt,
             conflict: leader.filter(|_| !self.room.is_quiz).and_then(|it| self.find_difference(own, it)),
             pointers: self.pointers(id),
+            known_to: self.known_to(machine),
             snapshot_data: if has_spans { describe_snapshot(machine) } else { String::new() },
         }
     }
@@ -536,6 +572,7 @@ impl<'a> Builder<'a> {
                 status,
                 is_applied,
                 is_unsynced: machine.disk.durable.log.term(last) != Some(term),
+                changes_members: matches!(entry.payload, Payload::Configuration(_)),
             },
         }
     }

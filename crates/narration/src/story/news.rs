@@ -9,6 +9,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::Statement;
+use crate::story::commands::name_lost_briefly;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -36,7 +37,12 @@ pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<
     let discarded: Vec<Trace> = traces.filter(|write| write.is_discarded_from(cluster, s)).collect();
     let OldLeader::SteppedDown { has_overlapped, .. } = old_leader else {
         return Some(match discarded.iter().find(|write| write.is_copied_to(s)) {
-            Some(write) => phrase!("story.unnoticed.doomed", s = leader.id, old = s, what = write.label()),
+            Some(write) => phrase!(
+                "story.unnoticed.doomed",
+                s = leader.id,
+                old = s,
+                what = name_lost_briefly(&write.call.operation.command)
+            ),
             None => phrase!("story.unnoticed", s = leader.id, old = s),
         });
     };
@@ -45,10 +51,20 @@ pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<
         [] if !has_overlapped => return None,
         [] => phrase!("story.discards.nothing", role = role, s = leader.id),
         [write, ..] if write.is_copied_to(s) => {
-            phrase!("story.discards.later", role = role, what = write.label())
+            phrase!(
+                "story.discards.later",
+                role = role,
+                what = name_lost_briefly(&write.call.operation.command)
+            )
         }
-        [write] => phrase!("story.discards", role = role, what = write.label()),
-        [write, ..] => phrase!("story.discards.several", role = role, what = write.label()),
+        [write] => {
+            phrase!("story.discards", role = role, what = name_lost_briefly(&write.call.operation.command))
+        }
+        [write, ..] => phrase!(
+            "story.discards.several",
+            role = role,
+            what = name_lost_briefly(&write.call.operation.command)
+        ),
     })
 }
 

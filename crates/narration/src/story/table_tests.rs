@@ -229,7 +229,8 @@ fn a_repeat_and_its_original_show_their_commands_before_a_later_entry() {
     for letters in 43..=50 {
         let table =
             LogTable::of(&cluster, Room { letters, has_terms: true, purpose: Purpose::Explanation, ..ROOM });
-        assert_eq!([1, 2].map(|at| table.columns[at].has_label), [true; 2], "{letters}");
+        let lines = table.list_entries(2, letters, None).lines;
+        assert_eq!(Vec::from_iter(lines.iter().map(|line| line.index.0)), [2, 3], "{letters}");
     }
 }
 

@@ -11,6 +11,7 @@ use crate::sim::event::Outcome;
 use crate::sim::packet::{Body, Packet};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::{Command, Contents, decode_command};
+use crate::story::commands::{name_lost, name_lost_briefly};
 use crate::words::language::{Phrase, phrase};
 
 /// Maximum number of recent calls examined per client. It bounds the cost in long runs.
@@ -130,7 +131,7 @@ pub(super) fn describe_loss(cluster: &Cluster) -> Phrase {
             && let Ok((request, _)) = decode_command(bytes)
             && !request.command.reads_only()
         {
-            return phrase!("story.lost.write", what = facts::label(&request.command));
+            return phrase!("story.lost.write", what = name_lost_briefly(&request.command));
         }
     }
     phrase!("story.lost")
@@ -149,8 +150,10 @@ pub(super) fn describe_outcome(cluster: &Cluster, scene: &Scene, write: &Trace) 
             Some(_) | None => phrase!("story.saved", what = what),
         },
         WriteState::Refused => phrase!("story.refused", what = what, s = call.asked),
-        WriteState::Lost if write.holders().is_empty() => phrase!("story.gone", what = what),
-        WriteState::Lost => phrase!("story.doomed", what = what),
+        WriteState::Lost if write.holders().is_empty() => {
+            phrase!("story.gone", what = name_lost(&write.call.operation.command))
+        }
+        WriteState::Lost => phrase!("story.doomed", what = name_lost(&write.call.operation.command)),
         WriteState::Pending if write.holders().is_empty() => describe_uncopied(cluster, write),
         WriteState::Pending => describe_copies(cluster, scene, write),
     }
@@ -162,7 +165,7 @@ pub(super) fn describe_uncopied(cluster: &Cluster, write: &Trace) -> Phrase {
     match call.end {
         // A real client may send its request again, so the simulator never rules it out.
         Some(_) if cluster.is_replay() && !cluster.holds_request(write.client, call.sequence) => {
-            phrase!("story.in_no_log", what = what)
+            phrase!("story.in_no_log", what = name_lost(&write.call.operation.command))
         }
         Some(_) => phrase!("story.unknown", what = what),
         None if is_unresponsive(cluster, call.asked) => {

@@ -35,6 +35,8 @@ const RETIRED_PHRASES: &[&str] = &[
     "cause.timeout",
     "helps.loss",
     "helps.follows",
+    "log.key.crown",
+    "log.terms.some",
     "log.newer",
     "log.older",
     "lesson.come_back",

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::sim::statement::ClientId;
-use crate::store::shown::abridge;
+use crate::story::commands::{cut_to, keep_words};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{Plan, Point, Size, TAG_SIZE};
@@ -58,7 +58,7 @@ pub(crate) fn card(mark: &ClientMark, name: &str, rect: Rect, font: f64, class: 
     // A long title gets smaller type before it is cut short, because the titles of two writes may differ only at the
     // end.
     let title_room = (0.9 * room / (font * 0.7).max(12.0)) as usize;
-    let title = fit_words(&format!("{name}{}", mark.wants), title_room);
+    let title = format!("{name}{}", fit_words(&mark.wants, title_room.saturating_sub(count_letters(name))));
     let title_size = (0.9 * room / count_letters(&title) as f64).min(font * 0.95).max(12.0);
     let class = classes!("client", mark.open.then_some("open"), class);
     html! {
@@ -117,9 +117,9 @@ fn shorten(text: &str, room: usize) -> String {
     if is_clause_enough { clause.into() } else { fit_words(text, room) }
 }
 
-/// Returns as many words of a text as fit `room` letters. An answer of one long word becomes `"…"`.
+/// Returns as many words of a text as fit `room` letters. If that leaves only a verb, the next word is cut instead.
 pub(crate) fn fit_words(text: &str, room: usize) -> String {
-    abridge(text, &|words| count_letters(words) <= room).unwrap_or_else(|| "\"…\"".into())
+    keep_words(text, room).unwrap_or_else(|| cut_to(text, room))
 }
 
 #[cfg(test)]
@@ -133,7 +133,7 @@ mod tests {
         check("unknown: still open", "unknown");
         check("asks S1, attempt 2", "asks S1");
         check("wrote name = Ada", "wrote name …");
-        check("writes user:1001 = Ada", "writes …");
+        check("writes user:1001 = Ada", "writes user…");
         check("SET name Augusta", "SET name …");
         check("未获告知：其实没有生效", "未获告知");
         check("写入一个很长的键", "写入一个很…");

@@ -7,7 +7,8 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::raft::{Index, Term};
 use crate::sim::packet::{Answer, Body, Packet};
-use crate::store::shown::{self, abridge_to};
+use crate::store::shown;
+use crate::story::commands::{name_answer, name_request};
 use crate::story::log::name_range;
 use crate::ui::base::label::{command_label, compact, entry_label};
 use crate::ui::draw::geometry::flight::WORD_HEIGHT;
@@ -93,19 +94,17 @@ impl Form {
 
     /// Returns the form of a message, with its words.
     pub fn of(packet: &Packet, labels: &[EntryLabel]) -> Form {
-        let client =
-            |is_reply, words: &str| Form::new(Shape::Client { is_reply }, &abridge_to(words, MAX_LETTERS));
+        let client = |is_reply, words: &str| Form::new(Shape::Client { is_reply }, words);
         match &packet.body {
             Body::Server(message) => Form::of_raft_message(message, labels),
             Body::Request(asked) => {
                 let command = &asked.operation.command;
                 client(
                     false,
-                    &fit_whole(&command_label(command))
-                        .unwrap_or_else(|| abridge_to(&shown::command(command), MAX_LETTERS)),
+                    &fit_whole(&command_label(command)).unwrap_or_else(|| name_request(command, MAX_LETTERS)),
                 )
             }
-            Body::Reply(answered) => client(true, &answer_label(&answered.answer)),
+            Body::Reply(answered) => client(true, &name_answer(&answer_label(&answered.answer), MAX_LETTERS)),
             Body::Watch(_) => client(false, phrase!("pill.watch").text()),
             Body::News(_) => client(true, phrase!("pill.news").text()),
         }

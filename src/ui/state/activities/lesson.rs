@@ -15,6 +15,7 @@ pub(crate) mod homework;
 pub(crate) mod loading;
 pub(crate) mod notes_keys;
 pub(crate) mod opening;
+pub(crate) mod options;
 mod outlook;
 pub mod presenter;
 pub mod preview;

@@ -136,8 +136,8 @@ fn an_ambiguous_line_is_refused_only_when_it_is_typed() {
 }
 
 #[test]
-fn the_log_leaves_out_only_whole_parts_of_a_path() {
-    use crate::story::log::{Face, Label, LogCell, LogTable, Room};
+fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
+    use crate::story::log::{LogTable, Room};
     let (mut model, _) = with_a_leader();
     edit(
         &mut model,
@@ -145,24 +145,12 @@ fn the_log_leaves_out_only_whole_parts_of_a_path() {
             "SET /app/blue/db/primary/host {\"a\":1}\nSET /app/pink/db/primary/host {\"a\":1}\nrun 1s".into(),
         ),
     );
-    let labels = |letters| {
+    for letters in 47..80 {
         let table = LogTable::of(&model.frame.cluster, Room { letters, ..Room::default() });
-        assert!(table.letters() <= letters);
-        let words = |cell: &LogCell| match cell {
-            LogCell::Entry { face: Face { label: Label::Words(words), .. }, .. } => Some(words.clone()),
-            _ => None,
-        };
-        table.groups[0].rows[0].cells.iter().filter_map(words).collect::<Vec<_>>()
-    };
-    for letters in 30..110 {
-        let has_whole_parts = |label: &String| {
-            let path = label.trim_start_matches('…').split(' ').next().unwrap();
-            ["blue", "pink"].iter().any(|name| format!("/app/{name}/db/primary/host").ends_with(path))
-                && path.starts_with('/')
-        };
-        assert!(labels(letters).iter().all(has_whole_parts), "{letters}");
+        let lines = table.list_entries(2, letters, None).lines;
+        assert!(lines.iter().all(|line| line.words.ends_with(r#" = {"a":1}"#)), "{lines:?}");
+        assert_ne!(lines[0].words, lines[1].words);
     }
-    assert_eq!(labels(110)[0], r#"/app/blue/db/primary/host = {"a":1}"#);
 }
 
 #[test]

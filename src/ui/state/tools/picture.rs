@@ -206,7 +206,7 @@ mod tests {
         let drawn = stage::drawing(&ring, &model, &palette::LIGHT);
         assert_standalone_svg(&svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, ""));
         for part in
-            [">ring<", ">Log<", ">S1 leader<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
+            [">ring<", ">Logs<", ">S1 leader<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
         {
             assert!(drawn.marks.contains(part), "{part} in {}", drawn.marks);
         }

@@ -79,13 +79,14 @@ impl Model {
     }
 
     /// Returns whether the page uses the paper's words: by the switch, in practice unless the switch was turned off, or in
-    /// a lesson or challenge that isn't for beginners.
+    /// a lesson or challenge that isn't for beginners, or in a story that asks for them.
     pub(crate) fn has_paper_words(&self) -> bool {
         let learning = &self.learning;
         let is_first_challenge = learning.lesson.is_none()
             && learning.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
         let is_chosen_by_lesson =
-            learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners();
+            learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners()
+                || lesson::subject::of(self).has_paper_words;
         let is_practice = self.round.is_some()
             || self.activity().is_mistake()
             || self.is_run_of_figure_2()
@@ -211,9 +212,9 @@ pub(crate) fn toggle_presenting(model: &mut Model) {
 /// Switches between the paper's words and everyday ones.
 pub(crate) fn toggle_paper_words(model: &mut Model) {
     let wants = !model.has_paper_words();
+    let is_chosen = model.learning.link.is_some() || lesson::subject::of(model).has_paper_words;
     let screen = &mut model.screen;
-    (screen.wants_paper_words, screen.overrules_lessons) =
-        (Some(wants), !wants && model.learning.link.is_some());
+    (screen.wants_paper_words, screen.overrules_lessons) = (Some(wants), !wants && is_chosen);
     screen.dialog = None;
     model.errands.push(SideEffect::KeepLook);
 }

@@ -1,4 +1,4 @@
-//! The state of a list that opens under a button of the top bar.
+//! The state of a list that opens under a button.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -10,7 +10,7 @@ use crate::ui::browser::document;
 /// Returns whether the list is open. Escape closes it, and so does a press or the focus outside the element `owner`,
 /// which is a selector.
 #[hook]
-pub(super) fn use_popover(owner: &'static str) -> UseStateHandle<bool> {
+pub(crate) fn use_popover(owner: &'static str) -> UseStateHandle<bool> {
     let is_open = use_state_eq(|| false);
     let setter = is_open.setter();
     use_effect_with(*is_open, move |is_open| {

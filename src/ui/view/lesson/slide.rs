@@ -65,9 +65,12 @@ fn question(asked: &Ask, Props { learning, send, .. }: &Props) -> Html {
     }
 }
 
-/// Draws the goal, with the controls for an attempt.
+/// Draws the goal, with the controls for an attempt. Once it is reached, its conclusion takes its place.
 fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html) -> Html {
     let at = &learning.at;
+    if let (Some(Ok(_)), Some(conclusion)) = (&at.reached, &task.then) {
+        return prose(&format!("<p class=\"outcome conclusion\">✓ {conclusion}</p>"));
+    }
     html! {
         <>
             <div class="asked"><b class="goal-label">{ phrase!("task.goal").text() }</b>{ prose(&task.html) }</div>

@@ -1,21 +1,19 @@
 //! Looks up any entry, by pointer or by keyboard. The *cursor* is the entry that the visitor looks at: it gets a box, even
-//! in the past, and the line above the table describes it.
+//! in the past, and a line under the table spells it out.
 
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::raft::{Index, ServerId};
-use crate::story::log::{Detail, LogTable};
+use crate::story::log::{Column, LogCell, LogTable};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::logs::TITLE_LETTERS;
+use crate::ui::view::logs::row::describe_box;
 use crate::words::language::phrase;
 
 /// A server, and an index in its log.
 pub(super) type Place = (ServerId, Index);
 
-/// The number of characters of a command in the line of an entry that was looked up. *Inside* shows longer ones.
-const MAX_LOOKED_UP_LETTERS: usize = 300;
 /// With the Shift key, the cursor crosses the whole log in this number of steps.
 const LONG_STEPS: u64 = 10;
 
@@ -86,27 +84,29 @@ impl Cursor {
         event.stop_propagation();
     }
 
-    /// Draws the line above the table, which is `letters` wide. It describes the entry that was looked up, or else the newest.
+    /// Draws the button that leads back to the newest entries; `None` if all entries have boxes.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(super) fn draw_line(&self, looked_up: Option<Detail>, table: &LogTable, letters: usize) -> Html {
-        let newest = table.newest.as_ref().map(|it| it.fit(letters.saturating_sub(TITLE_LETTERS)));
-        let is_looked_up = looked_up.is_some();
-        let Some(Detail { name, words, .. }) = looked_up.map(|it| it.fit(MAX_LOOKED_UP_LETTERS)).or(newest)
-        else {
-            return Html::default();
-        };
-        let name =
-            if words.is_empty() { name } else { phrase!("log.remark", entry = name, words = "").to_string() };
+    pub(super) fn draw_way_back(&self, table: &LogTable) -> Option<Html> {
         let cursor = self.clone();
-        html! {
-            <div class={classes!("log-detail", is_looked_up.then_some("looked-up"))}>
-                <p aria-live={if is_looked_up { "polite" } else { "off" }}>{ name }<b>{ words }</b></p>
-                if is_looked_up && table.columns.iter().any(|column| column.is_past()) {
-                    <button class="link-button" onclick={move |_| cursor.return_to_newest()}>{ phrase!("log.newest").text() }</button>
-                }
-            </div>
-        }
+        table.columns.iter().any(Column::is_past).then(|| {
+            html! { <button class="link-button" onclick={move |_| cursor.return_to_newest()}>{ phrase!("log.newest").text() }</button> }
+        })
     }
+}
+
+/// Tells a screen reader whose entry the cursor is on, and the entry's state; `None` if the server has no row.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn announce(table: &LogTable, (server, index): Place) -> Option<String> {
+    let row = table.rows().find(|row| row.servers.contains(&server))?;
+    let at = table.columns.iter().position(|column| column.contains(index))?;
+    let words = match row.cells[at] {
+        LogCell::InSnapshot => {
+            format!("{}, {}", phrase!("tally.entry", index = index), phrase!("log.snapshot"))
+        }
+        LogCell::Missing | LogCell::Past { .. } | LogCell::Entry { .. } => describe_box(table, row, at),
+    };
+    let servers = Vec::from_iter(row.servers.iter().map(ServerId::to_string)).join(", ");
+    Some(phrase!("log.remark", entry = servers, words = words).to_string())
 }
 
 /// Returns the last entry of the longest log.
@@ -154,6 +154,15 @@ mod tests {
     fn parses_a_server_and_an_index() {
         assert_eq!(parse_place("S12:5"), Some((ServerId(12), Index(5))));
         assert_eq!(parse_place("c1:5"), None);
+    }
+
+    #[test]
+    fn the_cursor_announces_the_server_and_the_state() {
+        let cluster = cluster("set timers=off fsync=0ms\ntimeout S1\nsettle\nSET x 1\nsettle");
+        let table = LogTable::of(&cluster, Room { letters: 47, rows: usize::MAX, ..Room::default() });
+        let [leader, follower] = [1, 2].map(|id| announce(&table, (ServerId(id), Index(2))).unwrap());
+        assert_eq!(leader, "S1: index 2, term 1, x = 1, saved and applied");
+        assert_eq!(follower, "S2: index 2, term 1, x = 1, saved, not applied yet");
     }
 
     #[test]

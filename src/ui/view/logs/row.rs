@@ -6,7 +6,7 @@ use crate::diagram::svg::{Paint, Ruler};
 use crate::facts::Status;
 use crate::raft::{Index, ServerId};
 use crate::store::shown;
-use crate::story::log::{Column, Face, Fill, Label, LogCell, LogLine, LogTable, Pointers, name_range};
+use crate::story::log::{Column, Face, Fill, Label, LogCell, LogLine, LogTable, Pointers, Shade, name_range};
 use crate::ui::base::term::hue;
 use crate::ui::draw::glyph::{CROWN, FLAG, RECEIPT};
 use crate::ui::view::logs::cursor::Place;
@@ -14,8 +14,7 @@ use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The class and the name of each mark of [`Pointers`].
-pub(crate) const POINTERS: [(&str, &str); 3] =
-    [("commit", "commitIndex"), ("next", "nextIndex"), ("match", "matchIndex")];
+pub(crate) const POINTERS: [(&str, &str); 2] = [("next", "nextIndex"), ("match", "matchIndex")];
 /// The numbers of servers that a shared row names, without and with room for a role. More are counted.
 const MAX_NAMED_SERVERS: [usize; 2] = [2, 3];
 /// The number of characters of a command in an entry's name for a screen reader.
@@ -99,7 +98,7 @@ fn cells(
     table.columns.iter().enumerate().map(cell).chain([after]).collect()
 }
 
-fn receipt() -> Html {
+pub(super) fn receipt() -> Html {
     let name = phrase!("log.receipt").text();
     html! { <svg class="receipt" viewBox="-7 -9 14 18" role="img" aria-label={name}><title>{ name }</title><path d={RECEIPT} /></svg> }
 }
@@ -111,14 +110,9 @@ fn draw_numbers(Pointers { next, matched, .. }: Pointers, count: usize) -> Html 
     [next, matched][..count].iter().map(number).collect()
 }
 
-/// Draws the marks that point at an index. A commitIndex of zero is drawn before the first index.
-fn pointers(Pointers { commit, next, matched }: Pointers, index: Index) -> Html {
-    let marks = [
-        (index.0 == 1 && commit == Some(Index(0)), "commit none"),
-        (commit == Some(index), "commit"),
-        (next == Some(index), "next"),
-        (matched == Some(index), "match"),
-    ];
+/// Draws the marks that point at an index.
+fn pointers(Pointers { next, matched, .. }: Pointers, index: Index) -> Html {
+    let marks = [(next == Some(index), "next"), (matched == Some(index), "match")];
     marks.into_iter().filter(|(is_drawn, _)| *is_drawn).map(|(_, class)| html! { <i {class}></i> }).collect()
 }
 
@@ -127,9 +121,9 @@ fn pointers(Pointers { commit, next, matched }: Pointers, index: Index) -> Html 
 fn spans(line: &LogLine, ruler: Ruler, marks: Pointers) -> Html {
     let mut drawn = ruler.draw_spans(line, marks, &Paint::page(""));
     if line.has_receipt && ruler.table.columns.iter().any(|it| it.is_past() && it.contains(line.end.next())) {
-        let x = ruler.locate(line.end) + 7;
+        let x = ruler.locate(line.end) + 1;
         drawn += &format!(
-            r#"<svg x="{x}" y="50%" overflow="visible"><path class="receipt" d="{RECEIPT}" transform="scale(.8)"/></svg>"#
+            r#"<svg x="{x}" y="50%" overflow="visible"><path class="receipt" d="{RECEIPT}" transform="scale(.6)"/></svg>"#
         );
     }
     frame_spans(&drawn)
@@ -178,19 +172,21 @@ fn entry(
     marks: Pointers,
 ) -> Html {
     let (server, column) = (line.servers[0], &table.columns[at]);
-    let LogCell::Entry { term, face, key, status, is_applied, is_unsynced, .. } = &line.cells[at] else {
+    let LogCell::Entry { term, face, key, status, is_applied, is_unsynced, changes_members, .. } =
+        &line.cells[at]
+    else {
         return Html::default();
     };
     let conflicts = line.conflict.is_some_and(|from| from <= column.index);
     let (pattern, name) = match notes.and_then(|notes| notes.entries.get(at)) {
         Some(noted) => noted.clone(),
-        None => (status.name().into(), describe_entry(&line.cells[at], column, conflicts)),
+        None => (
+            name_shade(Shade::of(column.index, *status, line.known_to)).into(),
+            describe_box(table, line, at),
+        ),
     };
     let original = table.original_of(column, &line.cells[at]);
-    let name = AttrValue::from(match original {
-        Some(it) => phrase!("log.entry.repeats", entry = name, original = it).to_string(),
-        None => name,
-    });
+    let name = AttrValue::from(name);
     let is_chosen = chosen.is_some_and(|(id, index)| index == column.index && line.servers.contains(&id));
     let class = classes!(
         "entry",
@@ -199,6 +195,7 @@ fn entry(
         is_applied.then_some("applied"),
         original.map(|_| "repeated"),
         is_unsynced.then_some("unsynced"),
+        changes_members.then_some("of-members"),
         is_chosen.then_some("chosen-entry"),
         (column.letters > 0 && column.letters < count_letters(&face.term) + 1 + usize::from(table.has_terms))
             .then_some("tight"),
@@ -211,6 +208,30 @@ fn entry(
             if line.conflict == Some(column.index) { <b class="differs" title={phrase!("log.differs").text()}>{ "≠" }</b> }
             { pointers(marks, column.index) }
         </td>
+    }
+}
+
+/// Returns the class of a shade.
+pub(super) fn name_shade(shade: Shade) -> &'static str {
+    match shade {
+        Shade::Dashed => "stored",
+        Shade::Pale => "unaware",
+        Shade::Solid => "committed",
+    }
+}
+
+/// Says all that the box in a row's column `at` shows.
+pub(super) fn describe_box(table: &LogTable, line: &LogLine, at: usize) -> String {
+    let column = &table.columns[at];
+    let cell = &line.cells[at];
+    let mut name = describe_entry(cell, column, line.conflict.is_some_and(|from| from <= column.index));
+    if matches!(cell, LogCell::Entry { status, .. } if Shade::of(column.index, *status, line.known_to) == Shade::Pale)
+    {
+        name = phrase!("log.entry.unaware", entry = name).to_string();
+    }
+    match table.original_of(column, cell) {
+        Some(original) => phrase!("log.entry.repeats", entry = name, original = original).to_string(),
+        None => name,
     }
 }
 

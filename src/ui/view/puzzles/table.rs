@@ -46,6 +46,7 @@ fn lay_out(table: &Table) -> LogTable {
         status: Status::Stored,
         is_applied: false,
         is_unsynced: false,
+        changes_members: false,
     };
     let line = |(log, id): (&Log, u16)| LogLine {
         servers: vec![ServerId(id)],

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::facts::Activity;
+use crate::facts::{Activity, Countdown};
 use crate::raft::ServerId;
 use crate::story::tallies::{Ballot, Count, Delivery, Subject, Tallies};
 use crate::story::voters::VoterGroup;
@@ -145,6 +145,10 @@ impl Facts<'_> {
             own.push(wish(vec![lines.clone()], Need::Always, is_follower));
         }
         for (_, activity) in self.activities.iter().filter(|(id, _)| *id == mark.id) {
+            // Every follower that hears its leader refuses candidates, and saying so makes it look like a learner.
+            if matches!(activity, Activity::RefusesVotes(Countdown::Renewed)) {
+                continue;
+            }
             let is_common = matches!(activity, Activity::RefusesVotes(_));
             // The target of a handover that has begun its election has nothing left to wait for.
             if matches!((activity, mark.role), (Activity::CatchesUp { .. }, RoleMark::Candidate(_))) {

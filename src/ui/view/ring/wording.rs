@@ -7,6 +7,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
 use crate::store::{Command, Response, shown};
+use crate::story::commands::{keep_words, name_kind};
 use crate::story::outsider_label;
 use crate::ui::state::tools::picture::cells::log;
 use crate::words;
@@ -64,8 +65,22 @@ impl Wording {
     }
 }
 
-/// Completes the sentence "A client …".
+/// The number of characters in a line of a client's card of the usual size.
+const CARD_LETTERS: usize = 20;
+
+/// Completes the sentence "A client …". If a card would have room only for the verb, it says "a write" or "the answer".
 pub(crate) fn describe_call(call: &Call) -> String {
+    let whole = spell_out_call(call);
+    match Reply::of(call) {
+        _ if keep_words(&whole, CARD_LETTERS).is_some() => whole,
+        Reply::Awaited => phrase!("call.sends", name = name_kind(&call.operation.command)).to_string(),
+        Reply::Answered(Response::Ok, _) => phrase!("call.got", answer = "OK").to_string(),
+        Reply::Answered(..) => phrase!("call.got", answer = phrase!("pill.answer")).to_string(),
+        Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => whole,
+    }
+}
+
+fn spell_out_call(call: &Call) -> String {
     let command = &call.operation.command;
     let write = match command {
         Command::Set { key, value, .. } => Some(format!("{} = {}", shown::whole(key), shown::whole(value))),
@@ -92,7 +107,7 @@ pub(crate) fn describe_call(call: &Call) -> String {
 }
 
 /// Returns a client's latest answer in at most three characters: `…` while it waits, `?` if it never learnt the outcome,
-/// `×` for a refusal, and `"…"` for a longer answer. Empty before its first request. While a lesson's question is open, an
+/// `×` for a refusal, and the first two of a longer answer. Empty before its first request. While a lesson's question is open, an
 /// earlier answer is left out, because it would seem to answer the question.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId, wording: Wording) -> String {
@@ -100,9 +115,7 @@ pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId, wording: Wordin
         None => String::new(),
         Some(Reply::Awaited) => "…".into(),
         Some(_) if wording.quiz => String::new(),
-        Some(Reply::Answered(response, _)) => Some(shown::response(response))
-            .filter(|it| it.chars().count() <= 3)
-            .unwrap_or_else(|| "\"…\"".into()),
+        Some(Reply::Answered(response, _)) => shown::cut(&shown::response(response), 3),
         Some(Reply::NotLeader | Reply::Busy) => "×".into(),
         Some(Reply::TimedOut(_) | Reply::ServerUnsure) => "?".into(),
     }
@@ -136,6 +149,20 @@ mod tests {
         };
         assert_eq!(answers(""), ["…", "OK", ""]);
         assert_eq!(answers("timeout c1"), ["?", "OK", ""]);
+    }
+
+    #[test]
+    fn a_client_with_a_long_key_still_says_what_it_does() {
+        let describe = |lines: &str| {
+            let cluster = cluster(&format!(
+                "set timers=off fsync=0ms\ntimeout S1\nsettle\nSET /config/flags/checkout 1\n{lines}"
+            ));
+            describe_call(cluster.clients[&ClientId(1)].latest().unwrap())
+        };
+        assert_eq!(
+            ["", "settle", "GET /config/flags/checkout\nsettle"].map(describe),
+            ["sends a write", "got OK", "got the answer"]
+        );
     }
 
     #[test]

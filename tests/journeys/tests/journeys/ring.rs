@@ -174,9 +174,9 @@ fn any_entry_of_a_long_log_can_be_looked_up() {
 
         page.eval::<()>("document.querySelector('.log-rows').focus()", vec![]).await;
         for (key, text) in [
-            ("Home", "a term begins"),
-            ("ArrowRight", "entry 2 of term 1: deploy/version = v2"),
-            ("End", "entry 30 of"),
+            ("Home", "S1: index 1, term 1"),
+            ("ArrowRight", "S1: index 2, term 1, deploy/version = v2"),
+            ("End", "deploy/version = v30"),
         ] {
             page.press_key(key).await;
             page.wait_for_text(text).await;

@@ -1,15 +1,15 @@
 //! Draws each server's log and data at the end of its row.
 
 use super::Ruler;
+use super::data_column::{DataColumn, differs, fit_key, fit_value, list_keys};
 use super::shapes::{Paint, flag, line, rounded, text};
 use crate::diagram::figure::{Area, Figure, Line};
 use crate::diagram::labels::{shorten, small_width_of, width_of};
-use crate::facts::Status;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
-use crate::store::{Bytes, shown};
+use crate::store::Bytes;
 use crate::story::data::{Data, DataLine, Sight};
-use crate::story::log::{Column, Face, Label, LogCell, LogLine, LogTable, Pointers, Purpose, Room};
+use crate::story::log::{Column, Face, Label, LogCell, LogLine, LogTable, Pointers, Purpose, Room, Shade};
 use crate::words::language::phrase;
 
 /// The width of a character in a log. The second width is used if it lets more entries fit, without their commands.
@@ -115,14 +115,14 @@ impl Holdings<'_> {
         (drawn, x - room.left)
     }
 
-    /// Draws each server's latest values, right-aligned at `right`. `is_suspect` says whether a guarantee is broken.
+    /// Draws each server's values, right-aligned at `right`. If the first key has no room beside its values, it is written
+    /// once above them. `is_suspect` says whether a guarantee is broken.
     pub fn draw_data(&self, right: i32, width: i32, is_suspect: bool) -> String {
         let Holdings { figure, paint, .. } = self;
         let (data, count) = (self.data(is_suspect), if figure.style.row_distance < 40 { 1 } else { 2 });
+        let column = DataColumn::of(&data, width, count);
         let draw = |id: ServerId| {
-            let held = data.lines.iter().filter(|line| line.holders.contains(&id) && line.value.is_some());
-            let lines: Vec<(String, bool)> =
-                held.filter_map(|it| Some((describe_value(it, width)?, it.is_old))).take(count).collect();
+            let lines = column.list_values(id);
             let lines = if data.down.contains(&id) { vec![("–".into(), true)] } else { lines };
             let top = figure.y(id.into()) + 13 - 8 * lines.len() as i32;
             let write = |(nth, (words, is_old)): (usize, &(String, bool))| {
@@ -131,7 +131,9 @@ impl Holdings<'_> {
             };
             lines.iter().enumerate().map(write).collect::<String>()
         };
-        figure.rows.iter().map(|(id, _)| draw(*id)).collect()
+        let top = figure.rows.first().map_or(0, |(id, _)| figure.y((*id).into())) - 17;
+        let heading = column.heading().map(|key| text(right, top, &key, paint.grey, r#"text-anchor="end""#));
+        figure.rows.iter().map(|(id, _)| draw(*id)).chain(heading).collect()
     }
 
     /// Draws the latest entries and the latest value under each server's line, for a figure whose time runs down. The
@@ -154,7 +156,6 @@ impl Holdings<'_> {
                 drawn += &match log.cells[nth] {
                     LogCell::InSnapshot | LogCell::Past { .. } => {
                         rounded(area, &format!(r#"fill="none" stroke="{}""#, paint.grey))
-                            + &text(left + area.width / 2, y + 11, "…", paint.grey, CENTRED)
                     }
                     LogCell::Missing | LogCell::Entry { .. } => self.draw_cell(id, (&table, log), nth, area),
                 };
@@ -169,17 +170,20 @@ impl Holdings<'_> {
             y += UPRIGHT_LINE_HEIGHT;
         }
         let data = self.data(false);
-        // A value that is cut to a few letters says nothing, so take the latest key whose values fit.
+        // A value that is cut to a few letters says nothing, so take a key that differs, or the latest whose values fit.
         let fits = |line: &DataLine| line.value.as_deref().is_none_or(|value| width_of(value) <= distance);
         let has_room = |key: &&Bytes| data.lines.iter().filter(|line| line.key == **key).all(fits);
-        let Some(key) = data.lines.iter().map(|line| &line.key).find(has_room) else { return drawn };
+        let Some(key) = list_keys(&data).into_iter().find(|key| differs(&data, key) || has_room(key)) else {
+            return drawn;
+        };
         for line in data.lines.iter().filter(|line| line.key == *key) {
-            let value = line.value.as_deref().unwrap_or("–");
+            let value = &fit_value(&data, line, distance).unwrap_or_else(|| "–".into());
             drawn.extend(
                 line.holders.iter().map(|id| text(figure.y((*id).into()), y + 14, value, paint.ink, CENTRED)),
             );
         }
-        drawn + &margin(y, &format!("{}: {}", phrase!("data.title"), shown::whole(key)))
+        drawn
+            + &margin(y, &format!("{}: {}", phrase!("data.title"), fit_key(key, figure.style.margin * 3 / 5)))
     }
 
     /// Returns the table of logs for a width in pixels, and the width of a character in that table.
@@ -226,14 +230,17 @@ impl Holdings<'_> {
         let (fill, on_fill) = self.paint.term(term);
         let original = table.original_of(column, &log.cells[nth]);
         let repeated = original.map(|it| format!(r#" data-repeated="{it}""#)).unwrap_or_default();
-        let (frame, letters) = match status {
-            Status::Committed | Status::Applied if original.is_some() => {
+        let (frame, letters) = match Shade::of(column.index, status, log.known_to) {
+            Shade::Solid if original.is_some() => {
                 (format!(r#"fill="{surface}" stroke="{fill}" stroke-width="2""#), ink)
             }
-            Status::Stored => {
+            Shade::Pale => {
+                (format!(r#"fill="{fill}" fill-opacity="0.16" stroke="{fill}" stroke-width="1.5""#), ink)
+            }
+            Shade::Dashed => {
                 (format!(r#"fill="{fill}" fill-opacity="0.16" stroke="{ink}" stroke-dasharray="3 2""#), ink)
             }
-            Status::Committed | Status::Applied => (format!(r#"fill="{fill}" stroke="{fill}""#), on_fill),
+            Shade::Solid => (format!(r#"fill="{fill}" stroke="{fill}""#), on_fill),
         };
         let Face { term: name, label } = face;
         let words = match label {
@@ -298,10 +305,4 @@ fn describe_role(log: &LogLine, width: i32) -> String {
         parts.remove(usize::from(log.is_down));
     }
     shorten(&parts.join(" · "), width * 13 / 12)
-}
-
-/// Returns a key with as much of its value as fits a width; `None` if not even the key fits.
-fn describe_value(line: &DataLine, width: i32) -> Option<String> {
-    let words = format!("{} = {}", shown::whole(&line.key), line.value.as_deref()?);
-    shown::abridge(&words, &|words| width_of(words) <= width)
 }

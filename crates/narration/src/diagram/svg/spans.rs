@@ -4,9 +4,8 @@
 //! The shapes fill the height of the `<svg>` element that the caller puts around them, and inherit its type.
 
 use super::shapes::{Paint, escape};
-use crate::facts::Status;
 use crate::raft::Index;
-use crate::story::log::{Band, Fill, LogLine, LogTable, Pointers, Span, name_range};
+use crate::story::log::{Band, Fill, LogLine, LogTable, Pointers, Shade, Span, name_range};
 use crate::words::count_letters;
 
 /// The least width of an entry that gets a notch in its span, in pixels.
@@ -49,10 +48,6 @@ impl Ruler<'_> {
         let is_in_past =
             |index: &Index| self.table.columns.iter().any(|it| it.is_past() && it.contains(*index));
         let ink = paint.ink;
-        if let Some(index) = marks.commit.filter(|index| is_in_past(&Index(index.0.max(1)))) {
-            let x = self.locate(index) - if index.0 == 0 { 6 } else { 5 };
-            drawn += &format!(r#"<rect x="{x}" y="5%" width="2" height="90%" fill="{ink}"/>"#);
-        }
         let arrow = marks.next.filter(is_in_past).map(|index| (index.previous(), "M0-5l5 5l-5 5z"));
         let dot = marks.matched.filter(is_in_past).map(|index| (index, "M-5-8h4v4h-4z"));
         for (index, shape) in arrow.into_iter().chain(dot) {
@@ -68,14 +63,14 @@ impl Ruler<'_> {
         let left = self.to_pixels(span.left);
         let width = (self.to_pixels(span.right) - left - 1).max(1);
         let block = |look: &str| format!(r#"<rect x="{left}" width="{width}" height="100%" {look}/>"#);
-        let is_saved = span.status != Status::Stored;
-        let dashes = if is_saved { "" } else { r#" stroke-dasharray="3 2""# };
+        let is_solid = span.shade == Shade::Solid;
+        let dashes = if span.shade == Shade::Dashed { r#" stroke-dasharray="3 2""# } else { "" };
         let mut text_colour = ink;
         let mut drawn = match &span.fill {
             Fill::Snapshot => {
                 block(&format!(r#"rx="4" fill="{surface}" stroke="{grey}" stroke-width="1.5"{dashes}"#))
             }
-            Fill::Term(term) if is_saved => {
+            Fill::Term(term) if is_solid => {
                 let (colour, on_colour) = paint.term(*term);
                 text_colour = on_colour;
                 block(&format!(r#"fill="{colour}""#)) + &self.draw_notches(span, surface)
@@ -86,7 +81,7 @@ impl Ruler<'_> {
                     + &self.draw_notches(span, colour)
             }
             Fill::Pale(stripes) => {
-                let look = match is_saved {
+                let look = match is_solid {
                     true => format!(r#"fill="{ink}" fill-opacity="0.11""#),
                     false => format!(r#"fill="none" stroke="{grey}"{dashes}"#),
                 };

@@ -105,6 +105,7 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
 /// Returns whether words name a request. If its key is too long to show, its label is followed by its entry's index.
 fn is_named(request: &Request, words: &str) -> bool {
     words.strip_prefix(&request.label).is_some_and(|rest| rest.is_empty() || rest.starts_with(" (#"))
+        || request.lost_labels.iter().any(|it| it[..] == words[..])
 }
 
 fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {

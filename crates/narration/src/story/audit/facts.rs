@@ -21,6 +21,7 @@ use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, DiskFault, Ends, Party, Statement};
 use crate::store::wire::client_and_sequence;
 use crate::store::{Bytes, Command, decode_command};
+use crate::story::commands::{name_lost, name_lost_briefly};
 use crate::words;
 
 /// What the events of a run have reported.
@@ -87,6 +88,8 @@ pub(super) struct AskedChange {
 pub(super) struct Request {
     pub key: (u32, u64),
     pub label: String,
+    /// Its names where its loss is told.
+    pub lost_labels: [String; 2],
     /// The setting for how reads are served, as it was when the request began.
     pub reads: Reads,
     pub committed_at: Option<Index>,
@@ -223,6 +226,7 @@ impl Record {
             EventDetail::Invoked { client, sequence, command } => self.requests.push(Request {
                 key: (client.0, *sequence),
                 label: label(command),
+                lost_labels: [name_lost(command), name_lost_briefly(command)],
                 reads: cluster.settings.reads,
                 committed_at: None,
                 commits: 0,

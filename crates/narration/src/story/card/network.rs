@@ -4,6 +4,7 @@ use super::requests::offer_to_send_again;
 use super::{Card, Line, Situation};
 use crate::facts::{Trace, WriteState, running_server};
 use crate::raft::{ServerId, Time};
+use crate::story::commands::name_lost;
 use crate::story::last_action::ServerLink;
 use crate::story::scene::name_servers;
 use crate::story::writes::{describe_outcome, recent_writes};
@@ -111,8 +112,8 @@ pub(super) fn healed(now: &Situation, link: Option<ServerLink>, cut_at: Time) ->
     match write.state {
         WriteState::Lost => {
             let status = match writes.iter().filter(|other| other.state == WriteState::Lost).count() - 1 {
-                0 => phrase!("card.lost.status", what = write.label()),
-                n => phrase!("card.lost.several", what = write.label(), n = n),
+                0 => phrase!("card.lost.status", what = name_lost(&write.call.operation.command)),
+                n => phrase!("card.lost.several", what = name_lost(&write.call.operation.command), n = n),
             };
             offer_to_send_again(Card { status, ..card }, now, write.call)
         }

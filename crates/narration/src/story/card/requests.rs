@@ -9,6 +9,7 @@ use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::story::answers::describe_missing_result;
+use crate::story::commands::name_lost;
 use crate::story::news::{describe_old_value, describe_repeat};
 use crate::story::scene::name_servers;
 use crate::story::writes::{describe_outcome, describe_uncopied, recent_writes};
@@ -33,8 +34,11 @@ pub(super) fn card(now: &Situation, client: ClientId, call: &Call) -> Card {
         }
         WriteState::Lost | WriteState::Refused => {
             let text = describe_outcome(now.cluster, &now.scene, &write);
-            let card =
-                Card::new(phrase!("card.lost"), text, phrase!("card.lost.status", what = write.label()));
+            let card = Card::new(
+                phrase!("card.lost"),
+                text,
+                phrase!("card.lost.status", what = name_lost(&write.call.operation.command)),
+            );
             let line = explain_lonely_leader(now, &write).unwrap_or(Line::Text);
             offer_to_send_again(card.with_line(line), now, call)
         }

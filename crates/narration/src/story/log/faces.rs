@@ -5,7 +5,6 @@ use super::{Builder, Label, labels, log};
 use crate::facts::lost_entries;
 use crate::raft::log::{Entry, Log};
 use crate::raft::{Index, Term};
-use crate::store::shown;
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
@@ -19,7 +18,7 @@ const FLAG_LETTERS: usize = 2;
 pub struct Face {
     /// The term, as `3` or `t3`; empty if the label stands alone. With a rule off, `3'` is another entry of term 3.
     pub term: String,
-    /// As much of the entry's label as fits.
+    /// The entry's label; blank if it doesn't fit.
     pub label: Label,
 }
 
@@ -83,14 +82,14 @@ impl<'a> Builder<'a> {
         variants
     }
 
-    /// Returns the width that the labels at an index take, if they are shortened to `max_letters`; zero if there are none.
-    pub(super) fn measure_labels(&self, index: Index, max_letters: usize) -> usize {
+    /// Returns the width that the labels at an index take; zero if there are none.
+    pub(super) fn measure_labels(&self, index: Index) -> usize {
         let mut widest = 0;
-        for variant in self.list_variants(index, max_letters) {
+        for variant in self.list_variants(index, usize::MAX) {
             widest = widest.max(variant.face.letters());
         }
         if let Some(lost) = lost_entries(self.cluster).iter().rfind(|lost| lost.index == index) {
-            widest = widest.max(self.describe_lost(lost, max_letters).face.letters());
+            widest = widest.max(self.describe_lost(lost, usize::MAX).face.letters());
         }
         widest
     }
@@ -111,8 +110,7 @@ impl<'a> Builder<'a> {
                 let room = letters
                     .saturating_sub(PADDING_LETTERS + if has_term { count_letters(&name) + 1 } else { 0 });
                 let term = if has_term { name.clone() } else { String::new() };
-                shown::abridge(words, &|it| count_letters(it) <= room)
-                    .map(|it| Face { term, label: Label::Words(it) })
+                (count_letters(words) <= room).then(|| Face { term, label: label.clone() })
             }
             Label::Flag | Label::Blank => None,
         };

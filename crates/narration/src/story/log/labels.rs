@@ -45,7 +45,8 @@ pub(super) fn name_command(payload: &Payload) -> Option<String> {
     command(payload).map(|command| shown::name(&command))
 }
 
-fn command(payload: &Payload) -> Option<Command> {
+/// Returns a client's command; `None` for any other entry.
+pub(crate) fn command(payload: &Payload) -> Option<Command> {
     let Payload::Command(bytes) = payload else { return None };
     Some(store::decode_command(bytes).ok()?.0.command)
 }

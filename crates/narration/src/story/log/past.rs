@@ -8,7 +8,7 @@
 
 use super::columns::{count_digits, name_range};
 use super::search::find_lowest;
-use super::{Builder, Column, LogTable, Run, log, mark_as_term};
+use super::{Builder, Column, LogTable, Run, Shade, log, mark_as_term};
 use crate::facts::Status;
 use crate::raft::log::Log;
 use crate::raft::{Index, Term};
@@ -49,6 +49,7 @@ pub struct Span {
     pub right: usize,
     pub fill: Fill,
     pub status: Status,
+    pub shade: Shade,
     pub is_applied: bool,
     /// The words on it; empty if none fit.
     pub text: String,
@@ -142,16 +143,28 @@ impl Builder<'_> {
     pub(super) fn list_spans(&self, machine: &Machine, runs: &[Run], columns: &[Column]) -> Vec<Span> {
         let own = log(machine);
         let place = |run: Run| {
-            let Run { first, last, status, is_applied } = run;
+            let Run { first, last, status, shade, is_applied } = run;
             let left = locate(columns, first.previous());
             let gap = if columns.iter().any(|column| column.index == last) { GAP } else { 0 };
             let right = locate(columns, last).saturating_sub(gap).max(left);
-            Span { first, last, left, right, fill: Fill::Snapshot, status, is_applied, text: String::new() }
+            Span {
+                first,
+                last,
+                left,
+                right,
+                fill: Fill::Snapshot,
+                status,
+                shade,
+                is_applied,
+                text: String::new(),
+            }
         };
         let mut spans = Vec::new();
         if own.prefix.index.0 > 0 {
             let status = if self.is_snapshot_saved(own) { Status::Committed } else { Status::Stored };
-            let span = place(Run { first: Index(1), last: own.prefix.index, status, is_applied: false });
+            let shade = Shade::of(own.prefix.index, status, None);
+            let span =
+                place(Run { first: Index(1), last: own.prefix.index, status, shade, is_applied: false });
             spans.push(Span { text: choose_fitting(name_snapshot(machine), span.right - span.left), ..span });
         }
         for band in columns.iter().flat_map(|column| &column.bands) {

@@ -54,8 +54,52 @@ fn list_texts(row: &LogLine) -> Vec<&str> {
 fn a_growing_log_shows_its_commands_then_boxes_and_then_a_past() {
     let after = |writes| name_columns(&lay_out(&write(writes, "SET x 1"), room(LAPTOP, false)));
     assert_eq!(after(6), "1* 2* 3* 4* 5* 6* 7*");
-    assert_eq!(after(7), "1 2 3 4 5 6 7 8*");
-    assert_eq!(after(20), "1–16 17 18 19 20 21*");
+    assert_eq!(after(7), "1 2 3 4 5 6 7 8");
+    assert_eq!(after(20), "1–13 14 15 16 17 18 19 20 21");
+}
+
+/// Returns the lines under a laptop's table, after what it says of the others.
+fn spell(script: &str, rows: usize, chosen: Option<(ServerId, Index)>) -> Vec<String> {
+    let table = lay_out(script, Room { focus: chosen.map(|it| it.1), ..room(LAPTOP, false) });
+    let Listing { lines, omission, .. } = table.list_entries(rows, LAPTOP, chosen);
+    let print = |it: &EntryLine| format!("{} {} {}", it.index, it.words, it.remark).trim_end().to_owned();
+    [omission].into_iter().chain(lines.iter().map(print)).collect()
+}
+
+#[test]
+fn the_lines_have_the_chosen_entry_then_the_conflict_and_then_the_newest() {
+    assert_eq!(spell(&write(2, "SET x 1"), 4, None), [""], "the boxes have the commands");
+    let script = "SET name Ada\nsettle\npartition S1 | S2 S3\nc2: SET flags/checkout rollback @S1\nsettle\ntimeout S2\nsettle\n\
+                  SET flags/checkout on @S2\nsettle\nSET n 5 @S2\nsettle";
+    let loser = "3 flags/checkout = rollback ≠ on S1";
+    let winner = "3 new leader’s empty entry on S2, S3";
+    assert_eq!(spell(script, 1, None), ["+5 more", loser]);
+    assert_eq!(spell(script, 2, Some((ServerId(3), Index(2)))), ["+4 more", "2 name = Ada", loser]);
+    assert_eq!(spell(script, 4, None), ["3 more entries are not listed", loser, winner, "5 n = 5"]);
+    assert_eq!(spell(script, 6, None)[..2], ["", "1 new leader’s empty entry"]);
+}
+
+#[test]
+fn a_lost_entry_and_a_change_of_members_say_so() {
+    let lost = "break majority-commits\npartition S1 | S2 S3\nSET x 1 @S1\nsettle\ntimeout S2\nsettle\nheal\nbeat S2\nsettle\n";
+    assert_eq!(spell(&(lost.to_owned() + &write(9, "SET y 2 @S2")), 1, None)[1], "2 x = 1 lost");
+    assert_eq!(spell(&(write(9, "SET y 2") + "remove S3\nsettle"), 1, None)[1], "11 members: S3 leaves");
+}
+
+#[test]
+fn in_the_papers_words_only_a_server_that_knows_of_a_commit_has_it_solid() {
+    use Shade::{Pale, Solid};
+    let script = write(30, "SET x 1") + "kill S3\n";
+    let shades = |script: &str, has_paper_words| {
+        let table = lay_out(script, room(LAPTOP, has_paper_words));
+        assert!(table.rows().all(|row| row.is_saved(Index(31))), "the outline stays");
+        let of_row =
+            |row: &LogLine| (row.spans[0].shade, Shade::of(Index(31), Status::Committed, row.known_to));
+        Vec::from_iter(table.rows().map(of_row))
+    };
+    assert_eq!(shades(&script, false), [(Solid, Solid); 3]);
+    assert_eq!(shades(&script, true), [(Solid, Solid), (Solid, Pale), (Pale, Pale)]);
+    assert_eq!(shades(&(script + "start S3"), true)[2], (Pale, Pale));
 }
 
 #[test]
@@ -105,7 +149,6 @@ fn the_past_names_its_latest_terms_and_merges_the_others() {
     assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–16", "17", "18", "19", "20", "21"]);
     let table = lay_out(&format!("{lines}beat S2\nsettle"), room(LAPTOP, false));
     assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–20", "t21"]);
-    assert_eq!(table.newest.unwrap().fit(PHONE).words, "deploy/version = v2.14.1");
 }
 
 #[test]
@@ -150,8 +193,7 @@ fn different_entries_of_one_index_and_term_look_different() {
         Vec::from_iter(table.rows().filter_map(face))
     };
     assert_eq!(faces(LAPTOP), ["|deploy/version = v2.14.1", "|deploy/version = v2.14.2"]);
-    assert_eq!(faces(40), ["t1|deploy/version = …", "t1'|deploy/version = …"]);
-    assert_eq!(faces(30), ["t1|…/version = …", "t1'|…/version = …"]);
+    assert_eq!(faces(40), ["t1", "t1'"]);
 }
 
 #[test]
@@ -160,7 +202,7 @@ fn the_boxes_stay_in_place_while_the_focus_moves_among_them() {
     let around =
         |index| name_columns(&lay_out(&lines, Room { focus: Some(Index(index)), ..room(LAPTOP, false) }));
     assert_eq!([around(8), around(14)], ["1–7 8 9 10 11 12 13 14 15–41"; 2]);
-    assert_eq!(around(38), "1–36 37 38 39 40 41*");
+    assert_eq!(around(38), "1–33 34 35 36 37 38 39 40 41");
 }
 
 #[test]
@@ -175,7 +217,7 @@ fn more_room_shows_more_entries() {
 
 #[test]
 fn a_projector_gives_each_of_twelve_entries_a_box_and_shows_next_index() {
-    let room = Room { purpose: Purpose::Presentation, ..room(PROJECTOR, true) };
+    let room = Room { purpose: Purpose::Explanation, ..room(PROJECTOR, true) };
     let table = lay_out(&add_terms(1, 10), room);
     assert_eq!((table.columns.len(), table.margins.numbers), (12, 1));
     assert_eq!(lay_out(&add_terms(11, 0), room).columns.len(), 12, "terms of two digits");

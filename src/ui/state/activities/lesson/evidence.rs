@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use crate::check::Violation;
 use crate::lesson::view::View;
+use crate::script::line::Claim;
 use crate::sim::event::{Event, EventDetail, Trigger};
-use crate::ui::state::activities::lesson::subject::{is_about_logs, texts_of_step, texts_of_task};
+use crate::ui::state::activities::lesson::subject::{claim_of, is_about_logs, list_lines};
 use crate::ui::state::model::caption::most_important;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::LessonState;
@@ -45,8 +46,10 @@ pub(super) fn caption_stop(playhead: &mut Playhead, learning: &LessonState) {
 /// Returns an invariant that the step has broken, preferably one that the step's scripts or conditions name.
 fn find_violation<'a>(playhead: &'a Playhead, learning: &LessonState) -> Option<&'a Violation> {
     let first = playhead.player.events().get(count_earlier_events(playhead))?.id;
-    let texts = learning.task().map(texts_of_task).or(learning.step().map(texts_of_step))?;
-    let is_named = |violation: &&Violation| texts.iter().any(|text| text.contains(violation.invariant.id()));
+    let lines = list_lines(learning);
+    let is_named = |violation: &&Violation| {
+        lines.iter().filter_map(claim_of).any(|it| *it == Claim::Violated(violation.invariant))
+    };
     let mut new = playhead.frame.violations.iter().filter(|violation| violation.event >= first);
     new.clone().find(is_named).or(new.next())
 }

@@ -12,7 +12,7 @@ use crate::ui::state::activities::lesson::opening::{adopt_run, go_on_to, leave, 
 use crate::ui::state::activities::lesson::progress_file::save;
 use crate::ui::state::activities::lesson::show::{self, Stretch};
 use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{LessonState, answers, state_mut, subject};
+use crate::ui::state::activities::lesson::{LessonState, answers, options, state_mut, subject};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::model::lesson::link::Link;
@@ -342,6 +342,8 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     show::play_to(&mut at_end, staged.end);
     let learning = state_mut(model);
     learning.at.shows_logs |= subject::needs_logs(learning, &at_end.checked().cluster);
+    learning.at.subject = subject::of_step(learning);
+    learning.at.earlier_options = options::list_earlier(learning);
     learning.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
     (learning.at.away, learning.at.shown, learning.at.setup_statement_count, learning.at.reached) =
         (false, false, first, None);

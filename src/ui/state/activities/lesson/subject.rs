@@ -1,90 +1,175 @@
-//! What a step or a scenario is about, so that the page gives it the room. Its scripts and conditions show that in every
-//! language.
+//! What a step or a story is about, so that the page gives it the room.
+//!
+//! A step's statements and conditions show that, unless its `view` block names the subject. A scenario or a situation names
+//! its subject in a comment, such as `# Subject: logs terms`.
 
 use crate::lesson::Goal;
+use crate::lesson::means::parse_lines;
+use crate::lesson::view::{NamedSubject, Reading};
 use crate::raft::Index;
 use crate::raft::log::{Log, Payload};
+use crate::script::Line;
+use crate::script::line::{Claim, ServerField};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
+use crate::sim::statement::Statement;
+use crate::store::Command;
+use crate::story::data::{Agreement, Data, Sight};
 use crate::ui::state::activities::lesson::LessonState;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Story};
 use crate::ui::state::model::lesson::data::{Part, Step, Task};
-use crate::ui::state::model::lesson::place::AnswerState;
+use crate::ui::state::model::lesson::place::{AnswerState, Subject};
 
-/// What scripts and conditions contain if they are about the data.
-const DATA_WORDS: [&str; 6] = ["holds ", "lacks ", "GET ", "INCR ", "agree", "applied"];
-/// What conditions contain if they are about the logs.
-const LOG_WORDS: [&str; 7] = [" log", " last", " first", " snapshot", " commit", " match(", " next("];
-/// What scripts contain if they add entries to the logs.
-const WRITE_WORDS: [&str; 6] = ["SET ", "DEL ", "INCR ", "CAS ", "add S", "remove S"];
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Subject {
-    pub has_data: bool,
-    /// Whether a scenario speaks of terms. A lesson chooses its words itself.
-    pub has_terms: bool,
-}
+const COMMENT: &str = "# Subject:";
 
 /// Returns the subject of what is open.
 pub(crate) fn of(model: &Model) -> Subject {
-    let is_free = model.learning.link.is_none() && model.activity().scenario().is_none();
-    if is_free { FREE_PLAY } else { find(model) }
+    match model.activity() {
+        Activity::Story(story) => of_story(model, story),
+        _ if model.learning.is_staged() => model.learning.at.subject,
+        // An experiment keeps its step's layout.
+        _ => Subject { has_data: true, ..model.learning.at.subject },
+    }
 }
-
-const FREE_PLAY: Subject = Subject { has_data: true, has_terms: false };
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn find(model: &Model) -> Subject {
-    let learning = &model.learning;
-    let scenario = model.activity().scenario();
-    let texts = match (&learning.sheet, &learning.lesson, scenario) {
-        (Some(sheet), ..) if learning.is_staged() => texts_of_task(&sheet.task),
-        (None, Some(lesson), _) if learning.is_staged() => {
-            // A step without scripts speaks of the picture that the one before has left.
-            let earlier = lesson.steps.iter().take(learning.at.step + 1).rev();
-            earlier.map(texts_of_step).find(|texts| texts.iter().any(|it| !it.is_empty())).unwrap_or_default()
+fn of_story(model: &Model, story: Story) -> Subject {
+    let script = match story {
+        Story::Scenario(scenario) => scenario.script,
+        Story::Situation(example) => example.script,
+        Story::Mistake(_) | Story::Demo => {
+            let has_logs = model.player.recording().setup.given.iter().any(|given| !given.log.is_empty());
+            return Subject { has_logs, has_data: !has_logs, ..Subject::default() };
         }
-        (_, _, Some(scenario)) => {
-            let has =
-                |word| scenario.script.lines().any(|line| line.contains("note ") && line.contains(word));
-            let has_data = has(" data ") || model.unmodified_scenario().is_none();
-            return Subject { has_data, has_terms: has(" term") };
-        }
-        _ => return FREE_PLAY,
     };
-    let has = |words: &[&str]| texts.iter().any(|text| words.iter().any(|word| text.contains(word)));
-    Subject { has_data: has(&DATA_WORDS) || learning.is_for_beginners(), has_terms: false }
+    let names = script.lines().find_map(|line| line.strip_prefix(COMMENT)).unwrap_or_default();
+    let has = |name| names.split(' ').any(|it| it == name);
+    Subject {
+        has_logs: has("logs"),
+        has_data: has("data") || !model.is_prepared(),
+        has_terms: has("terms"),
+        has_paper_words: has("paper"),
+        has_letters: has("letters"),
+    }
 }
 
-pub(super) fn texts_of_step(step: &Step) -> Vec<&str> {
-    let mut texts = match &step.part {
+/// Finds the subject of the open step or challenge.
+pub(super) fn of_step(learning: &LessonState) -> Subject {
+    let lines = list_lines(learning);
+    let (show, is_logs_checked) = match (&learning.sheet, learning.step()) {
+        (Some(sheet), _) => (sheet.challenge.start.text.as_str(), lines.iter().any(checks_logs)),
+        (None, Some(step)) => (step.show.as_str(), is_about_logs(step) || spells_out_logs(step)),
+        (None, None) => ("", false),
+    };
+    let named = NamedSubject::of(show);
+    let has_logs = match named {
+        Some(named) => named == NamedSubject::Logs,
+        // The author's labels are in the ring.
+        None if Reading::of(show).is_some() => false,
+        None => {
+            is_logs_checked
+                || parse_lines(show).any(|line| matches!(line, Line::Given(it) if !it.log.is_empty()))
+        }
+    };
+    let has_data = named == Some(NamedSubject::Data)
+        || lines.iter().any(reads_data)
+        || learning.is_lesson_for_beginners();
+    Subject { has_logs, has_data, ..Subject::default() }
+}
+
+/// Returns whether *Data* has nothing to show.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn is_data_empty(cluster: &Cluster) -> bool {
+    if cluster
+        .machines
+        .values()
+        .filter_map(|machine| machine.host.as_ref())
+        .any(|host| host.store.key_count() > 0)
+    {
+        return false;
+    }
+    let data = Data::of(cluster, false, &Sight { lines: 1, ..Sight::default() });
+    data.key_count == 0 && data.agreement != Agreement::Disagree
+}
+
+/// Returns the scripts of the open step or challenge, and its goals and answers as expectations. A step without any speaks of
+/// the picture that the one before has left.
+pub(super) fn list_lines(learning: &LessonState) -> Vec<Line> {
+    if let Some(sheet) = &learning.sheet {
+        return lines_of_task(&sheet.task);
+    }
+    let steps = learning.lesson.iter().flat_map(|lesson| lesson.steps.iter().take(learning.at.step + 1));
+    steps.rev().map(lines_of_step).find(|lines| !lines.is_empty()).unwrap_or_default()
+}
+
+fn lines_of_step(step: &Step) -> Vec<Line> {
+    let mut lines = match &step.part {
         Part::Read | Part::Challenge(_) => Vec::new(),
-        Part::Ask(ask) => {
-            ask.choices.iter().flat_map(|choice| &choice.when).map(text_of).chain([&*ask.reveal]).collect()
-        }
-        Part::Do(task) => texts_of_task(task),
+        Part::Ask(ask) => ask
+            .choices
+            .iter()
+            .flat_map(|choice| &choice.when)
+            .map(expect)
+            .chain(parse_lines(&ask.reveal))
+            .collect(),
+        Part::Do(task) => lines_of_task(task),
     };
-    texts.push(&step.show);
-    texts
+    lines.extend(parse_lines(&step.show));
+    lines
 }
 
-pub(super) fn texts_of_task(task: &Task) -> Vec<&str> {
-    task.goals.iter().map(text_of).chain([&*task.solution]).collect()
+fn lines_of_task(task: &Task) -> Vec<Line> {
+    task.goals.iter().map(expect).chain(parse_lines(&task.solution)).collect()
 }
 
-fn text_of(goal: &Goal) -> &str {
-    &goal.said.text
+fn expect(goal: &Goal) -> Line {
+    Line::Expect(goal.condition.clone())
+}
+
+/// Returns what a line expects or waits for; `None` for any other line.
+pub(super) fn claim_of(line: &Line) -> Option<&Claim> {
+    let (Line::Expect(condition) | Line::RunUntil { condition, .. }) = line else { return None };
+    Some(&condition.claim)
+}
+
+fn checks_field(line: &Line, is_wanted: fn(ServerField) -> bool) -> bool {
+    matches!(claim_of(line), Some(Claim::Fields(_, fields)) if fields.iter().any(|it| is_wanted(it.field)))
+}
+
+fn checks_logs(line: &Line) -> bool {
+    use ServerField::{Commit, First, Last, Log, Match, Next, Snapshot};
+    checks_field(line, |field| matches!(field, Log | First | Last | Snapshot | Commit | Match(_) | Next(_)))
+}
+
+fn reads_data(line: &Line) -> bool {
+    if let Line::Act(Statement::Ask { operation, .. }) = line {
+        // The answer to any other command depends on the data.
+        return !matches!(operation.command, Command::Set { .. });
+    }
+    matches!(claim_of(line), Some(Claim::Holds(..) | Claim::Lacks(..)))
+        || checks_field(line, |field| field == ServerField::Applied)
+}
+
+/// Returns whether a line adds entries to the logs, or checks them.
+fn involves_logs(line: &Line) -> bool {
+    match line {
+        Line::Act(Statement::Ask { operation, .. }) => !operation.command.reads_only(),
+        Line::Act(Statement::Add { .. } | Statement::Remove { .. } | Statement::Reconfigure { .. }) => true,
+        other => checks_logs(other),
+    }
 }
 
 /// Returns whether a step's answers or goals are about the logs. A step without either is judged by its last `expect`.
 pub(super) fn is_about_logs(step: &Step) -> bool {
-    let is_match = |text: &str| LOG_WORDS.iter().any(|word| text.contains(word));
+    let is_match = |goal: &Goal| checks_logs(&expect(goal));
     match &step.part {
-        Part::Ask(ask) => ask.choices.iter().flat_map(|choice| &choice.when).map(text_of).any(is_match),
-        Part::Do(task) => task.goals.iter().map(text_of).any(is_match),
-        Part::Read | Part::Challenge(_) => {
-            step.show.lines().rfind(|line| line.starts_with("expect ")).is_some_and(is_match)
-        }
+        Part::Ask(ask) => ask.choices.iter().flat_map(|choice| &choice.when).any(is_match),
+        Part::Do(task) => task.goals.iter().any(is_match),
+        Part::Read | Part::Challenge(_) => parse_lines(&step.show)
+            .filter(|line| matches!(line, Line::Expect(_)))
+            .last()
+            .is_some_and(|line| checks_logs(&line)),
     }
 }
 
@@ -113,14 +198,13 @@ pub(crate) fn summarize_logs(cluster: &Cluster) -> LogSummary {
 /// A task is judged by what the learner is going to do, so that its controls stay in place. A question is judged by what
 /// there is to see, and again once it is answered.
 pub(super) fn needs_logs(learning: &LessonState, at_end: &Cluster) -> bool {
-    let changes_logs = |text: &str| LOG_WORDS.iter().chain(&WRITE_WORDS).any(|word| text.contains(word));
-    if learning.task().is_some_and(|task| texts_of_task(task).into_iter().any(changes_logs)) {
+    if learning.task().is_some_and(|task| lines_of_task(task).iter().any(involves_logs)) {
         return true;
     }
     let is_subject = learning.step().is_some_and(|step| {
         let is_revealed = learning.at.answer != AnswerState::Open;
-        let reveals_change = matches!(&step.part, Part::Ask(ask) if is_revealed && changes_logs(&ask.reveal));
-        reveals_change || is_about_logs(step) || spells_out_logs(step)
+        let reveals_change = matches!(&step.part, Part::Ask(ask) if is_revealed && parse_lines(&ask.reveal).any(|line| involves_logs(&line)));
+        reveals_change || NamedSubject::of(&step.show) == Some(NamedSubject::Logs) || is_about_logs(step) || spells_out_logs(step)
     });
     // The first leader's no-op alone decides nothing.
     let has_entries = at_end.machines.values().map(Machine::log).any(|log| {
@@ -135,7 +219,7 @@ pub(super) fn needs_logs(learning: &LessonState, at_end: &Cluster) -> bool {
 
 /// Returns whether a step's script checks the terms in a log, as it does when the step's text describes that log.
 fn spells_out_logs(step: &Step) -> bool {
-    step.show.lines().any(|line| line.starts_with("expect ") && line.contains(" log="))
+    parse_lines(&step.show).any(|line| checks_field(&line, |field| field == ServerField::Log))
 }
 
 /// Returns whether a phone shows one line in place of the logs.

@@ -31,6 +31,9 @@ pub struct StepState {
     pub(crate) outlook: Outlook,
     /// Whether a phone shows the logs in full, because the step needs them or the learner has unfolded them.
     pub(crate) shows_logs: bool,
+    pub(crate) subject: Subject,
+    /// The options of the protocol that were on when the step before ended, and may be named as off now.
+    pub(crate) earlier_options: Vec<Setting>,
     /// How many hints are shown.
     pub hints: usize,
     pub solution: SolutionState,
@@ -52,6 +55,19 @@ pub struct StepState {
     pub(crate) is_improvised: bool,
     /// Whether the result code was copied, in words. It is empty until the browser has answered, and `None` before a press.
     pub(crate) copy_status: Option<&'static str>,
+}
+
+/// What a step or a story is about. The default is the ring.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Subject {
+    /// Whether the logs get more room than the ring.
+    pub has_logs: bool,
+    pub has_data: bool,
+    /// Whether a story needs the entries' terms, or the paper's words. A lesson chooses its words itself.
+    pub has_terms: bool,
+    pub has_paper_words: bool,
+    /// Whether the followers' rows have the letters of Figure 7.
+    pub has_letters: bool,
 }
 
 /// What a task's card says about the run.

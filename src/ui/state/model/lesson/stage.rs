@@ -51,7 +51,7 @@ pub(crate) fn split_setup(script: &str) -> (&str, &str) {
 }
 
 /// Returns a step's reveal or solution.
-fn reveal_or_solution(step: &Step) -> &str {
+pub(crate) fn reveal_or_solution(step: &Step) -> &str {
     match &step.part {
         Part::Ask(ask) => &ask.reveal,
         Part::Do(task) => &task.solution,

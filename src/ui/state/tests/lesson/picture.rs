@@ -45,6 +45,32 @@ fn folded_logs_open_for_an_answer_that_writes_or_on_request_and_fold_again_in_th
 }
 
 #[test]
+fn a_step_finds_its_subject_unless_its_author_names_one() {
+    let find = |lesson, step| {
+        let subject = lesson::subject::of(&open_step(lesson, step));
+        (subject.has_logs, subject.has_data)
+    };
+    assert_eq!(find("02-leader-election", "nobody-leads-yet"), (false, false));
+    assert_eq!(find("06-committed", "two-of-five"), (true, false));
+    assert_eq!(find("06-committed", "three-of-five"), (false, true));
+    assert_eq!(find("08-repairing-logs", "all-of-figure-7"), (true, false), "the logs are given");
+    assert_eq!(find("08-repairing-logs", "a-shortcut"), (true, false), "named, despite labels in the ring");
+}
+
+#[test]
+fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
+    let list = |step| {
+        let model = open_step("16-pre-vote", step);
+        let options = lesson::options::list(&model.learning, &model.frame.cluster);
+        Vec::from_iter(options.iter().map(ToString::to_string)).join(" ")
+    };
+    assert_eq!(list("back-from-the-desert"), "");
+    assert_eq!(list("ask-before-you-leap"), "prevote=on stickiness=on");
+    assert_eq!(list("the-outage"), "prevote=off stickiness=off");
+    assert_eq!(list("challenge"), "");
+}
+
+#[test]
 fn clients_are_shown_before_they_ask() {
     let shown = |model: &Model| -> Vec<_> {
         upcoming(&model.learning, &model.frame.cluster)

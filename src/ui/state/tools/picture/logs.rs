@@ -5,11 +5,11 @@ pub(crate) mod legend;
 use std::fmt::Write;
 
 use crate::diagram::svg::{Paint, Ruler};
-use crate::facts::Status;
 use crate::raft::{Index, Term};
 use crate::sim::cluster::Cluster;
 use crate::story::log::{
-    Face, Label, LogCell, LogGroup, LogLine, LogTable, LostCell, NUMBER_LETTERS, Purpose, Room,
+    Face, Label, Listing, LogCell, LogGroup, LogLine, LogTable, LostCell, NUMBER_LETTERS, Purpose, Room,
+    Shade,
 };
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::{Drawing, escape_xml};
@@ -28,8 +28,10 @@ const ROW_HEIGHT: f64 = 40.0;
 const LABEL_HEIGHT: f64 = 22.0;
 const LABEL_LETTER_WIDTH: f64 = 9.6;
 const MARGIN: f64 = 16.0;
-/// The height of the line of the indexes, and of the line with the newest command.
+/// The height of the line of the indexes, and of a line that spells out an entry.
 const LINE_HEIGHT: f64 = 26.0;
+/// The number of lines under the table.
+const MAX_LINES: usize = 8;
 /// The width of each of the columns "next" and "match".
 const NUMBER_WIDTH: f64 = 60.0;
 
@@ -65,12 +67,6 @@ pub(super) fn draw_within(
     let mut right = x_after(&table, table.end()) - GAP;
     let mut marks = String::new();
     let mut y = 0.0;
-    if let Some(newest) = table.newest.as_ref().filter(|it| !it.words.is_empty()) {
-        let newest = newest.fit(table.letters());
-        let words = phrase!("log.remark", entry = newest.name, words = newest.words).to_string();
-        marks += &text(right, 16.0, FONT_SIZE, "end", palette.ink, &words);
-        y += LINE_HEIGHT;
-    }
     let headings = y + 16.0;
     marks += &text(MARGIN, headings, FONT_SIZE, "start", palette.ink_2, phrase!("log.index").text());
     marks += &frame_spans(y, 20.0, &make_ruler(&table).draw_band_headings(palette.ink_2));
@@ -114,6 +110,18 @@ pub(super) fn draw_within(
     if !table.lost.is_empty() {
         marks += &draw_lost_row(&table, y, palette);
         y += ROW_HEIGHT;
+    }
+    let Listing { lines, omission, .. } = table.list_entries(MAX_LINES, letters, None);
+    let mut texts = Vec::from_iter((!omission.is_empty()).then_some(omission));
+    for line in lines {
+        let name =
+            format!("{} {}", phrase!("log.remark.term", index = line.index, term = line.term), line.remark);
+        texts.push(phrase!("log.remark", entry = name.trim_end(), words = line.words).to_string());
+    }
+    for words in texts {
+        marks += &text(MARGIN, y + 18.0, FONT_SIZE, "start", palette.ink, &words);
+        right = right.max(MARGIN + count_letters(&words) as f64 * LABEL_LETTER_WIDTH);
+        y += LINE_HEIGHT;
     }
     let cells = table.rows().flat_map(|row| &row.cells);
     let term = cells
@@ -176,12 +184,14 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
         if column.is_past() {
             continue;
         }
-        *to += &draw_entry(cell, place, table.original_of(column, cell).is_some(), palette);
-        if column.index.0 == 1 && marks.commit == Some(Index(0)) {
-            pointers += &commit_mark(Place { x: place.x - GAP, y, width: 0.0 }, palette);
-        }
+        *to += &draw_entry(
+            cell,
+            (column.index, line.known_to),
+            place,
+            table.original_of(column, cell).is_some(),
+            palette,
+        );
         let is_here = |index: &Index| *index == column.index;
-        pointers.extend(marks.commit.filter(is_here).map(|_| commit_mark(place, palette)));
         pointers.extend(marks.next.filter(is_here).map(|_| next_mark(place, palette)));
         pointers.extend(line.conflict.filter(is_here).map(|_| conflict_mark(place, palette)));
     }
@@ -219,7 +229,7 @@ fn draw_lost_row(table: &LogTable, y: f64, palette: &Palette) -> String {
         text(MARGIN, y + HEIGHT / 2.0 + 6.0, FONT_SIZE, "start", palette.alarm(), phrase!("log.lost").text());
     for (place, lost) in places(table, y).zip(&table.lost) {
         let Some(LostCell { term, face, .. }) = lost else { continue };
-        drawn += &entry_box(place, *term, Status::Committed, palette);
+        drawn += &entry_box(place, *term, Shade::Solid);
         drawn += &hollow(place, palette);
         drawn += &draw_face(face, place, palette.ink);
         let _ = write!(
@@ -239,11 +249,6 @@ fn conflict_mark(Place { x, y, width }: Place, palette: &Palette) -> String {
         + &text(x + width, y + 8.5, 16.0, "middle", palette.raised, "≠")
 }
 
-/// Draws the line of commitIndex in the gap after a cell.
-fn commit_mark(Place { x, y, width }: Place, palette: &Palette) -> String {
-    format!(r#"<path d="M{} {y}h2v{HEIGHT}h-2z" fill="{}"/>"#, x + width + 2.0, palette.ink)
-}
-
 /// Draws the arrow of nextIndex in the gap before a cell.
 fn next_mark(Place { x, y, .. }: Place, palette: &Palette) -> String {
     format!(r#"<path d="M{} {}l-5 7v-14z" fill="{}"/>"#, x - 1.0, y + HEIGHT / 2.0, palette.ink)
@@ -256,14 +261,17 @@ fn flag(x: f64, y: f64, ink: &str) -> String {
     )
 }
 
-/// Draws the box of an entry: pale, solid, or solid and underlined.
-fn entry_box(place @ Place { x, y, width }: Place, term: Term, status: Status, palette: &Palette) -> String {
+/// Draws the box of an entry.
+fn entry_box(Place { x, y, width }: Place, term: Term, shade: Shade) -> String {
     let hue = palette::term_colours(term).0;
-    let paint = if status == Status::Stored { r#" fill-opacity="0.18" stroke-dasharray="5 3""# } else { "" };
-    let rect = format!(
+    let paint = match shade {
+        Shade::Dashed => r#" fill-opacity="0.18" stroke-dasharray="5 3""#,
+        Shade::Pale => r#" fill-opacity="0.18""#,
+        Shade::Solid => "",
+    };
+    format!(
         r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{hue}" stroke="{hue}" stroke-width="2"{paint}/>"#
-    );
-    if status == Status::Applied { rect + &underline(place, palette.ink) } else { rect }
+    )
 }
 
 /// Draws the line under an entry that its server has applied.
@@ -296,14 +304,21 @@ fn hatching(Place { x, y, width }: Place, term: Term) -> String {
 }
 
 /// Draws an entry in its box. A repeat of an earlier request is hollow, because it changes nothing.
-fn draw_entry(cell: &LogCell, place: Place, is_repeat: bool, palette: &Palette) -> String {
+fn draw_entry(
+    cell: &LogCell,
+    (index, known_to): (Index, Option<Index>),
+    place: Place,
+    is_repeat: bool,
+    palette: &Palette,
+) -> String {
     let LogCell::Entry { term, face, status, is_applied, is_unsynced, .. } = cell else {
         return String::new();
     };
-    let is_pale = *status == Status::Stored || is_repeat;
+    let shade = Shade::of(index, *status, known_to);
+    let is_pale = shade != Shade::Solid || is_repeat;
     let fill = if is_pale { palette.ink } else { palette::term_colours(*term).1 };
-    let mut drawn = entry_box(place, *term, *status, palette);
-    if *is_applied && *status == Status::Stored {
+    let mut drawn = entry_box(place, *term, shade);
+    if *is_applied {
         drawn += &underline(place, palette.ink);
     }
     if is_repeat {

@@ -16,6 +16,7 @@ use crate::story::inside::memory::Memory;
 use crate::story::inside::rows::Row;
 use crate::story::log::name_members;
 use crate::ui::view::aligned_logs;
+use crate::words::language::current::has_paper_words;
 use crate::words::language::{Phrase, phrase};
 
 const MAX_FOLLOWERS_IN_A_ROW: usize = 6;
@@ -69,7 +70,7 @@ pub(super) fn view(
     };
     html! {
         <div class="server-state">
-            { aligned_logs::draw(&logs, &[], Some(&truth)) }
+            { aligned_logs::draw(&logs, &[], if has_paper_words() { None } else { Some(&truth) }) }
             <table class="memory" data-quiet="">
                 <tr>
                     <td></td>

@@ -1,0 +1,245 @@
+//! The lines under a table whose boxes have no room for commands. Each spells out one entry, however many logs have it.
+//!
+//! ```text
+//! 5 more entries not listed
+//! entry 6  [t1]  checkout = rollback        ≠ on S1, S2
+//! entry 6  [t2]  new leader's empty entry   on S3, S4, S5
+//! entry 7  [t2]  checkout = enabled
+//! name     face  words                      remark
+//! ```
+
+use super::{Builder, Face, Label, LogGroup, LogTable, Shade, labels, log, name_repeat, past};
+use crate::facts::lost_entries;
+use crate::raft::log::Payload;
+use crate::raft::{Index, ServerId, Term};
+use crate::store::{Bytes, Command, shown};
+use crate::story::commands::fit_command;
+use crate::words::count_letters;
+use crate::words::language::phrase;
+
+/// The number of the newest indexes that get lines, and of the conflicting indexes of one log.
+const MAX_LISTED_INDEXES: usize = 12;
+/// The number of holders that are named one by one. More are named as ranges.
+const MAX_NAMED_HOLDERS: usize = 3;
+/// The width of the spaces in a line, and the least width of its words, in characters.
+const SPACING_LETTERS: usize = 4;
+const MIN_WORDS_LETTERS: usize = 10;
+
+/// One entry in words.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub struct EntryLine {
+    pub index: Index,
+    pub term: Term,
+    pub face: Face,
+    /// The strongest shade that the entry has in any log.
+    pub shade: Shade,
+    /// Its command, or what it is instead; empty for a placeholder.
+    pub words: String,
+    /// `None` unless the entry is a client's command.
+    pub command: Option<Command>,
+    pub changes_members: bool,
+    /// The servers that have it; empty if it is lost.
+    pub holders: Vec<ServerId>,
+    /// Says who has it where logs differ, that it is lost, or what it repeats; otherwise empty.
+    pub remark: String,
+}
+
+/// The lines that fit under a table.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[doc(hidden)] // internal
+pub struct Listing {
+    /// The lines, oldest first.
+    pub lines: Vec<EntryLine>,
+    /// Says how many entries have no line; empty if all have one.
+    pub omission: String,
+    /// Whether `omission` has a row of its own. Otherwise it ends the first line.
+    pub has_omission_row: bool,
+}
+
+impl EntryLine {
+    /// Names it: `entry 9`.
+    pub fn name(&self) -> String {
+        phrase!("tally.entry", index = self.index).to_string()
+    }
+
+    /// Returns whether it is the entry that a server has at an index.
+    pub fn is_at(&self, (server, index): (ServerId, Index)) -> bool {
+        self.index == index && self.holders.contains(&server)
+    }
+
+    /// Returns the width that is left for its words in a line of `letters` that also has the text `beside`.
+    fn measure_room(&self, letters: usize, beside: &str) -> usize {
+        let texts = past::measure(&self.name()) + past::measure(&self.remark) + past::measure(beside);
+        let spacing =
+            SPACING_LETTERS + 2 * usize::from(!self.remark.is_empty()) + 2 * usize::from(!beside.is_empty());
+        letters
+            .saturating_sub(texts.div_ceil(100) + count_letters(&self.face.term) + spacing)
+            .max(MIN_WORDS_LETTERS)
+    }
+}
+
+impl LogTable {
+    /// Fits the most important lines into a number of rows that are `letters` wide. The `chosen` entry comes first. That
+    /// entry and those with a remark may take further rows for a long command.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn list_entries(&self, rows: usize, letters: usize, chosen: Option<(ServerId, Index)>) -> Listing {
+        /// From this number of rows on, one is spared for saying what is left out.
+        const MIN_ROWS_FOR_OMISSION: usize = 4;
+        let has_omission_row =
+            rows >= MIN_ROWS_FOR_OMISSION && self.count_omitted(&self.choose(rows, letters, chosen)) > 0;
+        let lines = self.choose(rows - usize::from(has_omission_row), letters, chosen);
+        let omission = match self.count_omitted(&lines) {
+            n if n == 0 || lines.is_empty() => String::new(),
+            n if has_omission_row => phrase!("log.lines.omitted", n = n).to_string(),
+            n => phrase!("log.lines.omitted.short", n = n).to_string(),
+        };
+        let keys: Vec<Bytes> =
+            lines.iter().filter_map(|(line, _)| Some(line.command.as_ref()?.key().into())).collect();
+        let mut fitted = Vec::new();
+        for (line, rows) in lines {
+            let beside = if fitted.is_empty() && !has_omission_row { omission.as_str() } else { "" };
+            let room = rows * line.measure_room(letters, beside);
+            let words = match &line.command {
+                Some(command) => fit_command(command, room, &keys),
+                None => shown::fit(2 * room, &|it| shown::cut(&line.words, it), &|it| {
+                    past::measure(it) <= 100 * room
+                }),
+            };
+            fitted.push(EntryLine { words, ..line.clone() });
+        }
+        Listing { lines: fitted, omission, has_omission_row }
+    }
+
+    /// Returns the lines that get some of the `rows`, oldest first, each with its number of rows.
+    fn choose(
+        &self,
+        mut rows: usize,
+        letters: usize,
+        chosen: Option<(ServerId, Index)>,
+    ) -> Vec<(&EntryLine, usize)> {
+        let is_chosen = |line: &&EntryLine| chosen.is_some_and(|place| line.is_at(place));
+        let others = self.lines.iter().filter(|line| !is_chosen(line) && !line.words.is_empty());
+        let mut remarks = others.clone().filter(|line| !line.remark.is_empty()).count();
+        let mut lines: Vec<(&EntryLine, usize)> = Vec::new();
+        for line in self.lines.iter().filter(is_chosen).chain(others) {
+            if rows == 0 {
+                break;
+            }
+            let most = if is_chosen(&line) {
+                rows
+            } else if line.remark.is_empty() {
+                1
+            } else {
+                remarks -= 1;
+                rows / (remarks + 1)
+            };
+            let needed = count_letters(&line.words).div_ceil(line.measure_room(letters, ""));
+            let taken = if line.command.is_some() { needed.min(most).max(1) } else { 1 };
+            let at = lines.partition_point(|(it, _)| (it.index, it.term) <= (line.index, line.term));
+            lines.insert(at, (line, taken));
+            rows -= taken;
+        }
+        lines
+    }
+
+    /// Returns the number of entries that aren't among these lines.
+    fn count_omitted(&self, listed: &[(&EntryLine, usize)]) -> u64 {
+        let rivals = self.lines.windows(2).filter(|pair| pair[0].index == pair[1].index).count();
+        self.end().0.saturating_add(rivals as u64).saturating_sub(listed.len() as u64)
+    }
+}
+
+impl Builder<'_> {
+    /// Returns the lines of the focus, then of conflicting and lost entries, and then of the newest. Lines of one index are
+    /// neighbours.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn list_lines(&self, groups: &[LogGroup]) -> Vec<EntryLine> {
+        let mut indexes = Vec::from_iter(self.room.focus);
+        indexes.extend(self.list_differences());
+        indexes.extend(lost_entries(self.cluster).iter().map(|lost| lost.index));
+        let mut conflicts = Vec::new();
+        for row in groups.iter().flat_map(|group| &group.rows) {
+            let Some(first) = row.conflict else { continue };
+            indexes.extend((first.0..=row.end.0).take(MAX_LISTED_INDEXES).map(Index));
+            conflicts.push((row.servers[0], first));
+        }
+        if self.room.purpose == super::Purpose::Explanation {
+            indexes.extend(self.repeats.iter().rev().flat_map(|repeat| [repeat.index, repeat.original]));
+        }
+        indexes.extend((1..=self.end.0).rev().take(MAX_LISTED_INDEXES).map(Index));
+        let mut lines: Vec<EntryLine> = Vec::new();
+        for index in indexes {
+            if lines.iter().all(|line| line.index != index) {
+                lines.extend(self.describe_index(index, &conflicts));
+            }
+        }
+        lines
+    }
+
+    /// Returns a line for each different entry at an index, those that lose first. `conflicts` says from which index on a
+    /// server's log differs from the leader's.
+    fn describe_index(&self, index: Index, conflicts: &[(ServerId, Index)]) -> Vec<EntryLine> {
+        let mut lines = Vec::new();
+        for lost in lost_entries(self.cluster).iter().filter(|lost| lost.index == index) {
+            let cell = self.describe_lost(lost, 0);
+            let line = describe_entry(index, lost.term, &lost.payload, &cell.label, &cell.face);
+            lines.push(EntryLine { remark: phrase!("log.lost").to_string(), ..line });
+        }
+        let variants = self.list_variants(index, 0);
+        let has_rivals = lines.len() + variants.len() > 1;
+        for variant in &variants {
+            let entry = variant.entry;
+            let mut line = describe_entry(index, entry.term, &entry.payload, &variant.label, &variant.face);
+            for (id, machine) in self.servers.iter().zip(self.machines()) {
+                if log(machine).get(index).is_some_and(|it| variant.is(it)) {
+                    line.holders.push(*id);
+                    line.shade = line.shade.max(Shade::of(
+                        index,
+                        self.status(machine, index).0,
+                        self.known_to(machine),
+                    ));
+                }
+            }
+            if conflicts.iter().any(|(id, first)| *first <= index && line.holders.contains(id)) {
+                lines.insert(0, EntryLine { remark: format!("≠ {}", name_holders(&line.holders)), ..line });
+            } else if has_rivals {
+                lines.push(EntryLine { remark: name_holders(&line.holders), ..line });
+            } else {
+                let repeat = self.repeats.iter().find(|it| (it.index, it.term) == (index, entry.term));
+                lines.push(EntryLine { remark: repeat.map(name_repeat).unwrap_or_default(), ..line });
+            }
+        }
+        lines
+    }
+}
+
+/// Returns an entry's line, without its holders.
+fn describe_entry(index: Index, term: Term, payload: &Payload, label: &Label, face: &Face) -> EntryLine {
+    let changes_members = matches!(payload, Payload::Configuration(_));
+    let words = match label {
+        Label::Words(words) if changes_members => phrase!("log.line.members", change = words).to_string(),
+        Label::Words(words) => words.clone(),
+        Label::Flag => phrase!("log.line.noop").to_string(),
+        Label::Blank => String::new(),
+    };
+    EntryLine {
+        index,
+        term,
+        face: face.clone(),
+        shade: Shade::Dashed,
+        words,
+        command: labels::command(payload),
+        changes_members,
+        holders: Vec::new(),
+        remark: String::new(),
+    }
+}
+
+fn name_holders(holders: &[ServerId]) -> String {
+    let servers = match holders.len() {
+        ..=MAX_NAMED_HOLDERS => Vec::from_iter(holders.iter().map(ServerId::to_string)).join(", "),
+        _ => labels::name_servers(&holders.iter().copied().collect()),
+    };
+    phrase!("log.line.holders", servers = servers).to_string()
+}

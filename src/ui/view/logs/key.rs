@@ -1,0 +1,125 @@
+//! The heading of the logs. It explains as many marks as have room, and its button lists them all.
+
+use yew::prelude::*;
+
+use crate::story::log::{LogCell, LogTable, Room, mark_as_term};
+use crate::ui::draw::geometry::text::text_width;
+use crate::ui::view::header::popover::use_popover;
+use crate::ui::view::logs::row::{POINTERS, flag, receipt};
+use crate::words::language::{Phrase, phrase};
+
+/// The width of the title with the button, and of a mark with the space around it, in characters.
+const TITLE_LETTERS: usize = 7;
+const MARK_LETTERS: usize = 3;
+/// The width of a character, in em of the heading's type.
+const LETTER_WIDTH: f64 = 0.66;
+
+/// A mark and its meaning. A hint about the whole table has no mark.
+type Item = (Option<Html>, String);
+
+/// Draws the heading. The button `way_back` takes the place of the explanations.
+pub(super) fn header(table: &LogTable, room: Room, way_back: Option<Html>) -> Html {
+    let mut letters = TITLE_LETTERS;
+    let mut items = Vec::new();
+    for item in list_urgent(table, room) {
+        let width = (text_width(&item.1, 1.0) / LETTER_WIDTH).ceil() as usize
+            + if item.0.is_some() { MARK_LETTERS } else { 1 };
+        if items.is_empty() || letters + width <= room.letters {
+            letters += width;
+            items.push(draw_item(item));
+        }
+    }
+    html! {
+        <>
+            <header><h2>{ phrase!("log.title").text() }</h2><ul class="pointers">{ for items }</ul></header>
+            if !table.is_empty() { <div class="log-buttons">{ for way_back }<Key has_paper_words={room.has_paper_words} has_terms={table.has_terms} /></div> }
+        </>
+    }
+}
+
+fn draw_item((mark, words): Item) -> Html {
+    html! { <li>{ for mark }{ words }</li> }
+}
+
+fn explain_box(class: &'static str, meaning: &Phrase) -> Item {
+    (Some(html! { <i class={classes!("entry", class)}></i> }), meaning.to_string())
+}
+
+fn explain_conflict() -> Item {
+    (Some(html! { <b class="differs">{ "≠" }</b> }), phrase!("log.differs").to_string())
+}
+
+fn explain_terms(has_bare_terms: bool) -> Item {
+    let marked = mark_as_term("1").filter(|_| !has_bare_terms);
+    (None, marked.map_or(phrase!("log.terms"), |mark| phrase!("log.terms.marked", mark = mark)).to_string())
+}
+
+/// Returns what the heading says about a table, the most important first.
+fn list_urgent(table: &LogTable, room: Room) -> Vec<Item> {
+    let mut items = vec![(None, phrase!("log.subtitle").to_string())];
+    let has_boxes = table.columns.iter().any(|column| !column.has_label);
+    let has_commands =
+        table.rows().flat_map(|row| &row.cells).any(|it| matches!(it, LogCell::Entry { key: Some(_), .. }));
+    if !has_boxes && !has_commands {
+        return items;
+    }
+    items.extend(table.rows().any(|row| row.conflict.is_some()).then(explain_conflict));
+    if room.has_paper_words {
+        items.push(explain_box("committed", &phrase!("log.key.known")));
+        return items;
+    }
+    items.extend(has_boxes.then(|| explain_terms(table.has_terms)));
+    items.push(explain_box("stored", &phrase!("log.key.copied")));
+    items.push(explain_box("committed", &phrase!("log.saved")));
+    items.push(explain_box("applied", &phrase!("log.key.applied")));
+    items
+}
+
+#[derive(Properties, PartialEq)]
+struct KeyProps {
+    has_paper_words: bool,
+    has_terms: bool,
+}
+
+#[component]
+fn Key(props: &KeyProps) -> Html {
+    let is_open = use_popover(".log-buttons");
+    let handle = is_open.clone();
+    let name = phrase!("log.key").text();
+    html! {
+        <>
+            <button class="log-key-button" title={name} aria-label={name} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}>{ "?" }</button>
+            if *is_open { <ul class="log-key" tabindex="0" aria-label={name}>{ draw_all(props) }</ul> }
+        </>
+    }
+}
+
+/// Explains every mark that the logs can have, so that one which has just gone can be looked up too.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn draw_all(&KeyProps { has_paper_words, has_terms }: &KeyProps) -> Html {
+    let mut items = vec![explain_terms(has_terms), explain_box("stored", &phrase!("legend.copied_not"))];
+    if has_paper_words {
+        items.push(explain_box("unaware", &phrase!("log.key.unaware")));
+        items.push(explain_box("committed", &phrase!("log.key.known")));
+        items.push(explain_box("outlined", &phrase!("log.key.outline")));
+    } else {
+        items.push(explain_box("committed outlined", &phrase!("legend.saved_committed")));
+    }
+    items.extend([
+        explain_box("applied", &phrase!("legend.saved_applied")),
+        explain_box("stored unsynced", &phrase!("log.key.unsynced")),
+        (Some(receipt()), phrase!("log.receipt").to_string()),
+        explain_conflict(),
+        (Some(flag()), phrase!("log.line.noop").to_string()),
+        explain_box("of-members", &phrase!("log.key.members")),
+        explain_box("repeated", &phrase!("log.key.repeat")),
+        explain_box("compacted", &phrase!("log.snapshot")),
+        explain_box("folded", &phrase!("log.key.past")),
+        explain_box("struck", &phrase!("log.lost")),
+        (Some(html! { <i class="bricks"></i> }), phrase!("log.wall").to_string()),
+    ]);
+    if has_paper_words {
+        items.extend(POINTERS.map(|(class, name)| (Some(html! { <i {class}></i> }), name.to_string())));
+    }
+    items.into_iter().map(draw_item).collect()
+}

@@ -1,0 +1,66 @@
+//! The lines under the table, which spell out the entries whose boxes have no room for commands.
+
+use yew::prelude::*;
+
+use crate::story::log::{EntryLine, Listing, LogTable, key_name};
+use crate::ui::base::term::hue;
+use crate::ui::view::logs::cursor::Place;
+use crate::ui::view::logs::row::name_shade;
+
+/// The height of a line, in hundredths of a row. `styles/logs.css` has the same value.
+const LINE_HEIGHT: usize = 90;
+/// The table's rows shrink to the first height for the first [`MIN_LINES`], and to the second for further lines.
+pub(super) const MIN_ROW_HEIGHT: usize = 90;
+const USUAL_ROW_HEIGHT: usize = 110;
+const MIN_LINES: usize = 3;
+const MAX_LINES: usize = 7;
+
+/// Returns the number of rows that are kept for the lines. It doesn't depend on the entries, so the table holds still.
+/// The heights are in hundredths of a row.
+pub(super) fn count_rows(
+    table: &LogTable,
+    free_height: usize,
+    table_height: usize,
+    has_cursor: bool,
+) -> usize {
+    if table.lines.iter().all(|line| line.words.is_empty()) {
+        return 0;
+    }
+    let fitting =
+        |row_height: usize| free_height.saturating_sub(table_height * row_height / 100) / LINE_HEIGHT;
+    fitting(MIN_ROW_HEIGHT)
+        .min(MIN_LINES)
+        .max(fitting(USUAL_ROW_HEIGHT))
+        .clamp(usize::from(has_cursor), MAX_LINES)
+}
+
+/// Draws the lines that fit a number of rows of this width in characters.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn draw(table: &LogTable, rows: usize, letters: usize, chosen: Option<Place>) -> Html {
+    let Listing { lines, omission, has_omission_row } = table.list_entries(rows, letters, chosen);
+    let draw_line = |(nth, line): (usize, &EntryLine)| {
+        let class = classes!(
+            "entry",
+            hue(line.term),
+            if line.holders.is_empty() { "struck" } else { name_shade(line.shade) },
+            line.changes_members.then_some("of-members"),
+        );
+        let is_chosen = chosen.is_some_and(|place| line.is_at(place));
+        html! {
+            <li data-line-of={line.index.to_string()} data-about={line.command.as_ref().map(|it| key_name(it.key()))}
+                aria-current={is_chosen.then_some("true")}>
+                <span>{ line.name() }</span>
+                <i {class}>{ &line.face.term }</i>
+                if line.command.is_some() { <code>{ &line.words }</code> } else { <em>{ &line.words }</em> }
+                if !line.remark.is_empty() { <b>{ &line.remark }</b> }
+                if nth == 0 && !has_omission_row && !omission.is_empty() { <small>{ &omission }</small> }
+            </li>
+        }
+    };
+    html! {
+        <ul class="log-lines">
+            if has_omission_row { <li class="omission">{ &omission }</li> }
+            <>{ for lines.iter().enumerate().map(draw_line) }</>
+        </ul>
+    }
+}
