@@ -7,7 +7,8 @@ use crate::facts::log_of;
 use crate::raft::log::Log;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
-use crate::story::commands::{keep_words, name_lost_briefly};
+use crate::store::Command;
+use crate::story::commands::{fit_command, keep_words, name_lost_briefly};
 use crate::story::log::{Label, entry_command, entry_label};
 use crate::words::language::phrase;
 
@@ -53,6 +54,11 @@ impl OldLogs {
 
 /// Returns what is written on an entry, or its index if that doesn't fit; `None` if it has no words, like a leader's empty entry.
 pub(super) fn name_entry(cluster: &Cluster, log: &Log, index: Index, style: Style) -> Option<String> {
+    // Two writes to one key differ only in their values.
+    if let Some(write @ Command::Set { .. }) = log.get(index).and_then(|entry| entry_command(&entry.payload))
+    {
+        return Some(fit_command(&write, MAX_NAME_LETTERS, &[]));
+    }
     match entry_label(cluster, log, index, style.has_paper_words) {
         Label::Words(words) => keep_words(&words, MAX_NAME_LETTERS)
             .or_else(|| Some(phrase!("tally.entry", index = index).to_string())),

@@ -305,13 +305,13 @@ fn a_still_picture_leaves_out_the_label_of_an_event_before_its_edge() {
 fn data_that_has_no_room_is_left_out() {
     let (figure, paint) = (lay_out(ELECTED), svg::Paint::print());
     let cluster = crate::story::tests::cluster(
-        "set timers=off fsync=0ms\ntimeout S1\nsettle\nSET name Ada\nHSET pet kind:cat age:3\nsettle",
+        "set timers=off fsync=0ms\ntimeout S1\nsettle\nSET name Ada\nHSET pet kind:cat age:3\nsettle\nbeat S1\nsettle",
     );
     let holdings = svg::Holdings { figure: &figure, cluster: &cluster, paint: &paint };
     let shown = |width| {
         ["name = Ada", "pet = age", "…"].map(|text| holdings.draw_data(500, width, false).contains(text))
     };
-    assert_eq!([20, 90, 200].map(shown), [[false; 3], [true, false, true], [true, true, false]]);
+    assert_eq!([20, 90, 200].map(shown), [[false; 3], [true, false, false], [true, true, false]]);
 }
 
 #[test]

@@ -10,6 +10,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::store::shown;
+use crate::ui::draw::glyph::client::fit_words;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
@@ -144,7 +145,7 @@ pub(crate) fn draw_offer(answer: &Answer, is_newest: bool, send: &Callback<Msg>)
     let Some((label, msg)) = &answer.offer else { return Html::default() };
     let label = match msg {
         StageMsg::Run(line) if line == label && !is_newest => return Html::default(),
-        StageMsg::Run(line) if line == label => shown::abridge_to(&shown::line(label), MAX_OFFER_LETTERS),
+        StageMsg::Run(line) if line == label => fit_words(&shown::line(label), MAX_OFFER_LETTERS),
         _ => label.clone(),
     };
     html! {

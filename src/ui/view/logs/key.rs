@@ -30,10 +30,10 @@ pub(super) fn header(table: &LogTable, room: Room, way_back: Option<Html>) -> Ht
         }
     }
     html! {
-        <>
-            <header><h2>{ phrase!("log.title").text() }</h2><ul class="pointers">{ for items }</ul></header>
+        <header>
+            <h2>{ phrase!("log.title").text() }</h2><ul class="pointers">{ for items }</ul>
             if !table.is_empty() { <div class="log-buttons">{ for way_back }<Key has_paper_words={room.has_paper_words} has_terms={table.has_terms} /></div> }
-        </>
+        </header>
     }
 }
 

@@ -23,7 +23,8 @@ impl<'a> DataColumn<'a> {
     pub fn of(data: &'a Data, width: i32, count: usize) -> DataColumn<'a> {
         let fits = |key: &&Bytes| lines_of(data, key).filter_map(print).all(|it| width_of(&it) <= width);
         let mut keys = list_keys(data);
-        let has_heading = keys.first().is_some_and(|key| !fits(key));
+        let has_heading =
+            keys.first().is_some_and(|key| !fits(key) && (differs(data, key) || !keys.iter().any(fits)));
         keys.retain(|key| has_heading || fits(key));
         keys.truncate(if has_heading { 1 } else { count });
         DataColumn { data, width, keys, has_heading }

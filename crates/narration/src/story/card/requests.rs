@@ -9,7 +9,7 @@ use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::story::answers::describe_missing_result;
-use crate::story::commands::name_lost;
+use crate::story::commands::{name_lost, name_lost_briefly};
 use crate::story::news::{describe_old_value, describe_repeat};
 use crate::story::scene::name_servers;
 use crate::story::writes::{describe_outcome, describe_uncopied, recent_writes};
@@ -177,7 +177,11 @@ fn describe_other_side(now: &Situation, write: &Trace) -> Option<(Phrase, Phrase
     });
     let text = match stuck {
         Some(stuck) => {
-            phrase!("card.saved.apart.stuck", what = stuck.label(), servers = name_servers(&stuck.holders()))
+            phrase!(
+                "card.saved.apart.stuck",
+                what = name_lost_briefly(&stuck.call.operation.command),
+                servers = name_servers(&stuck.holders())
+            )
         }
         None => phrase!("card.saved.apart.text"),
     };

@@ -8,7 +8,7 @@
 //! name     face  words                      remark
 //! ```
 
-use super::{Builder, Face, Label, LogGroup, LogTable, Shade, labels, log, name_repeat, past};
+use super::{Builder, Face, Label, LogGroup, LogTable, Purpose, Shade, labels, log, name_repeat, past};
 use crate::facts::lost_entries;
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Term};
@@ -22,7 +22,7 @@ const MAX_LISTED_INDEXES: usize = 12;
 /// The number of holders that are named one by one. More are named as ranges.
 const MAX_NAMED_HOLDERS: usize = 3;
 /// The width of the spaces in a line, and the least width of its words, in characters.
-const SPACING_LETTERS: usize = 4;
+const SPACING_LETTERS: usize = 2;
 const MIN_WORDS_LETTERS: usize = 10;
 
 /// One entry in words.
@@ -72,7 +72,7 @@ impl EntryLine {
     fn measure_room(&self, letters: usize, beside: &str) -> usize {
         let texts = past::measure(&self.name()) + past::measure(&self.remark) + past::measure(beside);
         let spacing =
-            SPACING_LETTERS + 2 * usize::from(!self.remark.is_empty()) + 2 * usize::from(!beside.is_empty());
+            SPACING_LETTERS + usize::from(!self.remark.is_empty()) + usize::from(!beside.is_empty());
         letters
             .saturating_sub(texts.div_ceil(100) + count_letters(&self.face.term) + spacing)
             .max(MIN_WORDS_LETTERS)
@@ -164,7 +164,8 @@ impl Builder<'_> {
             indexes.extend((first.0..=row.end.0).take(MAX_LISTED_INDEXES).map(Index));
             conflicts.push((row.servers[0], first));
         }
-        if self.room.purpose == super::Purpose::Explanation {
+        // A text about a short log with a repeated request is about those two entries.
+        if self.room.purpose == Purpose::Explanation && self.end.0 <= MAX_LISTED_INDEXES as u64 {
             indexes.extend(self.repeats.iter().rev().flat_map(|repeat| [repeat.index, repeat.original]));
         }
         indexes.extend((1..=self.end.0).rev().take(MAX_LISTED_INDEXES).map(Index));

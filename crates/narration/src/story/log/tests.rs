@@ -146,7 +146,7 @@ fn every_index_has_one_place_in_any_room() {
 fn the_past_names_its_latest_terms_and_merges_the_others() {
     let lines = add_terms(21, 2);
     let table = lay_out(&format!("{lines}beat S2\nsettle"), room(PHONE, true));
-    assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–16", "17", "18", "19", "20", "21"]);
+    assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–19", "20", "21"]);
     let table = lay_out(&format!("{lines}beat S2\nsettle"), room(LAPTOP, false));
     assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–20", "t21"]);
 }
