@@ -129,6 +129,8 @@ fn find_countdown(cluster: &Cluster, machine: &Machine, now: Time, is_still: boo
     let server = &machine.host.as_ref()?.server;
     let local_now = machine.clock.local_time(now);
     let renewal = server.options.heartbeat.0 + 2 * cluster.settings.link.latency.1.0;
+    // A refusal that heartbeats renew is only worth a number if a lease rests on it.
+    let is_still = is_still && server.options.lease;
     let count_down = |until: Time, length: Micros| {
         let left = machine.clock.simulation_time(until) - now;
         let whole = machine.clock.simulation_time(local_now + length) - now;

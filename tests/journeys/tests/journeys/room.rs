@@ -79,6 +79,29 @@ fn larger_text_fits_the_projector() {
 }
 
 #[test]
+fn figure_7_keeps_its_boxes_and_next_index_at_every_text_size() {
+    const IS_WHOLE: &str = "document.querySelectorAll('[data-entry^=S5] .entry').length === 12
+        && document.querySelector('[data-of=S7]').closest('tr').querySelector('.number')?.textContent === '4'";
+    journey("Figure 7", async |page: Page| {
+        open(&page, "#situation=figure-7", (1280, 720)).await;
+        page.press_key("p").await;
+        page.wait_for("the fourth stop", async |page| {
+            page.press_key("PageDown").await;
+            page.wait_until("document.querySelector('.paused')").await;
+            page.text().await.contains("4 / 6").then_some(())
+        })
+        .await;
+        page.wait_until(IS_WHOLE).await;
+        for size in ["large", "largest"] {
+            page.press_key("=").await;
+            page.wait_until(&format!("document.querySelector('[data-text-size={size}]')")).await;
+            page.wait_until_idle().await;
+            page.wait_until(IS_WHOLE).await;
+        }
+    });
+}
+
+#[test]
 fn a_french_clicker_blanks_the_screen_and_leaves_no_focus_ring() {
     const HAS_RING: &str = "return getComputedStyle(document.activeElement).outlineStyle !== 'none'";
     journey("a French clicker", async |page: Page| {

@@ -83,7 +83,10 @@ fn the_lines_have_the_chosen_entry_then_the_conflict_and_then_the_newest() {
 fn a_lost_entry_and_a_change_of_members_say_so() {
     let lost = "break majority-commits\npartition S1 | S2 S3\nSET x 1 @S1\nsettle\ntimeout S2\nsettle\nheal\nbeat S2\nsettle\n";
     assert_eq!(spell(&(lost.to_owned() + &write(9, "SET y 2 @S2")), 1, None)[1], "2 x = 1 lost");
-    assert_eq!(spell(&(write(9, "SET y 2") + "remove S3\nsettle"), 1, None)[1], "11 members: S3 leaves");
+    assert_eq!(
+        spell(&(write(9, "SET y 2") + "remove S3\nsettle"), 1, None)[1],
+        "11 S3 leaves (members change)"
+    );
 }
 
 #[test]

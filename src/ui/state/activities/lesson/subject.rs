@@ -65,8 +65,8 @@ pub(super) fn of_step(learning: &LessonState) -> Subject {
     let named = NamedSubject::of(show);
     let has_logs = match named {
         Some(named) => named == NamedSubject::Logs,
-        // The author's labels are in the ring.
-        None if Reading::of(show).is_some() => false,
+        // The author's labels are in the ring, and beginners watch the servers.
+        None if Reading::of(show).is_some() || learning.is_lesson_for_beginners() => false,
         None => {
             is_logs_checked
                 || parse_lines(show).any(|line| matches!(line, Line::Given(it) if !it.log.is_empty()))
