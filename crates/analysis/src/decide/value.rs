@@ -46,9 +46,9 @@ impl Case {
             Message::AppendEntries(request) => last_index.max(request.leader_commit.0),
             _ => last_index.max(old),
         };
-        // The answer is often the highest number shown, so the number of choices after that one varies.
-        let highest_choice =
-            MIN_HIGHEST_CHOICE.max(highest_shown + u64::from(self.number.div_ceil(2) % 4)).max(new);
+        // The new term is always the highest number shown, so the number of choices after that one varies.
+        let spare = if variable == Variable::Term { 1 + self.number.div_ceil(2) % 3 } else { 1 };
+        let highest_choice = MIN_HIGHEST_CHOICE.max(highest_shown + u64::from(spare));
         Some(ValueQuestion { variable, before: old, after: new, highest_choice, topic })
     }
 

@@ -146,9 +146,7 @@ fn the_inspector_leaves_all_of_figure_7_in_sight() {
             page.click_button("Next").await;
             page.wait_for_text(step).await;
         }
-        for name in ["Present", "Paper’s words"] {
-            page.click_button(name).await;
-        }
+        page.click_button("Present").await;
         let inspect = async |text: &str| {
             page.wait_for_text(text).await;
             for _ in 0..MAX_FRAMES {

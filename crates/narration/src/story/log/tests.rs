@@ -151,7 +151,7 @@ fn the_past_names_its_latest_terms_and_merges_the_others() {
     let table = lay_out(&format!("{lines}beat S2\nsettle"), room(PHONE, true));
     assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–19", "20", "21"]);
     let table = lay_out(&format!("{lines}beat S2\nsettle"), room(LAPTOP, false));
-    assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–20", "t21"]);
+    assert_eq!(list_texts(&table.groups[0].rows[0]), ["terms 1–19", "t20"]);
 }
 
 #[test]
