@@ -88,7 +88,7 @@ fn Key(props: &KeyProps) -> Html {
     let name = phrase!("log.key").text();
     html! {
         <>
-            <button class="log-key-button" title={name} aria-label={name} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}>{ "?" }</button>
+            <button class="log-key-button" title={name} aria-label={name} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}></button>
             if *is_open { <ul class="log-key" tabindex="0" aria-label={name}>{ draw_all(props) }</ul> }
         </>
     }

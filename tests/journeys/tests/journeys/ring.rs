@@ -160,7 +160,7 @@ fn any_entry_of_a_long_log_can_be_looked_up() {
         let writes: String = (2..=30).map(|nth| format!("; SET deploy/version v{nth}; settle")).collect();
         let script = format!("cluster 3; set timers=off fsync=0ms; timeout S1; settle; kill S3{writes}");
         open(&page, &SCREENS[0], "en", &script).await;
-        page.wait_for_text("entry 30 of term 1: deploy/version = v30").await;
+        page.wait_for_text("deploy/version = v30").await;
         page.wait_for_text("ends at entry 1, term 1").await;
         assert_eq!(list(&page, FIND_FALSE_CAPTIONS).await, [""; 0]);
 

@@ -27,13 +27,14 @@ const FIXED_CONTROLS = '.guide-controls > button, .dock button, .play, .open-men
 const places = new Map();
 
 // Beside the ring, the controls are on the same pixels in every state of a narration, and of free play. Only the
-// close-up and a tool's own column make the ring's column narrower.
+// close-up, a tool's own column and logs that are the subject make the ring's column narrower.
 function* movedControls() {
   if (mayScroll || find('.has-history, .tells-puzzle, .has-inside')) return;
   const narrator = find('.frame').className.match(/tells-\w+/);
   for (const control of shown(FIXED_CONTROLS, document)) {
     const columns = control.matches('.has-tool-column .seat') && innerWidth >= 1280 ? 3 : 2;
-    const key = `${narrator} ${columns} ${control.matches('.dock *') ? control.textContent : control.className.replace(/ primary| plain/, '')}`;
+    const subject = control.matches('.about-logs:not(.has-tool) .seat') ? 'logs' : 'ring';
+    const key = `${narrator} ${columns} ${subject} ${control.matches('.dock *') ? control.textContent : control.className.replace(/ primary| plain/, '')}`;
     const { x, y, width } = boxOf(control);
     if (!places.has(key)) places.set(key, [x, y, width]);
     if ([x, y, width].some((value, at) => Math.abs(value - places.get(key)[at]) > 1))
