@@ -110,6 +110,12 @@ fn codes_in(argument: &str) -> Result<Class, String> {
             escaped(row)
         );
     }
+    for (line, row) in &class.doubtful {
+        eprintln!(
+            "note: line {line}{source} begins one row, but please check that it isn't several: {}",
+            escaped(row)
+        );
+    }
     if class.submissions.is_empty() {
         class.submissions.push(Submission { label: String::new(), code: text });
     }

@@ -103,7 +103,7 @@ fn students_above_the_first_code_are_refused_under_their_whole_names() {
 fn a_code_whose_row_is_unclear_is_credited_to_nobody() {
     let output = raftarium(&["verify", "-"], format!("Ann\t\"Raft is\t{CODE}\nBo\tit is 5\"\t{CODE}\n"));
     let text = String::from_utf8(output.stdout).unwrap();
-    assert_eq!(text.lines().map(|line| line.ends_with(']')).collect::<Vec<_>>(), [true, false], "{text}");
+    assert_eq!(text.lines().map(|line| line.ends_with(']')).collect::<Vec<_>>(), [false, false], "{text}");
     assert!(String::from_utf8(output.stderr).unwrap().contains("unclear which row line 2 is in"));
     assert_eq!(output.status.code(), Some(3));
 }

@@ -12,6 +12,7 @@ mod rows;
 mod table;
 #[cfg(test)]
 mod tests;
+mod valid;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -57,6 +58,8 @@ pub struct Class {
     pub skipped: Vec<(usize, String)>,
     /// The lines whose codes have no label because quotes leave their row unclear, numbered in the same way.
     pub unclear: Vec<(usize, String)>,
+    /// The records that are credited, although each of their lines could be a row, with the number of the first line.
+    pub doubtful: Vec<(usize, String)>,
 }
 
 /// The codes that begin on one line.
@@ -122,10 +125,14 @@ pub fn read_class(text: &str) -> Class {
     }
     found.sort_by_key(|(line, _)| *line);
     let skipped = (0..lines.len()).filter(|line| !is_reported[*line] && has_text(lines[*line]));
+    let quote_record = |record: &Range<usize>| {
+        (record.start + 1, shorten(&lines[record.clone()].join(" ↵ ").replace('\t', " "), record.start))
+    };
     Class {
         submissions: found.into_iter().map(|(_, submission)| submission).collect(),
         skipped: skipped.map(quote).collect(),
         unclear,
+        doubtful: tables.doubtful.iter().map(quote_record).collect(),
     }
 }
 

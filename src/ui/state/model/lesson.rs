@@ -141,6 +141,8 @@ pub(crate) struct Results {
     pub skipped: Vec<(usize, String)>,
     /// The lines whose codes have no name because of unpaired quotes, each with its number.
     pub unclear: Vec<(usize, String)>,
+    /// The credited records that could also be read as several rows, each with the number of its first line.
+    pub doubtful: Vec<(usize, String)>,
     /// The verdicts so far, in the order of `submissions`.
     pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
 }

@@ -79,6 +79,7 @@ fn Table(props: &TableProps) -> Html {
         <>
             <p role="status">{ summary }</p>
             if !is_busy { { list_lines(phrase!("codes.unclear").text(), &props.results.unclear) }{ identical_codes(&props.results) } }
+            if !is_busy { { list_lines(phrase!("codes.doubtful").text(), &props.results.doubtful) } }
             if !verdicts.is_empty() {
                 <table>
                     <thead><tr>{ for [phrase!("codes.name").text(), phrase!("codes.verdict").text(), phrase!("lesson.challenge").text(), phrase!("codes.actions").text(), phrase!("codes.par").text()].map(heading) }</tr></thead>

@@ -1,4 +1,4 @@
-//! Decides whether quotes join several lines into one row.
+//! Decides whether quotes join several lines into one row, in text that is no valid table.
 //!
 //! In CSV, a quote at the start of a cell opens it, and the next quote closes it, however many lines later. A student's
 //! unpaired quote would thus swallow other students' rows. So lines are judged by the shape of the table's other rows.
@@ -66,6 +66,7 @@ impl Shape {
     /// Returns whether a line begins with the end of a cell whose opening quote is missing.
     pub fn closes_unopened_cell(&self, line: &str) -> bool {
         has_unpaired_quote(line)
+            && !line.starts_with('"')
             && self.split(line)[0].trim_end().ends_with('"')
             && !(self.has_heading && self.is_whole_row(line))
     }

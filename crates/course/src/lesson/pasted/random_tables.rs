@@ -117,7 +117,7 @@ fn list_names(label: &str) -> Vec<&str> {
 fn every_student_is_mentioned() {
     for_each_table(|Table { text, students, .. }, class| {
         let labels = class.submissions.iter().map(|submission| &submission.label);
-        let listed = class.skipped.iter().chain(&class.unclear).map(|(_, line)| line);
+        let listed = class.skipped.iter().chain(&class.unclear).chain(&class.doubtful).map(|(_, line)| line);
         let report: Vec<&String> = labels.chain(listed).collect();
         for name in students.iter().filter_map(|student| student.name) {
             assert!(report.iter().any(|line| line.contains(name)), "{name} in\n{text}\n{class:#?}");
@@ -135,7 +135,9 @@ fn a_code_has_its_own_name_or_is_called_unclear() {
             assert_eq!(found.len(), 1, "{code} in\n{text}");
             let label = &found[0].label;
             let is_unclear = class.unclear.iter().any(|(line, _)| lines.contains(&(line - 1)));
+            let is_doubtful = class.doubtful.iter().any(|(_, record)| record.contains(code));
             match is_unclear {
+                false if is_doubtful && *has_lost_quote => {}
                 true => assert_eq!(label, "", "{text}\n{class:#?}"),
                 false => assert_eq!(list_names(label), name.as_slice(), "{code} in\n{text}\n{class:#?}"),
             }

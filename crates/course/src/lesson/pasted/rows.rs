@@ -1,4 +1,4 @@
-//! Splits pasted lines into rows and cells.
+//! Splits pasted lines into rows and cells. This guesses what was meant, for text that is no valid table.
 
 use std::ops::Range;
 
@@ -23,10 +23,12 @@ pub(super) struct Row {
     pub heading: Option<Heading>,
     /// Whether quotes leave it unclear if this is a row, or a part of the row above.
     pub is_unclear: bool,
+    /// Whether it is a record of a valid table whose lines could also be read as whole rows.
+    pub needs_check: bool,
 }
 
 impl Row {
-    fn new(lines: Range<usize>, cells: Vec<String>, delimiter: u8) -> Row {
+    pub fn new(lines: Range<usize>, cells: Vec<String>, delimiter: u8) -> Row {
         // A sentence would have a space before its code.
         let has_bare_code = cells.iter().skip(1).any(|cell| cell.split(' ').next().is_some_and(has_code));
         let may_be_prose = match delimiter {
@@ -35,7 +37,7 @@ impl Row {
         };
         let has_code = cells.iter().any(|cell| has_code(cell));
         let heading = if has_code { None } else { Heading::read(&cells) };
-        Row { lines, cells, may_be_prose, has_code, heading, is_unclear: false }
+        Row { lines, cells, may_be_prose, has_code, heading, is_unclear: false, needs_check: false }
     }
 
     /// Reads one line without regard to quotes.
@@ -153,7 +155,7 @@ fn parse(text: &str, first_line: usize, delimiter: u8) -> Vec<Row> {
     rows
 }
 
-fn open_reader(text: &str, delimiter: u8) -> csv::Reader<&[u8]> {
+pub(super) fn open_reader(text: &str, delimiter: u8) -> csv::Reader<&[u8]> {
     csv::ReaderBuilder::new()
         .has_headers(false)
         .flexible(true)

@@ -9,6 +9,7 @@ use std::ops::Range;
 use super::heading::{Column, Heading};
 use super::labels;
 use super::rows::{self, Row};
+use super::valid;
 
 /// If several delimiters fit equally well, the last of them is taken.
 pub(super) const DELIMITERS: [char; 8] = ['：', '；', '，', ':', '|', ',', ';', '\t'];
@@ -19,6 +20,8 @@ pub(super) struct Tables {
     pub students: Vec<Student>,
     /// The lines whose codes get no name, because quotes leave their row unclear.
     pub unclear: BTreeSet<usize>,
+    /// The lines of the records that are credited, but could also be read as several rows.
+    pub doubtful: Vec<Range<usize>>,
     /// The lines of a spreadsheet's rows and headings. Unlike `Ann:` in a typed list, they name no code on a later line.
     pub exported: BTreeSet<usize>,
 }
@@ -41,11 +44,12 @@ impl Tables {
     /// Adds the tables in a range of lines, beginning with the delimiter that fits best.
     fn add(&mut self, lines: &[&str], range: Range<usize>, mut delimiters: Vec<char>) {
         delimiters.retain(|delimiter| lines[range.clone()].iter().any(|line| line.contains(*delimiter)));
-        let best = delimiters
-            .iter()
-            .map(|delimiter| (*delimiter, rows::read(lines, range.clone(), *delimiter)))
-            .filter(|(_, rows)| paragraphs(rows).any(is_table))
-            .max_by_key(|(_, rows)| rate(rows));
+        let choose = |read: &dyn Fn(char) -> Option<Vec<Row>>| {
+            let readings = delimiters.iter().filter_map(|delimiter| Some((*delimiter, read(*delimiter)?)));
+            readings.filter(|(_, rows)| paragraphs(rows).any(is_table)).max_by_key(|(_, rows)| rate(rows))
+        };
+        let best = choose(&|delimiter| valid::read(lines, range.clone(), delimiter))
+            .or_else(|| choose(&|delimiter| Some(rows::read(lines, range.clone(), delimiter))));
         let Some((delimiter, rows)) = best else { return };
         delimiters.retain(|other| *other != delimiter);
 
@@ -79,6 +83,9 @@ impl Tables {
         if rows.iter().filter(is_exported).any(|row| row.has_code || row.is_certain_heading()) {
             self.exported.extend(rows.iter().filter(is_exported).flat_map(|row| row.lines.clone()));
         }
+        self.doubtful.extend(
+            rows.iter().filter(|row| row.needs_check && !row.is_unclear).map(|row| row.lines.clone()),
+        );
         self.unclear.extend(rows.iter().filter(|row| row.is_unclear).flat_map(|row| row.lines.clone()));
     }
 

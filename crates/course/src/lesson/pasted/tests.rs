@@ -136,12 +136,25 @@ fn an_unpaired_quote_moves_no_code_to_another_name() {
         ("Ann~a\nb\"~#\nBo~no~#", &["Ann!", "", "Bo"], &[3]),
     ] {
         for delimiter in ["\t", ",", ";", ", "] {
-            let text = format!("Name~Answer~Code\n{rows}").replace('~', delimiter);
+            // The last line makes it no valid table, even where two stray quotes pair up.
+            let text =
+                format!("Name~Answer~Code\n{rows}\n\nThanks for marking these.").replace('~', delimiter);
             assert_eq!(report(&text), labels, "{text}");
             assert_eq!(list_unclear(&text), unclear, "{text}");
         }
     }
-    assert_eq!(skipped("Ann,#,\"oops\nBo,,\nCy,,5\""), ["2 Bo,,", "3 Cy,,5\""]);
+    assert_eq!(skipped("Ann,#,\"oops\nBo,,\nCy,,5\"\nDi,#"), ["2 Bo,,", "3 Cy,,5\""]);
+}
+
+#[test]
+fn a_valid_record_that_could_be_two_rows_is_listed_and_credited_unless_its_answer_has_a_code() {
+    let logs = "Name,Answer,Code\nAnn,\"S1 has 1,1,2\nS3 has 1,1,3\",#\nBo,\"one\ntwo\",#";
+    assert_eq!(report(logs), ["Ann", "Bo"]);
+    let doubtful = read_class(&logs.replace('#', CODE)).doubtful;
+    assert_eq!(doubtful, [(2, format!("Ann,\"S1 has 1,1,2 ↵ S3 has 1,1,3\",{CODE}"))]);
+    let stray = "Name,Answer,Code\nAnn,\"Raft is,#\nBo,it is 5\",#\nCy,no,#";
+    assert_eq!(report(stray), ["", "", "Cy"]);
+    assert_eq!(list_unclear(stray), [2, 3]);
 }
 
 #[test]

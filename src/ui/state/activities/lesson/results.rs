@@ -24,13 +24,13 @@ pub(crate) fn show(model: &mut Model, text: Option<String>) {
     opening::request_index(model);
     model.screen.open_library(Shelf::Teaching);
     let text = text.unwrap_or_default();
-    let Class { mut submissions, skipped, unclear } = read_class(&text);
+    let Class { mut submissions, skipped, unclear, doubtful } = read_class(&text);
     // As on the command line, a text without a code counts as one, so that it is refused with a reason.
     if submissions.is_empty() && !text.trim().is_empty() {
         submissions.push(Submission { label: String::new(), code: text.clone() });
     }
     state_mut(model).results =
-        Some(Rc::new(Results { text, submissions, skipped, unclear, verdicts: Vec::new() }));
+        Some(Rc::new(Results { text, submissions, skipped, unclear, doubtful, verdicts: Vec::new() }));
     load_editions(model);
 }
 
