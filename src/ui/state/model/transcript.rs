@@ -68,7 +68,7 @@ pub(crate) enum Content {
     /// A sentence about the cluster.
     Sentence(String),
     /// A line that is no part of an answer, such as help.
-    Output(Line),
+    Output(Box<Line>),
 }
 
 /// A command and what became of it. The field, the transcript and the screen reader all use these words.

@@ -119,7 +119,7 @@ fn of_plain_line(number: usize, line: &Line) -> Option<Item> {
             ..Answer::default()
         })),
         None if matches!(line.words, LineContent::Clicked(_) | LineContent::Answer { .. }) => return None,
-        None => Content::Output(line.clone()),
+        None => Content::Output(Box::new(line.clone())),
     };
     Some(Item {
         moment: (typed.is_some() && !line.undone).then_some(SeekTarget::Moment(line.at)),
