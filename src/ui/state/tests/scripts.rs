@@ -14,6 +14,7 @@ use crate::recording::Recording;
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, parse_lines};
 use crate::ui::state::model::layout::Narrator;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::console::script_runner::ScriptMsg;
 use crate::ui::state::tools::script_link::describe_wrong_lines;
@@ -196,6 +197,16 @@ fn a_file_with_captions_is_a_story_and_stepping_keeps_its_saved_run() {
         model.script = Default::default();
     }
     assert_eq!(model.stepping.as_ref().unwrap().failed, None);
+}
+
+#[test]
+fn a_story_names_the_lines_of_its_script_that_failed() {
+    let mut model = new_model();
+    enter(&mut model, "kill S1");
+    let text = Ok("note \"Look\"\nexpect leader\nstart S1".into());
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "mine".into(), text }));
+    let notice = model.notice.unwrap().text;
+    assert!(notice.contains("Line 2") && notice.contains("Line 3"), "{notice}");
 }
 
 #[test]

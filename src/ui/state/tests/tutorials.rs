@@ -92,6 +92,7 @@ fn the_lines_that_depend_on_a_wrong_one_stay_for_editing() {
         let mut model = paused_cluster(3, true);
         paste(&mut model, &["", "SET a 1", kept]);
         let (label, _) = model.stage.mistake.clone().and_then(|it| it.rest).expect(kept);
+        assert!(!model.stage.mistake.clone().unwrap().reason.contains("`DEL a`"), "{kept}");
         update(&mut model, Msg::Stage(StageMsg::RunRest));
         assert_eq!((&*label, &*model.talk.input), ("Run the lines before line 3", kept));
         assert_eq!(list_requests(&mut model), ["SET a 1"], "{kept}");

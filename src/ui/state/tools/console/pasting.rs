@@ -114,7 +114,7 @@ fn refuse(model: &mut Model, text: &str, problem: Problem) {
 /// Refuses a text because of all its wrong lines, and offers what can be run of it.
 fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
     let reason = describe_problems(text, &plan.problems);
-    keep(model, text.into(), Mistake { rest: plan.into_offer(text), ..Mistake::new(None, reason) });
+    keep(model, text.into(), Mistake { rest: plan.into_offer(), ..Mistake::new(None, reason) });
 }
 
 /// Names the wrong lines of a text, and says what is wrong with the first, and with each that a `DEL` could replace.

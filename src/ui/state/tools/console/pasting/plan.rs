@@ -19,12 +19,14 @@ use crate::words::language::phrase;
 pub(super) struct Plan {
     pub lines: Vec<PlannedLine>,
     pub problems: Vec<Problem>,
+    /// The number of the first line that depends on a wrong one; `None` if none does.
+    kept_from: Option<usize>,
 }
 
 impl Plan {
     /// Checks that the lines of `text` parse, and finds a `DEL` for each line that deletes keys by their prefix.
     pub fn of(model: &Model, text: &str, Paste { lines, problems, .. }: Paste) -> Plan {
-        let mut plan = Plan { lines: Vec::new(), problems: Vec::new() };
+        let mut plan = Plan { lines: Vec::new(), problems: Vec::new(), kept_from: None };
         for line in lines {
             let note =
                 greetings::answer(&line.text).filter(|_| is_greeting(&line)).map(|answer| answer.to_string());
@@ -63,6 +65,11 @@ impl Plan {
         }
         plan.lines.sort_by_key(|line| (line.number, line.part));
         plan.problems.sort_by_key(|problem| (problem.number, problem.part));
+        plan.kept_from = context::find_first_dependent_line(text, &plan.problems);
+        // After `SELECT 1`, a `DEL` of this store's keys isn't what a flush means.
+        if let Some(first_kept) = plan.kept_from.filter(|_| plan.problems.len() < MAX_PROBLEMS) {
+            plan.problems.retain(|problem| problem.deleted_prefix.is_none() || problem.number < first_kept);
+        }
         plan
     }
 
@@ -82,6 +89,8 @@ impl Plan {
         };
         for client in cluster.clients.values() {
             client.open.iter().for_each(|call| add_written(&call.operation.command));
+            let undecided = client.closed.iter().filter(|call| call.is_unknown() && call.fate.is_none());
+            undecided.for_each(|call| add_written(&call.operation.command));
             client.waiting.iter().for_each(|operation| add_written(&operation.command));
         }
         let earlier =
@@ -100,12 +109,11 @@ impl Plan {
 
     /// Returns the label and the lines of the button that runs what can be run; `None` if that is nothing, or if the text
     /// wasn't read to its end.
-    pub fn into_offer(self, text: &str) -> Option<(String, Rc<RunnableLines>)> {
-        let Plan { mut lines, mut problems } = self;
+    pub fn into_offer(self) -> Option<(String, Rc<RunnableLines>)> {
+        let Plan { mut lines, mut problems, kept_from } = self;
         if problems.len() >= MAX_PROBLEMS || problems.iter().any(|problem| problem.has_no_end) {
             return None;
         }
-        let kept_from = context::find_first_dependent_line(text, &problems);
         if let Some(first_kept) = kept_from {
             lines.retain(|line| line.number < first_kept);
             problems.retain(|problem| problem.number < first_kept);
