@@ -56,6 +56,7 @@ pub(super) fn all(model: &Model) -> String {
         section("event", [model.telling.told.text.clone()]),
         section("card", card(model)),
         section("answers", field(model)),
+        section("commands", commands(model)),
         section("ring", ring(model)),
         section("log", logs(model)),
         section("data", [Data::of(&frame.cluster, !frame.violations.is_empty(), &Sight::default()).verdict]),
@@ -232,6 +233,15 @@ fn history(model: &Model) -> String {
     let sheet = Sheet::open(&model.player, Style::default(), event.id, 0);
     let labels = Vec::from_iter(sheet.figure().captions());
     join(labels[labels.len().saturating_sub(MAX_LABELS)..].iter().map(|it| it.lines.join(", ")), " | ")
+}
+
+/// Prints the latest requests and changes as *Commands* has them, as far as the field doesn't show them.
+fn commands(model: &Model) -> Vec<String> {
+    let shown = answers::under_field(model);
+    let answers = model.transcript.items.iter().rev().filter_map(|item| item.answer());
+    let latest = answers.filter(|answer| answer.server.is_some()).take(MAX_CONSOLE_ANSWERS);
+    let others = latest.filter(|answer| shown.iter().all(|(it, _)| it.command != answer.command));
+    others.map(|answer| format!("{} → {}", answer.command, answer.to_line())).collect()
 }
 
 fn console(model: &Model) -> Vec<String> {
