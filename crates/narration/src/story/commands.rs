@@ -17,7 +17,7 @@ pub(crate) fn fit_command(command: &Command, room: usize, others: &[Bytes]) -> S
     }
     let key = shown::whole(command.key());
     let rest = count_letters(&whole).saturating_sub(count_letters(&key));
-    let key_room = room.saturating_sub(rest).max(room / 4);
+    let key_room = room.saturating_sub(rest).max(room / 3);
     let short = whole.replacen(&key, &shown::key(command.key(), key_room, others), 1);
     cut_to(&short, room)
 }

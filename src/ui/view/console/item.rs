@@ -132,10 +132,10 @@ fn fold(text: &str) -> String {
 pub(crate) fn draw_detail(Answer { result, detail, obstacle, time_left, .. }: &Answer) -> Html {
     html! {
         <>
+            if !time_left.is_empty() { { " " }{ phrase!("console.time_left", left = time_left).to_string() } }
             if !result.is_empty() && !detail.is_empty() { { gap_after(result) } }
             { sentence(detail) }
             if !obstacle.is_empty() { { gap_after(detail) }{ obstacle } }
-            if !time_left.is_empty() { { " · " }{ phrase!("console.time_left", left = time_left).to_string() } }
         </>
     }
 }

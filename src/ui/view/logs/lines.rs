@@ -47,7 +47,8 @@ pub(super) fn draw(table: &LogTable, rows: usize, letters: usize, chosen: Option
         );
         let is_chosen = chosen.is_some_and(|place| line.is_at(place));
         html! {
-            <li data-line-of={line.index.to_string()} data-about={line.command.as_ref().map(|it| key_name(it.key()))}
+            // The pointer marks the element itself, so another entry must get another element.
+            <li key={format!("{nth} {}", line.index)} data-line-of={line.index.to_string()} data-about={line.command.as_ref().map(|it| key_name(it.key()))}
                 aria-current={is_chosen.then_some("true")}>
                 <span>{ line.name() }</span>
                 <i {class}>{ &line.face.term }</i>

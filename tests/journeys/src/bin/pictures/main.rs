@@ -8,13 +8,20 @@ use std::path::{Path, PathBuf};
 use animation::Animation;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use journeys::{Page, SCREENS, Screen, long_journey, sample_run_path};
+use journeys::{Page, SCREENS, Screen, long_journey};
 use serde_json::{Value, json};
 
 /// The start, end and frame interval of each scene, in milliseconds of the run. The first is a still picture of the end,
 /// because some viewers show only the first frame, and the run begins with empty logs.
-const SCENES: [(u32, u32, u32); 6] =
-    [(650, 650, 1), (151, 214, 3), (239, 312, 3), (320, 480, 20), (481, 572, 4), (580, 650, 5)];
+const SCENES: [(u32, u32, u32); 7] = [
+    (990, 990, 1),
+    (151, 214, 3),
+    (239, 312, 3),
+    (320, 480, 20),
+    (481, 572, 4),
+    (580, 650, 5),
+    (690, 990, 50),
+];
 
 /// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
 const ANIMATION_SCREEN: Screen =
@@ -48,7 +55,7 @@ fn main() {
             save_screenshot(&page, screen.name).await;
         }
         open_fresh_page(&page, &SCREENS[0]).await;
-        page.open_file(&sample_run_path(), &SCREENS[0]).await;
+        show_commands(&page).await;
         save_screenshot(&page, "stage").await;
 
         open_fresh_page(&page, &SCREENS[0]).await;
@@ -98,6 +105,17 @@ async fn open_fresh_page(page: &Page, screen: &Screen) {
         0,
         "a lesson or a puzzle is still open"
     );
+}
+
+/// Shows the three columns after a few ordinary commands, with a write on each side of a split.
+async fn show_commands(page: &Page) {
+    const SITTING: &str = "pause\ncluster 5\nat 300ms\nclear\nSET flags/checkout off\nINCR visits\n\
+        HSET db/main host:pg-1 port:5432\nSSET on-call ada grace\nHGETALL db/main\n\npartition S1 S2 | S3 S4 S5\n\
+        run 500ms\nSET flags/checkout beta @S1\nSET flags/checkout on\nrun 150ms";
+    page.open_tool("Commands").await;
+    for line in SITTING.lines() {
+        page.enter_line(line).await;
+    }
 }
 
 /// Shows the whole scenario of Figure 8 in the History.
