@@ -7,9 +7,11 @@ use crate::ui::state::activities::lesson::options;
 use crate::ui::state::model::Model;
 use crate::words::language::phrase;
 
-/// Draws the line; `None` if there is nothing to name.
+const MAX_OPTIONS_IN_A_LINE: usize = 2;
+
+/// Draws the line, and returns it with the class that makes room for it; `None` if there is nothing to name.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(model: &Model) -> Option<Html> {
+pub(crate) fn view(model: &Model) -> Option<(Html, &'static str)> {
     // The lessons name the other options as they are typed.
     let name = |option: Setting| match option {
         Setting::Noop(true) => Html::from(phrase!("lesson.options.noop").text()),
@@ -18,7 +20,9 @@ pub(crate) fn view(model: &Model) -> Option<Html> {
     };
     let options = options::list(&model.learning, &model.frame.cluster);
     (!options.is_empty()).then(|| {
+        let class = if options.len() > MAX_OPTIONS_IN_A_LINE { "has-options has-many-options" } else { "has-options" };
         let names = options.into_iter().map(name);
-        html! { <p class="assumed"><span>{ phrase!("lesson.options").text() }</span>{ for names.map(|it| html! { <b>{ it }</b> }) }</p> }
+        let line = html! { <p class="assumed"><span>{ phrase!("lesson.options").text() }</span>{ for names.map(|it| html! { <b>{ it }</b> }) }</p> };
+        (line, class)
     })
 }

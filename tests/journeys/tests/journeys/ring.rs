@@ -168,9 +168,9 @@ fn any_entry_of_a_long_log_can_be_looked_up() {
         for what in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(what, past).await;
         }
-        page.wait_until("document.querySelector(`[data-entry='S1:13']:not([data-fold])`)").await;
+        page.wait_until("document.querySelector(`[data-entry='S1:12']:not([data-fold])`)").await;
         page.click_button("Back to the newest").await;
-        page.wait_for_text("deploy/version = v30").await;
+        page.wait_until("document.querySelector(`[data-entry='S1:30']:not([data-fold])`)").await;
 
         page.eval::<()>("document.querySelector('.log-rows').focus()", vec![]).await;
         for (key, text) in [
