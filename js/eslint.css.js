@@ -40,7 +40,7 @@ const POLISH = {
 // against these lists, wherever they are. Look a new one up on MDN before you add it.
 const FUNCTIONS = [
   'attr|calc|clamp|color-mix|conic-gradient|counter|cubic-bezier|fit-content|format|grayscale|inset|linear-gradient|max|min',
-  'minmax|polygon|repeat|repeating-linear-gradient|rgb|rotate|scale|translateX|translateY|url|var',
+  'minmax|polygon|radial-gradient|repeat|repeating-linear-gradient|rgb|rotate|scale|translateX|translateY|url|var',
 ].join('|');
 const UNITS = 'ch|cqh|cqw|deg|dvh|em|fr|mm|ms|pt|px|rem|s|vh|vw';
 

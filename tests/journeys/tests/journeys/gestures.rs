@@ -59,16 +59,15 @@ fn mouse_strokes_cut_all_their_links_at_once() {
         for offset in [-30.0, 0.0, 40.0] {
             page.send_mouse_event("mouseMoved", [x, y + offset]).await;
         }
-        // The page itself asks why, because on a busy machine the next caption would come before our click.
-        let ask_why = "const isWhy = button => button.textContent === 'Why?' && button.checkVisibility();
-            const press = () => [...document.querySelectorAll('button')].find(isWhy).click();
-            addEventListener('pointerup', () => setTimeout(press), { once: true, capture: true })";
-        page.eval::<()>(ask_why, vec![]).await;
+        // The page collects its captions, because on a busy machine the next one would come before we look.
+        let collect = "const now = document.querySelector('.now'); window.captions = '';
+            new MutationObserver(() => window.captions += now.querySelector('.caption').textContent)
+                .observe(now, { subtree: true, childList: true, characterData: true })";
+        page.eval::<()>(collect, vec![]).await;
         page.send_mouse_event("mouseReleased", [x, y + 40.0]).await;
         page.wait_for("one sentence for all links, though time passes", async |page| {
-            let read = "return document.querySelector('.caption')?.textContent ?? ''";
-            let caption: String = page.eval(read, vec![]).await;
-            caption.contains("The links S2 – S4, S3 – S4 and S3 – S5 are cut.").then_some(())
+            let captions: String = page.eval("return window.captions", vec![]).await;
+            captions.contains("The links S2 – S4, S3 – S4 and S3 – S5 are cut.").then_some(())
         })
         .await;
     });
