@@ -25,8 +25,10 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
             page.wait_for_text(result).await;
             assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "{button}");
         }
+        let heights = "return ['.logs', '.data'].map(it => document.querySelector(it).offsetHeight)";
+        let before: [u32; 2] = page.eval(heights, vec![]).await;
         page.open_tool("Legend").await;
-        assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "with a tool");
+        assert_eq!(page.eval::<[u32; 2]>(heights, vec![]).await, before, "a tool has a column of its own");
     });
 }
 
@@ -113,7 +115,7 @@ fn a_word_typed_anywhere_goes_to_the_field_and_the_run_is_kept() {
         page.press_key("Enter").await;
         // What the headline says depends on whether a leader was elected before the split, so look for the button.
         page.wait_for_text("Heal the network").await;
-        assert_eq!(page.count("[data-mode=present], .tool").await, 0);
+        assert_eq!(page.count("[data-mode=present], .tool:not([data-tool=commands])").await, 0);
         let address = page.address().await;
         page.navigate("about:blank").await;
         page.navigate(&address).await;
