@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::stalls;
 use crate::facts::{
-    ClockState, NORMAL_CLOCK_RATE, Timing, is_deaf, is_removed, list_cuts, reaches_majority, running_server,
-    would_win,
+    ClockState, NORMAL_CLOCK_RATE, Timing, has_left, is_deaf, is_removed, list_cuts, reaches_majority,
+    running_server, would_win,
 };
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
@@ -68,10 +68,11 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     let mut found: BTreeMap<MissedLeader, (usize, bool)> = BTreeMap::new();
     let latest_leader = cluster.leader().or_else(|| leader_before(recent));
     for (event, server) in begun {
-        // A crash explains a single election, but not repeated ones.
+        // A crash explains a single election, but not repeated ones. A server that has left begins no more.
         let lasts = |missed: &MissedLeader| {
             !matches!(missed.silence, SilenceCause::Crashed | SilenceCause::Paused)
                 && !missed.is_over(cluster)
+                && !has_left(cluster, missed.server)
         };
         if let Some(missed) = diagnose(cluster, events, event, server).filter(lasts) {
             let (times, deposes) = found.entry(missed.with_leader(cluster, latest_leader)).or_default();

@@ -7,7 +7,7 @@ use super::{Moment, require};
 use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Store};
 use crate::story::Narration;
-use crate::story::data::{Agreement, Data, Sight};
+use crate::story::data::{Agreement, Data, DataLine, Sight};
 use crate::story::log::{LogGroup, LogLine, LogTable, Purpose, Room};
 use crate::story::sides::sides;
 use crate::words::language::phrase;
@@ -92,15 +92,21 @@ pub(super) fn check_data(Moment { facts, .. }: &Moment) -> Result<(), String> {
         let value = |id: &ServerId| stores[id].get(&line.key).map(|record| &record.value);
         let text = value(&line.holders[0]).and_then(|value| value.string());
         let is_true = line.holders.iter().all(|id| value(id) == value(&line.holders[0]))
-            && text.is_none_or(|text| {
-                line.value
-                    .as_ref()
-                    .is_some_and(|shown| shown.replace(DIRECTION_MARKS, "").as_bytes() == &text[..])
-            });
+            && text.is_none_or(|text| shows_text(&data, line, &String::from_utf8_lossy(text)));
         require(is_true, || format!("wrong value: {line:?}"))?;
     }
     check_saved_keys(facts, &data)?;
     require(is_verdict_true(facts, &data, &stores), || format!("false: {}", data.verdict))
+}
+
+/// Returns whether a line shows this text: all of it, or excerpts that differ from the key's other lines.
+fn shows_text(data: &Data, line: &DataLine, text: &str) -> bool {
+    let shown = line.value.as_deref().unwrap_or_default().replace(DIRECTION_MARKS, "");
+    let others =
+        Vec::from_iter(data.lines.iter().filter(|it| it.key == line.key && it.holders != line.holders));
+    let is_excerpt =
+        shown.contains('…') && shown.replace('␣', " ").split('…').all(|part| text.contains(part));
+    shown == text || is_excerpt && others.iter().any(|other| other.value != line.value)
 }
 
 /// Checks that each key that a saved write has set is listed. The visitor never deletes such a key.
