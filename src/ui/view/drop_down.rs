@@ -1,4 +1,4 @@
-//! A drop-down list that shows the value in force, whoever has changed it, and also after a choice that was refused.
+//! A drop-down list that shows the value in force, also after a typed change or a refused choice.
 //!
 //! A plain `<select>` doesn't: once the user has chosen an option, browsers ignore the attribute `selected`.
 

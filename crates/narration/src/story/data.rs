@@ -222,7 +222,7 @@ impl Stores<'_> {
             if is_log_sound && store.applied() >= last_unread {
                 return unapplied(store);
             }
-            // The revisions stand in for the writes that can't be read, although they also count expired keys.
+            // Where the writes can't be read, count revisions instead. An expiry is a revision too.
             unapplied(store).max(first.revision().saturating_sub(store.revision()) + unapplied(first))
         };
         let behind: BTreeMap<ServerId, u64> =

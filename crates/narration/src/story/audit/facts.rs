@@ -88,7 +88,7 @@ pub(super) struct AskedChange {
 pub(super) struct Request {
     pub key: (u32, u64),
     pub label: String,
-    /// Its names where its loss is told.
+    /// The names of the write in the sentences that report its loss.
     pub lost_labels: [String; 2],
     /// The setting for how reads are served, as it was when the request began.
     pub reads: Reads,
