@@ -3,6 +3,7 @@
 //! Codes are found word by word, so none is lost however the text is laid out. Then `table` says which row each belongs to.
 //! Any line with text that is left over is listed as skipped, so no student is lost if a table isn't recognised.
 
+mod doubt;
 mod heading;
 mod labels;
 mod quotes;
@@ -141,10 +142,15 @@ fn has_text(line: &str) -> bool {
     line.contains(|c: char| !c.is_whitespace() && !DELIMITERS.contains(&c) && !"\"-=+>".contains(c))
 }
 
-/// Returns whether a line of nothing but codes is a table's row, unlike `CODE` or `CODE, CODE`.
-fn has_cells(line: &str) -> bool {
-    let without_lists = line.trim_matches([' ', '"']).replace(", ", " ").replace("; ", " ");
-    without_lists.contains(DELIMITERS) || line.trim_start_matches([' ', '"']).starts_with(DELIMITERS)
+/// Returns whether a line of nothing but codes is a table's row, which takes no name from the line `above`. A list may indent
+/// its codes, or end them with a comma. That makes a cell only if the line above has such cells too.
+fn is_own_row(line: &str, above: &str) -> bool {
+    let has_cells = |line: &str, delimiter: char| {
+        let line = line.trim_matches([' ', '"']);
+        line.starts_with(delimiter) || line.replace(", ", " ").replace("; ", " ").contains(delimiter)
+    };
+    line.trim_start_matches([' ', '\t', '"']).starts_with(DELIMITERS)
+        || DELIMITERS.iter().any(|delimiter| has_cells(line, *delimiter) && has_cells(above, *delimiter))
 }
 
 fn clean(text: &str) -> String {
@@ -170,8 +176,10 @@ fn find_codes(text: &str) -> Vec<CodeLine> {
         let (last_line, _) = words[words.len() - rest.len() - 1];
         if !label.is_empty() {
             above = codes.is_empty().then(|| (line, label.clone()));
-        } else if lines[line..=last_line].iter().any(|line| has_cells(line)) {
-            above = None;
+        } else {
+            above.take_if(|(name, _)| {
+                lines[line..=last_line].iter().any(|line| is_own_row(line, lines[*name]))
+            });
         }
         if !codes.is_empty() {
             let (label_line, label) = above.clone().unwrap_or((line, label));

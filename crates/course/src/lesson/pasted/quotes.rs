@@ -5,6 +5,7 @@
 
 use csv::StringRecord;
 
+use super::doubt::could_be_rows;
 use super::heading::Heading;
 use super::rows::has_code;
 
@@ -71,31 +72,9 @@ impl Shape {
             && !(self.has_heading && self.is_whole_row(line))
     }
 
-    /// Returns whether a properly quoted record could as well be several rows, of which two have an unpaired quote.
-    pub fn may_be_several_rows(&self, record: &StringRecord, source: &str) -> bool {
-        let width = self.width.unwrap_or(usize::MAX).min(record.len());
-        let is_whole = |line: &str| self.split(line).len() >= width;
-        let mut lines = source.lines();
-        lines.next().is_some_and(is_whole) && lines.any(|line| is_whole(line) && self.is_like_row(line))
-            || record.iter().any(|cell| cell.contains('\n') && self.has_rows_inside(cell))
-    }
-
-    fn has_rows_inside(&self, cell: &str) -> bool {
-        // An answer may be indented with tabs, but hardly has one after a word.
-        if self.delimiter == '\t' && cell.lines().any(|line| line.trim_start().contains('\t')) {
-            return true;
-        }
-        // Answers have commas too. So look for the end of a row, which is a code or the empty cell for one.
-        let ends_row =
-            |line: &str| line.ends_with(self.delimiter) || self.split(line).len() > 1 && has_code(line);
-        cell.lines().skip_while(|line| !ends_row(line)).skip(1).any(|line| self.is_like_row(line))
-            || cell.lines().skip(1).any(|line| self.is_like_row(line) && has_code(line))
-    }
-
-    /// Returns whether a line has cells, and one of them could be a name.
-    fn is_like_row(&self, line: &str) -> bool {
-        let cells = self.split(line);
-        cells.len() > 1 && cells.iter().any(|cell| cell.contains(char::is_alphanumeric) && !has_code(cell))
+    /// Returns whether two unpaired quotes have joined rows into a record that doesn't have the table's width.
+    pub fn has_joined_rows(&self, record: &StringRecord, lines: &[&str]) -> bool {
+        self.width.is_some_and(|width| width != record.len() && could_be_rows(lines, self.delimiter, width))
     }
 }
 

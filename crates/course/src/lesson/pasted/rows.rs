@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::doubt::{could_be_rows, mark_unclear};
 use super::heading::Heading;
 use super::quotes::{Shape, has_stray_quote, has_unpaired_quote};
 use super::{is_code, is_damaged_code, split_words};
@@ -23,7 +24,7 @@ pub(super) struct Row {
     pub heading: Option<Heading>,
     /// Whether quotes leave it unclear if this is a row, or a part of the row above.
     pub is_unclear: bool,
-    /// Whether it is a record of a valid table whose lines could also be read as whole rows.
+    /// Whether it is a properly quoted record whose lines could also be read as whole rows.
     pub needs_check: bool,
 }
 
@@ -112,6 +113,7 @@ pub(super) fn read(lines: &[&str], range: Range<usize>, delimiter: char) -> Vec<
     }
     let mut rows = parse(&text, range.start, narrow as u8);
     rows.retain(|row| row.has_cells() || !row.cells[0].trim().is_empty());
+    mark_unclear(&mut rows);
     rows
 }
 
@@ -134,19 +136,21 @@ fn parse(text: &str, first_line: usize, delimiter: u8) -> Vec<Row> {
         let may_continue = opened.is_some_and(|opened| shape.may_continue(opened, line));
         opened = opened.filter(|_| !shape.is_whole_row(line));
         let first = rows.len();
+        let lines: Vec<&str> = source.lines().collect();
         if has_stray_quote(&record, source) {
             // The quote that seemed to close the cell may open another, so read again from the next line.
             rows.push(Row::of_line(position, line, delimiter));
             opened = Some(line);
             rest = &rest[start + line.len() + 1..];
             reader = open_reader(rest, delimiter);
-        } else if shape.may_be_several_rows(&record, source) {
+        } else if shape.has_joined_rows(&record, &lines) {
             for (offset, line) in source.lines().enumerate() {
                 rows.push(Row { is_unclear: offset > 0, ..Row::of_line(position + offset, line, delimiter) });
             }
         } else {
             let cells = record.iter().map(String::from).collect();
-            rows.push(Row::new(position..position + source.lines().count(), cells, delimiter));
+            let needs_check = could_be_rows(&lines, delimiter.into(), record.len().max(2));
+            rows.push(Row { needs_check, ..Row::new(position..position + lines.len(), cells, delimiter) });
         }
         let row = &mut rows[first];
         row.is_unclear = row.has_code && (may_continue || shape.closes_unopened_cell(line));

@@ -113,13 +113,24 @@ fn a_row_with_cells_borrows_no_name() {
     for delimiter in ["\t", ",", ";", ", ", " | ", ": ", "，"] {
         let with = |text: &str| text.replace('~', delimiter);
         assert_eq!(report(&with("Ann~#\nCy~#\nBob~\n~#")), ["Ann", "Cy", "Bob!", ""], "{delimiter}");
-        for text in ["Bob~\n~#", "~Bob\n#~", "Bob\n~#"].map(with) {
+        for text in ["Bob~\n~#", "~Bob\n#~"].map(with) {
             assert_eq!((report(&text), skipped(&text).len()), (vec![String::new()], 1), "{text}");
         }
     }
     assert_eq!(report("Name,Code\n#\nBob,\n#"), ["", "Bob!", ""]);
-    assert_eq!(report("Bob\n\t#\n#"), ["", ""]);
+    assert_eq!(report("Bob\n,#\n#"), ["", ""]);
+    assert_eq!(report("Ann\t#\nBob\n\t#"), ["Ann", "Bob!", ""]);
     assert_eq!(report("Ann, #\nCy, #\nBob,\n#"), ["Ann", "Cy", "Bob"], "a mail has wrapped the line");
+}
+
+#[test]
+fn a_list_may_indent_its_codes_and_end_them_with_commas() {
+    for codes in ["#,\n#", "#;\n#;", "#,#", "\t#\n\t#", "\t#,\n\t#", "#\t\n#", "#，\n#"] {
+        for (name, label) in [("Ann", "Ann"), ("Ann:", "Ann"), ("Lee, Ann", "Lee Ann")] {
+            let text = format!("{name}\n{codes}\nBo\n{codes}");
+            assert_eq!(report(&text), [label, label, "Bo", "Bo"], "{text}");
+        }
+    }
 }
 
 fn list_unclear(text: &str) -> Vec<usize> {
@@ -130,8 +141,8 @@ fn list_unclear(text: &str) -> Vec<usize> {
 fn an_unpaired_quote_moves_no_code_to_another_name() {
     for (rows, labels, unclear) in [
         ("Ann~\"Raft is~#\nBo~no~#\nCy~\"a\nb\"~#", &["Ann", "Bo", "Cy"][..], &[][..]),
-        ("Ann~\"Raft is~#\nBo~it is 5\"~#\nCy~no~#", &["Ann", "", "Cy"], &[3]),
-        ("Ann~\"Raft is~\nBo~it is 5\"~#", &["Ann!", ""], &[3]),
+        ("Ann~\"Raft is~#\nBo~it is 5\"~#\nCy~no~#", &["", "", "Cy"], &[2, 3]),
+        ("Ann~\"Raft is~\nBo\"~no~#", &["Ann!", ""], &[3]),
         ("Ann~\"a\nb~#\nBo~no~#", &["Ann!", "", "Bo"], &[3]),
         ("Ann~a\nb\"~#\nBo~no~#", &["Ann!", "", "Bo"], &[3]),
     ] {
@@ -150,6 +161,7 @@ fn an_unpaired_quote_moves_no_code_to_another_name() {
 fn a_valid_record_that_could_be_two_rows_is_listed_and_credited_unless_its_answer_has_a_code() {
     let logs = "Name,Answer,Code\nAnn,\"S1 has 1,1,2\nS3 has 1,1,3\",#\nBo,\"one\ntwo\",#";
     assert_eq!(report(logs), ["Ann", "Bo"]);
+    assert_eq!(report(&format!("Homework 2\n{logs}")), ["Ann", "Bo"], "a title changes nothing");
     let doubtful = read_class(&logs.replace('#', CODE)).doubtful;
     assert_eq!(doubtful, [(2, format!("Ann,\"S1 has 1,1,2 ↵ S3 has 1,1,3\",{CODE}"))]);
     let stray = "Name,Answer,Code\nAnn,\"Raft is,#\nBo,it is 5\",#\nCy,no,#";

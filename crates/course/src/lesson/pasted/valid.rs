@@ -4,9 +4,8 @@
 
 use std::ops::Range;
 
-use super::heading::Column;
-use super::rows::{Row, has_code, open_reader};
-use super::split_words;
+use super::doubt::{could_be_rows, mark_unclear};
+use super::rows::{Row, open_reader};
 
 /// Returns the rows in a range of lines; `None` unless they are a valid table.
 pub(super) fn read(lines: &[&str], range: Range<usize>, delimiter: char) -> Option<Vec<Row>> {
@@ -31,30 +30,8 @@ pub(super) fn read(lines: &[&str], range: Range<usize>, delimiter: char) -> Opti
         row.needs_check = could_be_rows(source, delimiter, record.len());
         rows.push(row);
     }
-    let is_for_codes = find_columns_of_codes(&rows);
-    for row in &mut rows {
-        row.is_unclear = row.needs_check
-            && row
-                .cells
-                .iter()
-                .zip(&is_for_codes)
-                .any(|(cell, is_for_codes)| !is_for_codes && has_code(cell));
-    }
+    mark_unclear(&mut rows);
     Some(rows)
-}
-
-/// Returns whether a record's lines have the delimiters of two rows of this width: one above a line break, one below.
-fn could_be_rows(lines: &[&str], delimiter: char, width: usize) -> bool {
-    let mut rows = 0;
-    let mut cells = 1;
-    for line in lines {
-        cells += line.matches(delimiter).count();
-        if cells >= width {
-            rows += 1;
-            cells = 1;
-        }
-    }
-    rows > 1
 }
 
 /// Returns whether every quote encloses a whole cell, or is doubled within such a cell.
@@ -69,17 +46,6 @@ fn is_well_quoted(text: &str, delimiter: char) -> bool {
         is_quoted = !is_quoted;
     }
     !is_quoted
-}
-
-/// Returns for each column whether it is for codes: its title says so, or one of its cells has nothing but codes.
-fn find_columns_of_codes(rows: &[Row]) -> Vec<bool> {
-    let Some(first) = rows.first() else { return Vec::new() };
-    let has_only_codes = |cell: &str| has_code(cell) && split_words(cell).all(has_code);
-    let is_for_codes = |column: usize| {
-        first.heading.as_ref().is_some_and(|heading| heading.columns[column] == Column::Code)
-            || rows.iter().any(|row| has_only_codes(&row.cells[column]))
-    };
-    (0..first.cells.len()).map(is_for_codes).collect()
 }
 
 #[cfg(test)]
