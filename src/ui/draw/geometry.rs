@@ -151,8 +151,13 @@ pub const TAG_SIZE: Size = Size { width: 34.0, height: 22.0 };
 impl Scale {
     /// Returns the largest scale at which this many servers fit into the box.
     pub fn of(size: Size, servers: usize, present: bool) -> Scale {
+        Scale::for_text(size, servers, present, 1.0)
+    }
+
+    /// Like [`Scale::of`], with the labels of the presenter view enlarged by the factor `text_scale`.
+    fn for_text(size: Size, servers: usize, present: bool, text_scale: f64) -> Scale {
         let sizes = || (0..=19).map(|step| 1.0 - f64::from(step) * 0.04);
-        let scale = |by: f64| Scale::shrunk(size, servers, present, by);
+        let scale = |by: f64| Scale::shrunk(size, servers, present, text_scale, by);
         let is_roomy = |scale: &Scale| ellipse::discs_fit(size, *scale, servers);
         let is_named =
             |scale: &Scale| scale.roles && (servers <= 5 || ellipse::labels_fit(size, *scale, servers));
@@ -162,12 +167,12 @@ impl Scale {
         named.or_else(|| without().find(is_roomy)).unwrap_or_else(|| Scale { roles: false, ..scale(0.2) })
     }
 
-    fn shrunk(size: Size, servers: usize, present: bool, by: f64) -> Scale {
+    fn shrunk(size: Size, servers: usize, present: bool, text_scale: f64, by: f64) -> Scale {
         let share = if present { 0.09 } else { 0.095 };
         let radius = (size.height.min(size.width * 0.74) * share).clamp(21.0, 84.0) * by;
         let min_font = match (present, size.width < MIN_LAPTOP_WIDTH) {
             (_, true) => 13.0,
-            (true, false) => PRESENTED_FONT,
+            (true, false) => PRESENTED_FONT * text_scale,
             (false, false) => 14.0,
         };
         let font = (radius * 0.36).max(min_font).round();
@@ -215,7 +220,10 @@ impl PartialEq for Plan {
 impl Plan {
     /// Places servers and clients in the given order.
     pub fn new(size: Size, present: bool, servers: &[ServerId], clients: &[ClientId]) -> Plan {
-        let scale = Scale::of(size, servers.len(), present);
+        Plan::with_scale(size, Scale::of(size, servers.len(), present), servers, clients)
+    }
+
+    fn with_scale(size: Size, scale: Scale, servers: &[ServerId], clients: &[ClientId]) -> Plan {
         let places = ellipse::server_positions(size, scale, servers.len());
         Plan::with_places(size, scale, servers.iter().copied().zip(places).collect(), clients)
     }

@@ -207,6 +207,7 @@ impl App {
                 && !model.guide.has_only_auto_write
                 && !model.playback.is_scenario,
             omits_waiting_clients: false,
+            text_size: model.screen.text_size,
             has_hints: story.line.invitation.has_hints()
                 && !model.has_menu()
                 && self.ring.tallies.ballots.is_empty(),

@@ -64,6 +64,7 @@ use crate::ui::draw::glyph::server::ServerMark;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::model::lesson::requests::UpcomingRequest;
 use crate::ui::state::model::msg;
+use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::view::ring::bar::bar;
@@ -175,6 +176,8 @@ pub(crate) struct FreePlay {
     pub filling: Vec<(ServerId, u64)>,
     /// The values that a lesson's step shows beside the servers; `None` outside a lesson.
     pub readings: Option<Readings>,
+    /// The size of the labels while presenting.
+    pub text_size: TextSize,
 }
 
 /// Draws the ring.
@@ -307,7 +310,8 @@ fn use_layout(props: &Props, scene: &Scene, regions: Option<&Regions>, size: Siz
         let call = props.frame.cluster.clients.get(&client.id).and_then(|it| it.latest());
         asked(client).filter(|_| !sides.is_empty() && call.is_none_or(|call| call.operation.at.is_some()))
     };
-    use_scenery(cast, scene.clients.iter().map(addressee).collect(), &sides)
+    let text_size = use_context::<FreePlay>().unwrap_or_default().text_size;
+    use_scenery(cast, scene.clients.iter().map(addressee).collect(), text_size, &sides)
 }
 
 /// Returns the scene of the current frame, and the servers that it leaves out, because they have given up their seats.

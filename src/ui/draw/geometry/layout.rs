@@ -64,22 +64,27 @@ pub struct Layout {
 impl Layout {
     /// Lays out a stage.
     pub fn new(input: &LayoutInput) -> Layout {
+        Layout::for_text(input, 1.0)
+    }
+
+    fn for_text(input: &LayoutInput, text_scale: f64) -> Layout {
         let LayoutInput { size, presenting, client_cards, servers, clients, groups, .. } = input;
+        let scale = Scale::for_text(*size, servers.len(), *presenting, text_scale);
         if groups.is_empty() {
-            let mut plan = Plan::new(*size, *presenting, servers, clients);
+            let mut plan = Plan::with_scale(*size, scale, servers, clients);
             let cards =
                 if *client_cards && !clients.is_empty() { place_cards(&mut plan) } else { Vec::new() };
 
             let (walls, floors, verdict_boxes) = Default::default();
             return Layout { plan: Rc::new(plan), cards, walls, floors, verdict_boxes };
         }
-        Layout::of_split(input)
+        Layout::of_split(input, scale)
     }
 
     /// Like [`Layout::new`], but in a split no client's line runs behind another server, if there is room for that.
-    /// `addressees` has the server that each client asks, or `None` if it may ask any.
-    pub(crate) fn for_calls(input: &LayoutInput, addressees: &[Option<ServerId>]) -> Layout {
-        let mut layout = Layout::new(input);
+    /// `addressees` has the server that each client asks, or `None` if it may ask any. `text_scale` enlarges presented labels.
+    pub(crate) fn for_calls(input: &LayoutInput, addressees: &[Option<ServerId>], text_scale: f64) -> Layout {
+        let mut layout = Layout::for_text(input, text_scale);
         if !input.groups.is_empty() && input.clients.len() == input.client_groups.len() {
             layout.clear_lines(input, addressees);
         }
@@ -120,12 +125,13 @@ impl Layout {
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn of_split(input: &LayoutInput) -> Layout {
+    fn of_split(input: &LayoutInput, scale: Scale) -> Layout {
         let LayoutInput { clients, client_groups, .. } = input;
         let has_sides = clients.len() == client_groups.len();
         let insets =
             if input.size.is_cramped() && input.servers.len() > 3 { &RING_INSETS[..2] } else { &RING_INSETS };
-        let arrange = |inset: &f64| Layout::with_walls(input, if has_sides { &[] } else { clients }, *inset);
+        let arrange =
+            |inset: &f64| Layout::with_walls(input, scale, if has_sides { &[] } else { clients }, *inset);
         let mut rings: Vec<Layout> = insets.iter().map(arrange).collect();
         // Reject a narrower ring if it shrinks the discs below `MIN_RADIUS`, or further when they are already smaller.
         let min_radius = MIN_RADIUS.min(rings[0].plan.scale.radius);
@@ -161,9 +167,8 @@ impl Layout {
     }
 
     /// Lays out a split's servers and walls. `inset` is the fraction of the width that the ring leaves free on each side.
-    fn with_walls(input: &LayoutInput, tags: &[ClientId], inset: f64) -> Layout {
+    fn with_walls(input: &LayoutInput, usual: Scale, tags: &[ClientId], inset: f64) -> Layout {
         let LayoutInput { size, servers, groups, .. } = input;
-        let usual = Scale::of(*size, servers.len(), input.presenting);
         // The wall takes one side of the uppermost server and a link the other, so its count needs room above.
         // On a phone, the lower ring would bring that count too near to the next server's label.
         let has_headroom = usual.roles && size.width >= MIN_LAPTOP_WIDTH;

@@ -113,6 +113,17 @@ pub enum TextSize {
     Largest,
 }
 
+impl TextSize {
+    /// Returns the factor by which text grows. `styles/slide.css` has the same values.
+    pub(crate) fn scale(self) -> f64 {
+        match self {
+            TextSize::Normal => 1.0,
+            TextSize::Large => 1.15,
+            TextSize::Largest => 1.3,
+        }
+    }
+}
+
 /// The tabs of the left rail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rail {

@@ -15,6 +15,7 @@ use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::wall::{floor, sign, wall};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::AnimatedStyle;
+use crate::ui::state::model::screen::TextSize;
 use crate::words::language::phrase;
 
 /// The layout of the stage and the sides that it shows.
@@ -68,14 +69,20 @@ pub(super) fn place_barriers(plan: &Plan, links: &[LinkMark], scenery: Option<&S
     }
 }
 
-/// Returns the scenery, and recomputes the layout only when `input` or the clients' `addressees` change.
+/// Returns the scenery, and recomputes the layout only when `input`, the clients' `addressees` or the text size change.
 #[hook]
-pub(crate) fn use_scenery(input: LayoutInput, addressees: Vec<Option<ServerId>>, sides: &[Side]) -> Scenery {
-    let cache = use_mut_ref(|| None::<(LayoutInput, Vec<Option<ServerId>>, Scenery)>);
+pub(crate) fn use_scenery(
+    input: LayoutInput,
+    addressees: Vec<Option<ServerId>>,
+    text_size: TextSize,
+    sides: &[Side],
+) -> Scenery {
+    let cache = use_mut_ref(|| None::<(LayoutInput, _, Scenery)>);
+    let details = (addressees, text_size);
     let sides = sides.to_vec();
-    let layout = || Rc::new(Layout::for_calls(&input, &addressees));
+    let layout = || Rc::new(Layout::for_calls(&input, &details.0, text_size.scale()));
     let scenery = match cache.take() {
-        Some((old, asked, scenery)) if old == input && asked == addressees => Scenery { sides, ..scenery },
+        Some((old, known, scenery)) if old == input && details == known => Scenery { sides, ..scenery },
         Some((old, _, scenery)) if old.groups != input.groups => Scenery {
             layout: layout(),
             previous: Some(scenery.layout),
@@ -95,7 +102,7 @@ pub(crate) fn use_scenery(input: LayoutInput, addressees: Vec<Option<ServerId>>,
         Some((_, _, scenery)) => Scenery { layout: layout(), previous: None, sides, ..scenery },
         None => Scenery { layout: layout(), previous: None, generation: 0, sides },
     };
-    cache.replace(Some((input, addressees, scenery.clone())));
+    cache.replace(Some((input, details, scenery.clone())));
     scenery
 }
 

@@ -333,7 +333,7 @@ fn on_a_phone_a_client_stands_nearer_to_the_server_that_it_asks_than_to_its_neig
         ..LayoutInput::default()
     };
     for (asked, neighbour) in [(3, 4), (4, 3)] {
-        let Layout { plan, verdict_boxes, .. } = Layout::for_calls(&input, &[Some(ServerId(asked))]);
+        let Layout { plan, verdict_boxes, .. } = Layout::for_calls(&input, &[Some(ServerId(asked))], 1.0);
         let distance = |id| plan.clients[&ClientId(1)].distance(plan.servers[&ServerId(id)].at);
         assert!(distance(asked) < distance(neighbour), "S{asked}");
         assert!(verdict_boxes.iter().all(|sign| sign.size.width > 0.0), "S{asked}");
@@ -354,7 +354,7 @@ fn in_a_narrow_ring_a_verdict_is_nearest_to_a_server_of_its_own_side() {
             ..LayoutInput::default()
         };
         let Layout { plan, verdict_boxes, .. } =
-            Layout::for_calls(&input, &[Some(ServerId(1)), Some(ServerId(3))]);
+            Layout::for_calls(&input, &[Some(ServerId(1)), Some(ServerId(3))], 1.0);
         for (side, sign) in [1..=2, 3..=5].into_iter().zip(verdict_boxes) {
             let distance = |id: &u16| {
                 let at = plan.servers[&ServerId(*id)].at;
@@ -363,5 +363,21 @@ fn in_a_narrow_ring_a_verdict_is_nearest_to_a_server_of_its_own_side() {
             let nearest = (1..=5).min_by(|one, other| distance(one).total_cmp(&distance(other))).unwrap();
             assert!(side.contains(&nearest), "S{nearest} in {size:?}");
         }
+    }
+}
+
+#[test]
+fn presented_labels_grow_with_the_text_size() {
+    let servers = Vec::from_iter((1..=5).map(ServerId));
+    for groups in [Vec::new(), vec![servers[..2].to_vec(), servers[2..].to_vec()]] {
+        let size = Size { width: 700.0, height: 440.0 };
+        let input = LayoutInput {
+            size,
+            presenting: true,
+            servers: servers.clone(),
+            groups,
+            ..LayoutInput::default()
+        };
+        assert_eq!([1.0, 1.3].map(|by| Layout::for_calls(&input, &[], by).plan.scale.font), [20.0, 26.0]);
     }
 }
