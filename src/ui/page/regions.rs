@@ -272,7 +272,7 @@ impl App {
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     if lesson::subject::folds_logs(&model.learning) { { view::lesson::folded_logs::view(&model.frame.cluster, &self.send) } }
-                    <LogsForPurpose {logs} {purpose} {has_terms} />
+                    <LogsForPurpose {logs} {purpose} {has_terms} run={model.runs.name.clone()} />
                 </div>
             },
         }

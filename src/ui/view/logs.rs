@@ -64,7 +64,7 @@ pub struct Props {
 /// Draws the logs as in free play.
 #[component]
 pub fn Logs(props: &Props) -> Html {
-    use_logs(props, Purpose::Play, false)
+    use_logs(props, Purpose::Play, false, "")
 }
 
 #[derive(Properties, PartialEq)]
@@ -73,22 +73,25 @@ pub(crate) struct PurposeProps {
     pub purpose: Purpose,
     /// Whether each entry shows its term in everyday words too.
     pub has_terms: bool,
+    /// The name of the open run. An entry that was looked up is forgotten when another run opens.
+    #[prop_or_default]
+    pub run: String,
 }
 
 /// Draws the logs for any purpose.
 #[component]
 pub(crate) fn LogsForPurpose(props: &PurposeProps) -> Html {
-    use_logs(&props.logs, props.purpose, props.has_terms)
+    use_logs(&props.logs, props.purpose, props.has_terms, &props.run)
 }
 
 /// The stylesheet sizes two probes: all the room that the logs may take, and one character of the lowest row.
 #[hook]
-fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
+fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html {
     let Props { moment, selection, plain, quiz, send, .. } = props;
     let ((room_probe, room), (letter_probe, letter)) = (use_measure(), use_measure());
     let looked_up = use_state_eq(|| None::<Place>);
     let set = looked_up.setter();
-    use_effect_with(*selection, move |_| set.set(None));
+    use_effect_with((*selection, run.to_owned()), move |_| set.set(None));
     let selected =
         if let Some(Selection::Entry(server, index)) = *selection { Some((server, index)) } else { None };
     let exists = |(server, index): &Place| {

@@ -24,6 +24,8 @@ const MAX_NAMED_HOLDERS: usize = 3;
 /// The width of the spaces in a line, and the least width of its words, in characters.
 const SPACING_LETTERS: usize = 2;
 const MIN_WORDS_LETTERS: usize = 10;
+/// A narrower line with a remark has room only for the number of the entries that are left out.
+const MIN_LETTERS_FOR_BOTH: usize = 50;
 
 /// One entry in words.
 #[derive(Clone, Debug, PartialEq)]
@@ -92,6 +94,7 @@ impl LogTable {
         let omission = match self.count_omitted(&lines) {
             n if n == 0 || lines.is_empty() => String::new(),
             n if has_omission_row => phrase!("log.lines.omitted", n = n).to_string(),
+            n if !lines[0].0.remark.is_empty() && letters < MIN_LETTERS_FOR_BOTH => format!("+{n}"),
             n => phrase!("log.lines.omitted.short", n = n).to_string(),
         };
         let keys: Vec<Bytes> =
