@@ -13,8 +13,10 @@ use crate::long_runs::sized;
 use crate::recording::Recording;
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, parse_lines};
+use crate::ui::state::activities::lesson::subject;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::run::saved_run;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::console::script_runner::ScriptMsg;
 use crate::ui::state::tools::script_link::describe_wrong_lines;
@@ -231,5 +233,19 @@ fn all_wrong_lines_are_named_with_the_spelling_that_works() {
         for part in ["Line 2", "reply OK", "Line 3", "partition leader | S1", "Line 4", "S9"] {
             assert!(notice.contains(part), "{notice}");
         }
+    }
+}
+
+#[test]
+fn a_script_names_the_subjects_of_its_stops_and_its_saved_run_keeps_them() {
+    let file =
+        opened("# Subject 2: logs\n# Subject 3: ring\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s\nnote \"c\"");
+    for mut model in [opened(&saved_run::write(&file)), file] {
+        let has_logs = [1, 2, 3].map(|stop| {
+            notes::go_to_number(&mut model.playhead(), stop);
+            subject::of(&model).has_logs
+        });
+        assert_eq!(has_logs, [false, true, false]);
+        assert_eq!(saved_run::write(&model).matches("# Subject").count(), 2);
     }
 }

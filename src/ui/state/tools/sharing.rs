@@ -9,6 +9,7 @@ use crate::recording::{Digest, Moment, Origin, Player};
 use crate::sim::event::EventId;
 use crate::ui::state::activities::decide;
 use crate::ui::state::activities::lesson::preview;
+use crate::ui::state::activities::lesson::subject;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::activities::{lesson, live, puzzles};
 use crate::ui::state::model::Model;
@@ -217,7 +218,10 @@ pub(crate) fn open_target(model: &mut Model, target: Target) -> Result<(), Strin
             model.lecture.status.clear();
             screen::open_library(model, Shelf::Runs);
         }
-        Target::Script { text, slowdown } => open_script(model, script_link::record(&text, slowdown)?)?,
+        Target::Script { text, slowdown } => {
+            open_script(model, script_link::record(&text, slowdown)?)?;
+            subject::keep_comments(model, &text);
+        }
         Target::Run(run) => open_link(model, *run.map_err(|why| why.to_string())?)?,
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! What a step or a story is about, so that the page gives it the room.
 //!
-//! A step's statements and conditions show that, unless its `view` block names the subject. A scenario or a situation names
-//! its subject in a comment, such as `# Subject: logs terms`.
+//! A step's statements and conditions show that, unless its `view` block names the subject. A story's script names
+//! the subject in a comment, such as `# Subject: logs terms`, or `# Subject 3: ring` for the stops from the third caption on.
 
 use crate::lesson::Goal;
 use crate::lesson::means::parse_lines;
@@ -20,8 +20,9 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Story};
 use crate::ui::state::model::lesson::data::{Part, Step, Task};
 use crate::ui::state::model::lesson::place::{AnswerState, Subject};
+use crate::ui::state::time::notes;
 
-const COMMENT: &str = "# Subject:";
+const COMMENT: &str = "# Subject";
 
 /// Returns the subject of what is open.
 pub(crate) fn of(model: &Model) -> Subject {
@@ -38,19 +39,40 @@ fn of_story(model: &Model, story: Story) -> Subject {
     let script = match story {
         Story::Scenario(scenario) => scenario.script,
         Story::Situation(example) => example.script,
-        Story::Mistake(_) | Story::Demo => {
-            let has_logs = model.player.recording().setup.given.iter().any(|given| !given.log.is_empty());
-            return Subject { has_logs, has_data: !has_logs, ..Subject::default() };
-        }
+        Story::Mistake(_) | Story::Demo => &model.branches.unknown_comments,
     };
-    let names = script.lines().find_map(|line| line.strip_prefix(COMMENT)).unwrap_or_default();
-    let has = |name| names.split(' ').any(|it| it == name);
+    let stop = notes::count_passed(&model.player, &model.guide).max(1);
+    let named = script.lines().filter_map(read_comment).filter(|(first, _)| *first <= stop);
+    let is_ours = matches!(story, Story::Scenario(_) | Story::Situation(_));
+    let names = match named.max_by_key(|(first, _)| *first) {
+        Some((_, names)) => names,
+        None if model.player.recording().setup.given.iter().any(|given| !given.log.is_empty()) => "logs",
+        None if is_ours => "ring",
+        None => "data",
+    };
+    let has = |name: &str| names.split([' ', ',']).any(|it| it.eq_ignore_ascii_case(name));
     Subject {
         has_logs: has("logs"),
-        has_data: has("data") || !model.is_prepared(),
+        has_data: has("data") || is_ours && !model.is_prepared(),
         has_terms: has("terms"),
         has_paper_words: has("paper"),
         has_letters: has("letters"),
+    }
+}
+
+/// Returns the first stop that a comment is about, and its words; `None` for any other line.
+fn read_comment(line: &str) -> Option<(usize, &str)> {
+    let (first, names) = line.trim().strip_prefix(COMMENT)?.split_once(':')?;
+    Some((if first.is_empty() { 0 } else { first.trim().parse().ok()? }, names))
+}
+
+/// Stores with the open run the subjects that its script names.
+pub(crate) fn keep_comments(model: &mut Model, script: &str) {
+    // A run that the page has saved brings its comments along.
+    if model.branches.unknown_comments.is_empty() {
+        for line in script.lines().filter(|line| read_comment(line).is_some()) {
+            model.branches.unknown_comments.extend([line.trim(), "\n"]);
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::examples::EXAMPLES;
 use crate::recording::{Player, ReadError};
 use crate::script::{self, Script};
-use crate::ui::state::activities::lesson::progress_file;
+use crate::ui::state::activities::lesson::{progress_file, subject};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::lecture::Arrival;
@@ -209,7 +209,9 @@ fn describe_unreadable(text: &str, first_error: String) -> String {
 /// Replaces the run with what [`read`] has found in `text`.
 fn open(model: &mut Model, content: Content, text: &str) -> Result<(), String> {
     match content {
-        Content::Run(run) => loading::open_saved_run(model, *run, text),
-        Content::Script(script) => script_runner::open_case(model, *script),
+        Content::Run(run) => loading::open_saved_run(model, *run, text)?,
+        Content::Script(script) => script_runner::open_case(model, *script)?,
     }
+    subject::keep_comments(model, text);
+    Ok(())
 }
