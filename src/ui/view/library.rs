@@ -1,5 +1,6 @@
 //! The library: everything that can be opened, in six tabs.
 
+mod draft;
 mod lecture;
 
 use yew::prelude::*;
@@ -34,6 +35,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Runs, _) => html! {
             <>
                 { lecture::offer(model, send) }
+                if let Some(script) = &model.script.draft { { draft::view(script, send) } }
                 <div class="saved-runs">{ runs::draw(&model.runs, &model.pending.borrow(), send) }{ lecture::view(model, send) }</div>
                 <div class="runs">{ backup::view(&learning.said, send) }</div>
             </>

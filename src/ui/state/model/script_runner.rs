@@ -43,6 +43,15 @@ pub(crate) struct ScriptProgress {
     pub opens_story: bool,
     /// The script behind the open story, and what it has recorded; `None` if the story isn't from a script.
     pub behind_story: Option<(Rc<ScriptRunner>, Recording)>,
+    /// The latest file that didn't open, as the visitor has corrected it so far.
+    pub draft: Option<ScriptDraft>,
+}
+
+/// A script with wrong lines.
+#[derive(Clone, Debug)]
+pub(crate) struct ScriptDraft {
+    pub name: String,
+    pub text: String,
 }
 
 /// A position in the recording, which holds until the visitor changes the recording.

@@ -88,6 +88,8 @@ pub enum StorageMsg {
         name: String,
         text: Result<String, String>,
     },
+    /// The visitor has edited the text of a script with wrong lines, or with `None` has closed it.
+    DraftEdited(Option<String>),
     /// Gives up the open run's changes, which the storage has refused.
     Discard,
     SaveBackup,

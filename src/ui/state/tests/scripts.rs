@@ -16,6 +16,8 @@ use crate::script::{Line, Script, parse_lines};
 use crate::ui::state::activities::lesson::subject;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::console::script_runner::ScriptMsg;
@@ -248,4 +250,19 @@ fn a_script_names_the_subjects_of_its_stops_and_its_saved_run_keeps_them() {
         assert_eq!(has_logs, [false, true, false]);
         assert_eq!(saved_run::write(&model).matches("# Subject").count(), 2);
     }
+}
+
+#[test]
+fn a_file_with_wrong_lines_can_be_corrected_and_opened() {
+    let mut model = opened("kill S1\nkill S9");
+    assert_eq!(model.script.draft.as_ref().unwrap().text, "kill S1\nkill S9");
+    let edit = StorageMsg::DraftEdited(Some("kill S1\nkill S2".into()));
+    update(&mut model, Msg::Stage(StageMsg::Storage(edit)));
+    let draft = model.script.draft.clone().unwrap();
+    update(
+        &mut model,
+        Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name: draft.name, text: Ok(draft.text) })),
+    );
+    assert_eq!(statements(&model), ["kill S1", "kill S2"]);
+    assert!(model.script.draft.is_none());
 }

@@ -12,7 +12,7 @@ use crate::words::language::{phrase, translate};
 
 pub(super) const PREFIX: &str = "#script=";
 /// The script is run before anything is shown, so its length and its work are limited.
-const MAX_SCRIPT_BYTES: usize = 64 << 10;
+pub(super) const MAX_SCRIPT_BYTES: usize = 64 << 10;
 const MAX_EVENTS: u64 = 100_000;
 /// The number of wrong lines that are named, as on the command line.
 const MAX_NAMED_LINES: usize = 20;

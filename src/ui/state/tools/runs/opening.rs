@@ -1,5 +1,7 @@
 //! Opens a text as a saved run or as a script. On an error the current run stays open.
 
+use std::rc::Rc;
+
 use crate::examples::EXAMPLES;
 use crate::recording::{Player, ReadError};
 use crate::script::{self, Script};
@@ -9,6 +11,8 @@ use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::lecture::Arrival;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::model::script_runner::ScriptDraft;
 use crate::ui::state::run::autosave::{may_leave, schedule_save};
 use crate::ui::state::run::loading;
 use crate::ui::state::run::notes::open_story;
@@ -108,6 +112,7 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         ));
         return;
     }
+    let editable = text.as_ref().ok().filter(|text| text.len() <= script_link::MAX_SCRIPT_BYTES).cloned();
     if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept, arrival.clone())) {
         // The next press of the clicker goes on after the run that can't be opened.
         if let Some(arrival) = arrival.filter(|arrival| !arrival.is_start) {
@@ -118,10 +123,23 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         let summary = format!("{name} cannot be opened: {why}. Your run is unchanged.");
         // The view can translate the summary only if nothing follows it.
         model.runs.said = if wrong_lines.is_empty() { summary } else { translate(&summary) + wrong_lines };
+        let draft =
+            editable.filter(|_| !wrong_lines.is_empty()).map(|text| ScriptDraft { name: name.into(), text });
+        let offer = draft.is_some().then(|| (phrase!("open.correct").text(), Msg::Show(Dialog::Runs)));
+        if draft.is_some() {
+            Rc::make_mut(&mut model.script).draft = draft;
+        }
         let text = model.runs.said.clone();
-        model.notice = Some(Notice { text: text.clone(), offer: None });
+        model.notice = Some(Notice { text: text.clone(), offer });
         model.playhead().print(LineContent::Refused(text));
     }
+}
+
+/// Replaces the text of the script that is being corrected, or with `None` closes it.
+pub(super) fn edit_draft(model: &mut Model, text: Option<String>) {
+    let draft = &mut Rc::make_mut(&mut model.script).draft;
+    *draft = draft.take().zip(text).map(|(draft, text)| ScriptDraft { text, ..draft });
+    model.runs.said.clear();
 }
 
 /// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.

@@ -39,6 +39,7 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
         StorageMsg::FileRead { name, text } => {
             return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
         }
+        StorageMsg::DraftEdited(text) => super::opening::edit_draft(model, text),
         StorageMsg::Discard => super::discard_changes(model),
         StorageMsg::SaveBackup => model.request_storage(Request::SaveBackup),
         StorageMsg::BackupWritten(Ok(text)) => {

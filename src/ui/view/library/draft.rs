@@ -1,0 +1,42 @@
+//! The text of a script that didn't open, beside the list of its wrong lines.
+
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::script::Script;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::script_runner::ScriptDraft;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::StorageMsg;
+use crate::ui::state::tools::script_link::describe_errors;
+use crate::ui::view::button::button;
+use crate::ui::view::console::sentence;
+use crate::words::language::phrase;
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn view(ScriptDraft { name, text }: &ScriptDraft, send: &Callback<Msg>) -> Html {
+    let wrap = |msg| Msg::Stage(StageMsg::Storage(msg));
+    let oninput = send.reform(move |event: InputEvent| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        wrap(StorageMsg::DraftEdited(Some(field.value())))
+    });
+    let errors = Script::parse(text).err();
+    let rows = text.split('\n').count();
+    let numbers = Vec::from_iter((1..=rows).map(|number| number.to_string())).join("\n");
+    let open = wrap(StorageMsg::FileRead { name: name.clone(), text: Ok(text.clone()) });
+    html! {
+        <section class="script-draft">
+            <h3><label for="script-draft">{ name }</label></h3>
+            <div class="numbered">
+                <pre aria-hidden="true">{ numbers }</pre>
+                <textarea id="script-draft" rows={(rows + 1).to_string()} value={text.clone()} {oninput} aria-describedby="wrong-lines"
+                    wrap="off" spellcheck="false" autocapitalize="off" />
+            </div>
+            <div>
+                <p id="wrong-lines">{ sentence(&errors.as_ref().map_or(phrase!("open.corrected").to_string(), describe_errors)) }</p>
+                if errors.is_none() { { button("btn", phrase!("runs.open").text(), open, send) }{ " " } }
+                { button("btn", phrase!("open.discard").text(), wrap(StorageMsg::DraftEdited(None)), send) }
+            </div>
+        </section>
+    }
+}
