@@ -13,7 +13,7 @@ fn find(selector: &str) -> String {
 
 /// Waits until a control shows a value, and checks that it still does when the page has been drawn again.
 async fn expect(page: &Page, selector: &str, value: &str) {
-    let read = "it => it && String(it.ariaPressed ?? it.ariaValueText ?? (it.type === 'checkbox' ? it.checked : it.value))";
+    let read = "it => it && String(it.ariaPressed ?? it.ariaValueText ?? (/checkbox|radio/.test(it.type) ? it.checked : it.value))";
     let condition = format!("({read})({}) === {}", find(selector), json!(value));
     page.wait_until(&condition).await;
     let two_frames =
@@ -28,9 +28,10 @@ async fn press(page: &Page, selector: &str, key: &str) {
     page.press_key(key).await;
 }
 
-async fn type_number(page: &Page, digits: &str) {
-    page.eval::<()>(&format!("const field = {}; field.focus(); field.select()", find(NUMBER)), vec![]).await;
-    page.type_text(digits).await;
+async fn replace_text(page: &Page, field: &str, text: &str) {
+    page.wait_until(&format!("!!{}", find(field))).await;
+    page.eval::<()>(&format!("const field = {}; field.focus(); field.select()", find(field)), vec![]).await;
+    page.type_text(text).await;
     page.press_key("Enter").await;
 }
 
@@ -56,7 +57,26 @@ fn every_kind_of_control_shows_the_value_in_force() {
         expect(&page, SWITCH, "true").await;
         page.enter_line("break one-vote-a-term").await;
         expect(&page, SWITCH, "false").await;
+        change_radio_button_and_text(&page).await;
     });
+}
+
+async fn change_radio_button_and_text(page: &Page) {
+    let [light, dark] = [2, 3].map(|nth| format!("label:nth-of-type({nth}) > [name=theme]"));
+    page.click_button("Menu").await;
+    page.click_element("details:has([name=theme]) > summary").await;
+    page.click_element(&dark).await;
+    expect(page, &dark, "true").await;
+    press(page, &dark, "ArrowUp").await;
+    expect(page, &light, "true").await;
+    expect(page, &dark, "false").await;
+    page.press_key("Escape").await;
+    page.open_runs().await;
+    // A name of nothing but spaces is refused.
+    for name in ["Week 3", " "] {
+        replace_text(page, "#run-name", name).await;
+        expect(page, "#run-name", "Week 3").await;
+    }
 }
 
 /// Chooses one option by pointer and the one above it by key, and then types a line that ends with a value.
@@ -75,9 +95,9 @@ async fn change_slider_and_number(page: &Page) {
     page.wait_until(&both).await;
     press(page, SLIDER, "End").await;
     expect(page, NUMBER, "100").await;
-    type_number(page, "7").await;
+    replace_text(page, NUMBER, "7").await;
     expect(page, SLIDER, "7%").await;
-    type_number(page, "700").await;
+    replace_text(page, NUMBER, "700").await;
     expect(page, NUMBER, "7").await;
     page.enter_line("set loss=3%").await;
     expect(page, SLIDER, "3%").await;
