@@ -10,7 +10,7 @@ use super::run::{Length, SearchRun, SearchStep, Target};
 use super::starting_points::AllRulesRun;
 use crate::check::CheckedCluster;
 use crate::raft::ServerId;
-use crate::raft::options::{BackUp, Changes};
+use crate::raft::rules::Rules;
 use crate::script::line::Line;
 use crate::script::settings::changed_settings;
 use crate::sim::settings::{Setting, Settings};
@@ -185,12 +185,7 @@ fn reset_settings(best: &mut FailingRun, target: Target) {
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
     let changed = |setup: &Setup| changed_settings(&setup.settings, setup.rules).into_iter();
     for setting in changed(&best.setup).filter(may_go) {
-        let rules = best
-            .setup
-            .rules
-            .with_changes(Changes::Careful)
-            .with_back_up(BackUp::Term)
-            .with_quick_retry(false);
+        let rules = best.setup.rules.broken().fold(Rules::default(), Rules::without);
         let mut setup = Setup { settings: manual_settings(), rules, ..best.setup.clone() };
         let others = changed(&best.setup).filter(|other| *other != setting);
         if setup.set_all(&others.collect::<Vec<_>>()).is_ok() {

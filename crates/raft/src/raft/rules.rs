@@ -3,6 +3,8 @@
 //! Every rule is a guard that is checked at one place in the core. Switching a rule off skips its check, its wait or
 //! its action.
 
+use std::hash::{Hash, Hasher};
+
 use serde::{Deserialize, Serialize};
 
 use super::options::{BackUp, Changes};
@@ -272,23 +274,64 @@ impl Rule {
 }
 
 /// Which rules are in force. At first all are; a run with one off is *modified Raft*.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+///
+/// It also has the settings that `Options` can't get as fields, because programs build that struct, and real servers have
+/// stored its layout. No setting makes Raft modified.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "PackedRules", into = "PackedRules")]
 pub struct Rules {
-    /// A bit set with one bit for each rule that is off. It also holds the settings of `SETTING_BITS`.
+    /// A bit set with one bit for each rule that is off.
+    broken: u128,
+    changes: Changes,
+    back_up: BackUp,
+    /// Only the simulator's clients read it.
+    has_quick_retry: bool,
+}
+
+/// The form in which [`Rules`] is encoded and hashed. The settings take the highest bits, and zero means the default.
+#[derive(Default, Hash, Serialize, Deserialize)]
+#[serde(rename = "Rules")]
+struct PackedRules {
     broken: u128,
 }
 
-/// The bit that switches off the two rules that we add to the dissertation's membership changes. What is left is
-/// Raft, so it doesn't count as modified. It isn't a field of `Options`, whose layout real servers have stored.
-const BOOK: u128 = 1 << 127;
-/// The bit that is set for `back-up=entry`. Like `BOOK`, it isn't a field of `Options`, whose layout real servers have
-/// stored.
-const BACK_UP_BY_ENTRY: u128 = 1 << 126;
-/// The bit that is set for `quick-retry=on`. Only the simulator's clients read it. A new field in the simulator's
-/// `Settings` would break programs that build that struct.
-const QUICK_RETRY: u128 = 1 << 125;
-/// The bits that are settings, not rules.
-const SETTING_BITS: u128 = BOOK | BACK_UP_BY_ENTRY | QUICK_RETRY;
+impl From<Rules> for PackedRules {
+    fn from(Rules { broken, changes, back_up, has_quick_retry }: Rules) -> PackedRules {
+        let bit = |position: u32, is_set: bool| u128::from(is_set) << position;
+        let settings = bit(127, changes == Changes::Book)
+            | bit(126, back_up == BackUp::Entry)
+            | bit(125, has_quick_retry);
+        PackedRules { broken: broken | settings }
+    }
+}
+
+impl From<PackedRules> for Rules {
+    fn from(PackedRules { mut broken }: PackedRules) -> Rules {
+        let mut take_bit = |position: u32| {
+            let is_set = broken & (1 << position) != 0;
+            broken &= !(1 << position);
+            is_set
+        };
+        Rules {
+            changes: if take_bit(127) { Changes::Book } else { Changes::Careful },
+            back_up: if take_bit(126) { BackUp::Entry } else { BackUp::Term },
+            has_quick_retry: take_bit(125),
+            broken,
+        }
+    }
+}
+
+impl Default for Rules {
+    fn default() -> Rules {
+        PackedRules::default().into()
+    }
+}
+
+impl Hash for Rules {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        PackedRules::from(*self).hash(state);
+    }
+}
 
 impl Rules {
     /// Whether the rule is obeyed.
@@ -298,51 +341,45 @@ impl Rules {
 
     /// Whether any is switched off.
     pub fn are_modified(self) -> bool {
-        self.broken & !SETTING_BITS != 0
+        self.broken != 0
     }
 
     /// Returns the setting `changes`.
     pub fn changes(self) -> Changes {
-        if self.broken & BOOK == 0 { Changes::Careful } else { Changes::Book }
+        self.changes
     }
 
     /// Returns the same with another value of the setting `changes`.
     pub fn with_changes(self, changes: Changes) -> Rules {
-        match changes {
-            Changes::Careful => Rules { broken: self.broken & !BOOK },
-            Changes::Book => Rules { broken: self.broken | BOOK },
-        }
+        Rules { changes, ..self }
     }
 
     /// Returns the setting `back-up`.
     pub fn back_up(self) -> BackUp {
-        if self.broken & BACK_UP_BY_ENTRY == 0 { BackUp::Term } else { BackUp::Entry }
+        self.back_up
     }
 
     /// Returns a copy of these rules in which the setting `back-up` has the given value.
     pub fn with_back_up(self, back_up: BackUp) -> Rules {
-        match back_up {
-            BackUp::Term => Rules { broken: self.broken & !BACK_UP_BY_ENTRY },
-            BackUp::Entry => Rules { broken: self.broken | BACK_UP_BY_ENTRY },
-        }
+        Rules { back_up, ..self }
     }
 
     /// Returns the setting `quick-retry`.
     #[doc(hidden)] // internal
     pub fn has_quick_retry(self) -> bool {
-        self.broken & QUICK_RETRY != 0
+        self.has_quick_retry
     }
 
     /// Returns a copy of these rules in which the setting `quick-retry` has the given value.
     #[doc(hidden)] // internal
     pub fn with_quick_retry(self, on: bool) -> Rules {
-        Rules { broken: if on { self.broken | QUICK_RETRY } else { self.broken & !QUICK_RETRY } }
+        Rules { has_quick_retry: on, ..self }
     }
 
     /// Returns a copy in which all rules are switched on. The settings keep their values.
     #[doc(hidden)] // internal
     pub fn with_all_mended(self) -> Rules {
-        Rules { broken: self.broken & SETTING_BITS }
+        Rules { broken: 0, ..self }
     }
 
     /// Returns the same with this rule switched off.
@@ -369,7 +406,25 @@ impl Rules {
 
 #[cfg(test)]
 mod tests {
+    use std::hash::{BuildHasher, RandomState};
+
     use super::*;
+
+    #[test]
+    fn settings_are_encoded_and_hashed_as_the_highest_bits() {
+        let (rules, hasher) = (Rules::default().without(Rule::StepDown), RandomState::new());
+        for (rules, bits) in [
+            (Rules::default(), 0_u128),
+            (rules.with_changes(Changes::Book), (1 << 127) | 2),
+            (rules.with_back_up(BackUp::Entry), (1 << 126) | 2),
+            (rules.with_quick_retry(true), (1 << 125) | 2),
+        ] {
+            let bytes = postcard::to_allocvec(&bits).unwrap();
+            assert_eq!(postcard::to_allocvec(&rules).unwrap(), bytes);
+            assert_eq!(postcard::from_bytes(&bytes), Ok(rules));
+            assert_eq!(hasher.hash_one(rules), hasher.hash_one(bits));
+        }
+    }
 
     #[test]
     fn rules_are_found_by_number_and_by_id() {

@@ -131,14 +131,12 @@ impl Settings {
     /// # Errors
     /// If the resulting settings conflict, or one of them is `changes=book`, `back-up=entry` or `quick-retry=on`.
     pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
-        if settings.contains(&Setting::Changes(Changes::Book)) {
-            return Err("`changes=book` belongs to the rules: set it with `Setup::set_all`".into());
-        }
-        if settings.contains(&Setting::BackUp(BackUp::Entry)) {
-            return Err("`back-up=entry` belongs to the rules: set it with `Setup::set_all`".into());
-        }
-        if settings.contains(&Setting::QuickRetry(true)) {
-            return Err("`quick-retry=on` belongs to the rules: set it with `Setup::set_all`".into());
+        for setting in settings {
+            let mut rules = Rules::default();
+            self.clone().put(*setting, &mut rules);
+            if rules != Rules::default() {
+                return Err(format!("`{setting}` belongs to the rules: set it with `Setup::set_all`"));
+            }
         }
         self.set_with_rules(&mut Rules::default(), settings)
     }
