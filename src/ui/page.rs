@@ -33,7 +33,6 @@ use yew::prelude::*;
 
 use crate::recording::Bound;
 use crate::sim::statement::Statement;
-use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
 use crate::ui::browser::notes::NotesSender;
@@ -45,12 +44,11 @@ use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::activities::lesson::presenter;
 use crate::ui::state::activities::live::banner::Banner;
-use crate::ui::state::activities::story;
 use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::live::{LiveMsg, Tracking};
 use crate::ui::state::model::msg::{Msg, SideEffect, UserAction};
-use crate::ui::state::shell::update::apply;
+use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
 use crate::ui::state::time::inside;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::tools::console::script_runner;
@@ -235,17 +233,14 @@ impl Component for App {
                 self.model.reading.edition += 1;
                 return self.draw_outer_regions(false);
             }
-            AppMsg::Send(Msg::Page(Direction::Onward) | Msg::Notes(presenter::PresenterMsg::Next))
-                if self.is_reading() && narration::read_on() =>
-            {
-                return false;
-            }
-            AppMsg::Send(Msg::Select(Some(Selection::Server(_))))
-                if self.model.learning.link.is_some() && turn_to_question(&self.model.learning) =>
-            {
-                return false;
-            }
             AppMsg::Send(msg) => {
+                let has_turned_page = find_page_turn(&self.model, &msg).is_some_and(|turn| match turn {
+                    PageTurn::ToEnd => narration::read_on(),
+                    PageTurn::ToQuestion => turn_to_question(),
+                });
+                if has_turned_page {
+                    return false;
+                }
                 self.model.screen.is_small = address::is_screen_small();
                 self.model.screen.fits_three_columns = address::fits_three_columns();
                 let passed = self.frames.catch_up();
@@ -363,13 +358,6 @@ impl App {
         }
         presentation::save_tab_memory(&self.model);
         self.notes_sender.iter().for_each(NotesSender::leave);
-    }
-
-    /// Returns whether a clicker may turn the pages of the guide's text.
-    fn is_reading(&self) -> bool {
-        let model = &self.model;
-        let is_covered = model.is_blank || model.comparison_shown().is_some();
-        model.inside.uncovered.is_none() && !is_covered && !story::is_under_way(model)
     }
 
     /// Returns the tick message for `passed` real microseconds.

@@ -33,7 +33,7 @@ use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::first_screen::demo_editor as editor;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::activity::Move;
+use crate::ui::state::model::activity::{HistoryEntry, Move};
 use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::lesson::requests::names_client;
 use crate::ui::state::model::msg::{Msg, SideEffect};
@@ -49,7 +49,7 @@ use crate::ui::state::tools::console::{mistakes, pasting};
 use crate::ui::state::tools::find::palette;
 use crate::ui::state::tools::lecture;
 use crate::ui::state::tools::missing_rule;
-use crate::ui::state::tools::runs::NewPace;
+use crate::ui::state::tools::runs::{NewPace, storage_reports};
 use crate::ui::state::tools::scenario;
 use crate::ui::state::tools::screen;
 use crate::words;
@@ -110,8 +110,14 @@ fn needs_timers(cluster: &Cluster) -> bool {
     cluster.network.in_flight.is_empty() && cluster.machines.iter().any(lags)
 }
 
-/// Handles an action on the stage.
-pub(crate) fn update(model: &mut Model, msg: StageMsg) {
+/// What only the shell can do for a [`StageMsg`].
+pub(crate) enum Handover {
+    Arrive(String, Option<HistoryEntry>),
+    Apply(Box<Msg>),
+}
+
+/// Handles an action on the stage. Returns what is left to do, if anything.
+pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
     match msg {
         StageMsg::SkipToAnswers => skip::to_answers(model),
         StageMsg::Submit if model.talk.input.trim().is_empty() && skip::is_offered(model) => {
@@ -184,8 +190,10 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::EnlargeText => screen::set_text_size(model, model.screen.text_size.larger()),
         StageMsg::ShrinkText => screen::set_text_size(model, model.screen.text_size.smaller()),
         StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
-        // `update` handles these messages.
-        StageMsg::Arrive(..) | StageMsg::Storage(_) => {}
+        StageMsg::Arrive(fragment, entry) => return Some(Handover::Arrive(fragment, entry)),
+        StageMsg::Storage(report) => {
+            return storage_reports::update(model, report).map(Box::new).map(Handover::Apply);
+        }
         StageMsg::LeaveCourse if model.shows_puzzles() => _ = model.go(Move::Leave),
         StageMsg::LeaveCourse => lesson::opening::leave(model),
         StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
@@ -201,6 +209,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::ChooseLanguage(_) => {}
         StageMsg::RepairByEntry => repair::replay_by_entry(model),
     }
+    None
 }
 
 /// Runs the action of one of the three buttons, and resumes playback.

@@ -1,5 +1,9 @@
 //! Applies messages to the model. Nothing here touches the browser.
+//!
+//! A message passes the list in `intercept`, and `dispatch` gives it to its handler. Then `finish` brings all features up to
+//! date, and `apply` derives the address.
 
+use std::ops::ControlFlow::{self, Break, Continue};
 use std::rc::Rc;
 
 use crate::facts;
@@ -19,6 +23,7 @@ use crate::ui::state::commands;
 use crate::ui::state::commands::statements::{self, apply_from_ui, perform};
 use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::HistoryEntry;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::{Sheet, Tool};
 use crate::ui::state::model::live::LiveMsg;
@@ -40,7 +45,7 @@ use crate::ui::state::tools::console::{editing, script_runner};
 use crate::ui::state::tools::find::event_list::{self, EventList};
 use crate::ui::state::tools::find::palette::ChosenAction;
 use crate::ui::state::tools::find::selection::{
-    find_by_attribute, find_in_history, select, select_next, select_nth, set_hovered,
+    changes_highlights, find_by_attribute, find_in_history, select, select_next, select_nth,
 };
 use crate::ui::state::tools::find::{explain, palette, search};
 use crate::ui::state::tools::history;
@@ -61,7 +66,7 @@ pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
     let countdown = countdown_step(model);
     let may_change_address = !is_passive(&msg) || model.guide.waiting_press.is_some();
     let had_commands = model.screen.tool() == Some(Tool::Commands);
-    let mut needs_full_render = change(model, msg);
+    let mut needs_full_render = change(model, msg, Source::Browser);
     // On a small screen, a field that kept the focus would lie over the ring.
     if had_commands && model.screen.tool().is_none() && model.screen.is_small {
         model.errands.push(SideEffect::LeaveLine);
@@ -102,50 +107,127 @@ fn countdown_step(model: &Model) -> u64 {
     }
 }
 
+/// Where a message comes from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Source {
+    Browser,
+    /// The handler of a key, of the palette or of *Next*, whose own message has passed [`intercept`].
+    Handler,
+}
+
 /// Applies a message and returns whether more than the ring and the caption must be re-rendered.
-fn change(model: &mut Model, msg: Msg) -> bool {
-    if let Msg::PointAt(at) = msg {
-        let item = find_by_attribute(model, at);
-        return set_hovered(&mut model.pointed, item);
-    }
-    if let Msg::Hover { x, y } = msg {
-        let item = find_in_history(model, x, y);
-        return set_hovered(&mut model.pointed, item);
-    }
-    if let (Msg::Live(LiveMsg::More(text)), Some(live)) = (&msg, &mut model.live) {
-        return live.receive(text);
-    }
-    let msg = match msg {
-        Msg::Key { press, .. } if press.key == "Escape" => screen::message_for_escape(model, press.on),
-        // No lock or activity may hold back a report from the storage.
-        Msg::Stage(StageMsg::Storage(report)) => match runs::storage_reports::update(model, report) {
-            Some(msg) => msg,
-            None => return true,
-        },
-        Msg::Notes(PresenterMsg::Next) => Msg::Page(Direction::Onward),
-        Msg::Notes(PresenterMsg::Back) => Msg::Page(Direction::Back),
-        Msg::Notes(PresenterMsg::PlayOrPause) => Msg::PlayOrPause,
-        msg => msg,
-    };
-    // The class must see a picture before it changes.
-    if model.is_blank && matches!(msg, Msg::Page(_) | Msg::Present | Msg::Escape | Msg::PlayOrPause) {
-        model.is_blank = false;
-        return true;
-    }
-    // A presenter's press may also start the timers, or open another item.
-    let is_clicker = (model.lecture.is_on() || model.screen.present) && matches!(msg, Msg::Page(_));
-    if model.comparison_shown().is_some()
-        && !is_clicker
-        && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
-    {
-        return true;
-    }
-    if assignment::forbids(model, &msg) {
-        return true;
-    }
+fn change(model: &mut Model, msg: Msg, source: Source) -> bool {
     let before = matches!(msg, Msg::Tick(_) | Msg::Drag(_)).then(|| RenderKey::of(model));
-    apply_message(model, msg);
+    match intercept(model, msg, source) {
+        Break(needs_full_render) => return needs_full_render,
+        Continue(Msg::Tick(wall)) => {
+            tick(model, wall);
+            finish(model, Some(wall));
+        }
+        Continue(msg) => {
+            dispatch(model, msg);
+            finish(model, None);
+        }
+    }
     before.is_none_or(|before| before != RenderKey::of(model))
+}
+
+/// Lists all that may take or replace a message, in order. A step that takes it breaks with the result of [`change`].
+///
+/// Only [`find_page_turn`] comes earlier, because the page must measure its text for that.
+fn intercept(model: &mut Model, mut msg: Msg, source: Source) -> ControlFlow<bool, Msg> {
+    if source == Source::Browser {
+        // 1. No lock or activity may hold back a report.
+        msg = deliver_report(model, msg)?;
+        // 2. The later steps must see what Escape does, and not the key.
+        if let Msg::Key { press, .. } = &msg
+            && press.key == "Escape"
+        {
+            msg = screen::message_for_escape(model, press.on);
+        }
+        // 3. The class must see a picture before anything changes it.
+        if model.is_blank && matches!(msg, Msg::Page(_) | Msg::Present | Msg::Escape | Msg::PlayOrPause) {
+            model.is_blank = false;
+            return Break(true);
+        }
+        // 4. A comparison covers the run, which all later steps are about. A presenter's press passes, because it may
+        // also start the timers, or open another item.
+        let is_clicker = (model.lecture.is_on() || model.screen.present) && matches!(msg, Msg::Page(_));
+        if model.comparison_shown().is_some()
+            && !is_clicker
+            && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
+        {
+            return Break(true);
+        }
+    }
+    // 5. A forbidden message must neither leave an activity nor stop a script.
+    if assignment::forbids(model, &msg) {
+        return Break(true);
+    }
+    // 6. A round of practice uses keys that the next step would drop.
+    if let Some(round) = &model.round {
+        msg = decide::controls::translate_key(msg, round);
+    }
+    // 7. A puzzle has no run. It drops a message about one, or returns to the run that the later steps need.
+    if model.shows_puzzles() && puzzles::intercept(model, &msg) {
+        sync_views(model, None);
+        return Break(true);
+    }
+    // 8. A script stops before anything else moves its run. For *Pause*, that is all.
+    if changes_time_or_run(&msg) && script_runner::is_running(model) {
+        script_runner::stop(model);
+        if matches!(msg, Msg::PlayOrPause) {
+            return Break(true);
+        }
+    }
+    prepare(model, &msg);
+    // 9. Real servers come last, because they replace only the handler.
+    if model.live.is_some() && live::intercept(model, &msg) {
+        finish(model, None);
+        return Break(true);
+    }
+    Continue(msg)
+}
+
+/// Takes a report of the pointer, real servers, the storage or the notes' buttons straight to its handler. If it leads to
+/// another message, that one goes the whole way.
+fn deliver_report(model: &mut Model, msg: Msg) -> ControlFlow<bool, Msg> {
+    match &msg {
+        Msg::PointAt(_) | Msg::Hover { .. } => {
+            let before = model.pointed;
+            dispatch(model, msg);
+            Break(changes_highlights(before, model.pointed))
+        }
+        Msg::Live(LiveMsg::More(text)) if let Some(live) = &mut model.live => Break(live.receive(text)),
+        Msg::Stage(StageMsg::Storage(_))
+        | Msg::Notes(PresenterMsg::Next | PresenterMsg::Back | PresenterMsg::PlayOrPause) => {
+            dispatch(model, msg);
+            Break(true)
+        }
+        _ => Continue(msg),
+    }
+}
+
+/// What the guide's text must have shown before a message counts. Until then, the message only turns the text's page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PageTurn {
+    ToEnd,
+    ToQuestion,
+}
+
+/// Returns what must have been in sight before this message is applied, if anything.
+pub(crate) fn find_page_turn(model: &Model, msg: &Msg) -> Option<PageTurn> {
+    match msg {
+        Msg::Page(Direction::Onward) | Msg::Notes(PresenterMsg::Next) => {
+            let is_covered = model.is_blank || model.comparison_shown().is_some();
+            let is_reading = model.inside.uncovered.is_none() && !is_covered && !story::is_under_way(model);
+            is_reading.then_some(PageTurn::ToEnd)
+        }
+        Msg::Select(Some(Selection::Server(_))) => (model.learning.link.is_some()
+            && model.learning.asks_for_servers())
+        .then_some(PageTurn::ToQuestion),
+        _ => None,
+    }
 }
 
 /// Returns the real time to count towards the next text update while time is moving, or `None` to update text
@@ -213,49 +295,27 @@ impl PartialEq for RenderKey {
     }
 }
 
-fn apply_message(model: &mut Model, msg: Msg) {
-    if let Msg::Linked(fragment) | Msg::Stage(StageMsg::Arrive(fragment, _)) = &msg {
-        let entry = if let Msg::Stage(StageMsg::Arrive(_, entry)) = &msg { *entry } else { None };
-        model.guide.idle_time = None;
-        address::arrive(model, fragment, entry);
-    }
-    let msg = match &model.round {
-        Some(round) => decide::controls::translate_key(msg, round),
-        None => msg,
-    };
-    if model.shows_puzzles() && puzzles::intercept(model, &msg) {
-        return sync_views(model, None);
-    }
-    if changes_time_or_run(&msg) && script_runner::is_running(model) {
-        script_runner::stop(model);
-        if matches!(msg, Msg::PlayOrPause) {
-            return;
-        }
-    }
-    let wall = if let Msg::Tick(wall) = msg { Some(wall) } else { None };
-    if is_from_visitor(&msg) {
+/// Updates what depends only on the kind of a message, before its handler runs.
+fn prepare(model: &mut Model, msg: &Msg) {
+    if is_from_visitor(msg) {
         model.guide.idle_time = None;
         model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
     }
-    if is_seek(&msg) {
+    if is_seek(msg) {
         // A jump in time chooses no event, so the headline goes on describing the situation.
         model.guide.shows_events = !matches!(msg, Msg::Start | Msg::Latest | Msg::Seek(_));
     }
-    model.viewport.is_panned &= !is_seek(&msg);
-    if needs_history(&msg) && !model.shows_history() {
+    model.viewport.is_panned &= !is_seek(msg);
+    if needs_history(msg) && !model.shows_history() {
         model.screen.open.set(Pane::History, true);
         history::sync(model, None);
     }
-    stage::before_message(&mut model.stage, &model.screen, &msg);
+    stage::before_message(&mut model.stage, &model.screen, msg);
     commands::expiry::sync(model);
+}
 
-    if !(model.live.is_some() && live::intercept(model, &msg)) {
-        match wall {
-            Some(wall) => tick(model, wall),
-            None => dispatch(model, msg),
-        }
-    }
-
+/// Brings all features up to date after a handler. `wall` is the real time that has passed, if the message was a tick.
+fn finish(model: &mut Model, wall: Option<f64>) {
     if model.screen.sheet() != Some(Sheet::Share) && model.playback.lift(Pause::Share) && model.live.is_some()
     {
         live::catch_up(model);
@@ -291,8 +351,8 @@ fn dispatch(model: &mut Model, msg: Msg) {
             comparison.at = model.now;
             comparison.tried = reads::compare(&model.frame.cluster, &comparison.key.trim().into());
         }
-        // `change` has already handled these messages.
-        Msg::PointAt(_) | Msg::Hover { .. } => {}
+        Msg::PointAt(at) => model.pointed = find_by_attribute(model, at),
+        Msg::Hover { x, y } => model.pointed = find_in_history(model, x, y),
         #[allow(deprecated)]
         Msg::Point(at) => model.pointed = at,
         Msg::List(browse) => event_list::update(model, browse),
@@ -313,21 +373,23 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(request) => compare_runs::update(model, request),
         Msg::Share(share) => sharing::update(model, share),
-        // `apply_message` has already handled this message.
-        Msg::Linked(_) => {}
+        Msg::Linked(fragment) => arrive(model, &fragment, None),
         Msg::Learn(LessonMsg::Leave) => lesson::opening::return_to_list(model),
         Msg::Learn(learn) => update_course(model, |model| lesson::update(model, learn)),
         Msg::Page(direction) => {
             if let Some(msg) = next::turn(model, direction) {
-                apply_unless_locked(model, msg);
+                apply_from_handler(model, msg);
             }
         }
         Msg::Lines(lines) => script_runner::update(model, lines),
         Msg::Draft(draft) => update_course(model, |model| preview::update(model, draft)),
         Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
         Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
-        // `change` has translated all but the window's request for the notes, which the page answers.
-        Msg::Notes(_) => {}
+        Msg::Notes(PresenterMsg::Next) => _ = change(model, Msg::Page(Direction::Onward), Source::Browser),
+        Msg::Notes(PresenterMsg::Back) => _ = change(model, Msg::Page(Direction::Back), Source::Browser),
+        Msg::Notes(PresenterMsg::PlayOrPause) => _ = change(model, Msg::PlayOrPause, Source::Browser),
+        // A request for the notes changes nothing.
+        Msg::Notes(PresenterMsg::Tell) => {}
         Msg::Assignment => assignment::show_locks(model),
         Msg::Dismiss => model.notice = None,
         Msg::Still(still) => model.playback.still = still,
@@ -389,10 +451,10 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Toggle(pane) => panes::toggle(&mut model.screen, &mut model.selection, pane),
         Msg::Close(pane) => panes::close(model, pane),
         Msg::Live(msg) => update_live(model, msg),
-        Msg::Stage(msg) => stage::update(model, msg),
+        Msg::Stage(msg) => update_stage(model, msg),
         Msg::Puzzle(msg) => puzzles::update(model, msg),
         Msg::Article(request) => article::update(model, request),
-        Msg::Key { press, at } => typing::press(model, &press, at, apply_unless_locked),
+        Msg::Key { press, at } => typing::press(model, &press, at, apply_from_handler),
     }
 }
 
@@ -416,10 +478,23 @@ fn update_live(model: &mut Model, msg: LiveMsg) {
     }
 }
 
-fn apply_unless_locked(model: &mut Model, msg: Msg) {
-    if !assignment::forbids(model, &msg) {
-        apply_message(model, msg);
+/// Handles an action on the stage, and what it leaves to the shell.
+fn update_stage(model: &mut Model, msg: StageMsg) {
+    match stage::update(model, msg) {
+        Some(stage::Handover::Arrive(fragment, entry)) => arrive(model, &fragment, entry),
+        Some(stage::Handover::Apply(msg)) => apply_from_handler(model, *msg),
+        None => {}
     }
+}
+
+/// Goes to an address. That may put another model in place, which [`prepare`] hasn't seen.
+fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEntry>) {
+    address::arrive(model, fragment, entry);
+    prepare(model, &Msg::Linked(fragment.into()));
+}
+
+fn apply_from_handler(model: &mut Model, msg: Msg) {
+    change(model, msg, Source::Handler);
 }
 
 /// Applies input to the palette and then runs the chosen action, if any.
@@ -429,7 +504,7 @@ fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
     else {
         return;
     };
-    apply_unless_locked(model, msg);
+    apply_from_handler(model, msg);
     model.errands.extend(focus);
 }
 

@@ -4,7 +4,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::browser::{document, is_for_input_method};
-use crate::ui::state::activities::lesson::LessonState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Choice};
 use crate::ui::state::model::lesson::place::{AnswerState, StepState};
@@ -41,12 +40,12 @@ pub fn view(ask: &Ask, at: &StepState, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Turns the page if a press on a server would answer a question that isn't in sight yet. Returns whether it did.
+/// Turns the page if the question isn't in sight yet. Returns whether it did.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn turn_to_question(learning: &LessonState) -> bool {
+pub(crate) fn turn_to_question() -> bool {
     let bottom =
         |selector| Some(document().query_selector(selector).ok()??.get_bounding_client_rect().bottom());
-    learning.asks_for_servers() && bottom(".lesson .asked") > bottom(".lesson .guide-text") && read_on()
+    bottom(".lesson .asked") > bottom(".lesson .guide-text") && read_on()
 }
 
 /// Draws a toggle for each server. Pressing a server in the ring does the same.

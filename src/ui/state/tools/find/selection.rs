@@ -24,14 +24,12 @@ pub(crate) fn find_in_history(model: &Model, x: f64, y: f64) -> Option<Selection
     })
 }
 
-/// Sets the hovered item. Returns true only if the history's highlights change; other views are highlighted
-/// by CSS.
-pub(crate) fn set_hovered(pointed: &mut Option<Selection>, item: Option<Selection>) -> bool {
-    let before = std::mem::replace(pointed, item);
+/// Returns whether a move of the pointer changes the History's highlights. Other views are highlighted by CSS.
+pub(crate) fn changes_highlights(before: Option<Selection>, after: Option<Selection>) -> bool {
     let in_history = |item: Option<Selection>| {
         matches!(item, Some(Selection::Event(_) | Selection::Message(_) | Selection::Entry(..)))
     };
-    before != *pointed && (in_history(before) || in_history(*pointed))
+    before != after && (in_history(before) || in_history(after))
 }
 
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
