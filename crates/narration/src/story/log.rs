@@ -376,7 +376,7 @@ struct Builder<'a> {
     servers: Vec<ServerId>,
     leader: Option<ServerId>,
     end: Index,
-    /// Whether every empty entry begins a term, because no log has placeholders.
+    /// Whether every empty entry begins a term: leaders write such entries, and no log has placeholders.
     has_flags: bool,
     repeats: Vec<RepeatedEntry>,
 }
@@ -387,7 +387,8 @@ impl<'a> Builder<'a> {
         let members = saved.members();
         let is_shown = |id: &ServerId| members.contains(id) || cluster.machines[id].host.is_some();
         let servers = cluster.machines.keys().copied().filter(is_shown).collect();
-        let has_flags = !cluster.machines.values().map(log).any(labels::has_placeholders);
+        let has_flags =
+            cluster.settings.server.noop && !cluster.machines.values().map(log).any(labels::has_placeholders);
         let (leader, end) = (cluster.leader(), highest_index(cluster));
         let end = lost_entries(cluster).last().map_or(end, |lost| end.max(lost.index));
         let last =

@@ -240,3 +240,13 @@ fn an_old_leader_has_no_match_index_of_the_leader_behind_the_wall() {
     let matched = table.rows().map(|row| row.pointers.matched.map(|index| index.0));
     assert_eq!(Vec::from_iter(matched), [None, None, Some(2)]);
 }
+
+#[test]
+fn a_given_entry_has_no_flag_where_leaders_write_no_empty_entry() {
+    for (noop, label) in [("on", Label::Flag), ("off", Label::Blank)] {
+        let table =
+            LogTable::of(&cluster(&format!("set noop={noop}\ngiven S1 term=2 log=1,2")), room(LAPTOP, true));
+        let cell = &table.rows().next().unwrap().cells[1];
+        assert!(matches!(cell, LogCell::Entry { face, .. } if face.label == label), "{cell:?}");
+    }
+}
