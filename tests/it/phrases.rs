@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 
 use raftarium::examples::EXAMPLES;
 use raftarium::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
+use raftarium::script::settings::SETTINGS;
+use raftarium::script::statements::STATEMENTS;
 use regex::Regex;
 
 use crate::listing::list_folder;
@@ -21,10 +23,12 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/
     ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
     ui/state/first_screen/stops ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
     ui/view/notes ui/view/script_runner ui/view/inspector/entry ui/view/inspector/packet ui/view/lesson/results
-    ui/state/activities/lesson/presenter ui/view/decide ui/view/figure_2 ui/view/lesson/practice";
+    ui/state/activities/lesson/presenter ui/view/decide ui/view/figure_2 ui/view/lesson/practice
+    ui/view/dials ui/view/faults ui/view/rules ui/view/events ui/view/figures ui/view/clients ui/view/reads ui/view/inspector/link
+    ui/view/inspector/annotated ui/state/model/reads ui/state/tools/picture/chart";
 
 /// The literals that only look like texts: keys, commands and CSS.
-const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader)$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
+const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|ReadIndex|blocks 500ms|tick won|line dashed|latency=.*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 fn files(path: &Path) -> Vec<PathBuf> {
     if !path.is_dir() {
@@ -91,6 +95,15 @@ fn the_phrase_file_has_exactly_the_texts_of_the_scenarios() {
     let mut texts = BTreeSet::new();
     expected.retain(|line| texts.insert(line.split_once(" = ").unwrap().1.to_string()));
     assert_eq!(ENGLISH.lines().filter(|line| line.starts_with("scenario.")).collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn the_phrase_file_has_the_summaries_of_all_settings_and_statements() {
+    let settings = SETTINGS.iter().map(|it| format!("setting.{} = {}", it.name, it.summary));
+    let statements = STATEMENTS.iter().map(|it| format!("statement.{} = {}", it.name, it.summary));
+    for line in settings.chain(statements) {
+        assert!(ENGLISH.lines().any(|it| it == line), "english-later.txt lacks the line: {line}");
+    }
 }
 
 #[test]

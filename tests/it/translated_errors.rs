@@ -5,8 +5,11 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use raftarium::script::parse_line;
+use raftarium::script::line_error::LineError;
 use raftarium::script::session::{LineResult, Session};
+use raftarium::script::statements::STATEMENTS;
+use raftarium::script::{Script, parse_line};
+use raftarium::store::USAGES;
 use raftarium::words::language::{Language, english_phrases};
 use regex::Regex;
 
@@ -35,7 +38,6 @@ const ERRORS: &[(&str, &str)] = &[
     ("c1:", "expected_command"),
     ("run", "expected duration_until"),
     ("step x", "expected_found_usage number_range"),
-    ("set loss=x", "setting_takes"),
     ("partition", "expected group_servers"),
     ("partition S1 | S1", "named_twice"),
     ("partition S1 |", "next_group_empty"),
@@ -112,6 +114,50 @@ fn each_language_translates_every_part_of_real_errors() {
         }
     }
     assert!(untranslated.is_empty(), "{}", untranslated.join("\n"));
+}
+
+fn read_chinese() -> Language {
+    Language::translation(include_str!("../../lessons/languages/zh/phrases.txt")).unwrap()
+}
+
+/// Describes the first mistake of a script; `None` if it has none.
+fn describe_mistake(language: &Language, script: &str) -> Option<String> {
+    let (error, line) = Script::parse(script).err()?.errors.remove(0);
+    Some(LineError::in_script(&error, &line).describe_in(language, &line))
+}
+
+#[test]
+fn a_mistake_without_a_translated_message_is_described_by_its_cause() {
+    let chinese = read_chinese();
+    for (script, expected) in [
+        ("set prevote=7", "`7` 不是 `prevote` 的有效值。可用的值：on, off。"),
+        ("load c2 keys=1 keys=2", "`keys=2` 与这一行前面的内容重复。"),
+        ("kill S1\nseed 2", "`seed 2` 必须写在模拟中发生任何事之前。"),
+        ("help", "`help` 不是脚本语句，在这里不能用。"),
+        ("seed", "这一行不完整。写法是 `seed 42`"),
+        ("cut c1 - c2", "这里不能写 `c2`。写法是 `cut S1 -> S2`"),
+    ] {
+        assert_eq!(describe_mistake(&chinese, script).as_deref(), Some(expected));
+    }
+}
+
+#[test]
+fn no_damaged_example_is_explained_in_english() {
+    let chinese = read_chinese();
+    let code = Regex::new("`[^`]*`").unwrap();
+    let english = Regex::new(r"\b(expected|found|unknown|such|is|has|the|must|cannot|needs)\b").unwrap();
+    let examples = STATEMENTS.iter().map(|it| it.examples).chain(USAGES.iter().map(|it| it.examples));
+    let mut descriptions = BTreeSet::new();
+    for example in examples.flatten() {
+        for (end, _) in format!("{example} ").match_indices([' ', '=']) {
+            for wrong in ["", " ?", "=?", " c9"] {
+                descriptions.extend(describe_mistake(&chinese, &format!("{}{wrong}", &example[..end])));
+            }
+        }
+    }
+    assert!(descriptions.len() > 200, "{descriptions:#?}");
+    descriptions.retain(|text| text.is_ascii() || english.is_match(&code.replace_all(text, "")));
+    assert!(descriptions.is_empty(), "{descriptions:#?}");
 }
 
 /// Returns the code in a file or folder, without comments and tests.

@@ -40,6 +40,7 @@ mod known;
 pub mod complete;
 pub mod decode;
 pub mod help;
+mod mistake;
 #[doc(hidden)] // internal
 pub mod paste;
 pub mod usage;

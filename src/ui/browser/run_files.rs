@@ -19,7 +19,10 @@ pub(crate) fn choose_and_open(send: Callback<Msg>) {
     spawn_local(async move {
         match picker::open().await {
             Ok(file) => file.into_iter().for_each(|file| import(file, send.clone())),
-            Err(why) => send.emit(Msg::Runs(RunsMsg::Opened { name: "The file".into(), text: Err(why) })),
+            Err(why) => send.emit(Msg::Runs(RunsMsg::Opened {
+                name: phrase!("open.the_file").to_string(),
+                text: Err(why),
+            })),
         }
     });
 }
@@ -29,7 +32,7 @@ pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
     let (name, text) = (files::file_name(&format!("{}.raft", model.runs.name)), saved_run::write(model));
     spawn_local(async move {
         let message = match picker::save(&name, text).await {
-            Ok(true) => format!("{name} is saved."),
+            Ok(true) => phrase!("open.file_saved", name = &*name).to_string(),
             Ok(false) => String::new(),
             Err(why) => phrase!("storage.failed", why = why.to_string()).to_string(),
         };

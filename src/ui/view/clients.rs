@@ -18,6 +18,7 @@ use crate::ui::state::model::operation_log::{self, OperationEvent, SharedOperati
 use crate::ui::state::model::reads::Comparison;
 use crate::ui::state::tools::runs::RunsMsg;
 use crate::ui::view::reads::ReadComparison;
+use crate::words::language::phrase;
 
 /// Maximum number of finished operations listed per client.
 const MAX_LISTED_OPERATIONS: usize = 20;
@@ -56,21 +57,20 @@ pub fn Clients(props: &Props) -> Html {
     let idle = cluster.clients.is_empty();
     html! {
         <div class="panel">
-            <p>{ if idle { "No requests yet. A client appears here when it sends its first one." } else { "" } }</p>
+            <p>{ if idle { phrase!("clients.none").text() } else { "" } }</p>
             <div>{ for cluster.clients.values().map(client) }</div>
-            <p><button class="btn" onclick={ask}>{ format!("Another client: c{another}") }</button>{ " " }
-            <button class="btn" disabled={idle} title="All calls so far as JSON, to check with raftarium linearize" onclick={export}>{ "Save the history" }</button></p>
+            <p><button class="btn" onclick={ask}>{ phrase!("clients.another", another = another).to_string() }</button>{ " " }
+            <button class="btn" disabled={idle} title={phrase!("clients.export.hint").text()} onclick={export}>{ phrase!("clients.export").text() }</button></p>
             <ReadComparison comparison={props.comparison.clone()} moment={props.moment.clone()} send={props.send.clone()} />
         </div>
     }
 }
 
 fn client_status(client: &Client) -> String {
-    let waiting = match client.waiting.len() {
-        0 => String::new(),
-        waiting => format!(", {waiting} more queued"),
-    };
-    format!("thinks {} is the leader{waiting}", client.believes)
+    match client.waiting.len() {
+        0 => phrase!("clients.believes", s = client.believes).to_string(),
+        n => phrase!("clients.believes.queued", s = client.believes, n = n).to_string(),
+    }
 }
 
 /// Renders the keys that a client watches and its latest watch events, oldest first.
@@ -78,19 +78,22 @@ fn watch_summary(client: &Client) -> Html {
     let watched: Vec<String> = client.watches.iter().map(|watch| watch.watched.to_string()).collect();
     let before = client.heard.len().saturating_sub(MAX_LISTED_WATCH_EVENTS);
     let watch_event = client.heard.from(before).map(|watch_event| match &**watch_event {
-        WatchEvent::Change(text) => format!("{text} (revision {})", text.revision),
-        WatchEvent::Missed { upto } => format!("missed compacted changes up to revision {upto}"),
+        WatchEvent::Change(text) => {
+            phrase!("clients.change", change = text.to_string(), n = text.revision).to_string()
+        }
+        WatchEvent::Missed { upto } => phrase!("clients.missed", n = *upto).to_string(),
     });
     let text = (before > 0)
-        .then(|| format!("{before} more"))
+        .then(|| phrase!("clients.more", before = before).to_string())
         .into_iter()
         .chain(watch_event)
         .collect::<Vec<_>>()
         .join(", ");
-    let text = if text.is_empty() { "nothing yet".into() } else { text };
+    let text = if text.is_empty() { phrase!("clients.nothing_yet").to_string() } else { text };
+    let keys = if watched.is_empty() { phrase!("clients.no_watch").to_string() } else { watched.join(", ") };
     html! {
         if !watched.is_empty() || !client.heard.is_empty() {
-            <p class="fate">{ format!("Watches {}. Received: {text}.", if watched.is_empty() { "nothing any more".into() } else { watched.join(", ") }) }</p>
+            <p class="fate">{ phrase!("clients.watches", keys = keys, text = text).to_string() }</p>
         }
     }
 }
@@ -103,8 +106,11 @@ fn operations(cluster: &Cluster, client: &Client) -> Html {
         let (answer, more) = answer::describe_call(call, None);
         let found = RealOutcome::of(cluster, client.id, call);
         let alarm = found.as_ref().is_some_and(|outcome| outcome.is_alarm);
-        let again =
-            if call.attempts > 1 { format!(" · asked {} times", call.attempts) } else { String::new() };
+        let again = if call.attempts > 1 {
+            format!(" · {}", phrase!("clients.attempts", n = call.attempts))
+        } else {
+            String::new()
+        };
         html! {
             <li key={call.sequence.to_string()}>
                 <div><b>{ call.operation.to_string() }</b><b class="answered">{ answer }</b></div>
@@ -126,20 +132,26 @@ pub fn inspector_view(
 ) -> Html {
     let trails = trails.0.borrow();
     let timeout = client.deadline.map_or("–".into(), |deadline| clock::seconds(deadline.at));
-    let open_call = client.open.as_ref().map_or("none".into(), |call| call.operation.to_string());
+    let open_call = client
+        .open
+        .as_ref()
+        .map_or(phrase!("clients.no_call").to_string(), |call| call.operation.to_string());
     let tries = client.open.as_ref().map_or("–".into(), |call| match call.attempts {
-        1 => format!("{}, once", call.asked),
-        n => format!("{}, attempt {n}", call.asked),
+        1 => phrase!("clients.once", s = call.asked).to_string(),
+        n => phrase!("clients.attempt", s = call.asked, n = n).to_string(),
     });
     let unknown = client.closed.iter().filter(|call| call.is_unknown()).count();
     let fields = [
-        ("open call", open_call),
-        ("asks", tries),
-        ("session", describe_session(client, moment)),
-        ("ended", format!("{}, {unknown} unknown", client.closed.len())),
-        ("presumed leader", client.believes.to_string()),
-        ("times out at", timeout),
-        ("queued", client.waiting.len().to_string()),
+        (phrase!("clients.open_call").text(), open_call),
+        (phrase!("clients.asked").text(), tries),
+        (phrase!("clients.session").text(), describe_session(client, moment)),
+        (
+            phrase!("clients.ended").text(),
+            phrase!("clients.unknown", all = client.closed.len(), n = unknown).to_string(),
+        ),
+        (phrase!("clients.leader").text(), client.believes.to_string()),
+        (phrase!("clients.deadline").text(), timeout),
+        (phrase!("clients.queued").text(), client.waiting.len().to_string()),
     ];
     let field =
         |(name, value): (&'static str, String)| html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> };
@@ -152,19 +164,19 @@ pub fn inspector_view(
     html! {
         <>
             <div class="inspector">
-                <h2>{ id.to_string() }{ " " }<span>{ "client" }</span></h2>
+                <h2>{ id.to_string() }{ " " }<span>{ phrase!("clients.client").text() }</span></h2>
                 <dl class="fields">{ for fields.into_iter().map(field) }</dl>
-                <h3><span>{ "Steps of its latest operation" }</span></h3>
+                <h3><span>{ phrase!("clients.steps").text() }</span></h3>
                 <ol class="trail">{ for steps.iter().map(|step| step_row(step, send)) }</ol>
                 { watch_summary(client) }
-                <h3><span>{ "Operations and their outcomes" }</span></h3>
+                <h3><span>{ phrase!("clients.operations").text() }</span></h3>
                 { operations(&moment.cluster, client) }
             </div>
             <div class="actions">
                 { button("SET x", format!("{id}: SET x {}", client.closed.len() + client.waiting.len() + 1)) }
                 { button("GET x", format!("{id}: GET x")) }
                 { button("INCR n", format!("{id}: INCR n")) }
-                { if client.deadline.is_some() { button("Stop waiting", format!("timeout {id}")) } else { html! {} } }
+                { if client.deadline.is_some() { button(phrase!("clients.stop").text(), format!("timeout {id}")) } else { html! {} } }
             </div>
         </>
     }
@@ -174,10 +186,12 @@ pub fn inspector_view(
 fn describe_session(client: &Client, moment: &Moment) -> String {
     let cluster = &moment.cluster;
     let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));
-    let Some(host) = leader.and_then(|machine| machine.host.as_ref()) else { return "no leader".into() };
+    let Some(host) = leader.and_then(|machine| machine.host.as_ref()) else {
+        return phrase!("clients.no_leader").to_string();
+    };
     match host.store.sessions().any(|(id, _)| id == client.id.0) {
-        true => format!("known to {}", host.server.id),
-        false => format!("not known to {} yet", host.server.id),
+        true => phrase!("clients.known", s = host.server.id).to_string(),
+        false => phrase!("clients.not_known", s = host.server.id).to_string(),
     }
 }
 
@@ -185,11 +199,15 @@ fn step_row(step: &operation_log::Step, send: &Callback<Msg>) -> Html {
     let at = step.at;
     let go = send.reform(move |_: MouseEvent| Msg::Seek(at));
     let what = match &step.what {
-        OperationEvent::Asked { server, attempt: 1 } => format!("asks {server}"),
-        OperationEvent::Asked { server, attempt } => format!("asks {server}, attempt {attempt}"),
+        OperationEvent::Asked { server, attempt: 1 } => phrase!("clients.asks", s = *server).to_string(),
+        OperationEvent::Asked { server, attempt } => {
+            phrase!("clients.asks.again", s = *server, n = *attempt).to_string()
+        }
         OperationEvent::Told { by, answer } => format!("{by}: {}", crate::words::answer(answer)),
-        OperationEvent::Served { by, behind: 0 } => format!("{by} sends its answer"),
-        OperationEvent::Served { by, behind } => format!("{by} sends its answer, {behind} revisions behind"),
+        OperationEvent::Served { by, behind: 0 } => phrase!("clients.served", s = *by).to_string(),
+        OperationEvent::Served { by, behind } => {
+            phrase!("clients.served.stale", s = *by, n = *behind).to_string()
+        }
     };
     html! { <li key={format!("{:?}", step)}><button class="try" onclick={go}>{ clock::seconds(at) }</button>{ " " }{ what }</li> }
 }

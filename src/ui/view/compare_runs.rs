@@ -162,7 +162,7 @@ fn table(beside: &RunComparison) -> Html {
     };
     html! {
         <table>
-            <thead><tr><td>{ format!("up to {}", clock::seconds(beside.until)) }</td><th scope="col">{ left }</th><th scope="col">{ right }</th></tr></thead>
+            <thead><tr><td>{ phrase!("compare.until", time = clock::seconds(beside.until)).to_string() }</td><th scope="col">{ left }</th><th scope="col">{ right }</th></tr></thead>
             <tbody>{ for beside.comparison.table().into_iter().map(row) }</tbody>
         </table>
     }

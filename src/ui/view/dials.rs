@@ -17,6 +17,7 @@ use crate::ui::state::run::presets::{self, PRESETS};
 use crate::ui::view::dials::choices::{CHOICES, SettingSelect};
 use crate::ui::view::dials::concerns::Concerns;
 use crate::ui::view::dials::slider::{SLIDERS, Slider};
+use crate::words::language::{phrase, translate};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -45,12 +46,12 @@ pub(crate) fn draw_panel(moment: &Moment, wanted: &[Setting], send: &Callback<Ms
         <div class="panel">
             if are_lists_first { { lists() } }
             <fieldset class="presets">
-                <legend>{ "Presets" }</legend>
+                <legend>{ phrase!("dials.presets").text() }</legend>
                 { for PRESETS.iter().map(|preset| preset_button(settings, preset, send)) }
             </fieldset>
             <div class="dials">{ for SLIDERS.iter().map(slider) }</div>
             if !are_lists_first { { lists() } }
-            <p>{ "Changes apply from now on, to every link. To change one link, unfold “Every link and machine”. Type help settings for the full list." }</p>
+            <p>{ phrase!("dials.help").text() }</p>
             <Concerns moment={moment.clone()} />
         </div>
     }
@@ -61,8 +62,8 @@ fn preset_button(settings: &[Setting], preset: &'static presets::Preset, send: &
     let chosen = set.iter().all(|setting| settings.contains(setting));
     let press = send.reform(move |_: MouseEvent| Msg::Say(Statement::Set(set.clone())));
     html! {
-        <button key={preset.name} class={classes!("btn", chosen.then_some("primary"))} aria-pressed={chosen.to_string()} title={preset.text} onclick={press}>
-            { preset.name }
+        <button key={preset.name} class={classes!("btn", chosen.then_some("primary"))} aria-pressed={chosen.to_string()} title={preset.describe()} onclick={press}>
+            { translate(preset.name) }
         </button>
     }
 }
@@ -71,10 +72,16 @@ fn info(name: &str) -> &'static SettingInfo {
     SettingInfo::named(name).expect("every dial names an existing setting")
 }
 
+/// Returns a setting's name in the current language, and after it the name to type if that is another.
+fn name_setting(info: &'static SettingInfo) -> String {
+    let name = SettingInfo::translate_name(info.name);
+    if name == info.name { name.into() } else { format!("{name} ({})", info.name) }
+}
+
 /// Draws a setting's summary and default. The default takes up space even while hidden, so that nothing shifts.
 fn help_text(info: &SettingInfo, now: &str) -> Html {
     let unsaid = (now == info.default).then_some("unsaid");
-    html! { <small>{ info.summary }<b class={classes!(unsaid)}>{ format!(" Usually {}.", info.default) }</b></small> }
+    html! { <small>{ info.describe() }<b class={classes!(unsaid)}>{ format!(" {}", phrase!("dials.usually", value = info.default)) }</b></small> }
 }
 
 /// Picks the setting with this name from [`all`] of them.

@@ -22,7 +22,7 @@ use crate::ui::state::tools::find::event_list::{
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::typed_text::TypedText;
 use crate::words::Weight;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, TableText, phrase};
 use crate::words::rule_order;
 
 #[derive(Properties)]
@@ -54,9 +54,9 @@ pub fn Events(props: &Props) -> Html {
             { filters(props) }
             <p class="found" role="status">{ describe_count(*found, *within, *farther) }</p>
             <div class="event-scroll" ref={scroll}>
-                <button class="btn small" disabled={*before == 0} onclick={browse(EventListMsg::Earlier)}>{ format!("{before} earlier") }</button>
+                <button class="btn small" disabled={*before == 0} onclick={browse(EventListMsg::Earlier)}>{ phrase!("events.earlier", n = *before).to_string() }</button>
                 <ol class="event-list">{ for rows.iter().map(|row| event_row(row, &props.send)) }</ol>
-                <button class="btn small" disabled={after == 0} onclick={browse(EventListMsg::Later)}>{ format!("{after} later") }</button>
+                <button class="btn small" disabled={after == 0} onclick={browse(EventListMsg::Later)}>{ phrase!("events.later", n = after).to_string() }</button>
             </div>
             <NoteForm send={props.send.clone()} />
         </div>
@@ -93,27 +93,22 @@ fn use_scroll_to_current(here: Option<EventId>, ends: [Option<EventId>; 2]) -> N
 /// Describes the number of matches and, for a long run, the time range searched so far.
 fn describe_count(found: usize, within: (Option<Time>, Option<Time>), farther: ScanStatus) -> String {
     let found = match found {
-        0 if farther != ScanStatus::Enough => "None yet".into(),
-        0 => "No matching events".into(),
-        1 => "1 event".into(),
-        n => format!("{n} events"),
+        0 if farther != ScanStatus::Enough => phrase!("events.none_yet"),
+        0 => phrase!("events.none"),
+        n => phrase!("events.count", n = n),
     };
-    let within = match within {
-        (None, None) => String::new(),
-        (Some(from), None) => format!(" since {}", clock::seconds_with_one_decimal(from)),
-        (None, Some(to)) => format!(" up to {}", clock::seconds_with_one_decimal(to)),
-        (Some(from), Some(to)) => format!(
-            " from {} to {}",
-            clock::seconds_with_one_decimal(from),
-            clock::seconds_with_one_decimal(to)
-        ),
+    let time = clock::seconds_with_one_decimal;
+    let found = match within {
+        (None, None) => found,
+        (Some(from), None) => phrase!("events.since", found = found, from = time(from)),
+        (None, Some(to)) => phrase!("events.until", found = found, to = time(to)),
+        (Some(from), Some(to)) => phrase!("events.between", found = found, from = time(from), to = time(to)),
     };
-    let farther = match farther {
-        ScanStatus::Enough => "",
-        ScanStatus::Looks => "; still searching",
-        ScanStatus::Waits => "; pause to search further",
-    };
-    format!("{found}{within}{farther}")
+    match farther {
+        ScanStatus::Enough => found.to_string(),
+        ScanStatus::Looks => phrase!("events.searches", found = found).to_string(),
+        ScanStatus::Waits => phrase!("events.waits", found = found).to_string(),
+    }
 }
 
 fn event_row(row: &ListedRow, send: &Callback<Msg>) -> Html {
@@ -159,7 +154,7 @@ fn filters(props: &Props) -> Html {
             Msg::List(EventListMsg::Filter(Filter { text, ..filter.clone() }))
         })
     };
-    let servers = props.moment.cluster.machines.keys().map(|id| id.to_string()).collect::<Vec<_>>();
+    let servers = list_options(props.moment.cluster.machines.keys());
     let term = {
         let filter = filter.clone();
         props.send.reform(move |event: InputEvent| {
@@ -167,27 +162,42 @@ fn filters(props: &Props) -> Html {
             Msg::List(EventListMsg::Filter(Filter { term, ..filter.clone() }))
         })
     };
-    let kinds = Kind::ALL.map(|(_, name)| name.to_string());
-    let rules = rule_order::list_all().map(|rule| rule.id().to_string()).collect::<Vec<_>>();
+    let kinds = Kind::ALL.map(|(kind, name)| (name.to_string(), label_kind(kind).to_string()));
+    let label_rule = |rule: Rule| (rule.id().to_string(), TableText::RuleName(rule).text().to_string());
+    let rules = Vec::from_iter(rule_order::list_all().map(label_rule));
     let kind = filter
         .kind
         .and_then(|kind| Kind::ALL.iter().find(|(other, _)| *other == kind))
         .map(|(_, name)| name.to_string());
     html! {
-        <div class="filters" role="search" aria-label="Events">
-            <input type="search" aria-label="Words in an event" placeholder="Search what happened" value={filter.text.clone()} oninput={search} autocomplete="off" spellcheck="false" />
-            { select("Kind", "all kinds", &kinds, kind, on_filter_change(props, |filter, value| {
+        <div class="filters" role="search" aria-label={phrase!("rail.events").text()}>
+            <input type="search" aria-label={phrase!("events.words").text()} placeholder={phrase!("events.words.hint").text()} value={filter.text.clone()} oninput={search} autocomplete="off" spellcheck="false" />
+            { select(phrase!("events.kind").text(), phrase!("events.kind.all").text(), &kinds, kind, on_filter_change(props, |filter, value| {
                 filter.kind = Kind::ALL.iter().find(|(_, name)| *name == value).map(|(kind, _)| *kind);
             })) }
-            { select("Server", "all servers", &servers, filter.server.map(|id| id.to_string()), on_filter_change(props, |filter, value| {
+            { select(phrase!("events.server").text(), phrase!("events.server.all").text(), &servers, filter.server.map(|id| id.to_string()), on_filter_change(props, |filter, value| {
                 filter.server = value.strip_prefix('S').and_then(|id| id.parse().ok()).map(ServerId);
             })) }
-            <input type="number" aria-label="Term" placeholder="all terms" min="0" class={classes!(filter.term.is_some().then_some("set"))}
+            <input type="number" aria-label={phrase!("events.term").text()} placeholder={phrase!("events.term.all").text()} min="0" class={classes!(filter.term.is_some().then_some("set"))}
                 value={filter.term.map(|term| term.to_string())} oninput={term} />
-            { select("Rule", "all rules", &rules, filter.rule.map(|rule| rule.id().to_string()), on_filter_change(props, |filter, value| {
+            { select(phrase!("events.rule").text(), phrase!("events.rule.all").text(), &rules, filter.rule.map(|rule| rule.id().to_string()), on_filter_change(props, |filter, value| {
                 filter.rule = Rule::named(value);
             })) }
         </div>
+    }
+}
+
+fn label_kind(kind: Kind) -> Phrase {
+    match kind {
+        Kind::TurningPoints => phrase!("events.kind.turning"),
+        Kind::Elections => phrase!("events.kind.elections"),
+        Kind::Replication => phrase!("events.kind.replication"),
+        Kind::Clients => phrase!("events.kind.clients"),
+        Kind::Faults => phrase!("events.kind.faults"),
+        Kind::Disks => phrase!("events.kind.disks"),
+        Kind::Membership => phrase!("events.kind.membership"),
+        Kind::ByHand => phrase!("events.kind.by_hand"),
+        Kind::Notes => phrase!("events.kind.notes"),
     }
 }
 
@@ -195,11 +205,11 @@ fn filters(props: &Props) -> Html {
 fn select(
     name: &'static str,
     any_label: &'static str,
-    choices: &[String],
+    choices: &[(String, String)],
     now: Option<String>,
     on_choose: Callback<String>,
 ) -> Html {
-    let mut options = list_options(choices);
+    let mut options = choices.to_vec();
     options.insert(0, (String::new(), any_label.into()));
     let class = classes!(now.is_some().then_some("set"));
     html! { <DropDown label={name} {class} {options} value={now.unwrap_or_default()} {on_choose} /> }

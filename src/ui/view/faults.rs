@@ -17,6 +17,7 @@ use crate::ui::draw::icons;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::faults::link::LinkEditor;
 use crate::words;
+use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -32,8 +33,8 @@ pub fn Faults(props: &Props) -> Html {
     let heal = props.send.reform(|_: MouseEvent| Msg::Say(Statement::Heal(None)));
     html! {
         <div class="panel faults">
-            <h3>{ "Who hears whom" }</h3>
-            <p>{ "A row sends, a column hears. Press a cell to cut that direction, and again to heal it." }</p>
+            <h3>{ phrase!("links.matrix").text() }</h3>
+            <p>{ phrase!("links.matrix.help").text() }</p>
             <table class="matrix">
                 <thead>
                     <tr>{ for once(html! { <td key="corner"></td> }).chain(ids.iter().map(column)) }</tr>
@@ -41,12 +42,12 @@ pub fn Faults(props: &Props) -> Html {
                 <tbody>{ for ids.iter().map(|from| matrix_row(props, cluster, *from, &ids)) }</tbody>
             </table>
             <p class="row">
-                <button class="btn" onclick={heal}>{ "Heal everything" }</button>
-                <button class="btn" onclick={props.send.reform(|_| Msg::Part(true))}>{ "Split into several groups" }</button>
+                <button class="btn" onclick={heal}>{ phrase!("message.heal_everything").text() }</button>
+                <button class="btn" onclick={props.send.reform(|_| Msg::Part(true))}>{ phrase!("links.split").text() }</button>
             </p>
-            <h3>{ "One link" }</h3>
+            <h3>{ phrase!("links.one").text() }</h3>
             <LinkEditor moment={props.moment.clone()} send={props.send.clone()} />
-            <h3>{ "Machines" }</h3>
+            <h3>{ phrase!("links.machines").text() }</h3>
             <div>{ for cluster.machines.iter().map(|(id, machine)| machine::row(*id, words::role_in(cluster, *id), machine, &props.send)) }</div>
         </div>
     }
@@ -73,16 +74,20 @@ fn matrix_cell(props: &Props, cluster: &Cluster, from: ServerId, to: ServerId) -
     let cut = cluster.network.is_cut(from.into(), to.into());
     let ends = Ends { from: from.into(), to: to.into(), both: false };
     let statement = if cut { Statement::Heal(Some(ends)) } else { Statement::Cut(ends) };
-    let (mark, word) = if cut { (icons::cut(), "cut") } else { (icons::arrow(), "works") };
+    let (mark, word) = if cut {
+        (icons::cut(), phrase!("links.is_cut").text())
+    } else {
+        (icons::arrow(), phrase!("menu.works").text())
+    };
     let press = props.send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
     let own = cluster
         .network
         .link_settings(from.into(), to.into())
         .is_some_and(|own| *own != cluster.settings.link);
-    let word = if own { format!("{word}, with settings of its own") } else { word.to_string() };
+    let word = if own { phrase!("links.has_own", word = word).to_string() } else { word.to_string() };
     html! {
         <td {key}>
-            <button class={classes!(own.then_some("own"))} aria-pressed={cut.to_string()} aria-label={format!("{from} to {to}, {word}")} title={format!("{from} → {to}, {word}")} onclick={press}>
+            <button class={classes!(own.then_some("own"))} aria-pressed={cut.to_string()} aria-label={phrase!("links.cell", from = from, to = to, word = &word).to_string()} title={format!("{from} → {to}, {word}")} onclick={press}>
                 { mark }
             </button>
         </td>

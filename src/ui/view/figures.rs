@@ -11,6 +11,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::picture::chart::{self, Chart, HEIGHT, WIDTH};
 use crate::ui::state::tools::screen::Dialog;
+use crate::words::language::phrase;
 use crate::words::span;
 
 const MAX_TABLE_ROWS: usize = 24;
@@ -34,9 +35,9 @@ pub fn Figures(props: &Props) -> Html {
     html! {
         <div class="panel figures">
             <div class="figure-deeds">
-                <button class="btn" title="All measurements as comma-separated values" onclick={send(Msg::SaveFigures)}>{ "Save CSV" }</button>
-                <button class="btn" onclick={send(Msg::Show(Dialog::Picture))}>{ "Save picture…" }</button>
-                <button class="btn" aria-expanded={table_is_open.to_string()} onclick={toggle}>{ "Table" }</button>
+                <button class="btn" title={phrase!("chart.csv.hint").text()} onclick={send(Msg::SaveFigures)}>{ phrase!("chart.csv").text() }</button>
+                <button class="btn" onclick={send(Msg::Show(Dialog::Picture))}>{ phrase!("chart.picture").text() }</button>
+                <button class="btn" aria-expanded={table_is_open.to_string()} onclick={toggle}>{ phrase!("chart.table").text() }</button>
             </div>
             { if *table_is_open { table(&figures.coarser(MAX_TABLE_ROWS)) } else { charts(figures) } }
         </div>
@@ -47,7 +48,7 @@ fn charts(figures: &Measured) -> Html {
     html! {
         <div key="charts">
             { for chart::all(figures).iter().map(chart_figure) }
-            <p class="axis"><span>{ clock::seconds(Time(0)) }</span><span>{ format!("{} per point", span(figures.width())) }</span><span>{ clock::seconds(figures.until()) }</span></p>
+            <p class="axis"><span>{ clock::seconds(Time(0)) }</span><span>{ phrase!("chart.per_point", span = span(figures.width())).to_string() }</span><span>{ clock::seconds(figures.until()) }</span></p>
             <p>{ chart::describe_outages(figures.outages()) }</p>
         </div>
     }
@@ -72,10 +73,14 @@ fn chart_figure(chart: &Chart) -> Html {
 
 /// Renders the measurements as a table. The panel is only wide enough for three columns.
 fn table(figures: &Measured) -> Html {
-    const COLUMN_TITLES: [&str; 3] = ["From", "Commands", "Elections and messages"];
+    let titles = [
+        phrase!("chart.table.from").text(),
+        phrase!("chart.table.commands").text(),
+        phrase!("chart.table.others").text(),
+    ];
     html! {
         <table class="figure-table" key="table">
-            <thead><tr>{ for COLUMN_TITLES.iter().map(|head| html! { <th key={*head} scope="col">{ *head }</th> }) }</tr></thead>
+            <thead><tr>{ for titles.iter().map(|head| html! { <th key={*head} scope="col">{ *head }</th> }) }</tr></thead>
             <tbody>{ for figures.buckets().map(|(from, bucket)| row(from, bucket)) }</tbody>
         </table>
     }
@@ -85,15 +90,21 @@ fn row(from: Time, bucket: &Bucket) -> Html {
     let latency = |percent| bucket.latency.percentile(percent).map(|micros| span(Micros(micros)));
     let latencies = [50, 99].map(|percent| latency(percent).map(|latency| format!("p{percent} {latency}")));
     let elections = match bucket.elections {
-        0 => "no election".into(),
-        begun => format!("{begun} started, {} won", bucket.won),
+        0 => phrase!("chart.table.no_election").to_string(),
+        begun => phrase!("chart.table.elections", n = begun, won = bucket.won).to_string(),
     };
+    let others = [
+        elections,
+        phrase!("count.messages", n = bucket.messages).to_string(),
+        phrase!("count.bytes", n = bucket.bytes).to_string(),
+        phrase!("chart.table.available", share = chart::format_availability(bucket)).to_string(),
+    ];
     let lines = |lines: &[String]| lines.iter().map(|line| html! { <div>{ line }</div> }).collect::<Html>();
     html! {
         <tr key={from.0.to_string()}>
-            <th scope="row">{ lines(&[clock::seconds(from), format!("term {}", bucket.term)]) }</th>
+            <th scope="row">{ lines(&[clock::seconds(from), phrase!("label.term", term = bucket.term).to_string()]) }</th>
             <td>{ lines(&[bucket.commands.to_string()]) }{ lines(&latencies.into_iter().flatten().collect::<Vec<_>>()) }</td>
-            <td>{ lines(&[elections, format!("{} messages", bucket.messages), format!("{} bytes", bucket.bytes), format!("{} available", chart::format_availability(bucket))]) }</td>
+            <td>{ lines(&others) }</td>
         </tr>
     }
 }

@@ -7,14 +7,15 @@ use crate::ui::base::moment::Moment;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reads::{Comparison, ReadResult};
 use crate::words;
+use crate::words::language::phrase;
 
 /// Explains whether this kind of read can be stale.
 fn describe_staleness(way: Reads) -> &'static str {
     match way {
-        Reads::Log => "Never stale: it goes through the log, like a write.",
-        Reads::Index => "Never stale: a majority confirms the leader first.",
-        Reads::Lease => "Never stale, as long as all clocks stay within clock-drift.",
-        Reads::Local => "Misses whatever this server has not applied yet.",
+        Reads::Log => phrase!("reads.log.risk").text(),
+        Reads::Index => phrase!("reads.index.risk").text(),
+        Reads::Lease => phrase!("reads.lease.risk").text(),
+        Reads::Local => phrase!("reads.local.risk").text(),
     }
 }
 
@@ -39,20 +40,19 @@ pub fn ReadComparison(props: &Props) -> Html {
     });
     let comparison = &props.comparison;
     let past = comparison.at != props.moment.cluster.now;
+    let time = words::format_rounded_time(comparison.at);
     let when = match comparison.tried.is_empty() {
-        true => "Each read runs in a copy of the cluster, so your run is not affected.".to_string(),
-        false => {
-            let so = if past { "; press Compare to ask again" } else { "" };
-            format!("Asked at {}, in copies of the cluster{so}.", words::format_rounded_time(comparison.at))
-        }
+        true => phrase!("reads.help").to_string(),
+        false if past => phrase!("reads.asked.past", time = time).to_string(),
+        false => phrase!("reads.asked", time = time).to_string(),
     };
     html! {
         <section class="reads">
-            <h3>{ "The same GET in four ways" }</h3>
+            <h3>{ phrase!("reads.title").text() }</h3>
             <form onsubmit={compare}>
                 <label for="read-key">{ "GET" }</label>
                 <input id="read-key" type="text" value={comparison.key.clone()} oninput={typed} autocomplete="off" spellcheck="false" />
-                <button class="btn">{ "Compare" }</button>
+                <button class="btn">{ phrase!("reads.compare").text() }</button>
             </form>
             <p>{ when }</p>
             <ul>{ for comparison.tried.iter().map(result_view) }</ul>
@@ -62,21 +62,20 @@ pub fn ReadComparison(props: &Props) -> Html {
 
 fn result_view(tried: &ReadResult) -> Html {
     let way = match tried.way {
-        Reads::Log => "through the log",
+        Reads::Log => phrase!("reads.log").text(),
         Reads::Index => "ReadIndex",
-        Reads::Lease => "lease",
-        Reads::Local => "local",
+        Reads::Lease => phrase!("reads.lease").text(),
+        Reads::Local => phrase!("reads.local").text(),
     };
-    let answer = tried.answer.clone().unwrap_or_else(|| "no answer".into());
+    let answer = tried.answer.clone().unwrap_or_else(|| phrase!("reads.no_answer").to_string());
     let stale = match tried.behind {
         0 => String::new(),
-        1 => "Stale: 1 revision behind. ".into(),
-        behind => format!("Stale: {behind} revisions behind. "),
+        behind => format!("{} ", phrase!("reads.stale", n = behind)),
     };
     html! {
         <li key={way}>
             <div><b>{ way }</b><b>{ answer }</b></div>
-            <div><small>{ format!("asks {}", tried.asked) }</small><small>{ format!("{} messages · {}", tried.messages, words::span(tried.took)) }</small></div>
+            <div><small>{ phrase!("clients.asks", s = tried.asked).to_string() }</small><small>{ format!("{} · {}", phrase!("count.messages", n = tried.messages), words::span(tried.took)) }</small></div>
             <p><b>{ stale }</b>{ tried.failure.as_deref().unwrap_or(describe_staleness(tried.way)) }</p>
         </li>
     }

@@ -15,16 +15,18 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::tools::find::search::{SearchMsg, SearchState};
 use crate::words;
-use crate::words::language::name_rule;
+use crate::words::language::{TableText, name_rule, phrase, translate};
 use crate::words::rule_order::{self, TAUGHT_RULES};
 
-/// The title and first rule of each group.
-const GROUPS: [(&str, Rule); 4] = [
-    ("Terms and voting", Rule::AdoptHigherTerm),
-    ("Replication and commitment", Rule::LeaderAppendOnly),
-    ("Membership", Rule::NewestConfiguration),
-    ("Snapshots, reads, clients, transfer", Rule::CompactAppliedOnly),
-];
+/// Returns the title and first rule of each group.
+fn list_groups() -> [(&'static str, Rule); 4] {
+    [
+        (phrase!("rules.voting").text(), Rule::AdoptHigherTerm),
+        (phrase!("rules.replication").text(), Rule::LeaderAppendOnly),
+        (phrase!("rules.membership").text(), Rule::NewestConfiguration),
+        (phrase!("rules.others").text(), Rule::CompactAppliedOnly),
+    ]
+}
 
 #[derive(Properties)]
 pub struct Props {
@@ -55,8 +57,8 @@ pub fn Rules(props: &Props) -> Html {
             { filter_field(props, shown.len()) }
             <div class="panel rules">
                 { summary(props) }
-                { section(props, "Start with these", &taught) }
-                { for GROUPS.iter().enumerate().map(|(index, (title, _))| group(props, index, title, &others)) }
+                { section(props, phrase!("rules.first").text(), &taught) }
+                { for list_groups().iter().enumerate().map(|(index, (title, _))| group(props, index, title, &others)) }
             </div>
             { finder::view(&props.searching, &props.send) }
         </div>
@@ -71,7 +73,9 @@ fn matches_filter(info: &RuleInfo, filter: &str) -> bool {
         &paper_rules::cite_name(info.rule).unwrap_or_default(),
         &paper_rules::list_variables(info.rule),
         info.text,
+        TableText::Rule(info.rule).text(),
         info.source,
+        &source(info),
         words::rule_citation(info.rule),
         info.shipped,
         &describe_purpose(info),
@@ -88,9 +92,9 @@ fn filter_field(props: &Props, shown: usize) -> Html {
     });
     html! {
         <div class="filter">
-            <input type="search" aria-label="Find a rule" placeholder="vote, §5.4, etcd…" autocomplete="off"
+            <input type="search" aria-label={phrase!("rules.filter").text()} placeholder={phrase!("rules.filter.examples").text()} autocomplete="off"
                 value={props.searching.filter.clone()} {oninput} />
-            <span role="status">{ format!("{shown} of {}", RULES.len()) }</span>
+            <span role="status">{ phrase!("rules.count", n = shown, all = RULES.len()).to_string() }</span>
         </div>
     }
 }
@@ -99,18 +103,18 @@ fn filter_field(props: &Props, shown: usize) -> Html {
 fn summary(props: &Props) -> Html {
     let broken: Vec<Rule> = props.rules.broken().collect();
     if broken.is_empty() {
-        return html! { <p class="off">{ "All rules are on. Switch one off, or search for a run that shows why it is needed." }</p> };
+        return html! { <p class="off">{ phrase!("rules.all_on").text() }</p> };
     }
     let names = broken.iter().copied().map(name_rule).collect::<Vec<_>>().join(", ");
     let mend = props.send.reform(move |_: MouseEvent| Msg::Say(Statement::Mend(broken.clone())));
     html! {
-        <p class="off modified">{ format!("Switched off: {names}. ") }<button class="try" onclick={mend}>{ "Switch all on" }</button></p>
+        <p class="off modified">{ phrase!("rules.off", names = names).to_string() }{ " " }<button class="try" onclick={mend}>{ phrase!("rules.mend").text() }</button></p>
     }
 }
 
 fn group(props: &Props, index: usize, title: &'static str, shown: &[&'static RuleInfo]) -> Html {
-    let first = GROUPS[index].1;
-    let next = GROUPS.get(index + 1).map(|(_, rule)| *rule);
+    let first = list_groups()[index].1;
+    let next = list_groups().get(index + 1).map(|(_, rule)| *rule);
     let belongs = |info: &&RuleInfo| info.rule >= first && next.is_none_or(|next| info.rule < next);
     section(props, title, &Vec::from_iter(shown.iter().copied().filter(belongs)))
 }
@@ -129,7 +133,7 @@ fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
         <li key={info.id} class={classes!((!props.rules.keep(info.rule)).then_some("broken"))}>
             { switch(props, info, id.clone()) }
             <div>
-                <label for={id}><b>{ paper_rules::name_in_list(info.rule) }</b>{ sentence(info.text) }</label>
+                <label for={id}><b>{ paper_rules::name_in_list(info.rule) }</b>{ sentence(TableText::Rule(info.rule).text()) }</label>
                 <small>{ format!("{} · {} · ", source(info), describe_purpose(info)) }<code>{ info.id }</code></small>
                 <small>{ describe_known_bugs(info) }</small>
                 { search_button(props, info.rule) }
@@ -155,35 +159,45 @@ fn search_button(props: &Props, rule: Rule) -> Html {
     }
     let begin = props.send.reform(move |_: MouseEvent| Msg::Search(SearchMsg::Begin(rule)));
     html! {
-        <button class="try" aria-label={format!("Find a run that breaks it: {}", name_rule(rule))} onclick={begin}>{ "Find a run that breaks it" }</button>
+        <button class="try" aria-label={format!("{}: {}", phrase!("rules.find").text(), name_rule(rule))} onclick={begin}>{ phrase!("rules.find").text() }</button>
     }
 }
 
 /// Capitalizes `text` and adds a full stop.
 fn sentence(text: &str) -> String {
     let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| format!("{}{}.", first.to_uppercase(), letters.as_str()))
+    let first = String::from_iter(letters.next()).to_uppercase();
+    phrase!("why.rule.text", rule = first + letters.as_str()).to_string()
 }
 
 /// Returns the rule's source with the abbreviations expanded.
 fn source(info: &RuleInfo) -> String {
-    info.source.replace("F2", "Figure 2").replace("D ", "dissertation §")
+    if info.rule == Rule::LogTime {
+        return phrase!("rules.deterministic").to_string();
+    }
+    let source = translate(info.source).replace("F2", &phrase!("message.figure", n = 2_u32).to_string());
+    source.replace("D ", &format!("{} §", phrase!("rules.dissertation")))
 }
 
 /// Describes what the rule protects, or what goes wrong without it.
 fn describe_purpose(info: &RuleInfo) -> String {
     match (info.breaks, protected_invariant(info.rule)) {
-        (_, Some(invariant)) => format!("protects {}", invariant.name()),
-        (None, _) => "cannot be switched off".into(),
-        (Some("disrupted"), _) => "without it healthy leaders are replaced".into(),
-        (Some("stuck"), _) => "without it nothing gets done".into(),
-        (Some(other), _) => format!("without it {other}"),
+        (_, Some(invariant)) => {
+            phrase!("rules.protects", guarantee = translate(invariant.name())).to_string()
+        }
+        (None, _) => phrase!("rules.fixed").to_string(),
+        (Some("disrupted"), _) => phrase!("rules.disrupted").to_string(),
+        (Some(_), _) => phrase!("rules.stuck").to_string(),
     }
 }
 
 /// Names the real systems that shipped without the rule, if any did.
 fn describe_known_bugs(info: &RuleInfo) -> String {
-    if info.shipped.is_empty() { String::new() } else { format!("Shipped without it: {}", info.shipped) }
+    if info.shipped.is_empty() {
+        String::new()
+    } else {
+        phrase!("rules.shipped", systems = info.shipped).to_string()
+    }
 }
 
 #[cfg(test)]
@@ -205,8 +219,8 @@ mod tests {
         assert!(found("election safety").contains(&"one-vote-a-term"));
         assert_eq!(found("no such thing"), [""; 0]);
         let first_of_all = RULES[0].rule;
-        assert_eq!(GROUPS[0].1, first_of_all);
-        assert!(GROUPS.is_sorted_by_key(|(_, rule)| *rule));
+        assert_eq!(list_groups()[0].1, first_of_all);
+        assert!(list_groups().is_sorted_by_key(|(_, rule)| *rule));
     }
 
     #[test]

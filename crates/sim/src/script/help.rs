@@ -14,7 +14,7 @@ use crate::check::invariants::Invariant;
 use crate::raft::rules::RULES;
 use crate::sim::packet::all_kinds;
 use crate::store::{USAGES, Usage};
-use crate::words::language::{TableText, phrase};
+use crate::words::language::{TableText, phrase, translate};
 use crate::words::rule_order;
 
 /// Help topics other than statements and commands.
@@ -40,16 +40,12 @@ pub fn help(topic: Option<&str>) -> Result<String, String> {
     let statement = StatementInfo::named(topic).filter(|_| topic != "SET").map(statement_help);
     let command = Usage::of(topic.as_bytes()).map(command_help);
     let rule = RULES.iter().find(|info| info.id.eq_ignore_ascii_case(topic)).map(|info| {
-        format!(
-            "{}: {} ({}). Without it: {}.",
-            info.id,
-            info.text,
-            info.source,
-            info.breaks.unwrap_or("not switchable")
-        )
+        let harm = info.breaks.unwrap_or(phrase!("help.rule.fixed").text());
+        phrase!("help.rule", id = info.id, rule = info.rule, source = info.source, harm = harm).to_string()
     });
-    let setting = SettingInfo::named(topic)
-        .map(|info| format!("set {}={}\n  {} ({})", info.name, info.default, info.summary, info.allowed()));
+    let setting = SettingInfo::named(topic).map(|info| {
+        format!("set {}={}\n  {} ({})", info.name, info.default, info.describe(), info.allowed())
+    });
     let found: Vec<String> = [statement, command, rule, setting].into_iter().flatten().collect();
     if found.is_empty() {
         return Subject::named(topic).map(Subject::help).ok_or_else(|| unknown_topic_message(topic));
@@ -65,11 +61,19 @@ fn unknown_topic_message(topic: &str) -> String {
 
 fn overview() -> String {
     let mut text = String::new();
-    for (chapter, title) in CHAPTERS {
+    for (chapter, _) in CHAPTERS {
+        let title = match chapter {
+            Chapter::SetUp => phrase!("help.chapter.set_up"),
+            Chapter::Faults => phrase!("help.chapter.faults"),
+            Chapter::Membership => phrase!("rules.membership"),
+            Chapter::Messages => phrase!("help.chapter.messages"),
+            Chapter::Time => phrase!("stage.time"),
+            Chapter::Expectations => phrase!("help.chapter.expectations"),
+        };
         let rows: Vec<(String, String)> = STATEMENTS
             .iter()
             .filter(|info| info.chapter == chapter)
-            .map(|info| (info.usage.into(), first_sentence(info.summary).into()))
+            .map(|info| (info.usage.into(), first_sentence(info.describe()).into()))
             .collect();
         text += &format!("{title}\n{}\n\n", table(&rows));
     }
@@ -79,14 +83,15 @@ fn overview() -> String {
 }
 
 fn first_sentence(text: &str) -> &str {
+    let text = text.split_inclusive('。').next().unwrap_or(text);
     text.find(". ").map_or(text, |end| &text[..=end])
 }
 
 fn statement_help(info: &StatementInfo) -> String {
-    let mut text = format!("{}\n  {}\n{}", info.usage, info.summary, examples(info.examples));
+    let mut text = format!("{}\n  {}\n{}", info.usage, info.describe(), examples(info.examples));
     let more = match info.name {
-        "expect" => Some(("Conditions", "conditions")),
-        "set" | "link" => Some(("Settings", "settings")),
+        "expect" => Some((phrase!("help.conditions").text(), "conditions")),
+        "set" | "link" => Some((phrase!("rail.settings").text(), "settings")),
         _ => None,
     };
     if let Some((title, topic)) = more {
@@ -119,14 +124,21 @@ pub fn list(topic: &str) -> Option<Vec<(String, String)>> {
         "settings" => SETTINGS
             .iter()
             .map(|info| {
-                (format!("{}={}", info.name, info.default), format!("{} ({})", info.summary, info.allowed()))
+                (
+                    format!("{}={}", info.name, info.default),
+                    format!("{} ({})", info.describe(), info.allowed()),
+                )
             })
             .collect(),
         "rules" => {
             let rules = rule_order::list_all().map(|rule| rule.info());
-            rules.map(|info| (info.id.into(), format!("{} ({})", info.text, info.source))).collect()
+            rules
+                .map(|info| {
+                    (info.id.into(), format!("{} ({})", TableText::Rule(info.rule).text(), info.source))
+                })
+                .collect()
         }
-        "invariants" => Invariant::ALL.iter().map(|all| (all.id().into(), all.text().into())).collect(),
+        "invariants" => Invariant::ALL.iter().map(|all| (all.id().into(), translate(all.text()))).collect(),
         _ => return None,
     })
 }

@@ -26,6 +26,18 @@ pub enum Cause {
     Synonym,
     /// The word at fault is an option of Redis that the store lacks. `usage` is the form that the store takes.
     MissingOption { usage: &'static str },
+    /// The word at fault is no value of this setting.
+    WrongValue { setting: &'static str },
+    /// The word at fault names something that the line has given already.
+    Repeated,
+    /// The word at fault is a rule that can't be switched off.
+    FixedRule,
+    /// A `#` has begun a comment where the line needs more.
+    CutByComment,
+    /// A script has a line that works only at a prompt.
+    OnlyForPrompt,
+    /// A script sets its cluster up after something has happened.
+    LateSetUp,
     /// Anything else, which only the message describes.
     Other,
 }
@@ -48,6 +60,10 @@ impl LineError {
     /// Creates a syntax error whose cause is [`Cause::Other`].
     pub(super) fn new(span: Span, message: impl Into<String>) -> LineError {
         Error::new(span, message).into()
+    }
+
+    pub(super) fn caused_by(self, cause: Cause) -> LineError {
+        LineError { cause, ..self }
     }
 
     /// Marks the error as one of content instead of syntax.

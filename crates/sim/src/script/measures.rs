@@ -5,6 +5,7 @@ use super::text::Word;
 use crate::raft::Micros;
 use crate::sim::settings::Share;
 use crate::store::duration::{self, decimal, unit_for};
+use crate::words::language::phrase;
 
 /// Maximum duration in a statement or setting.
 pub const MAX_DURATION: Micros = Micros::millis(3_600_000);
@@ -73,16 +74,23 @@ fn check_duration(word: &Word, found: Option<u64>, min: Micros, max: Micros) -> 
                     && text.contains(',')
                     && parse_duration_leniently(&text.replace(',', "")).is_some() =>
             {
-                format!(" ({} or {}?)", text.replace(',', ""), text.replace(',', "."))
+                offer_either(text.replace(',', ""), text.replace(',', "."))
             }
             Err(_) => text
                 .strip_suffix('m')
                 .filter(|number| number.parse::<u64>().is_ok())
-                .map_or_else(String::new, |number| format!(" ({number}ms or {number}min?)")),
+                .map_or_else(String::new, |number| {
+                    offer_either(format!("{number}ms"), format!("{number}min"))
+                }),
         };
         word.error(format!("expected a duration such as 500ms, {allowed}, found {}{meant}", word.name()))
             .of_content()
     })
+}
+
+/// Returns the end of a message that offers two readings. It is translated here, because a message's phrase copies its end.
+fn offer_either(one: String, other: String) -> String {
+    format!(" ({})", phrase!("mistake.either", one = one, other = other))
 }
 
 /// Formats a duration in the largest unit that needs no fraction.
@@ -107,7 +115,7 @@ pub(super) fn parse_percentage(word: &Word, min: Share, max: Share) -> Result<Sh
     parts.map(|parts| Share(parts as u32)).filter(|share| *share >= min).ok_or_else(|| {
         let allowed = format!("from {} to {}", print_share(min), print_share(max));
         let meant = match decimal(&text, 1_000_000) {
-            Some(parts @ 1..1_000_000) => format!(" ({} or {text}%?)", print_share(Share(parts as u32))),
+            Some(parts @ 1..1_000_000) => offer_either(print_share(Share(parts as u32)), format!("{text}%")),
             Some(..=255_000_000) => format!(" ({text}%?)"),
             _ => String::new(),
         };

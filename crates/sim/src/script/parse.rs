@@ -140,7 +140,8 @@ fn add_comment_hint(error: LineError, line: &str) -> LineError {
                 "{} (a `#` after a space begins a comment; in a value it is written in quotes)",
                 error.message
             );
-            LineError { message, ..error }
+            let cause = if error.cause == Cause::Other { Cause::CutByComment } else { error.cause };
+            LineError { message, cause, ..error }
         }
         _ => error,
     }
@@ -182,7 +183,7 @@ fn unknown_statement(word: &Word, rest: &[Word]) -> LineError {
         return word.error(format!("put a colon after the client, as in `{id}: GET x`"));
     }
     if let Some(why) = synonyms::describe_prompt_command(word) {
-        return word.error(why);
+        return word.error(why).caused_by(Cause::OnlyForPrompt);
     }
     if let Some(ours) = synonyms::translate(word, rest) {
         let message = format!("unknown statement {}; that is `{ours}`", word.name());

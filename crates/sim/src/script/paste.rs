@@ -17,13 +17,14 @@ mod transcript;
 mod windows;
 
 use super::line::Line;
+use super::line_error::LineError;
 use super::parse::{ask, parse_line};
 use super::synonyms;
 use super::text::{self, Word};
 use crate::sim::statement::Statement;
 use crate::store::Bytes;
 use crate::store::text::cut;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// The limits within which the end of a quotation is looked for. They bound the work, which is quadratic.
 const MAX_JOINED_LINES: usize = 500;
@@ -326,7 +327,7 @@ fn read_transaction(
         match parse_line(command) {
             Ok(line) => commands.extend(line.map(|line| line.to_string())),
             Err(error) => {
-                let reason = translate(&error.message);
+                let reason = LineError::in_script(&error, command).translate(command);
                 first_error = first_error.or(Some(Problem { number, reason, ..Problem::default() }))
             }
         }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::line_error::{LineError, Vocabulary};
+use super::line_error::{Cause, LineError, Vocabulary};
 use super::measures::{self, MAX_DURATION, print_range, print_share, print_span};
 use super::suggest;
 use super::text::Word;
@@ -11,6 +11,7 @@ use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes, Membership};
 use crate::raft::rules::Rules;
 use crate::sim::settings::{Reads, Setting, Settings, Share};
+use crate::words::language::{phrase, translate_row};
 
 /// One setting.
 #[derive(Clone, Copy, Debug)]
@@ -218,6 +219,18 @@ const fn link_row(
 }
 
 impl SettingInfo {
+    /// Returns the summary in the current language.
+    #[doc(hidden)] // internal
+    pub fn describe(&self) -> &'static str {
+        translate_row(&format!("setting.{}", self.name), self.summary)
+    }
+
+    /// Returns what the current language calls a setting. In English, that is the name to type.
+    #[doc(hidden)] // internal
+    pub fn translate_name(name: &'static str) -> &'static str {
+        translate_row(&format!("setting.{name}.name"), name)
+    }
+
     /// Finds a setting by name, ignoring case and dashes.
     pub fn named(name: &str) -> Option<&'static SettingInfo> {
         let plain = |name: &str| name.replace(['-', '_'], "").to_ascii_lowercase();
@@ -239,14 +252,16 @@ impl SettingInfo {
 
     /// Returns the values that are allowed.
     pub fn allowed(&self) -> String {
+        let range = |low: String, high: String| phrase!("dials.range", low = low, high = high).to_string();
         match self.values {
             ValueKind::Switch(_) => "on, off".into(),
-            ValueKind::Span(least, _) => format!("{} to {}", print_span(least), print_span(MAX_DURATION)),
+            ValueKind::Span(least, _) => range(print_span(least), print_span(MAX_DURATION)),
             ValueKind::Range(least, _) => {
-                format!("{} to {}, or a range", print_span(least), print_span(MAX_DURATION))
+                phrase!("dials.or_range", range = range(print_span(least), print_span(MAX_DURATION)))
+                    .to_string()
             }
-            ValueKind::Share(most, _) => format!("0% to {}", print_share(most)),
-            ValueKind::Count(least, most, _) => format!("{least} to {most}"),
+            ValueKind::Share(most, _) => range("0%".into(), print_share(most)),
+            ValueKind::Count(least, most, _) => range(least.to_string(), most.to_string()),
             ValueKind::Choice(choices) => {
                 choices.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
             }
@@ -335,7 +350,7 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, LineError> 
     info.read(&value).map_err(|error| {
         let meant = error.message.rfind(" (").map_or("", |at| &error.message[at..]);
         let message = format!("{} takes {}, found {}{meant}", info.name, info.allowed(), value.name());
-        LineError { message, ..error }.of_content()
+        LineError { message, cause: Cause::WrongValue { setting: info.name }, ..error }.of_content()
     })
 }
 

@@ -8,6 +8,7 @@ use super::line::Line;
 use super::line_error::LineError;
 use super::parse::{fault, load, membership, message, setup, time};
 use crate::sim::statement::Statement;
+use crate::words::language::translate_row;
 
 /// One statement of the language.
 pub struct StatementInfo {
@@ -514,6 +515,12 @@ pub const STATEMENTS: &[StatementInfo] = &[
 ];
 
 impl StatementInfo {
+    /// Returns the summary in the current language.
+    #[doc(hidden)] // internal
+    pub fn describe(&self) -> &'static str {
+        translate_row(&format!("statement.{}", self.name), self.summary)
+    }
+
     /// Finds a statement by name, ignoring case.
     pub fn named(name: &str) -> Option<&'static StatementInfo> {
         STATEMENTS.iter().find(|info| info.name.eq_ignore_ascii_case(name))

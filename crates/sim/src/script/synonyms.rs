@@ -11,6 +11,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::Usage;
 use crate::store::text::quoted;
+use crate::words::language::phrase;
 
 /// Each statement or command with its synonyms.
 const SYNONYMS: &[(&str, &[&str])] = &[
@@ -136,13 +137,10 @@ pub fn hint(line: &str) -> Option<String> {
         && pattern.bytes().ends_with(b"*")
     {
         let pattern = String::from_utf8(pattern.bytes()).ok()?;
-        return Some(format!("In quotes the * is part of the key; a prefix is `KEYS {pattern}`."));
+        return Some(phrase!("help.hint.prefix", pattern = pattern).to_string());
     }
     if let Some(value) = value_mistaken_for_comment(line) {
-        return Some(format!(
-            "A `#` after a space begins a comment. As a value, write {}.",
-            quoted(value.as_bytes())
-        ));
+        return Some(phrase!("help.hint.comment", value = quoted(value.as_bytes())).to_string());
     }
     let [first, name, rest @ ..] = words.as_slice() else { return None };
     let info = SettingInfo::named(name.unquoted_text()?.trim_end_matches(':')).filter(|_| first.is("set"))?;
@@ -150,7 +148,7 @@ pub fn hint(line: &str) -> Option<String> {
     let typed = rest.first().and_then(Word::unquoted_text);
     let can_be_set = |value: &String| parse_line(&format!("set {}={value}", info.name)).is_ok();
     let value = typed.filter(can_be_set).unwrap_or_else(|| info.default.into());
-    Some(format!("That goes to the store, as a key; the setting is `set {}={value}`.", info.name))
+    Some(phrase!("help.hint.setting", name = info.name, value = value).to_string())
 }
 
 /// Returns the comment of a store command if it looks like a value: `#ff8800`.

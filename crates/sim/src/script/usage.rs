@@ -11,6 +11,7 @@ use super::text::{self, Word};
 use super::values;
 use crate::raft::rules::RULES;
 use crate::store::Usage;
+use crate::words::language::{TableText, phrase};
 
 /// Returns the hint for an unfinished line.
 pub fn usage(line: &str) -> Option<String> {
@@ -32,14 +33,14 @@ pub fn usage(line: &str) -> Option<String> {
 fn client_hint(client: &Word, command: Option<&Word>) -> Option<String> {
     match command {
         Some(command) => Usage::of(&command.bytes()).map(|usage| usage.usage.into()),
-        None => Some(format!("{}: and what it asks the store, such as GET x", client.name())),
+        None => Some(phrase!("help.hint.client", c = client.name()).to_string()),
     }
 }
 
 /// Returns a statement's usage, with the syntax of its message pattern if it takes one.
 fn statement_hint(info: &StatementInfo) -> String {
     match info.usage.contains("MSG") {
-        true => format!("{} · MSG is m17, or any part of S1 -> S2 AppendEntries term=2", info.usage),
+        true => phrase!("help.hint.message", usage = info.usage).to_string(),
         false => info.usage.into(),
     }
 }
@@ -77,12 +78,12 @@ fn setting_hint(words: &[Word], of_link: bool) -> Option<String> {
     let name =
         typed.split_once(b'=').map_or_else(|| typed.unquoted_text(), |(name, _)| name.unquoted_text())?;
     let info = SettingInfo::find_by_prefix(&name).filter(|info| info.of_link || !of_link)?;
-    Some(format!("{}={} · {} {}", info.name, info.default, info.summary, info.allowed()))
+    Some(format!("{}={} · {} {}", info.name, info.default, info.describe(), info.allowed()))
 }
 
 fn rule_hint(word: &Word) -> Option<String> {
     let info = RULES.iter().find(|info| word.is(info.id))?;
-    Some(format!("{} · {} ({})", info.id, info.text, info.source))
+    Some(format!("{} · {} ({})", info.id, TableText::Rule(info.rule).text(), info.source))
 }
 
 /// Returns the hint for an unfinished condition or field.

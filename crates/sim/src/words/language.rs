@@ -32,6 +32,7 @@ const RETIRED_PHRASES: &[&str] = &[
     "fault.scenario",
     "log.entry.folded",
     "log.part",
+    "message.setting_takes",
     "cause.timeout",
     "helps.loss",
     "helps.follows",
@@ -229,7 +230,9 @@ const RETIRED_PHRASES: &[&str] = &[
 pub use messages::translate;
 #[doc(hidden)] // internal
 pub use rule_names::name_rule;
-pub(crate) use tables::TableText;
+#[doc(hidden)] // internal
+pub use tables::TableText;
+pub(crate) use tables::translate_row;
 
 /// A message that has not been rendered in a language yet.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -423,7 +423,7 @@ fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) {
     screen.open_tool(Tool::Commands);
     let text = match topic {
         None => return stage.help = Some(Help::Overview),
-        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::PAGE_HELP.into()),
+        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::describe_page()),
         Some(topic) => script::help(Some(topic)),
     };
     match text {

@@ -11,6 +11,7 @@ use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
 use crate::store::{Bytes, Command};
 use crate::why;
+use crate::words::language::phrase;
 
 /// Maximum time to wait for a read.
 const MAX_WAIT: Micros = Micros::millis(3_000);
@@ -83,7 +84,7 @@ fn try_read(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<ReadResult> {
     };
     let (answer, failure) = match outcome {
         Outcome::Answered(response) => (Some(response.to_string()), None),
-        Outcome::Busy => (None, Some(format!("{asked} is busy: too many entries are not committed yet."))),
+        Outcome::Busy => (None, Some(phrase!("reads.busy", asked = asked).to_string())),
         Outcome::NotLeader | Outcome::Unknown => (None, Some(explain_failure(cluster, &world, asked))),
     };
     Some(ReadResult {
@@ -102,19 +103,19 @@ fn explain_failure(before: &Cluster, after: &Cluster, asked: ServerId) -> String
     if let Some(trouble) = why::explain_main_problem(before, &[], &[]) {
         return trouble.cause;
     }
-    let Some(leader) = before.leader() else { return "There was no leader to ask.".into() };
+    let Some(leader) = before.leader() else { return phrase!("reads.no_leader").to_string() };
     let server = |id| Some(&after.machines.get(&id)?.host.as_ref()?.server);
     if server(leader).is_some_and(|server| server.is_leader()) {
-        return format!("{asked} could not reach a majority and reply in time.");
+        return phrase!("reads.no_majority", asked = asked).to_string();
     }
     let candidates = after.machines.keys().filter(|id| **id != leader).filter_map(|id| {
         server(*id).filter(|server| server.voted_for == Some(*id)).map(|server| (server.current_term, id))
     });
     match candidates.max() {
-        Some((term, rival)) => format!(
-            "{leader} stepped down before it could answer: {rival} started an election for term {term}."
-        ),
-        None => format!("{leader} stepped down before it could answer."),
+        Some((term, rival)) => {
+            phrase!("reads.deposed", leader = leader, rival = *rival, term = term).to_string()
+        }
+        None => phrase!("reads.stepped_down", leader = leader).to_string(),
     }
 }
 

@@ -89,44 +89,33 @@ impl SearchState {
 
     /// Describes the search's status.
     pub fn describe(&self) -> String {
-        let Some((rule, standing)) = &self.latest else { return "No search has been started.".into() };
-        match standing {
+        let Some((rule, standing)) = &self.latest else { return phrase!("finder.idle").to_string() };
+        let status = match standing {
             SearchStatus::Tries { runs, best: None } => {
-                format!("Tried {} {}", with_separators(*runs), if *runs == 1 { "run" } else { "runs" })
+                phrase!("finder.tried", runs = with_separators(*runs), n = *runs)
             }
             SearchStatus::Tries { runs, best: Some(best) } => {
-                format!(
-                    "Tried {} runs. Found a run of {}; looking for a shorter one",
-                    with_separators(*runs),
-                    format_event_count(best.events)
-                )
+                phrase!("finder.shortens", runs = with_separators(*runs), n = best.events)
             }
             SearchStatus::Opened { runs, events: count } => {
                 phrase!("found.opened", runs = with_separators(*runs), n = *count, rule = name_rule(*rule))
-                    .to_string()
             }
-            SearchStatus::Waits { best, .. } => format!(
-                "Found a run of {}. The open run is not kept and would be lost: export it, then open this one.",
-                format_event_count(best.events)
-            ),
-            SearchStatus::Nothing(runs) => {
-                format!("No violation in {} runs. That is not a proof.", with_separators(*runs))
-            }
-            SearchStatus::Cancelled(runs) => format!("Cancelled after {} runs", with_separators(*runs)),
-            SearchStatus::Failed => "The search stopped unexpectedly. Your cluster is unaffected.".into(),
-        }
+            SearchStatus::Waits { best, .. } => phrase!("finder.waits", n = best.events),
+            SearchStatus::Nothing(runs) => phrase!("finder.nothing", runs = with_separators(*runs)),
+            SearchStatus::Cancelled(runs) => phrase!("finder.cancelled", runs = with_separators(*runs)),
+            SearchStatus::Failed => phrase!("finder.failed"),
+        };
+        status.to_string()
     }
-}
-
-/// Formats a count such as `7 events`.
-pub(crate) fn format_event_count(count: usize) -> String {
-    if count == 1 { "1 event".into() } else { format!("{count} events") }
 }
 
 /// Formats a number with thousands separators: `20,000`.
 pub fn with_separators(number: u64) -> String {
     match number {
         0..1_000 => number.to_string(),
-        _ => format!("{},{:03}", with_separators(number / 1_000), number % 1_000),
+        _ => {
+            let low = format!("{:03}", number % 1_000);
+            phrase!("number.thousands", high = with_separators(number / 1_000), low = low).to_string()
+        }
     }
 }

@@ -79,7 +79,7 @@ pub(crate) fn is_storable(model: &Model) -> bool {
 /// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
 pub(crate) fn may_leave(runs: &mut Runs) -> bool {
     if runs.trouble.is_some() {
-        runs.said = format!("{} is not saved. Export or delete it first.", runs.name);
+        runs.said = phrase!("storage.must_export", name = translate(&runs.name)).to_string();
     }
     runs.trouble.is_none()
 }

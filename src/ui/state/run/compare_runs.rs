@@ -61,13 +61,9 @@ pub(crate) fn is_change(line: &str) -> bool {
 
 /// Returns a copy of the recording with `line` applied to its setup, and the titles of the original and the copy.
 fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase; 2]), String> {
-    let expected = "A setting, a rule or a seed is expected: `set latency=40..60ms`, `break RULE`, `mend RULE`, \
-                    `seed 7`.";
+    let expected = phrase!("compare.expected").text();
     if recording.is_real() {
-        return Err(
-            "A real run can't be repeated with a change. Make the change in a branch, and compare that."
-                .into(),
-        );
+        return Err(phrase!("compare.is_real").to_string());
     }
     // `set` may be left out.
     let short = script::parse_line(&format!("set {line}")).ok().flatten();

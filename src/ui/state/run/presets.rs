@@ -3,6 +3,7 @@
 use crate::script::{self, Line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
+use crate::words::language::phrase;
 
 /// Network, disk and clock settings, with timeouts that suit them.
 #[derive(Debug)]
@@ -39,6 +40,17 @@ pub const PRESETS: &[Preset] = &[
 ];
 
 impl Preset {
+    /// Returns `text` in the current language.
+    pub(crate) fn describe(&self) -> &'static str {
+        match self.name {
+            "Teaching" => phrase!("preset.teaching").text(),
+            "LAN" => phrase!("preset.lan").text(),
+            "WAN" => phrase!("preset.wan").text(),
+            "Flaky" => phrase!("preset.flaky").text(),
+            _ => self.text,
+        }
+    }
+
     /// Parses the preset's settings.
     pub fn settings(&self) -> Vec<Setting> {
         match script::parse_line(self.set) {

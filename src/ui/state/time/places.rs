@@ -7,13 +7,14 @@ use crate::sim::event::EventId;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::palette::items::Item;
+use crate::words::language::{Phrase, phrase};
 
 pub use crate::ui::state::model::place::SeekTarget;
 
 /// Returns a "Go to" item for each reading of `typed`. A bare number has several.
 pub fn items(typed: &str) -> Vec<Item> {
     let item = |(target, name): (SeekTarget, String)| {
-        Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(target))
+        Item::new("Time", phrase!("go.to", name = name).to_string(), "", Msg::GoTo(target))
     };
     parse_places(typed).into_iter().map(item).collect()
 }
@@ -21,16 +22,26 @@ pub fn items(typed: &str) -> Vec<Item> {
 /// Returns items for the next and previous turning point of each kind.
 pub fn turning_point_items() -> Vec<Item> {
     let both = |sort: Category| {
-        [("Next", Direction::Onward), ("Previous", Direction::Back)].map(|(word, direction)| {
-            Item::new(
-                "Time",
-                format!("{word} {}", sort.name()),
-                "",
-                Msg::GoTo(SeekTarget::Turn(direction, sort)),
-            )
+        let next = phrase!("go.next", what = name_category(sort));
+        let previous = phrase!("go.previous", what = name_category(sort));
+        [(next, Direction::Onward), (previous, Direction::Back)].map(|(name, direction)| {
+            Item::new("Time", name.to_string(), "", Msg::GoTo(SeekTarget::Turn(direction, sort)))
         })
     };
     Category::ALL.into_iter().flat_map(both).collect()
+}
+
+pub(super) fn name_category(category: Category) -> Phrase {
+    match category {
+        Category::Violation => phrase!("go.violation"),
+        Category::Election => phrase!("go.election"),
+        Category::Conflict => phrase!("go.conflict"),
+        Category::Crash => phrase!("go.crash"),
+        Category::Start => phrase!("go.start"),
+        Category::Cut => phrase!("go.cut"),
+        Category::Commit => phrase!("go.commit"),
+        Category::Answer => phrase!("go.answer"),
+    }
 }
 
 /// The target of a `go` command.
@@ -79,15 +90,12 @@ fn parse_places(typed: &str) -> Vec<(SeekTarget, String)> {
     let cut = typed.find(|c: char| c.is_ascii_digit()).unwrap_or(typed.len());
     let (word, number) = (typed[..cut].trim(), &typed[cut..]);
     let whole = number.parse::<u64>().ok();
-    let event = whole.map(|number| (SeekTarget::Event(EventId(number)), format!("event {number}")));
-    let term = whole.map(|number| {
-        (
-            SeekTarget::Term(Term(number)),
-            format!("term {number}, when its leader was elected, or else when it began"),
-        )
-    });
+    let event = whole
+        .map(|number| (SeekTarget::Event(EventId(number)), phrase!("go.event", number = number).to_string()));
+    let term =
+        whole.map(|number| (SeekTarget::Term(Term(number)), phrase!("go.term", number = number).to_string()));
     let index = whole
-        .map(|number| (SeekTarget::Index(Index(number)), format!("index {number}, when it was committed")));
+        .map(|number| (SeekTarget::Index(Index(number)), phrase!("go.index", number = number).to_string()));
     let moment = parse_time(number).map(|time| (SeekTarget::Moment(time), crate::words::format_time(time)));
     let fits = |name: &str| word.is_empty() || name.starts_with(word);
     let all = [("time", moment), ("event", event), ("term", term), ("index", index)];
@@ -141,11 +149,13 @@ fn last_event(player: &mut Player, latest: Time) -> EventId {
 
 fn not_found_message(target: SeekTarget) -> String {
     match target {
-        SeekTarget::Moment(time) => format!("There is no moment {}.", crate::words::format_time(time)),
-        SeekTarget::Event(EventId(number)) => format!("There is no event {number} in this run so far."),
-        SeekTarget::Term(term) => format!("No server was in term {term} so far."),
-        SeekTarget::Turn(_, sort) => format!("There is no {} in that direction.", sort.name()),
-        SeekTarget::Index(index) => format!("Index {index} is not committed so far."),
+        SeekTarget::Moment(time) => {
+            phrase!("go.no_moment", time = crate::words::format_time(time)).to_string()
+        }
+        SeekTarget::Event(EventId(number)) => phrase!("go.no_event", number = number).to_string(),
+        SeekTarget::Term(term) => phrase!("go.no_term", term = term).to_string(),
+        SeekTarget::Turn(_, sort) => phrase!("go.no_turn", what = name_category(sort)).to_string(),
+        SeekTarget::Index(index) => phrase!("go.no_index", index = index).to_string(),
     }
 }
 

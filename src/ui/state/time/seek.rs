@@ -228,7 +228,7 @@ impl Playhead<'_> {
                 self.seek_towards(Moment::end_of(time.min(*self.latest)));
                 match time <= *self.latest {
                     true => Ok(()),
-                    false => Err(format!("The run goes up to {} so far.", clock::seconds(*self.latest))),
+                    false => Err(phrase!("go.beyond", time = clock::seconds(*self.latest)).to_string()),
                 }
             }
             SeekTarget::Turn(direction, wanted) => return self.seek_turn_and_report(direction, wanted),
@@ -363,7 +363,7 @@ fn before_violation(player: &mut Player) {
 }
 
 fn no_turning_point_message(direction: Direction, wanted: Category) -> String {
-    let what = wanted.name();
+    let what = places::name_category(wanted);
     match direction {
         Direction::Onward => format!("No {what} comes in the next {} s.", MAX_LOOKAHEAD.0 / 1_000_000),
         Direction::Back => format!("There was no {what} before."),

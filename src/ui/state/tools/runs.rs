@@ -83,7 +83,7 @@ pub fn change(model: &mut Model, change: RunsMsg) {
 fn export_trace(model: &Model, form: Form) -> Result<SideEffect, String> {
     match export::export(model.player.recording(), model.latest, form) {
         Ok(text) => Ok(SideEffect::HandOver { name: format!("{} {}", model.runs.name, form.file()), text }),
-        Err(refused) => Err(format!("The export failed: {refused}.")),
+        Err(refused) => Err(phrase!("open.export.failed", why = refused.to_string()).to_string()),
     }
 }
 

@@ -6,8 +6,9 @@ use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::dials::help_text;
-use crate::ui::view::drop_down::{DropDown, list_options};
+use crate::ui::view::dials::{help_text, name_setting};
+use crate::ui::view::drop_down::DropDown;
+use crate::words::language::phrase;
 
 /// The settings that have a drop-down list, with the values to offer for those that are numbers.
 pub const CHOICES: &[(&str, &[u64])] = &[
@@ -46,7 +47,7 @@ pub fn SettingSelect(props: &Props) -> Html {
     let id = format!("set-{}", info.name);
     let (_, value) = name_and_value(props.value);
     let settings = options(info, props.counts);
-    let options = list_options(settings.iter().map(|setting| name_and_value(*setting).1));
+    let options = Vec::from_iter(settings.iter().copied().map(label_option));
     let send = props.send.clone();
     let on_choose = Callback::from(move |value: String| {
         if let Some(chosen) = settings.iter().find(|setting| name_and_value(**setting).1 == value) {
@@ -55,11 +56,22 @@ pub fn SettingSelect(props: &Props) -> Html {
     });
     html! {
         <div class="dial choice">
-            <label for={id.clone()}>{ info.name }</label>
+            <label for={id.clone()}>{ name_setting(info) }</label>
             <DropDown class="btn" id={AttrValue::from(id.clone())} {options} value={value.clone()} {on_choose} />
             { help_text(info, &value) }
         </div>
     }
+}
+
+/// Returns a setting's value as it is typed, and its label.
+fn label_option(setting: Setting) -> (String, String) {
+    let (_, value) = name_and_value(setting);
+    let label = match value.as_str() {
+        "on" => phrase!("dials.on").to_string(),
+        "off" => phrase!("dials.off").to_string(),
+        other => other.into(),
+    };
+    (value, label)
 }
 
 fn options(info: &SettingInfo, counts: &[u64]) -> Vec<Setting> {

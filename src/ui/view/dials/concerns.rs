@@ -48,8 +48,8 @@ pub fn Concerns(props: &Props) -> Html {
             </p>
             if all.len() > 1 {
                 <div class="concern-pages">
-                    <span>{ format!("{} of {} reasons", index + 1, all.len()) }</span>
-                    <button onclick={next}>{ "Next reason" }</button>
+                    <span>{ phrase!("dials.reasons", n = index + 1, all = all.len()).to_string() }</span>
+                    <button onclick={next}>{ phrase!("dials.next_reason").text() }</button>
                 </div>
             }
         </div>

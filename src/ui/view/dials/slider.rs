@@ -9,7 +9,8 @@ use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::dials::help_text;
+use crate::ui::view::dials::{help_text, name_setting};
+use crate::words::language::phrase;
 use crate::words::span;
 
 /// The kind of value that a slider sets.
@@ -126,8 +127,8 @@ pub fn Slider(props: &Props) -> Html {
     let (_, value) = &name_and_value(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));
     let which: &[End] = if turn == ValueKind::Range { &[End::Low, End::High] } else { &[End::Only] };
     html! {
-        <div class="dial" role="group" aria-label={info.name}>
-            <div class="dial-head"><b>{ info.name }</b><output>{ value }</output></div>
+        <div class="dial" role="group" aria-label={name_setting(info)}>
+            <div class="dial-head"><b>{ name_setting(info) }</b><output>{ value }</output></div>
             { for which.iter().map(|end| EndControls { props, end: *end, current_range: set, preview: &preview }.view(shown)) }
             { help_text(info, value) }
         </div>
@@ -147,11 +148,11 @@ struct EndControls<'a> {
 impl EndControls<'_> {
     fn view(&self, shown: (u64, u64)) -> Html {
         let (parts, word) = match self.end {
-            End::Low => (shown.0, "from"),
-            End::High => (shown.1, "to"),
+            End::Low => (shown.0, phrase!("dials.from").text()),
+            End::High => (shown.1, phrase!("dials.to").text()),
             End::Only => (shown.1, ""),
         };
-        let label = [self.props.info.name, word].join(" ").trim_end().to_string();
+        let label = [&name_setting(self.props.info), word].join(" ").trim_end().to_string();
         html! {
             <div class="dial-end" key={word}>
                 <span aria-hidden="true">{ word }</span>
@@ -224,7 +225,7 @@ impl EndControls<'_> {
         });
         html! {
             <>
-                <input type="number" min="0" step="any" value={format_in_unit(parts, unit)} aria-label={format!("{label} in {sign}")} onchange={typed} />
+                <input type="number" min="0" step="any" value={format_in_unit(parts, unit)} aria-label={phrase!("dials.in_unit", label = label, sign = sign).to_string()} onchange={typed} />
                 <span aria-hidden="true">{ sign }</span>
             </>
         }

@@ -10,13 +10,16 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::drop_down::{DropDown, list_options};
+use crate::words::language::phrase;
 
-/// The label, setting and tooltip of each preset button.
-const PRESETS: [(&str, &str, &str); 3] = [
-    ("Slow", "latency=100..200ms", "Messages take 100 to 200 ms"),
-    ("Lossy", "loss=50%", "Half of the messages are lost"),
-    ("Duplicates", "duplicate=50%", "Half of the messages arrive twice"),
-];
+/// Returns the label, setting and tooltip of each preset button.
+fn list_presets() -> [(&'static str, &'static str, &'static str); 3] {
+    [
+        (phrase!("links.slow").text(), "latency=100..200ms", phrase!("links.slow.hint").text()),
+        (phrase!("links.lossy").text(), "loss=50%", phrase!("links.lossy.hint").text()),
+        (phrase!("links.duplicates").text(), "duplicate=50%", phrase!("links.duplicates.hint").text()),
+    ]
+}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -38,7 +41,7 @@ pub fn LinkEditor(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let parties = parties(cluster);
     let (Some(from), Some(to)) = (parties.get(link.from), parties.get(link.to)) else {
-        return html! { <p>{ "A single server has no links." }</p> };
+        return html! { <p>{ phrase!("links.none").text() }</p> };
     };
     let ends = Ends { from: *from, to: *to, both: link.both_directions };
     let choose = |label: &'static str, at: usize, put: fn(&mut SelectedLink, usize)| {
@@ -52,21 +55,25 @@ pub fn LinkEditor(props: &Props) -> Html {
     };
     let direction = {
         let link = link.clone();
-        let label = if link.both_directions { "both ways" } else { "one way" };
+        let label = if link.both_directions {
+            phrase!("links.both_ways").text()
+        } else {
+            phrase!("links.one_way").text()
+        };
         let press = Callback::from(move |_: MouseEvent| {
             link.set(SelectedLink { both_directions: !link.both_directions, ..*link })
         });
-        html! { <button class="btn" aria-label={format!("Direction, {label}")} onclick={press}>{ if ends.both { "–" } else { "→" } }</button> }
+        html! { <button class="btn" aria-label={phrase!("links.direction", label = label).to_string()} onclick={press}>{ if ends.both { "–" } else { "→" } }</button> }
     };
     html! {
         <div class="link-editor">
             <div class="link-ends">
-                { choose("From", link.from, |link, index| link.from = index) }
+                { choose(phrase!("links.from").text(), link.from, |link, index| link.from = index) }
                 { direction }
-                { choose("To", link.to, |link, index| link.to = index) }
+                { choose(phrase!("links.to").text(), link.to, |link, index| link.to = index) }
             </div>
             <p class="link-state">{ describe_link(cluster, ends) }</p>
-            { if ends.from == ends.to { html! { <p>{ "Choose two different ends." }</p> } } else { controls(cluster, ends, &props.send) } }
+            { if ends.from == ends.to { html! { <p>{ phrase!("links.same_ends").text() }</p> } } else { controls(cluster, ends, &props.send) } }
         </div>
     }
 }
@@ -80,7 +87,11 @@ fn parties(cluster: &Cluster) -> Vec<Party> {
 fn describe_link(cluster: &Cluster, ends: Ends) -> String {
     let settings = cluster.network.link_settings(ends.from, ends.to).unwrap_or(&cluster.settings.link);
     let set: Vec<String> = to_settings(settings).iter().map(Setting::to_string).collect();
-    let cut = if cluster.network.is_cut(ends.from, ends.to) { "cut · " } else { "" };
+    let cut = if cluster.network.is_cut(ends.from, ends.to) {
+        format!("{} · ", phrase!("links.is_cut"))
+    } else {
+        String::new()
+    };
     format!("{cut}{}", set.join(" "))
 }
 
@@ -99,8 +110,12 @@ fn controls(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
     };
     let cut = cluster.network.is_cut(ends.from, ends.to);
     let cut = match cut {
-        true => button("Heal", "Messages get through again", Statement::Heal(Some(ends))),
-        false => button("Cut", "Nothing gets through", Statement::Cut(ends)),
+        true => button(
+            phrase!("menu.heal").text(),
+            phrase!("links.heal.hint").text(),
+            Statement::Heal(Some(ends)),
+        ),
+        false => button(phrase!("menu.cut").text(), phrase!("links.cut.hint").text(), Statement::Cut(ends)),
     };
     let preset_button = |(label, set, title): &(&'static str, &str, &str)| {
         let settings = parse_settings(set);
@@ -115,10 +130,10 @@ fn controls(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
         <>
             <div class="link-deeds">
                 { cut }
-                { for PRESETS.iter().filter_map(preset_button) }
-                { button("Reset to default", "Use the same settings as the other links", defaults) }
+                { for list_presets().iter().filter_map(preset_button) }
+                { button(phrase!("links.reset").text(), phrase!("links.reset.hint").text(), defaults) }
             </div>
-            <label class="link-set">{ "Set" }
+            <label class="link-set">{ phrase!("links.set").text() }
                 <input type="text" placeholder="latency=50..80ms loss=5%" onchange={typed} autocomplete="off" spellcheck="false" />
             </label>
         </>
@@ -140,7 +155,7 @@ mod tests {
 
     #[test]
     fn every_preset_parses() {
-        assert!(PRESETS.iter().all(|(_, set, _)| parse_settings(set).len() == 1));
+        assert!(list_presets().iter().all(|(_, set, _)| parse_settings(set).len() == 1));
     }
 
     #[test]

@@ -8,24 +8,30 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::drop_down::DropDown;
+use crate::words::language::{phrase, translate};
 
 const CLOCK_RATES: [&str; 5] = ["25%", "50%", "100%", "150%", "200%"];
-/// The arguments of the `disk` statement that are offered, with their labels.
-const DISK_OPTIONS: [(&str, &str); 8] = [
-    ("usual", "default"),
-    ("20..50ms", "slow"),
-    ("100..200ms", "very slow"),
-    ("3600s", "stuck"),
-    ("blocks 500ms", "blocks server"),
-    ("full", "full"),
-    ("fails", "fails"),
-    ("forgets", "forgets"),
-];
+
+/// Returns the arguments of the `disk` statement that are offered, with their labels.
+fn list_disk_options() -> [(&'static str, &'static str); 8] {
+    [
+        ("usual", phrase!("machine.disk.usual").text()),
+        ("20..50ms", phrase!("machine.disk.slow").text()),
+        ("100..200ms", phrase!("machine.disk.very_slow").text()),
+        ("3600s", phrase!("machine.disk.stuck").text()),
+        ("blocks 500ms", phrase!("machine.disk.blocks").text()),
+        ("full", phrase!("machine.disk.full").text()),
+        ("fails", phrase!("machine.disk.fails").text()),
+        ("forgets", phrase!("machine.disk.forgets").text()),
+    ]
+}
+
 /// The clock jumps that are offered, with their labels.
-const CLOCK_JUMPS: [(&str, &str); 2] = [("+5s", "Clock +5 s"), ("-5s", "Clock −5 s")];
+const CLOCK_JUMPS: [(&str, &str); 2] = [("+5s", "+5 s"), ("-5s", "−5 s")];
 
 /// Renders one machine's row in the Faults panel.
 pub fn row(id: ServerId, role: &'static str, machine: &Machine, send: &Callback<Msg>) -> Html {
+    let role = translate(role);
     let is_up = machine.host.is_some();
     let button = |label: &'static str, enabled: bool, statement: Statement| {
         let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
@@ -33,11 +39,11 @@ pub fn row(id: ServerId, role: &'static str, machine: &Machine, send: &Callback<
     };
     html! {
         <div key={id.to_string()} class="machine" role="group" aria-label={format!("{id}, {role}")}>
-            <b>{ id.to_string() }<small>{ role }</small></b>
+            <b>{ id.to_string() }<small>{ &role }</small></b>
             <div class="machine-deeds">
-                { if is_up { button("Crash", true, Statement::Kill(id)) } else { button("Start", true, Statement::Start(id)) } }
-                { if machine.paused { button("Resume", true, Statement::Resume(id)) } else { button("Pause", is_up, Statement::Pause(id)) } }
-                { button("Wipe", !is_up, Statement::Wipe(id)) }
+                { if is_up { button(phrase!("menu.crash").text(), true, Statement::Kill(id)) } else { button(phrase!("menu.start").text(), true, Statement::Start(id)) } }
+                { if machine.paused { button(phrase!("menu.resume").text(), true, Statement::Resume(id)) } else { button(phrase!("menu.pause").text(), is_up, Statement::Pause(id)) } }
+                { button(phrase!("machine.wipe").text(), !is_up, Statement::Wipe(id)) }
             </div>
             { clock_and_disk(id, machine, send) }
         </div>
@@ -52,18 +58,19 @@ pub fn clock_and_disk(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> 
         None => Statement::Disk(id, machine.disk.own),
     };
     let disk = arguments(disk);
-    let jump = |(by, name): (&'static str, &'static str)| {
+    let jump = |(by, amount): (&'static str, &'static str)| {
+        let name = format!("{} {amount}", phrase!("machine.clock").text());
         let press = send.filter_reform(move |_: MouseEvent| parse_action(&format!("clock {id} {by}")));
         let press = Callback::from(move |event: MouseEvent| {
             press.emit(event);
         });
-        html! { <button class="btn" aria-label={format!("{name}, {id}")} onclick={press}>{ name }</button> }
+        html! { <button class="btn" aria-label={format!("{name}, {id}")} onclick={press}>{ &name }</button> }
     };
     let clocks = CLOCK_RATES.map(|speed| (speed, speed));
     html! {
         <div class="clock-and-disk">
-            <label>{ "Clock" }{ dropdown(format!("clock {id}"), &clocks, clock, send) }</label>
-            <label>{ "Disk" }{ dropdown(format!("disk {id}"), &DISK_OPTIONS, disk, send) }</label>
+            <label>{ phrase!("machine.clock").text() }{ dropdown(format!("clock {id}"), &clocks, clock, send) }</label>
+            <label>{ phrase!("machine.disk").text() }{ dropdown(format!("disk {id}"), &list_disk_options(), disk, send) }</label>
             { for CLOCK_JUMPS.map(jump) }
         </div>
     }
@@ -100,7 +107,7 @@ mod tests {
     #[test]
     fn every_option_parses_and_prints_unchanged() {
         let lines = CLOCK_RATES.iter().map(|speed| format!("clock S1 {speed}"));
-        let lines = lines.chain(DISK_OPTIONS.iter().map(|(time, _)| format!("disk S1 {time}")));
+        let lines = lines.chain(list_disk_options().iter().map(|(time, _)| format!("disk S1 {time}")));
         for line in lines.chain(CLOCK_JUMPS.iter().map(|(by, _)| format!("clock S1 {by}"))) {
             let Some(Msg::Say(statement)) = parse_action(&line) else { panic!("{line}") };
             assert_eq!(Some(arguments(statement).as_str()), line.splitn(3, ' ').nth(2));

@@ -9,6 +9,7 @@ use crate::sim::packet::{Body, Packet};
 use crate::ui::view::inspector::packet::fields;
 use crate::ui::view::inspector::wire_bytes::fixed::fixed_parts;
 use crate::ui::view::inspector::wire_bytes::{AnnotatedBytes, parts};
+use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -23,20 +24,25 @@ type Highlight = UseStateHandle<Option<String>>;
 pub fn AnnotatedMessage(props: &Props) -> Html {
     let highlight: Highlight = use_state(|| None);
     let packet = &*props.packet;
-    let what =
-        if matches!(packet.body, Body::Request(_)) { "The same command" } else { "The new server's JOIN" };
-    let fixed = fixed_parts(packet).map(|parts| html! {
-        <>
-            <p>{ format!("{what} in the fixed-width format, where each length is four bytes, little-endian.") }</p>
-            { byte_rows(&parts, &highlight) }
-        </>
+    let what = if matches!(packet.body, Body::Request(_)) {
+        phrase!("packet.same_command").text()
+    } else {
+        phrase!("packet.join").text()
+    };
+    let fixed = fixed_parts(packet).map(|parts| {
+        html! {
+            <>
+                <p>{ phrase!("packet.fixed", what = what).to_string() }</p>
+                { byte_rows(&parts, &highlight) }
+            </>
+        }
     });
     let parts = parts(packet);
     let length: usize = parts.iter().map(|part| part.bytes.len()).sum();
     html! {
         <>
             <dl class="fields paired">{ for fields(packet).into_iter().map(|row| field(row, &highlight)) }</dl>
-            <h3><span>{ "Bytes" }</span><span>{ format!("{length} bytes") }</span></h3>
+            <h3><span>{ phrase!("packet.bytes").text() }</span><span>{ phrase!("count.bytes", n = length).to_string() }</span></h3>
             { byte_rows(&parts, &highlight) }
             { for fixed }
         </>
@@ -65,7 +71,7 @@ fn byte_rows(parts: &[AnnotatedBytes], highlight: &Highlight) -> Html {
             </li>
         }
     };
-    html! { <ol class="octets">{ for parts.iter().enumerate().map(part) }</ol> }
+    html! { <ol class="octets" lang="en">{ for parts.iter().enumerate().map(part) }</ol> }
 }
 
 fn is_highlighted(field: &str, highlight: &Highlight) -> bool {

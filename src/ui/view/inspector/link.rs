@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::raft::Micros;
+use crate::script::settings::SettingInfo;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
@@ -10,6 +11,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
 use crate::words;
+use crate::words::language::phrase;
 
 /// Renders a link's details and action buttons.
 pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
@@ -17,12 +19,12 @@ pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <div class="inspector" key={format!("{a}{b}")}>
-                <h2>{ format!("{a} – {b} ") }<span>{ "link" }</span></h2>
+                <h2>{ format!("{a} – {b} ") }<span>{ phrase!("links.link").text() }</span></h2>
                 { direction(cluster, a, b) }
                 { direction(cluster, b, a) }
-                <h3><span>{ "Change this link" }</span></h3>
+                <h3><span>{ phrase!("links.change").text() }</span></h3>
                 <ul class="sayings">{ for suggestions(cluster, a, b).into_iter().map(|line| suggestion_button(line, send)) }</ul>
-                <p>{ "Press C repeatedly to cut it one way, both ways or the other way, and to heal it. L selects the next link." }</p>
+                <p>{ phrase!("links.keys").text() }</p>
             </div>
             <div class="actions">{ listed_buttons(action_list::of_link(cluster, ends), &send.reform(Msg::Say)) }</div>
         </>
@@ -35,7 +37,7 @@ fn direction(cluster: &Cluster, from: Party, to: Party) -> Html {
     let own = cluster.network.link_settings(from, to).is_some();
     html! {
         <>
-            <h3><span>{ format!("{from} → {to}") }</span><span>{ if own { "custom settings" } else { "default settings" } }</span></h3>
+            <h3><span>{ format!("{from} → {to}") }</span><span>{ if own { phrase!("links.custom").text() } else { phrase!("links.default").text() } }</span></h3>
             <dl class="fields">{ for fields(cluster, from, to).into_iter().map(field) }</dl>
         </>
     }
@@ -48,19 +50,30 @@ fn fields(cluster: &Cluster, from: Party, to: Party) -> Vec<(&'static str, Strin
     let flights =
         network.in_flight.values().filter(|flight| (flight.packet.from, flight.packet.to) == (from, to));
     vec![
-        ("state", if network.is_cut(from, to) { "cut".into() } else { "works".into() }),
-        ("latency", format_range(settings.latency)),
-        ("loss", format_percent(settings.loss)),
-        ("duplicate", format_percent(settings.duplicate)),
-        ("sent", counts.sent.to_string()),
-        ("lost", counts.lost.to_string()),
-        ("duplicated", counts.doubled.to_string()),
-        ("in flight", flights.count().to_string()),
+        (
+            phrase!("links.state").text(),
+            if network.is_cut(from, to) {
+                phrase!("links.is_cut").to_string()
+            } else {
+                phrase!("menu.works").to_string()
+            },
+        ),
+        (SettingInfo::translate_name("latency"), format_range(settings.latency)),
+        (SettingInfo::translate_name("loss"), format_percent(settings.loss)),
+        (SettingInfo::translate_name("duplicate"), format_percent(settings.duplicate)),
+        (phrase!("links.sent").text(), counts.sent.to_string()),
+        (phrase!("links.lost").text(), counts.lost.to_string()),
+        (phrase!("links.duplicated").text(), counts.doubled.to_string()),
+        (phrase!("links.in_flight").text(), flights.count().to_string()),
     ]
 }
 
 fn format_range((low, high): (Micros, Micros)) -> String {
-    if low == high { words::span(low) } else { format!("{} to {}", words::span(low), words::span(high)) }
+    if low == high {
+        words::span(low)
+    } else {
+        phrase!("dials.range", low = words::span(low), high = words::span(high)).to_string()
+    }
 }
 
 fn format_percent(Share(millionths): Share) -> String {

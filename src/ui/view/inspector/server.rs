@@ -280,16 +280,17 @@ fn record_row(key: &[u8], record: &StoredRecord, keys: &[store::Bytes]) -> Html 
 
 /// Formats a record's revision and, if it has one, its expiry in log time.
 fn record_metadata(record: &StoredRecord) -> String {
-    let until =
-        record.deadline.map(|deadline| format!(" · until {}", words::format_rounded_time(Time(deadline))));
-    format!("rev {}{}", record.revision, until.unwrap_or_default())
+    match record.deadline.map(|deadline| words::format_rounded_time(Time(deadline))) {
+        Some(time) => phrase!("record.until", n = record.revision, time = time).to_string(),
+        None => phrase!("record.revision", n = record.revision).to_string(),
+    }
 }
 
 fn short_value(value: &Contents) -> String {
     match value {
         Contents::String(bytes) => store::shown::value(bytes, MAX_NAME_LETTERS),
         Contents::Hash(fields) if fields.len() == 1 => full_value(value),
-        Contents::Hash(fields) => format!("{{{} fields}}", fields.len()),
+        Contents::Hash(fields) => format!("{{{}}}", phrase!("record.fields", n = fields.len())),
         Contents::Set(_) => full_value(value),
     }
 }
@@ -319,7 +320,9 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
         let cut = cluster.network.is_cut(a, b) || cluster.network.is_cut(b, a);
         let select = Selection::Link(Ends { from: a, to: b, both: true });
         let press = send.reform(move |_: MouseEvent| Msg::Select(Some(select)));
-        let name = format!("Link {id} – {other}, {}", if cut { "cut" } else { "works" });
+        let state = if cut { phrase!("links.is_cut") } else { phrase!("menu.works") };
+        let name =
+            format!("{}, {state}", phrase!("menu.link", one = id.to_string(), other = other.to_string()));
         html! {
             <button key={other.to_string()} class={classes!("btn", "small", cut.then_some("cut"))} aria-label={name.clone()} title={name}
                 onclick={press}>{ other.to_string() }</button>

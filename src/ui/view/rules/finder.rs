@@ -7,19 +7,19 @@ use crate::ui::state::tools::find::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
 };
 use crate::ui::view::drop_down::DropDown;
-use crate::words::language::name_rule;
+use crate::words::language::{name_rule, phrase};
 
 /// Renders the search's limits and status.
 pub fn view(searching: &SearchState, send: &Callback<Msg>) -> Html {
     let is_running = searching.is_running();
     let rule = searching.latest.as_ref().map(|(rule, _)| name_rule(*rule));
     html! {
-        <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label="Search">
+        <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label={phrase!("finder.title").text()}>
             <div class="choices">
-                <h3>{ "Limits for “Find a run that breaks it”" }</h3>
-                { limit_select("Servers", &CLUSTER_SIZES, searching.servers, is_running, send.reform(|n| Msg::Search(SearchMsg::Servers(n)))) }
-                { limit_select("Events", &EVENT_LIMITS, searching.events, is_running, send.reform(|n| Msg::Search(SearchMsg::Events(n)))) }
-                { limit_select("Runs", &RUN_LIMITS, searching.runs, is_running, send.reform(|n| Msg::Search(SearchMsg::Runs(n)))) }
+                <h3>{ phrase!("finder.limits").text() }</h3>
+                { limit_select(phrase!("finder.servers").text(), &CLUSTER_SIZES, searching.servers, is_running, send.reform(|n| Msg::Search(SearchMsg::Servers(n)))) }
+                { limit_select(phrase!("rail.events").text(), &EVENT_LIMITS, searching.events, is_running, send.reform(|n| Msg::Search(SearchMsg::Events(n)))) }
+                { limit_select(phrase!("finder.runs").text(), &RUN_LIMITS, searching.runs, is_running, send.reform(|n| Msg::Search(SearchMsg::Runs(n)))) }
             </div>
             <div class="standing">
                 <p role="status">
@@ -42,7 +42,7 @@ fn limit_select(
 ) -> Html {
     let on_choose = choose.reform(|value: String| value.parse().unwrap_or_default());
     let option = |number: &u64| {
-        let label = if *number == 0 { "any".to_string() } else { with_separators(*number) };
+        let label = if *number == 0 { phrase!("finder.any").to_string() } else { with_separators(*number) };
         (number.to_string(), label)
     };
     let options: Vec<_> = all.iter().map(option).collect();
@@ -56,7 +56,7 @@ fn progress(searching: &SearchState) -> Html {
         Some((_, SearchStatus::Tries { runs, .. })) => runs.min(searching.runs),
         _ => return html! { <div class="progress"></div> },
     };
-    html! { <progress class="progress" aria-label="Runs tried" max={searching.runs.to_string()} value={tried.to_string()}></progress> }
+    html! { <progress class="progress" aria-label={phrase!("finder.progress").text()} max={searching.runs.to_string()} value={tried.to_string()}></progress> }
 }
 
 fn buttons(searching: &SearchState, send: &Callback<Msg>) -> Vec<Html> {
@@ -66,14 +66,19 @@ fn buttons(searching: &SearchState, send: &Callback<Msg>) -> Vec<Html> {
     };
     let Some((rule, standing)) = &searching.latest else { return Vec::new() };
     match standing {
-        SearchStatus::Tries { best: None, .. } => vec![button("Cancel", SearchMsg::Cancel)],
-        SearchStatus::Tries { best: Some(_), .. } => {
-            vec![button("Open it", SearchMsg::Take), button("Cancel", SearchMsg::Cancel)]
+        SearchStatus::Tries { best: None, .. } => {
+            vec![button(phrase!("finder.cancel").text(), SearchMsg::Cancel)]
         }
-        SearchStatus::Waits { .. } => vec![button("Open it", SearchMsg::Take)],
-        SearchStatus::Failed => vec![button("Try again", SearchMsg::Begin(*rule))],
+        SearchStatus::Tries { best: Some(_), .. } => {
+            vec![
+                button(phrase!("finder.open").text(), SearchMsg::Take),
+                button(phrase!("finder.cancel").text(), SearchMsg::Cancel),
+            ]
+        }
+        SearchStatus::Waits { .. } => vec![button(phrase!("finder.open").text(), SearchMsg::Take)],
+        SearchStatus::Failed => vec![button(phrase!("lesson.try_again").text(), SearchMsg::Begin(*rule))],
         SearchStatus::Nothing(_) | SearchStatus::Cancelled(_) | SearchStatus::Opened { .. } => {
-            vec![button("Search again", SearchMsg::Begin(*rule))]
+            vec![button(phrase!("finder.again").text(), SearchMsg::Begin(*rule))]
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::raft::rules::Rule;
 use crate::raft::{Micros, ServerId};
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::LineError;
+use crate::script::line_error::{Cause, LineError};
 use crate::script::measures::MAX_DURATION;
 use crate::script::text::Word;
 use crate::script::{measures, settings, values};
@@ -28,7 +28,10 @@ pub fn set(words: &mut Cursor) -> Result<Line, LineError> {
 pub fn rules(words: &mut Cursor, make: fn(Vec<Rule>) -> Statement) -> Result<Line, LineError> {
     let switchable = |word: &Word| match rule(word)? {
         rule if rule.info().breaks.is_some() => Ok(rule),
-        rule => Err(word.error(format!("{} cannot be switched off", rule.id())).of_content()),
+        rule => Err(word
+            .error(format!("{} cannot be switched off", rule.id()))
+            .caused_by(Cause::FixedRule)
+            .of_content()),
     };
     Ok(Line::Act(make(words.parse_remaining("a rule", switchable)?)))
 }

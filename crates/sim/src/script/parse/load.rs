@@ -2,7 +2,7 @@
 
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::{LineError, Vocabulary};
+use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::suggest;
 use crate::script::text::Word;
 use crate::script::values;
@@ -27,7 +27,7 @@ pub fn load(words: &mut Cursor) -> Result<Line, LineError> {
         words.parse_next("rate=, mix= or keys=", |word| {
             let name = apply_option(word, &mut load)?;
             if seen_names.contains(&name) {
-                return Err(word.error(format!("{name} is given twice")));
+                return Err(word.error(format!("{name} is given twice")).caused_by(Cause::Repeated));
             }
             seen_names.push(name);
             Ok(())
@@ -73,7 +73,7 @@ fn mix(word: &Word) -> Result<Vec<(Kind, u32)>, LineError> {
         };
         let kind = kind(&name)?;
         if all.iter().any(|(other, _)| *other == kind) {
-            return Err(name.error(format!("{} is given twice", kind.word())));
+            return Err(name.error(format!("{} is given twice", kind.word())).caused_by(Cause::Repeated));
         }
         all.push((kind, weight));
     }

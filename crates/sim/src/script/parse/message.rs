@@ -4,7 +4,7 @@ use crate::raft::Micros;
 use crate::raft::message::{Field, FieldKind, KINDS};
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::{LineError, Vocabulary};
+use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::measures::{self, MAX_DURATION};
 use crate::script::suggest;
 use crate::script::text::Word;
@@ -102,7 +102,7 @@ fn given_field(
     let test = field_test(word, Some(kind))?;
     match test.comparison {
         _ if before.iter().any(|(name, _)| *name == test.name) => {
-            Err(word.error(format!("{} is given twice", test.name)))
+            Err(word.error(format!("{} is given twice", test.name)).caused_by(Cause::Repeated))
         }
         Comparison::Is => Ok((test.name, test.value)),
         _ => Err(word.error("expected FIELD=VALUE")),

@@ -4,7 +4,7 @@ use super::ask;
 use crate::raft::{Index, ServerId, Term};
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::{LineError, Vocabulary};
+use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::suggest;
 use crate::script::text::Word;
 use crate::script::values::{self, MAX_ENTRIES, MAX_NUMBER};
@@ -37,7 +37,7 @@ pub fn given(words: &mut Cursor) -> Result<Line, LineError> {
         words.parse_next("NAME=VALUE", |word| {
             let (name, value) = split_given_field(word)?;
             if seen.contains(&name) {
-                return Err(word.error(format!("{name} is given twice")));
+                return Err(word.error(format!("{name} is given twice")).caused_by(Cause::Repeated));
             }
             seen.push(name);
             apply_field(&mut given, name, &value)

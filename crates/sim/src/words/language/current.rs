@@ -20,7 +20,7 @@ impl Language {
 }
 
 /// Returns the current language, or `None` if that is English.
-pub(super) fn translation() -> Option<&'static Language> {
+pub(crate) fn translation() -> Option<&'static Language> {
     CURRENT.get()
 }
 

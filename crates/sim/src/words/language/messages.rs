@@ -20,9 +20,21 @@ pub fn translate(english: &str) -> String {
 
 impl Language {
     /// Like [`translate`], in this language. Of several phrases that fit, the one with the most words of its own wins.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     #[doc(hidden)] // internal
     pub fn translate_message(&self, english: &str) -> String {
+        self.translate_parts(english, &mut true)
+    }
+
+    /// Returns the translation of a message, or `None` if any part of it has no phrase.
+    pub(crate) fn translate_whole_message(&self, english: &str) -> Option<String> {
+        let mut is_whole = true;
+        let text = self.translate_parts(english, &mut is_whole);
+        is_whole.then_some(text)
+    }
+
+    /// Translates the parts that have a phrase, and clears `is_whole` if there are others.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn translate_parts(&self, english: &str, is_whole: &mut bool) -> String {
         let is_message = |name: &str| name.starts_with(MESSAGE_PREFIX) && english.len() <= MAX_MESSAGE_BYTES;
         let known = LATER_ENGLISH.phrases.iter().filter(|(name, _)| is_message(name));
         let fitting = known.filter_map(|(name, parts)| Some((name, capture_slots(parts, english)?)));
@@ -30,12 +42,15 @@ impl Language {
         let Some((name, slots)) = best else {
             // The parser appends a statement's usage to any of its errors.
             return match english.split_once(": `") {
-                Some((why, usage)) => format!("{}: `{usage}", self.translate_message(why)),
-                None => english.into(),
+                Some((why, usage)) => format!("{}: `{usage}", self.translate_parts(why, is_whole)),
+                None => {
+                    *is_whole = false;
+                    english.into()
+                }
             };
         };
         let fill = |(slot, text): (&'static str, &str)| match slot {
-            "why" | "what" | "run" => (slot, Slot::Word(self.translate_message(text))),
+            "why" | "what" | "run" => (slot, Slot::Word(self.translate_parts(text, is_whole))),
             _ if text == "1" => (slot, Slot::Number(1)),
             _ => (slot, Slot::Word(text.into())),
         };

@@ -1,12 +1,13 @@
-//! Translates the texts of two constant tables, which hold the English themselves: the rules and the store's commands.
+//! Translates the texts of constant tables, which hold the English themselves: rules, commands, settings and statements.
 
-use super::{Language, Part};
+use super::{Language, Part, current};
 use crate::raft::rules::{RULES, Rule};
 use crate::store::{USAGES, Usage};
 
 /// A text of a table.
 #[derive(Clone, Copy)]
-pub(crate) enum TableText {
+#[non_exhaustive]
+pub enum TableText {
     /// What a rule says.
     Rule(Rule),
     /// A translation's name for a rule. Without a translation it is the rule's id, which the command line prints.
@@ -36,8 +37,18 @@ impl TableText {
     }
 
     /// Returns the text in the current language.
-    pub(crate) fn text(self) -> &'static str {
+    pub fn text(self) -> &'static str {
         Language::current().table_text(self)
+    }
+}
+
+/// Returns the translation of the phrase `key`, or else `english`. It serves the tables of `script`, which this module may
+/// not use, and whose texts `english-later.txt` therefore repeats for the translators.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn translate_row(key: &str, english: &'static str) -> &'static str {
+    match current::translation().and_then(|language| language.phrases.get(key)).map(Vec::as_slice) {
+        Some([Part::Text(text)]) => text,
+        _ => english,
     }
 }
 

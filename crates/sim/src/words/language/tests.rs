@@ -78,12 +78,12 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
         }
     }
     let script = fs::read_to_string(workspace().join("public/language.js")).unwrap();
-    let is_found_by_english = |name: &str| {
-        [SCENARIO_PREFIX, SITUATION_PREFIX, MESSAGE_PREFIX].iter().any(|it| name.starts_with(it))
+    let is_looked_up = |name: &str| {
+        [SCENARIO_PREFIX, SITUATION_PREFIX, MESSAGE_PREFIX, "setting.", "statement."]
+            .iter()
+            .any(|it| name.starts_with(it))
     };
-    for name in
-        english.names().filter(|name| !is_found_by_english(name) && !script.contains(&format!("'{name}'")))
-    {
+    for name in english.names().filter(|name| !is_looked_up(name) && !script.contains(&format!("'{name}'"))) {
         assert!(
             used.iter().any(|(used, _)| used == name) || everyday::VERSIONS.contains(&name),
             "{name} is unused"

@@ -10,6 +10,7 @@ use crate::ui::state::model::event_list::filter::Filter;
 use crate::ui::state::model::event_list::kind::note_of;
 use crate::ui::state::model::event_list::{EventList, ListedRow, RowPosition, ScanStatus};
 use crate::words;
+use crate::words::language::phrase;
 
 /// Number of rows rendered.
 const PAGE_SIZE: usize = 80;
@@ -186,7 +187,7 @@ impl EventMatches {
 
 fn row(event: &Event) -> ListedRow {
     let (text, weight) = (words::caption(event).text, words::weight(event));
-    let text = if text.is_empty() { "Marked.".into() } else { text };
+    let text = if text.is_empty() { phrase!("events.marked").to_string() } else { text };
     let is_note = note_of(event).is_some();
     ListedRow { event: event.id, at: event.at, text, weight, is_note, place: RowPosition::Past }
 }

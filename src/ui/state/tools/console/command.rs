@@ -100,7 +100,7 @@ fn report_mistake(model: &mut Model, text: &str, error: LineError) {
     let correction = describe_correction(mistakes::of_syntax(&model.player.checked().cluster, text, &error));
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
     let similar = (is_unknown && correction.is_none()).then(|| palette::best_match(model, text)).flatten();
-    let message = correction.unwrap_or(error.message);
+    let message = correction.unwrap_or_else(|| error.translate(text));
     if model.screen.tool() != Some(Tool::Commands) {
         model.telling.refuse(model.now, &message);
     }
@@ -293,9 +293,11 @@ fn start_new_run(model: &mut Model, setup: Setup) -> bool {
 fn help(topic: Option<&str>) -> LineContent {
     match script::help(topic.filter(|topic| !page_commands::is_page_topic(topic))) {
         Ok(_) if topic.is_some_and(page_commands::is_page_topic) => {
-            LineContent::Help(page_commands::PAGE_HELP.into())
+            LineContent::Help(page_commands::describe_page())
         }
-        Ok(text) if topic.is_none() => LineContent::Help(format!("{text}\n\n{}", page_commands::PAGE_HELP)),
+        Ok(text) if topic.is_none() => {
+            LineContent::Help(format!("{text}\n\n{}", page_commands::describe_page()))
+        }
         Ok(text) => LineContent::Help(text),
         Err(text) => LineContent::Refused(text),
     }

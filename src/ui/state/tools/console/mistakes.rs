@@ -13,9 +13,6 @@ use crate::words::language::phrase;
 /// The length from which an unknown name after `set` may be a misspelt setting.
 const MIN_MISSPELT_SETTING: usize = 5;
 
-/// The number of characters of an unknown word that are repeated.
-const MAX_WORD_LETTERS: usize = 16;
-
 /// A corrected line, and the reason for the correction.
 type Correction = (String, String);
 
@@ -49,40 +46,18 @@ pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &Line
     let mut mistake = of_syntax(cluster, line, error);
     let has_list = matches!(error.cause, Cause::Unknown { what, .. } if !matches!(what, Vocabulary::Other));
     if has_list && mistake.reason == describe(line, error) {
-        mistake.reason = phrase!("mistake.unknown.other", word = quote_word(line, error)).to_string();
+        mistake.reason = phrase!("mistake.unknown.other", word = error.quote_word(line)).to_string();
     }
     mistake
 }
 
-/// Returns the word at fault, shortened if it is long.
-fn quote_word(line: &str, error: &LineError) -> String {
-    let word: String = line.chars().skip(error.column - 1).take(error.length).collect();
-    text::cut(&word, MAX_WORD_LETTERS)
-}
-
-/// Says what is wrong with a line.
+/// Says what is wrong with a line. The parser's message is used where it says more than the cause.
 fn describe(line: &str, error: &LineError) -> String {
-    let word = quote_word(line, error);
-    let what = match error.cause {
-        Cause::Unknown { what: Vocabulary::Other, meant: None } | Cause::Synonym | Cause::Other => {
-            return error.message.clone();
-        }
-        Cause::MissingOption { usage } => {
-            return phrase!("mistake.option", word = word, usage = usage).to_string();
-        }
-        Cause::Unknown { what, .. } => what,
-    };
-    let phrase = match what {
-        Vocabulary::Statement => phrase!("mistake.unknown", word = word),
-        Vocabulary::Setting => phrase!("mistake.unknown.setting", word = word),
-        Vocabulary::Rule => phrase!("mistake.unknown.rule", word = word),
-        Vocabulary::Invariant => phrase!("mistake.unknown.invariant", word = word),
-        Vocabulary::Condition => phrase!("mistake.unknown.condition", word = word),
-        Vocabulary::ServerField => phrase!("mistake.unknown.field", word = word),
-        Vocabulary::Message => phrase!("mistake.unknown.message", word = word),
-        Vocabulary::Other => phrase!("mistake.unknown.other", word = word),
-    };
-    phrase.to_string()
+    match error.cause {
+        Cause::Unknown { what: Vocabulary::Other, meant: None } => error.translate(line),
+        Cause::Unknown { .. } | Cause::MissingOption { .. } => error.describe_cause(line).to_string(),
+        _ => error.translate(line),
+    }
 }
 
 /// Explains a read of a whole value that uses the command for another type; `None` for any other statement.

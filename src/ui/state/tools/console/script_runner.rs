@@ -22,6 +22,7 @@ use crate::ui::state::run::branches;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::{BEGINNING, sync_with_player};
 use crate::ui::state::tools::script_link::describe_wrong_lines;
+use crate::words::language::phrase;
 
 pub use crate::ui::state::model::script_runner::{Cases, ScriptMsg, ScriptRunner};
 
@@ -166,8 +167,8 @@ pub fn open_and_run(model: &mut Model, stepping: ScriptRunner) {
     if count <= MAX_AUTORUN_LINES {
         return run_remaining(model);
     }
-    let text = format!("{} lines take a while to run.", with_separators(count as u64));
-    model.notice = Some(Notice::new(text, "Run them all", Msg::Lines(ScriptMsg::Rest)));
+    let text = phrase!("console.many_lines", n = with_separators(count as u64)).to_string();
+    model.notice = Some(Notice::new(text, phrase!("console.run_all").text(), Msg::Lines(ScriptMsg::Rest)));
 }
 
 /// Runs the remaining lines, starting with the next one at once.

@@ -118,7 +118,9 @@ fn seek_to_cause(playhead: &mut Playhead, event: EventId) {
 fn replay_without_rule(model: &mut Model, rule: Rule) {
     let Some(event) = model.asked.as_ref().and_then(|asked| asked.why.event) else { return };
     if rule.info().breaks.is_none() {
-        return model.telling.refuse(model.now, &format!("{} cannot be switched off.", name_rule(rule)));
+        return model
+            .telling
+            .refuse(model.now, &phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
     }
     model.playback.pause(Pause::Waiting);
     model.screen.close_tool();
@@ -128,7 +130,7 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
         return statements::apply_from_ui(model, Statement::Break(vec![rule]));
     }
     let latest = model.latest;
-    if !autosave::branch_off(model, &format!("without {}", name_rule(rule))) {
+    if !autosave::branch_off(model, &phrase!("why.without.name", rule = name_rule(rule)).to_string()) {
         return;
     }
     // The captions no longer hold without the rule.

@@ -6,7 +6,8 @@ use crate::figures::{Availability, Bucket, Figures, Outages};
 use crate::raft::{Micros, Term};
 use crate::ui::base::clock;
 use crate::ui::base::term::hue;
-use crate::words::span;
+use crate::words::language::phrase;
+use crate::words::{join_sentences, span};
 
 /// The width of a chart.
 pub const WIDTH: f64 = 240.0;
@@ -95,14 +96,11 @@ fn terms(figures: &Figures, total: &Bucket) -> Chart {
     let (elections, won) = (total.elections, total.won);
     Chart {
         name: "terms",
-        title: "Elections",
-        value: format!("term {} · {elections} begun, {won} won", total.term),
+        title: phrase!("chart.terms").text(),
+        value: phrase!("chart.terms.value", term = total.term, n = elections, won = won).to_string(),
         top: total.term.to_string(),
-        key: "steps: the term · ticks: elections, the long ones won",
-        said: format!(
-            "Terms and elections: term {} was reached, {elections} elections begun and {won} won.",
-            total.term
-        ),
+        key: phrase!("chart.terms.key").text(),
+        said: phrase!("chart.terms.spoken", term = total.term, n = elections, won = won).to_string(),
         marks,
     }
 }
@@ -125,18 +123,14 @@ fn latency(figures: &Figures, total: &Bucket) -> Chart {
         tens.map(|ten| step_line_path([(0.0, WIDTH, Some(height(ten)))].into_iter(), height(top))).collect();
     Chart {
         name: "commit-latency",
-        title: "Commit latency",
+        title: phrase!("message.commit_latency").text(),
         value: format!("p50 {} · p99 {}", text(50), text(99)),
         top: max.map_or(String::new(), |_| span(Micros(top))),
-        key: "solid: median · dashed: 99th percentile · grid: 10 ms, 100 ms, 1 s",
+        key: phrase!("chart.latency.key").text(),
         said: match of(total, 50) {
-            None => "Commit latency: no command was committed yet.".into(),
-            Some(_) => format!(
-                "Commit latency from the leader's append on: half of {} commands take no longer than {}, 99 of 100 no longer than {}.",
-                total.commands,
-                text(50),
-                text(99)
-            ),
+            None => phrase!("chart.latency.none").to_string(),
+            Some(_) => phrase!("chart.latency.spoken", n = total.commands, half = text(50), most = text(99))
+                .to_string(),
         },
         marks: vec![
             styled_path("fine", tens),
@@ -147,12 +141,12 @@ fn latency(figures: &Figures, total: &Bucket) -> Chart {
 }
 
 fn messages(figures: &Figures, total: &Bucket) -> Chart {
-    let name = ["messages-per-command", "Messages per committed command"];
+    let name = ["messages-per-command", phrase!("chart.messages").text()];
     per_command(figures, name, Bucket::messages_per_command, format_hundredths, total)
 }
 
 fn bytes(figures: &Figures, total: &Bucket) -> Chart {
-    let name = ["bytes-per-command", "Bytes per committed command"];
+    let name = ["bytes-per-command", phrase!("chart.bytes").text()];
     per_command(figures, name, Bucket::bytes_per_command, |bytes| bytes.to_string(), total)
 }
 
@@ -174,13 +168,18 @@ fn per_command(
     Chart {
         name,
         title,
-        said: format!(
-            "{title}: {value} over the whole run, {} messages of {} bytes between servers for {} commands.",
-            total.messages, total.bytes, total.commands
-        ),
+        said: phrase!(
+            "chart.cost.spoken",
+            title = title,
+            value = &value,
+            n = total.messages,
+            bytes = total.bytes,
+            commands = total.commands
+        )
+        .to_string(),
         value,
         top: max.map_or(String::new(), |_| print(top)),
-        key: "between servers, including heartbeats · solid: since the previous commit · dashed: the whole run",
+        key: phrase!("chart.cost.key").text(),
         marks: vec![
             styled_path("line dashed", step_line_path([(0.0, WIDTH, whole)].into_iter(), top)),
             styled_path("line", step_line_path(levels, top)),
@@ -233,46 +232,43 @@ fn availability(figures: &Figures, total: &Bucket) -> Chart {
     }
     open.into_iter().for_each(|run| draw(&mut parts, run));
     let [available, no_quorum] = parts;
-    let part = |of: Availability| format!("{} {}", of.name(), format_time_share(total, of));
+    let [full, hatched, empty] = Availability::ALL.map(|of| format_time_share(total, of));
     Chart {
         name: "availability",
-        title: "Availability",
+        title: phrase!("message.availability").text(),
         value: summarise_outages(figures.outages()),
         top: String::new(),
-        key: "full: leader and quorum · hatched: leader, no quorum · empty: no leader",
-        said: format!("Availability: {}.", Availability::ALL.map(part).join(", ")),
+        key: phrase!("chart.availability.key").text(),
+        said: phrase!("chart.availability.spoken", full = full, hatched = hatched, empty = empty).to_string(),
         marks: vec![styled_path("full", available), styled_path("hatched", no_quorum)],
     }
 }
 
 fn summarise_outages(outages: Outages) -> String {
     match outages {
-        Outages { ready_at: None, .. } => "not ready yet".into(),
-        Outages { open_since: Some(since), .. } => format!("down since {}", clock::seconds(since)),
-        Outages { count: 0, .. } => "no outage".into(),
-        Outages { total, .. } => format!("down for {}", span(total)),
+        Outages { ready_at: None, .. } => phrase!("chart.not_ready").to_string(),
+        Outages { open_since: Some(since), .. } => {
+            phrase!("chart.down_since", time = clock::seconds(since)).to_string()
+        }
+        Outages { count: 0, .. } => phrase!("chart.no_outage").to_string(),
+        Outages { total, .. } => phrase!("chart.down_for", span = span(total)).to_string(),
     }
 }
 
 /// Says for how long writes couldn't be saved.
 pub(crate) fn describe_outages(outages: Outages) -> String {
     let Some(ready_at) = outages.ready_at else {
-        return "No leader has been able to save writes yet.".into();
+        return phrase!("chart.outages.not_ready").to_string();
     };
-    let mut text = format!("The cluster was ready for writes at {}.", clock::seconds(ready_at));
+    let ready = phrase!("chart.outages.ready", time = clock::seconds(ready_at));
     let total = span(outages.total);
-    text += &match outages.count {
-        0 => String::new(),
-        1 => format!(" In one outage, writes couldn't be saved for {total}."),
-        count => format!(
-            " In {count} outages, writes couldn't be saved for {total} in all. The longest took {}.",
-            span(outages.longest)
-        ),
+    let past = match outages.count {
+        0 => None,
+        1 => Some(phrase!("chart.outages.one", total = total)),
+        n => Some(phrase!("chart.outages.many", n = n, total = total, longest = span(outages.longest))),
     };
-    if let Some(since) = outages.open_since {
-        text += &format!(" Since {}, no write can be saved.", clock::seconds(since));
-    }
-    text
+    let open = outages.open_since.map(|since| phrase!("chart.outages.open", time = clock::seconds(since)));
+    join_sentences([Some(ready), past, open].into_iter().flatten())
 }
 
 /// Returns the share of the time with a leader and a quorum.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::examples::EXAMPLES;
 use crate::recording::{Player, ReadError};
+use crate::script::line_error::LineError;
 use crate::script::{self, Script};
 use crate::ui::state::activities::lesson::{progress_file, subject};
 use crate::ui::state::model::Model;
@@ -201,7 +202,7 @@ fn read(text: &str) -> Result<Content, String> {
         Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),
         Err(LoadError::NoText) => Err(phrase!("open.no_text").text().into()),
         Err(LoadError::Newer(why)) => Err(phrase!("open.newer", why = why.to_string()).to_string()),
-        Err(LoadError::Unread(ReadError::NoScript(why))) => Err(describe_unreadable(text, why)),
+        Err(LoadError::Unread(ReadError::NoScript(_))) => Err(describe_unreadable(text)),
         Err(LoadError::Unread(ReadError::OnlyScript(_))) => {
             Ok(Content::Script(Box::new(script_runner::read_case(text, 0)?)))
         }
@@ -210,7 +211,7 @@ fn read(text: &str) -> Result<Content, String> {
 
 /// Says why a text is no valid script, and names all its wrong lines.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn describe_unreadable(text: &str, first_error: String) -> String {
+fn describe_unreadable(text: &str) -> String {
     let has_statement = text.lines().any(|line| script::parse_lines(line).is_ok_and(|it| !it.is_empty()));
     match Script::parse(text) {
         Err(all) if has_statement || all.errors.len() > 1 => {
@@ -220,7 +221,13 @@ fn describe_unreadable(text: &str, first_error: String) -> String {
                 script_link::describe_errors(&all)
             )
         }
-        Ok(_) | Err(_) => phrase!("open.unknown", why = first_error).to_string(),
+        Err(all) => {
+            let (error, line) = &all.errors[0];
+            let why =
+                phrase!("open.line", n = error.line, why = LineError::in_script(error, line).translate(line));
+            phrase!("open.unknown", why = why).to_string()
+        }
+        Ok(_) => phrase!("open.unknown", why = phrase!("open.empty")).to_string(),
     }
 }
 

@@ -20,6 +20,7 @@ use crate::ui::state::tools::console::command::{print_line, status};
 use crate::ui::state::tools::find::explain::{self, ExplainMsg};
 use crate::ui::state::tools::find::highlight;
 use crate::ui::state::tools::screen::{self, Dialog};
+use crate::words::language::phrase;
 
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
 pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
@@ -55,7 +56,7 @@ fn execute(model: &mut Model, text: &str) -> Option<bool> {
         ("?", "") => screen::open_dialog(model, Dialog::Keys),
         ("exit" | "quit", "") => {
             print_line(model, LineContent::Asked(text.into()));
-            print_line(model, LineContent::Remark("To quit, just close the page.".into()));
+            print_line(model, LineContent::Remark(phrase!("help.quit").to_string()));
             return Some(true);
         }
         _ => return None,
@@ -69,7 +70,9 @@ fn execute(model: &mut Model, text: &str) -> Option<bool> {
 pub(crate) fn check(text: &str) -> Option<Result<(), &'static str>> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
     match (word.to_ascii_lowercase().as_str(), rest) {
-        ("go", place) => Some(places::parse_destination(place).map(drop).ok_or(GO_USAGE)),
+        ("go", place) => {
+            Some(places::parse_destination(place).map(drop).ok_or_else(|| phrase!("help.go").text()))
+        }
         ("isolate", server) => server.strip_prefix(['S', 's'])?.parse::<u16>().is_ok().then_some(Ok(())),
         ("why", _) | ("clear" | "undo" | "redo" | "play" | "pause" | "stop" | "?" | "exit" | "quit", "") => {
             Some(Ok(()))
@@ -100,7 +103,7 @@ fn run_why(model: &mut Model, text: &str, name: &str) -> bool {
     subject.into_iter().for_each(|subject| explain::update(model, ExplainMsg::Of(subject)));
     let is_answered = subject.is_some() && model.asked.as_ref().map(|asked| asked.why.subject) == subject;
     if !is_answered {
-        print_line(model, LineContent::Error(WHY_USAGE.into()));
+        print_line(model, LineContent::Error(phrase!("help.why").to_string()));
     }
     is_answered
 }
@@ -111,10 +114,6 @@ fn parse_selection(model: &Model, word: &str) -> Option<Selection> {
     let attribute = if name.starts_with('m') { "data-message" } else { "data-server" };
     highlight::parse_attribute(model, attribute, &name)
 }
-
-/// The error shown when `why` has an unknown subject.
-const WHY_USAGE: &str = "Nothing there is called that. `why` asks about what the caption says, `why S1` about a server, \
-                   `why c1` about a client, `why m17` about a message in flight.";
 
 fn run_go(playhead: &mut Playhead, text: &str, place: &str) -> bool {
     let target = places::parse_destination(place);
@@ -128,14 +127,10 @@ fn run_go(playhead: &mut Playhead, text: &str, place: &str) -> bool {
     }
     playhead.print(LineContent::Asked(text.into()));
     if target.is_none() {
-        playhead.print(LineContent::Error(GO_USAGE.into()));
+        playhead.print(LineContent::Error(phrase!("help.go").to_string()));
     }
     target.is_some()
 }
-
-/// The error shown when `go` has an invalid target.
-const GO_USAGE: &str = "A place is expected: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go start`, `go end`, \
-                  `go next`, `go previous election`.";
 
 /// Returns the usage hint of the page command that `line` starts with.
 pub fn usage(line: &str) -> Option<&'static str> {
@@ -177,19 +172,24 @@ pub(crate) fn is_page_topic(topic: &str) -> bool {
     topic != "KEYS" && own.iter().any(|own| topic.eq_ignore_ascii_case(own))
 }
 
-/// The text of `help page`.
-pub(crate) const PAGE_HELP: &str = "On this page
-  clear  Empties the console; the run stays as it is.
-  go PLACE  Goes there: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go next`, `go previous election`.
-  why  Says why it came to what the caption tells; `why S1` why a server is as it is.
-  status  Lists each member's role, term and indexes, as `member list` and `endpoint status` do.
-  isolate S1  Cuts a server off from all others, which is a partition.
-  undo, redo  Take back what was done last, and do it again.
-  play, pause  Let time run, or stand.
-  SET x 1  A typed write is sent once, to the leader. After `c1:`, that client repeats it until it has an answer.
-  Tab  Completes a word; where there are several, the arrows choose, and Tab or Enter takes one.
-  ↑ ↓  Bring back what was typed, in earlier visits too.
-  Ctrl R  Searches what was typed.
-  Enter  Says the line. Shift Enter begins another; several lines, pasted or typed, are run one after the other.
-  Ctrl K  Finds every action, statement, setting, rule, run and moment. On a Mac, ⌘ K.
-  ?  Shows all keys.";
+/// Returns the text of `help page`.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn describe_page() -> String {
+    let rows = [
+        ("clear", phrase!("help.page.clear")),
+        ("go PLACE", phrase!("help.page.go")),
+        ("why", phrase!("help.page.why")),
+        ("status", phrase!("help.page.status")),
+        ("isolate S1", phrase!("help.page.isolate")),
+        ("undo, redo", phrase!("help.page.undo")),
+        ("play, pause", phrase!("help.page.play")),
+        ("SET x 1", phrase!("help.page.write")),
+        ("Tab", phrase!("help.page.tab")),
+        ("↑ ↓", phrase!("help.page.arrows")),
+        ("Ctrl R", phrase!("help.page.history")),
+        ("Enter", phrase!("help.page.enter")),
+        ("Ctrl K", phrase!("help.page.search")),
+        ("?", phrase!("help.page.keys")),
+    ];
+    phrase!("help.page").to_string() + &rows.map(|(typed, effect)| format!("\n  {typed}  {effect}")).concat()
+}

@@ -25,7 +25,7 @@ use crate::ui::state::run::action_list::{self, ListedAction};
 use crate::ui::state::time::places;
 use crate::ui::state::tools::find::palette::{PaletteMsg, files, glossary, links, starting_points};
 use crate::ui::state::tools::screen::{Preferences, Theme};
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, TableText, phrase, translate};
 use crate::words::rule_order;
 
 pub use crate::ui::state::model::palette::items::Item;
@@ -50,7 +50,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(files::all());
     items.extend(runs(model));
     items.extend(rule_order::list_all().flat_map(|rule| rule_items(cluster, rule)));
-    items.push(Item::new("Help", "Help on everything", "", Msg::Edit(Edit::Hear("help".into()))));
+    items.push(Item::new("Help", phrase!("palette.help").text(), "", Msg::Edit(Edit::Hear("help".into()))));
     items.extend(templates());
     items.extend(help());
     items.extend(glossary::all(model));
@@ -69,10 +69,10 @@ fn go_to_prompts() -> Vec<Item> {
         Item::new("Time", name, hint, Msg::Palette(PaletteMsg::Query(typed.into())))
     };
     vec![
-        prompt("Go to a moment…", "1.862 s, 450 ms", "time "),
-        prompt("Go to an event…", "event 12", "event "),
-        prompt("Go to a term…", "term 3: when its leader was elected", "term "),
-        prompt("Go to an index…", "index 4: when it was committed", "index "),
+        prompt(phrase!("palette.go.moment").text(), "1.862 s, 450 ms", "time "),
+        prompt(phrase!("palette.go.event").text(), "event 12", "event "),
+        prompt(phrase!("palette.go.term").text(), phrase!("palette.go.term.hint").text(), "term "),
+        prompt(phrase!("palette.go.index").text(), phrase!("palette.go.index.hint").text(), "index "),
     ]
 }
 
@@ -187,24 +187,35 @@ fn runs(model: &Model) -> Vec<Item> {
 }
 
 fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
-    let id = rule.id();
+    let name = TableText::RuleName(rule).text();
     let mut parts = vec![
         paper_rules::cite_name(rule).unwrap_or_default(),
-        rule.info().text.into(),
+        TableText::Rule(rule).text().into(),
         paper_rules::list_variables(rule),
+        rule.id().into(),
     ];
-    parts.retain(|part| !part.is_empty());
+    parts.retain(|part| !part.is_empty() && part != name);
     let hint = parts.join(" · ");
     let text = hint.as_str();
     let mut items = Vec::new();
     if rule.info().breaks.is_some() {
         items.push(match cluster.rules.keep(rule) {
-            true => Item::new("Rules", format!("Break {id}"), text, Msg::Say(Statement::Break(vec![rule]))),
-            false => Item::new("Rules", format!("Mend {id}"), text, Msg::Say(Statement::Mend(vec![rule]))),
+            true => Item::new(
+                "Rules",
+                phrase!("palette.break", name = name).to_string(),
+                text,
+                Msg::Say(Statement::Break(vec![rule])),
+            ),
+            false => Item::new(
+                "Rules",
+                phrase!("palette.mend", name = name).to_string(),
+                text,
+                Msg::Say(Statement::Mend(vec![rule])),
+            ),
         });
     }
     if protected_invariant(rule).is_some() {
-        let find = format!("Find a run that breaks {id}");
+        let find = phrase!("palette.find", name = name).to_string();
         items.push(Item::new("Rules", find, text, Msg::Search(SearchMsg::Begin(rule))));
     }
     items
@@ -218,12 +229,17 @@ fn settings() -> Vec<Item> {
         if offers.len() > 1 {
             for value in offers {
                 let text = format!("set {}={value}", info.name);
-                let hint = starting_points::with_technical_names(&text, info.summary);
+                let hint = starting_points::with_technical_names(&text, info.describe());
                 items.push(Item::new("Settings", text.clone(), hint, Msg::Edit(Edit::Hear(text))));
             }
         } else {
             let text = format!("set {}=", info.name);
-            items.push(Item::new("Settings", format!("{text}…"), info.summary, Msg::Edit(Edit::Draft(text))));
+            items.push(Item::new(
+                "Settings",
+                format!("{text}…"),
+                info.describe(),
+                Msg::Edit(Edit::Draft(text)),
+            ));
         }
     }
     items
@@ -231,8 +247,8 @@ fn settings() -> Vec<Item> {
 
 /// Returns items that put the start of a statement or command on the command line.
 fn templates() -> Vec<Item> {
-    let statements = STATEMENTS.iter().map(|info| (info.name, info.usage, info.summary));
-    let commands = USAGES.iter().map(|usage| (usage.name, usage.usage, usage.summary));
+    let statements = STATEMENTS.iter().map(|info| (info.name, info.usage, info.describe()));
+    let commands = USAGES.iter().map(|usage| (usage.name, usage.usage, TableText::Summary(usage).text()));
     let draft = |(name, usage, summary): (&str, &str, &str)| {
         Item::new("Command", usage, summary, Msg::Edit(Edit::Draft(format!("{name} "))))
     };
@@ -244,7 +260,12 @@ fn help() -> Vec<Item> {
     let commands = USAGES.iter().map(|usage| usage.name);
     let topics = TOPICS.into_iter().chain(["page"]).chain(statements).chain(commands);
     let item = |topic: &str| {
-        Item::new("Help", format!("Help on {topic}"), "", Msg::Edit(Edit::Hear(format!("help {topic}"))))
+        Item::new(
+            "Help",
+            phrase!("palette.help.topic", topic = topic).to_string(),
+            "",
+            Msg::Edit(Edit::Hear(format!("help {topic}"))),
+        )
     };
     topics.map(item).collect()
 }

@@ -142,19 +142,25 @@ fn sizes() -> impl Iterator<Item = Item> {
 
 fn presets() -> impl Iterator<Item = Item> {
     PRESETS.iter().map(|preset| {
-        let name = format!("Preset: {}", preset.name);
-        Item::new("Settings", name, preset.text, Msg::Say(Statement::Set(preset.settings())))
+        let name = phrase!("palette.preset", name = translate(preset.name)).to_string();
+        Item::new("Settings", name, preset.describe(), Msg::Say(Statement::Set(preset.settings())))
     })
 }
 
 fn branches(model: &Model) -> Vec<Item> {
     let others = model.branches.all.iter().filter(|branch| branch.id != model.branches.open);
     let both = |(id, name): (u32, &String)| {
+        let name = &translate(name);
         [
-            Item::new("Runs", format!("Open the branch {name}"), "", Msg::Fork(BranchMsg::Open(id))),
             Item::new(
                 "Runs",
-                format!("Compare with the branch {name}"),
+                phrase!("palette.branch", name = name).to_string(),
+                "",
+                Msg::Fork(BranchMsg::Open(id)),
+            ),
+            Item::new(
+                "Runs",
+                phrase!("palette.branch.compare", name = name).to_string(),
                 "",
                 Msg::Beside(CompareMsg::Branch(id)),
             ),

@@ -1,0 +1,90 @@
+//! Says in the reader's language what is wrong with a line.
+//!
+//! The parser's message is the most exact description, but only the common messages have a translation. Any other mistake
+//! is described by its [`Cause`], so no mistake stays English.
+
+use super::line_error::{Cause, LineError, Vocabulary};
+use super::parse::parse_lines_with_cause;
+use super::settings::SettingInfo;
+use super::{Error, Line, usage};
+use crate::store::text;
+use crate::words::language::{Language, Phrase, current, phrase};
+
+/// The number of characters of the word at fault that are repeated.
+const MAX_WORD_LETTERS: usize = 16;
+
+impl LineError {
+    /// Finds the cause of an error in a script. `line` is the text of the wrong line.
+    pub fn in_script(error: &Error, line: &str) -> LineError {
+        let cause = match parse_lines_with_cause(line).as_deref() {
+            Err(error) => error.cause,
+            // The line is right by itself, but not at its place.
+            Ok([Line::Help(_)]) => Cause::OnlyForPrompt,
+            Ok([line]) if line.is_set_up() => Cause::LateSetUp,
+            Ok(_) => Cause::Other,
+        };
+        LineError::from(error.clone()).caused_by(cause)
+    }
+
+    /// Returns the parser's message, or a description in the current language if that isn't English.
+    pub fn translate(&self, line: &str) -> String {
+        current::translation()
+            .map_or_else(|| self.message.clone(), |language| self.describe_in(language, line))
+    }
+
+    /// Describes the mistake in a language other than English.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn describe_in(&self, language: &Language, line: &str) -> String {
+        // A phrase's last slot could swallow the English remark about the comment.
+        let exact =
+            language.translate_whole_message(&self.message).filter(|_| self.cause != Cause::CutByComment);
+        exact.unwrap_or_else(|| language.render(&self.describe_cause(line)))
+    }
+
+    /// Describes the mistake without the parser's message.
+    pub fn describe_cause(&self, line: &str) -> Phrase {
+        let word = self.quote_word(line);
+        match self.cause {
+            Cause::Unknown { what, .. } => describe_unknown(word, what),
+            Cause::MissingOption { usage } => phrase!("mistake.option", word = word, usage = usage),
+            Cause::WrongValue { setting } => {
+                let values = SettingInfo::named(setting).map(SettingInfo::allowed).unwrap_or_default();
+                phrase!("mistake.value", word = word, setting = setting, values = values)
+            }
+            Cause::Repeated => phrase!("mistake.repeated", word = word),
+            Cause::FixedRule => phrase!("why.fixed.named", rule = format!("`{word}`")),
+            Cause::CutByComment => phrase!("mistake.comment"),
+            Cause::OnlyForPrompt => phrase!("mistake.for_prompt", word = word),
+            Cause::LateSetUp => phrase!("mistake.late", word = word),
+            Cause::Synonym | Cause::Other => {
+                let problem = match word.trim() {
+                    "" => phrase!("mistake.incomplete"),
+                    word => phrase!("mistake.misplaced", word = word),
+                };
+                match usage(&String::from_iter(line.chars().take(self.column - 1))) {
+                    Some(usage) => phrase!("mistake.usage", problem = problem, usage = usage),
+                    None => problem,
+                }
+            }
+        }
+    }
+
+    /// Returns the word at fault, shortened if it is long. It is empty if the line ends too early.
+    pub fn quote_word(&self, line: &str) -> String {
+        let word: String = line.chars().skip(self.column - 1).take(self.length).collect();
+        text::cut(&word, MAX_WORD_LETTERS)
+    }
+}
+
+fn describe_unknown(word: String, vocabulary: Vocabulary) -> Phrase {
+    match vocabulary {
+        Vocabulary::Statement => phrase!("mistake.unknown", word = word),
+        Vocabulary::Setting => phrase!("mistake.unknown.setting", word = word),
+        Vocabulary::Rule => phrase!("mistake.unknown.rule", word = word),
+        Vocabulary::Invariant => phrase!("mistake.unknown.invariant", word = word),
+        Vocabulary::Condition => phrase!("mistake.unknown.condition", word = word),
+        Vocabulary::ServerField => phrase!("mistake.unknown.field", word = word),
+        Vocabulary::Message => phrase!("mistake.unknown.message", word = word),
+        Vocabulary::Other => phrase!("mistake.unknown.other", word = word),
+    }
+}
