@@ -9,7 +9,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, MouseEvent};
 use yew::Callback;
 
-use crate::ui::browser::{current_fragment, is_within, matches_media, on_window, window, with_element};
+use crate::ui::browser::{
+    current_fragment, is_within, language, matches_media, on_window, window, with_element,
+};
 use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
@@ -87,6 +89,7 @@ pub(super) fn listen(send: &Callback<Msg>) -> [EventListener; 2] {
             let entry = current_entry();
             reported.set(entry.map(|_| current_fragment()));
             if entry.is_some() {
+                language::correct_address();
                 send.emit(Msg::Stage(StageMsg::Arrive(current_fragment(), entry)));
             }
         }

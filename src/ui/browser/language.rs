@@ -5,7 +5,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::UrlSearchParams;
 
 use crate::ui::browser::fetching::fetch_text;
-use crate::ui::browser::{storage, window};
+use crate::ui::browser::{current_fragment, storage, window};
 use crate::ui::state::model::screen::LanguageChoice;
 use crate::words::language::current;
 
@@ -57,13 +57,36 @@ fn name_in(reader: &str, code: &str) -> Option<String> {
     get(&names, "of")?.dyn_into::<Function>().ok()?.call1(&names, &code.into()).ok()?.as_string()
 }
 
-/// Remembers a language, and opens the page again in it.
+/// Remembers a language, and reloads the page in it. A reload keeps the open place, which a new address would not.
 pub(crate) fn choose(code: &str) {
     storage::set(LANGUAGE_KEY, code);
-    let location = window().location();
     // The address names it too, because storage may be unavailable.
-    if let Ok(query) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) {
-        query.set("lang", code);
-        let _ = location.set_search(&String::from(query.to_string()));
+    let Some(query) = read_query() else { return };
+    query.set("lang", code);
+    let location = window().location();
+    let _ = match replace_query(&query) {
+        Ok(()) => location.reload(),
+        // A sandboxed frame may not change its history.
+        Err(_) => location.set_search(&String::from(query.to_string())),
+    };
+}
+
+/// Corrects an entry of the history that names an earlier language, which the next reload would bring back.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn correct_address() {
+    if let Some(query) = read_query().filter(|query| query.has("lang")) {
+        query.set("lang", code().as_deref().unwrap_or("en"));
+        // A sandboxed frame may refuse, and has no such entries then.
+        let _ = replace_query(&query);
     }
+}
+
+fn read_query() -> Option<UrlSearchParams> {
+    UrlSearchParams::new_with_str(&window().location().search().ok()?).ok()
+}
+
+fn replace_query(query: &UrlSearchParams) -> Result<(), JsValue> {
+    let history = window().history()?;
+    let address = format!("?{}{}", String::from(query.to_string()), current_fragment());
+    history.replace_state_with_url(&history.state()?, "", Some(&address))
 }

@@ -7,7 +7,7 @@ use crate::puzzle::{Guess, Run};
 use crate::raft::{ServerId, Time};
 use crate::story::turning::stops::Position;
 use crate::ui::state::model::activity::PlaceId;
-use crate::ui::state::model::compare_runs::ComparisonBookmark;
+use crate::ui::state::model::compare_runs::{ComparedStop, ComparisonBookmark};
 use crate::ui::state::model::decide::RoundState;
 use crate::ui::state::model::lecture::Cursor;
 use crate::ui::state::model::lesson::StepBookmark;
@@ -47,6 +47,8 @@ pub(crate) struct Bookmark {
     pub has_only_auto_write: bool,
     /// The commands that wait for their turn.
     pub waiting: Vec<String>,
+    /// The unfinished text in the command field.
+    pub typed: String,
     pub script: Option<ScriptBookmark>,
     pub step: Option<StepBookmark>,
     pub puzzle: Option<PuzzleBookmark>,
@@ -96,6 +98,8 @@ pub(crate) struct ViewBookmark {
     pub tool: Option<String>,
     /// The server in the tool *Inside*.
     pub inside: Option<ServerId>,
+    /// The text in the tool *Edit the logs*; `None` if that was never opened.
+    pub edited_logs: Option<String>,
     pub guesses_first: bool,
     pub has_history: bool,
     pub prefers_logs: bool,
@@ -133,6 +137,16 @@ pub(crate) struct PuzzleBookmark {
 }
 
 impl Bookmark {
+    /// Drops the sentences that the page has worded. The place then shows its headline.
+    pub fn forget_sentences(&mut self) {
+        if let Some(view) = &mut self.view {
+            view.sentence = None;
+        }
+        if let Some(ComparedStop::Time { sentences, .. }) = self.comparison.as_mut().map(|it| &mut it.stop) {
+            *sentences = [None, None];
+        }
+    }
+
     /// Returns whether the bookmark has or names a run.
     pub fn has_run(&self) -> bool {
         self.is_saved || self.run.is_some()

@@ -1,6 +1,7 @@
 //! Properties of every activity, and of every pair of activities, in a simulated browser tab.
 
 mod history;
+mod language;
 mod lecture;
 mod memory_storage;
 mod next;

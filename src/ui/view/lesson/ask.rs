@@ -10,6 +10,7 @@ use crate::ui::state::model::lesson::place::{AnswerState, StepState};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::guide::narration::read_on;
 use crate::ui::view::lesson::{button, prose};
+use crate::ui::view::typed_text::TypedText;
 use crate::words::language::{Phrase, phrase};
 
 /// Marks the place of an answer in a phrase.
@@ -87,11 +88,14 @@ struct NumberFieldProps {
 fn NumberField(props: &NumberFieldProps) -> Html {
     let field = use_node_ref();
     let input = field.clone();
-    // A second attempt begins with an empty field.
+    let typed = TypedText::of("answer");
+    let oninput = typed.record();
     use_effect_with(props.is_open, move |is_open| {
-        if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| *is_open) {
-            input.set_value("");
+        if *is_open {
+            typed.restore(&input, "");
         }
+        // A second attempt, and the next question, begin with an empty field.
+        move || typed.forget()
     });
     let answer = {
         let (field, send) = (field.clone(), props.send.clone());
@@ -111,7 +115,7 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     html! {
         <div class="answers number">
             <label>{ phrase!("ask.your_answer").text() }
-                <input ref={field} type="text" inputmode="numeric" autocomplete="off" readonly={!props.is_open} onkeydown={key} />
+                <input ref={field} {oninput} type="text" inputmode="numeric" autocomplete="off" readonly={!props.is_open} onkeydown={key} />
             </label>
             <button class="btn" aria-disabled={(!props.is_open).to_string()} onclick={press}>{ phrase!("ask.answer").text() }</button>
         </div>

@@ -217,10 +217,7 @@ fn the_menu_chooses_a_language_which_then_works_offline() {
             !wait_until_cached(".woff2").await.contains("/languages/es/"),
             "English needs no translation"
         );
-        press(&page, MENU_BUTTON).await;
-        wait_for(&page, ".languages").await;
-        page.eval::<()>("document.querySelector('.languages [lang=es]').click()", vec![]).await;
-        wait_for(&page, "html[lang=es] #command").await;
+        choose_language(&page, "es").await;
         assert!(!wait_until_cached("/languages/es/phrases.txt").await.contains("/languages/zh/"));
         let lesson: Value = serde_json::from_str(&fetch(&page, "es/01-one-server.json").await).unwrap();
         site.go_offline();
@@ -230,6 +227,41 @@ fn the_menu_chooses_a_language_which_then_works_offline() {
         assert_eq!(page.count("html[lang=es]").await, 1);
         page.navigate(&format!("{here}?lang=zh")).await;
         page.wait_for_text("couldn't be loaded").await;
+    });
+}
+
+async fn choose_language(page: &Page, code: &str) {
+    let button = format!(".languages [lang={code}]");
+    press(page, MENU_BUTTON).await;
+    wait_for(page, &button).await;
+    page.eval::<()>("document.querySelector(arguments[0]).click()", vec![json!(button)]).await;
+    wait_for(page, &format!("html[lang={code}][data-whole]")).await;
+}
+
+#[test]
+fn changing_the_language_keeps_an_attempt_a_round_and_the_way_back() {
+    journey("a change of language", async |page: Page| {
+        page.navigate(&format!("{}?lang=en#challenge=stop-the-service", page.address().await)).await;
+        wait_for(&page, ".exercise").await;
+        page.run_command("kill S2").await;
+        wait_for(&page, "[data-server=S2][data-state=crashed]").await;
+        choose_language(&page, "es").await;
+        wait_for(&page, "[data-server=S2][data-state=crashed]").await;
+
+        page.eval::<()>("location.hash = 'decide=1'", vec![]).await;
+        wait_for(&page, "[data-case]").await;
+        let read_case = "return document.querySelector('[data-case]').dataset.case";
+        let first: String = page.eval(read_case, vec![]).await;
+        while page.eval::<String>(read_case, vec![]).await == first {
+            page.press_key("PageDown").await;
+        }
+        let second: String = page.eval(read_case, vec![]).await;
+        choose_language(&page, "zh").await;
+        wait_for(&page, &format!("[data-case='{second}']")).await;
+
+        page.eval::<()>("history.back()", vec![]).await;
+        wait_for(&page, "[data-server=S2][data-state=crashed]").await;
+        assert_eq!(page.eval::<String>("return location.search", vec![]).await, "?lang=zh");
     });
 }
 

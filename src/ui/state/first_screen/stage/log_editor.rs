@@ -25,6 +25,16 @@ pub(crate) fn open(model: &mut Model) {
     model.screen.open_tool(Tool::Editor);
 }
 
+/// Opens the editor with the text that it had before a reload; without one, with the present logs.
+pub(crate) fn reopen(model: &mut Model, text: Option<String>) {
+    open(model);
+    if let Some((editor, text)) =
+        model.stage.log_editor.as_mut().zip(text).filter(|(it, text)| it.text != *text)
+    {
+        retype(Rc::make_mut(editor), text);
+    }
+}
+
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
     let Some(mut editor) = current(model) else { return };

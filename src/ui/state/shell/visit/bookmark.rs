@@ -67,6 +67,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         playhead: Some(PlayheadBookmark { branch: model.branches.open, at, after, latest: model.latest }),
         has_only_auto_write: model.guide.has_only_auto_write,
         waiting: queue::write_waiting(&model.stage),
+        typed: model.talk.input.clone(),
         script: model.stepping.as_deref().map(write_script),
         step: lesson::bookmark::write(model),
         puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.learning.at.step)),
@@ -135,6 +136,7 @@ fn write_view(model: &Model) -> ViewBookmark {
     ViewBookmark {
         tool: model.screen.tool().map(|tool| tool.id().into()),
         inside: model.inside.server,
+        edited_logs: model.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
         guesses_first: model.inside.guesses_first,
         has_history: model.screen.open.has(Pane::History),
         prefers_logs: model.screen.prefers_logs,
@@ -275,6 +277,7 @@ fn return_to_real_past(model: &mut Model) {
 }
 
 fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
+    Rc::make_mut(&mut model.talk).input.clone_from(&bookmark.typed);
     if let Some(view) = &bookmark.view {
         restore_view(model, view);
     }
@@ -302,7 +305,7 @@ fn restore_view(model: &mut Model, view: &ViewBookmark) {
 
 fn restore_tools(model: &mut Model, view: &ViewBookmark) {
     match Tool::ALL.into_iter().find(|tool| Some(tool.id()) == view.tool.as_deref()) {
-        Some(Tool::Editor) => log_editor::open(model),
+        Some(Tool::Editor) => log_editor::reopen(model, view.edited_logs.clone()),
         Some(tool) => model.screen.open_tool(tool),
         None => model.screen.close_tool(),
     }

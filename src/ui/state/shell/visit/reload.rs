@@ -1,4 +1,5 @@
-//! Keeps the open place and the way back over a reload, as JSON in the tab's storage.
+//! Keeps the open place and the way back over a reload, as JSON in the tab's storage. Changing the language is a
+//! reload too.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -14,6 +15,7 @@ use crate::ui::state::model::visit::Snapshot;
 use crate::ui::state::run::{saved_run, storage};
 use crate::ui::state::shell::visit::moves::MAX_LEFT_PLACES;
 use crate::ui::state::shell::visit::{bookmark, first_bookmark, named_run};
+use crate::words::language::phrase;
 
 /// Version 1 had no number, and is read by `first_bookmark.rs`.
 const VERSION: u32 = 3;
@@ -26,6 +28,8 @@ const MAX_STORED_BYTES: usize = 1 << 20;
 struct StoredVisit {
     version: u32,
     locks: String,
+    /// The name of the language that was shown; `None` from an earlier release.
+    language: Option<String>,
     /// The places, oldest first. The last one was open, unless it was too large to store.
     places: Vec<Bookmark>,
     /// The runs that the storage has refused, each with its name.
@@ -75,7 +79,15 @@ pub(crate) fn write(model: &Model) -> Option<String> {
             places.insert(0, place);
         }
     }
-    serde_json::to_string(&StoredVisit { version: VERSION, locks: model.locks.print(), places, unsaved }).ok()
+    let language = Some(phrase!("language.name").to_string());
+    serde_json::to_string(&StoredVisit {
+        version: VERSION,
+        language,
+        locks: model.locks.print(),
+        places,
+        unsaved,
+    })
+    .ok()
 }
 
 /// Returns the size of the texts that can be long.
@@ -85,7 +97,7 @@ fn measure(place: &Bookmark) -> usize {
         lines + script.cases.as_ref().map_or(0, |(_, text, _)| text.len())
     });
     let texts: usize = place.run.iter().chain(&place.result_codes).map(String::len).sum();
-    texts + script + place.address.len() + place.link.len()
+    texts + script + place.typed.len() + place.address.len() + place.link.len()
 }
 
 /// Opens the place of the browser's current entry in a blank model. Returns `false` if the tab doesn't remember that
@@ -94,12 +106,16 @@ fn measure(place: &Bookmark) -> usize {
 pub(crate) fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok();
     let stored = stored.filter(|it| matches!(it.version, VERSION | VERSION_WITH_COPIES));
-    let Some((StoredVisit { locks, mut places, unsaved, .. }, entry)) = stored.zip(memory.entry) else {
+    let Some((StoredVisit { locks, language, mut places, unsaved, .. }, entry)) = stored.zip(memory.entry)
+    else {
         return false;
     };
     let Some(position) = places.iter().position(|place| place.id == entry.place) else { return false };
     if position + 1 == places.len() && !memory.has_same_address {
         return false;
+    }
+    if language.is_some_and(|name| name != phrase!("language.name").text()) {
+        places.iter_mut().for_each(Bookmark::forget_sentences);
     }
     restore_runs(model, &memory.runs, unsaved, &mut places);
     let here = named_run::catch_up(model, Rc::new(places.remove(position)));

@@ -94,6 +94,11 @@ impl Tab {
         self.reload_with(|text| text);
     }
 
+    /// Reloads the page as if it had been in another language until now.
+    pub fn change_language(&mut self) {
+        self.reload_with(|text| text.replace(r#""language":"English""#, r#""language":"Español""#));
+    }
+
     /// Reloads the page, after `change` has changed what the tab has stored.
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
         if runs::needs_saving(&self.model) {

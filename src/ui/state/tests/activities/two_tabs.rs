@@ -58,6 +58,7 @@ enum Act {
     Back,
     Forward,
     Reload,
+    ChangeLanguage,
     LeaveRoom(usize),
     /// Types a line, and undoes it.
     TakeBack(String),
@@ -173,7 +174,8 @@ impl RandomVisit {
             (12, _) => Act::Play,
             (13 | 14, _) => Act::Back,
             (15, _) => Act::Forward,
-            (16 | 17, _) => Act::Reload,
+            (16, _) => Act::Reload,
+            (17, _) => Act::ChangeLanguage,
             (18, _) => Act::LeaveRoom([0, 200, 1 << 20][self.below(3)]),
             (19 | 20, _) => Act::Type(self.make_caption()),
             (21, _) => Act::TakeBack(self.make_action()),
@@ -248,6 +250,7 @@ fn perform(tab: &mut Tab, act: Act) {
         Act::Back => tab.go_back(),
         Act::Forward => tab.go_forward(),
         Act::Reload => tab.reload(),
+        Act::ChangeLanguage => tab.change_language(),
         Act::LeaveRoom(bytes) => tab.storage.leave_room(bytes),
         Act::TakeBack(line) => {
             type_line(tab, &line);
@@ -307,7 +310,8 @@ fn check_unsaved_work(before: &Holdings, after: &Holdings, act: &Act, nth: usize
     }
     for (name, tags) in &before.unsaved[nth] {
         // Before a reload, the browser has asked.
-        let is_given_up = matches!(act, Act::Reload) || matches!(act, Act::Delete(it) if it == name);
+        let is_given_up =
+            matches!(act, Act::Reload | Act::ChangeLanguage) || matches!(act, Act::Delete(it) if it == name);
         assert!(is_held(tags) || is_given_up, "the unsaved {name:?} is lost");
     }
     let lacks_code = matches!(act, Act::Solve(challenge) if !after.progress.contains(challenge));
