@@ -8,6 +8,8 @@ const WINDOW_UNIT = /(-?[\d.]+)(vw|d?vh)\b/g;
 const DECLARATION = /([\w-]+): ([^;]*\d(?:vw|d?vh)\b[^;!]*)/g;
 // The scales that are tried, in percent.
 const SCALES = Array.from({ length: 141 }, (_, nth) => 10 + nth);
+// The pixels that fit across A4 and Letter, within margins of 15 mm.
+const SHORT_SIDE = 680;
 
 // What undoes the changes for the current print.
 const undos = [];
@@ -52,7 +54,9 @@ function writePaperRules() {
   const width = document.body.offsetWidth;
   const height = Math.max(innerHeight, document.body.scrollHeight);
   const fits = (scale) => `(min-width: ${width * scale}px) and (min-height: ${height * scale}px)`;
-  const scales = SCALES.map(
+  // Safari's media queries are reported to measure the window even in print. There the picture must fit any sheet.
+  const maxScale = navigator.vendor.startsWith('Apple') ? SHORT_SIDE / Math.max(width, height) : Infinity;
+  const scales = SCALES.filter((percent) => percent / 100 <= maxScale).map(
     (percent) => `@media ${fits(percent / 100)} { :root { --print-scale: ${percent / 100}; } }`,
   );
   // A modal dialog is drawn outside the body, and isn't scaled with it.

@@ -32,6 +32,7 @@
     // The end of the frame's address: the words, the view, and the fragment.
     #fragment;
     #isReady = false;
+    // The origin of the frame's first message. It differs from this script's if the site redirects to another domain.
     #origin;
     // The requests that wait for the page to load, and the promises of `run` by their numbers.
     #queue = [];
@@ -45,10 +46,15 @@
     );
     #text = new MutationObserver(() => this.#render());
     #onMessage = (event) => {
+      if (event.source !== this.#frame?.contentWindow) return;
       // Inside a sandbox, the frame has no origin.
-      if (event.source !== this.#frame?.contentWindow || ![page.origin, 'null'].includes(event.origin)) return;
-      this.#origin = event.origin === 'null' ? '*' : page.origin;
-      this.#receive(event.data ?? {});
+      const origin = event.origin === 'null' ? '*' : event.origin;
+      this.#origin ??= origin;
+      if (origin === this.#origin) this.#receive(event.data ?? {});
+    };
+    // A frame of another site can't see that the article is enlarged by a pinch.
+    #sendZoom = () => {
+      if (this.#isReady) this.#request({ raftarium: 'zoom', scale: visualViewport.scale });
     };
 
     constructor() {
@@ -60,6 +66,7 @@
 
     connectedCallback() {
       addEventListener('message', this.#onMessage);
+      visualViewport.addEventListener('resize', this.#sendZoom);
       this.#text.observe(this, { childList: true, characterData: true, subtree: true });
       // While the document is parsed, the element's text may still be incomplete.
       if (document.readyState === 'loading')
@@ -69,6 +76,7 @@
 
     disconnectedCallback() {
       removeEventListener('message', this.#onMessage);
+      visualViewport.removeEventListener('resize', this.#sendZoom);
       this.#text.disconnect();
       this.#removeFrame();
     }
@@ -137,6 +145,7 @@
       this.#frame?.remove();
       this.#running.forEach(({ reject }) => reject(new Error('The cluster was removed or replaced.')));
       this.#running.clear();
+      this.#origin = undefined;
       [this.#frame, this.#fragment, this.#isReady, this.#queue] = [undefined, undefined, false, []];
     }
 
@@ -175,6 +184,7 @@
       if (type === 'ready') {
         this.#isReady = true;
         this.#sendTheme();
+        this.#sendZoom();
         this.#queue.splice(0).forEach((message) => this.#request(message));
       }
       if (typeof type === 'string') this.dispatchEvent(new CustomEvent(type, { detail }));

@@ -88,9 +88,19 @@ async function openPlainPage(event) {
   const fetched = fetch(request, { cache: 'no-cache' });
   const tooLate = new Promise((done) => setTimeout(done, MAX_PLAIN_PAGE_MILLIS));
   const response = await Promise.race([fetched, tooLate]).catch(() => undefined);
-  if (response?.ok) return response;
-  const wanted = new URL(request.url).pathname === texts.pathname ? new URL('index.html', texts) : request.url;
-  return (await readCopy(wanted, resultingClientId)) ?? fetched;
+  // The browser goes on to a redirect's target by itself, and asks here again.
+  if (response?.ok || response?.type === 'opaqueredirect') return response;
+  return (await openCopy(request.url, resultingClientId)) ?? fetched;
+}
+
+// Returns the copy of a plain page by any address that a host may give it: `x` for `x.html`, and `x/` or `x` for `x/index.html`.
+async function openCopy(url, client) {
+  const { origin, pathname, search } = new URL(url);
+  const path = origin + pathname;
+  if (path.endsWith('/')) return readCopy(`${path}index.html`, client);
+  // A folder's relative links need the slash.
+  if (await readCopy(`${path}/index.html`)) return Response.redirect(`${path}/${search}`);
+  return (await readCopy(path, client)) ?? readCopy(`${path}.html`, client);
 }
 
 async function answer({ request, clientId, resultingClientId }) {
@@ -130,8 +140,8 @@ async function addToVersion(version, url) {
   return response;
 }
 
-const isPage = (url) => ['', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
-const isPlainPage = (url) => url?.startsWith(texts.href);
+const isPage = (url) => ['', 'index', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
+const isPlainPage = (url) => url && `${url.split(/[?#]/)[0]}/`.startsWith(texts.href);
 const find = (cacheName, url, ignoreSearch) => caches.match(url, { cacheName, ignoreSearch });
 const names = async (prefix) =>
   (await caches.keys())

@@ -15,7 +15,7 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 27] = [
+const NOT_IN_FIREFOX: [&str; 28] = [
     "demos::a_playlist_arrives",
     "first_visit::on_a_phone",
     "frame::",
@@ -29,6 +29,7 @@ const NOT_IN_FIREFOX: [&str; 27] = [
     "what_if::",
     "demos::a_story",
     "deployment::",
+    "embed::an_embed_of_another",
     "classroom::",
     "languages::no_english",
     "languages::the_browsers",

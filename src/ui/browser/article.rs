@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Window};
 use yew::Callback;
 
-use crate::ui::browser::{on_window, window};
+use crate::ui::browser::{on_window, window, zoom};
 use crate::ui::state::model::article::ArticleMsg;
 use crate::ui::state::model::msg::Msg;
 
@@ -15,16 +15,14 @@ pub(crate) fn listen(send: &Callback<Msg>) -> [EventListener; 2] {
     let send = send.clone();
     [
         on_window("message", move |event| {
-            read_request(event.unchecked_ref())
-                .into_iter()
-                .for_each(|request| send.emit(Msg::Article(request)));
+            receive(event.unchecked_ref()).into_iter().for_each(|request| send.emit(Msg::Article(request)));
         }),
         on_window("whole", |_| post(r#"{"raftarium":"ready"}"#)),
     ]
 }
 
-/// Returns the request in a message; `None` if it is none, or comes from any window but the parent.
-fn read_request(event: &MessageEvent) -> Option<ArticleMsg> {
+/// Takes a message, and returns its request to the model; `None` if it has none, or comes from any window but the parent.
+fn receive(event: &MessageEvent) -> Option<ArticleMsg> {
     event.source().filter(|source| parent().is_some_and(|parent| Object::is(source, &parent)))?;
     let field = |name: &str| Reflect::get(&event.data(), &name.into()).ok();
     match &*field("raftarium")?.as_string()? {
@@ -34,6 +32,10 @@ fn read_request(event: &MessageEvent) -> Option<ArticleMsg> {
         "play" => Some(ArticleMsg::Play),
         "pause" => Some(ArticleMsg::Pause),
         "theme" => Some(ArticleMsg::Theme(field("text")?.as_string()?)),
+        "zoom" => {
+            zoom::mark_page(&event.data());
+            None
+        }
         _ => None,
     }
 }

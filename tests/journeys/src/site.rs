@@ -46,6 +46,7 @@ struct State {
     folder: PathBuf,
     offline: AtomicBool,
     upgraded: AtomicBool,
+    redirects: AtomicBool,
     /// The end of a file's name, and what will happen to it.
     mishap: Mutex<Option<(String, Mishap)>>,
     /// Whether to compress responses with gzip.
@@ -67,6 +68,7 @@ impl Site {
             folder,
             offline: AtomicBool::new(false),
             upgraded: AtomicBool::new(false),
+            redirects: AtomicBool::new(false),
             mishap: Mutex::default(),
             gzip,
         });
@@ -92,6 +94,11 @@ impl Site {
     /// Returns whether a mishap that happens once has happened.
     pub fn has_had_mishap(&self) -> bool {
         self.state.mishap.lock().expect("no request panics").is_none()
+    }
+
+    /// Redirects `x.html` to `x`, and `x/index.html` to `x/`, as Cloudflare Pages does.
+    pub fn redirect_pages(&self) {
+        self.state.redirects.store(true, Ordering::SeqCst);
     }
 
     /// Stops answering requests, as if the network were down.
@@ -134,7 +141,16 @@ fn handle_request(mut stream: TcpStream, state: &State) -> io::Result<()> {
     let path = request.split(' ').nth(1).unwrap_or_default();
     let upgraded = state.upgraded.load(Ordering::SeqCst);
     let path = if upgraded { path.replace(ASSET_PREFIXES[1], ASSET_PREFIXES[0]) } else { path.to_owned() };
-    let file = file_at(&state.folder, &path);
+    let mut file = file_at(&state.folder, &path);
+    if state.redirects.load(Ordering::SeqCst) {
+        if path.contains(".html") {
+            let target = path.replace("index.html", "").replace(".html", "");
+            return write!(stream, "HTTP/1.1 308 Moved\r\nLocation: {target}\r\nConnection: close\r\n\r\n");
+        }
+        file = file.and_then(|it| {
+            [it.clone(), it.join("index.html"), it.with_extension("html")].into_iter().find(|it| it.is_file())
+        });
+    }
     let (status, mut body) = match file.as_ref().and_then(|file| fs::read(file).ok()) {
         Some(body) => ("200 OK", body),
         None => ("404 Not Found", Vec::new()),

@@ -228,6 +228,42 @@ fn a_reader_of_the_plain_pages_gets_the_new_version_whole_and_keeps_the_translat
 }
 
 #[test]
+fn behind_redirects_every_address_works_offline_and_a_correction_shows_at_once() {
+    journey("redirects", async |page: Page| {
+        let site = Site::start(false);
+        site.redirect_pages();
+        page.navigate(&format!("{}index.html", site.address)).await;
+        wait_until_kept(&page).await;
+        site.go_offline();
+        for file in ["teaching", "teaching?a=b#c", "teaching.html#c", "index?a", "../lessons?a#c"] {
+            assert_eq!(read_plain_page(&page, &site, file).await, [false, false], "{file}");
+        }
+        page.navigate(&format!("{}index.html?a=b{LINK}", site.address)).await;
+        wait_for_selector(&page, ".lesson-body").await;
+        site.resume_with_new_version();
+        assert_eq!(read_plain_page(&page, &site, "teaching.html").await, [true, true]);
+    });
+}
+
+#[test]
+fn safari_prints_at_a_scale_that_needs_no_size_of_the_paper() {
+    const PRINTED_WIDTH: &str =
+        "Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
+        import(new URL('print.js', location.href)).then(() => {
+            dispatchEvent(new Event('beforeprint'));
+            arguments[0](document.body.getBoundingClientRect().width);
+        })";
+    journey("printing in Safari", async |page: Page| {
+        wait_for_selector(&page, "[data-whole]").await;
+        // As in Safari, media queries then see the window's size.
+        page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await;
+        let width: f64 = page.eval_async(PRINTED_WIDTH, vec![]).await;
+        page.devtools("Emulation.setEmulatedMedia", json!({ "media": "" })).await;
+        assert!((650.0..=680.0).contains(&width), "{width}");
+    });
+}
+
+#[test]
 fn unsaved_work_asks_before_closing_as_chrome_111_needs_it() {
     const FILL_STORAGE: &str =
         "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError') }";

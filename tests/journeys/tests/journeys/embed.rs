@@ -1,6 +1,7 @@
 //! The embedded page fits its frame, ignores keys outside it, and doesn't trap the focus. `<raft-cluster>` wraps it.
 
-use journeys::{Page, journey};
+use journeys::{Page, Site, journey};
+use serde_json::json;
 
 /// Replaces the page's content and waits for its frame. A script that runs in a frame while it loads gets no answer.
 const SHOW_FRAME: &str = "const [html, done] = arguments;
@@ -141,5 +142,27 @@ fn the_element_fits_a_narrow_column_takes_on_its_colours_and_loads_when_seen() {
         assert_eq!(page.eval::<String>(&format!("return {}.src", frame("far")), vec![]).await, "");
         page.eval::<()>("document.getElementById('far').scrollIntoView()", vec![]).await;
         wait_inside(&page, "far", "[data-theme=dark] .note").await;
+    });
+}
+
+#[test]
+fn an_embed_of_another_origin_notices_a_pinch() {
+    journey("a pinched article", async |page: Page| {
+        page.navigate(&format!("{}fonts.css", page.address().await)).await;
+        // WebDriver finds no frame in a shadow tree, so the element puts its frame into a plain box.
+        let unhide = "Element.prototype.attachShadow = function () {
+            const value = document.documentElement.insertBefore(document.createElement('div'), document.body);
+            return Object.defineProperty(this, 'shadowRoot', { value }).shadowRoot;
+        }";
+        page.eval::<()>(unhide, vec![]).await;
+        page.eval_async::<()>(SHOW_ARTICLE, vec![Site::start(false).address.into()]).await;
+        page.wait_until("'ready' in document.body.dataset").await;
+        for (scale, is_zoomed) in [(1.5, true), (1.0, false)] {
+            page.devtools("Emulation.setPageScaleFactor", json!({ "pageScaleFactor": scale })).await;
+            page.enter_frame(0).await;
+            page.wait_until(&format!("document.documentElement.hasAttribute('data-zoomed') === {is_zoomed}"))
+                .await;
+            page.leave_frame().await;
+        }
     });
 }
