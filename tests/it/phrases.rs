@@ -28,7 +28,7 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/
     ui/view/inspector/annotated ui/state/model/reads ui/state/tools/picture/chart";
 
 /// The literals that only look like texts: keys, commands and CSS.
-const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|ReadIndex|blocks 500ms|tick won|line dashed|latency=.*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
+const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|ReadIndex|blocks 500ms|tick won|line dashed|latency=.*|link S1 .*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 fn files(path: &Path) -> Vec<PathBuf> {
     if !path.is_dir() {

@@ -20,6 +20,8 @@ const NOT_ENGLISH: &str = "ms kB Ctrl Shift Space Esc Del Home End AppendEntries
     PreVote PreVoteReply ClientRequest ClientReply Espa ol English key value duration field hash run until name Ada add kill start heal timeout partition cut drop deliver leader nil development
     next match";
 
+const NAMES_IN_TOOLS: &str = "";
+
 /// Returns the phrases of a file as keys and texts.
 fn phrases(text: &str) -> impl Iterator<Item = (&str, &str)> {
     text.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(" = "))
@@ -98,6 +100,11 @@ impl Reader {
         self.look().await;
     }
 
+    async fn fill(&mut self, selector: &str, value: &str) {
+        self.page.eval_async::<()>(FILL, vec![json!(selector), json!(value)]).await;
+        self.look().await;
+    }
+
     fn assert_none(&self) {
         assert!(self.found.is_empty(), "English is left: {:#?}", self.found);
     }
@@ -156,6 +163,45 @@ fn no_english_is_left_in_free_play_and_the_dialogs() {
         }
         page.select("S2").await;
         reader.look().await;
+        reader.assert_none();
+    });
+}
+
+/// Gives a field or a list a value, and waits until the page is drawn again.
+const FILL: &str = "const [selector, value, done] = arguments;
+    const field = Object.assign(document.querySelector(selector), { value });
+    field.dispatchEvent(new Event(field.matches('select') ? 'change' : 'input', { bubbles: true }));
+    requestAnimationFrame(() => requestAnimationFrame(() => done(null)))";
+
+#[test]
+fn no_english_is_left_in_a_challenges_tools_and_the_search() {
+    journey("Chinese tools", async |page: Page| {
+        page.navigate(&format!("{}?lang=zh#challenge=stop-the-service", page.address().await)).await;
+        wait_for(&page, "html[lang=zh][data-whole] .exercise").await;
+        let mut reader = Reader::new(&page).await;
+        // The systems that shipped without a rule, and the names to type, are the same in every language.
+        reader.allowed.extend(words(NAMES_IN_TOOLS));
+        page.press_key("Ctrl+k").await;
+        wait_for(&page, "#palette-list").await;
+        for query in ["关闭", "跳到", "导出", "预设", "显示规则"] {
+            reader.fill("[role=combobox]", query).await;
+        }
+        page.press_key("Enter").await;
+        wait_for(&page, ".tool-head select").await;
+        for (tool, presses) in [
+            ("rules", &[][..]),
+            ("settings", &[".fold h3 button", ".fold + .fold h3 button"]),
+            ("events", &[".tool .tabs button:last-child", ".reads button", ".client-head button"]),
+            ("figures", &[".figure-deeds [aria-expanded]"]),
+            ("inside", &[]),
+            ("why", &[".fold h3 button"]),
+            ("branches", &[]),
+        ] {
+            reader.fill(".tool-head select", tool).await;
+            for selector in presses {
+                reader.press(selector).await;
+            }
+        }
         reader.assert_none();
     });
 }

@@ -6,7 +6,7 @@ const SKIPPED = '#announcer, code, pre, kbd, textarea, noscript, script, .chips,
 
 const texts = [];
 for (const element of document.body.querySelectorAll('*')) {
-    if (element.closest(SKIPPED) || !element.checkVisibility()) continue;
+    if (element.closest(SKIPPED) || !(element.closest('select') ?? element).checkVisibility()) continue;
     texts.push(...['aria-label', 'aria-valuetext', 'title', 'placeholder'].map(name => element.getAttribute(name) ?? ''));
     texts.push(...[...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.data));
 }
