@@ -107,7 +107,7 @@ mod tests {
     #[test]
     fn every_option_parses_and_prints_unchanged() {
         let lines = CLOCK_RATES.iter().map(|speed| format!("clock S1 {speed}"));
-        let lines = lines.chain(list_disk_options().iter().map(|(time, _)| format!("disk S1 {time}")));
+        let lines = lines.chain(list_disk_options().into_iter().map(|(time, _)| format!("disk S1 {time}")));
         for line in lines.chain(CLOCK_JUMPS.iter().map(|(by, _)| format!("clock S1 {by}"))) {
             let Some(Msg::Say(statement)) = parse_action(&line) else { panic!("{line}") };
             assert_eq!(Some(arguments(statement).as_str()), line.splitn(3, ' ').nth(2));

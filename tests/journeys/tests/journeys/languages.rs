@@ -18,9 +18,7 @@ const FIND_ENGLISH: &str = include_str!("languages/english.js");
 /// The columns `next` and `match` are short for names of Figure 2.
 const NOT_ENGLISH: &str = "ms kB Ctrl Shift Space Esc Del Home End AppendEntries AppendEntriesReply RequestVote RequestVoteReply
     PreVote PreVoteReply ClientRequest ClientReply Espa ol English key value duration field hash run until name Ada add kill start heal timeout partition cut drop deliver leader nil development
-    next match";
-
-const NAMES_IN_TOOLS: &str = "";
+    next match heartbeat prevote checkquorum sessions changes";
 
 /// Returns the phrases of a file as keys and texts.
 fn phrases(text: &str) -> impl Iterator<Item = (&str, &str)> {
@@ -179,8 +177,10 @@ fn no_english_is_left_in_a_challenges_tools_and_the_search() {
         page.navigate(&format!("{}?lang=zh#challenge=stop-the-service", page.address().await)).await;
         wait_for(&page, "html[lang=zh][data-whole] .exercise").await;
         let mut reader = Reader::new(&page).await;
-        // The systems that shipped without a rule, and the names to type, are the same in every language.
-        reader.allowed.extend(words(NAMES_IN_TOOLS));
+        // The systems that shipped without a rule have the same name in every language. They end a rule's row.
+        let rows = include_str!("../../../../crates/raft/src/raft/rules.rs").lines();
+        let systems = rows.filter_map(|line| line.strip_suffix("\";")?.rsplit('"').next());
+        reader.allowed.extend(systems.flat_map(words));
         page.press_key("Ctrl+k").await;
         wait_for(&page, "#palette-list").await;
         for query in ["关闭", "跳到", "导出", "预设", "显示规则"] {

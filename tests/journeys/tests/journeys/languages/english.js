@@ -10,6 +10,6 @@ for (const element of document.body.querySelectorAll('*')) {
     texts.push(...['aria-label', 'aria-valuetext', 'title', 'placeholder'].map(name => element.getAttribute(name) ?? ''));
     texts.push(...[...element.childNodes].filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.data));
 }
-// Words in capitals are commands and keys, and the version has a commit's hash.
-const isEnglish = text => (text.replace(/\b[\da-f]{7,}\b/, '').match(/[A-Za-z]{2,}/g) ?? []).some(word => /[a-z]/.test(word) && !allowed.has(word));
+// Words in capitals are commands and keys, the version has a commit's hash, and joined words are ids and files.
+const isEnglish = text => (text.replace(/\b[\da-f]{7,}\b|[a-z]+([-.][a-z]+)+/g, '').match(/[A-Za-z]{2,}/g) ?? []).some(word => /[a-z]/.test(word) && !allowed.has(word));
 return [...new Set(texts.filter(isEnglish))];
