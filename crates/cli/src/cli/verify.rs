@@ -130,44 +130,8 @@ fn load_course(folder: Option<&Path>) -> Result<Course, String> {
     Ok(Course::read(&files, &Files::new()).0)
 }
 
-macro_rules! built_in {
-    ($($name:literal),* $(,)?) => {
-        /// Returns the file name and text of each built-in challenge, including earlier editions.
-        pub fn challenges() -> impl Iterator<Item = (&'static str, &'static str)> {
-            [$(($name, include_str!(concat!("../../../../lessons/challenges/", $name, ".md")))),*].into_iter()
-        }
-    };
+/// Returns the file name and text of each built-in challenge, including earlier editions.
+pub fn challenges() -> impl Iterator<Item = (&'static str, &'static str)> {
+    const CHALLENGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
+    CHALLENGES.iter().copied()
 }
-
-built_in!(
-    "break-the-restriction",
-    "bug-of-2015",
-    "commit-alone",
-    "depose-without-a-crash",
-    "do-it-twice",
-    "earlier/hand-over.1",
-    "earlier/outlive-two.1",
-    "earlier/stop-the-service.1",
-    "elect-s3",
-    "everybody-wins",
-    "grow-to-five",
-    "hand-over",
-    "keep-the-leader",
-    "leave-one-behind",
-    "lose-an-uncommitted-write",
-    "lose-what-was-committed",
-    "make-logs-differ",
-    "needs-a-snapshot",
-    "outlive-two",
-    "read-the-past",
-    "replace-all-three",
-    "say-yes-too-early",
-    "split-a-vote",
-    "stale-lease",
-    "stop-the-service",
-    "two-leaders",
-    "unknown-and-impossible",
-    "unknown-but-happened",
-    "vote-for-both",
-    "vote-twice",
-);
