@@ -42,6 +42,7 @@ jobs:
       - run: rustup toolchain install
       - name: Check the lessons
         run: cargo xtask lessons --check
+      # A site in parts must start in the browser. If it doesn't, this builds the site in one part.
       - name: Build the site
         run: cargo xtask release site
         env:

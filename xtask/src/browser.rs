@@ -55,6 +55,7 @@ impl Browser {
             let text = with_binary(&text, &program.to_string_lossy());
             // Only write if it changed, because another test may be reading it.
             if fs::read_to_string(&settings).ok().as_ref() != Some(&text) {
+                fs::create_dir_all(root().join("target")).map_err(describe_error)?;
                 fs::write(&settings, text).map_err(describe_error)?;
             }
             command.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings);

@@ -2,6 +2,7 @@
 
 use std::env;
 use std::ffi::OsString;
+use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -27,6 +28,10 @@ pub fn command(program: impl AsRef<Path>) -> Command {
     let program = program.as_ref();
     let mut command = Command::new(find(&program.to_string_lossy()).unwrap_or_else(|| program.into()));
     command.current_dir(root()).env("PATH", search_path());
+    // A relative folder would mean another one in the root than where the user is.
+    if let Some(Ok(folder)) = env::var_os("CARGO_TARGET_DIR").map(std::path::absolute) {
+        command.env("CARGO_TARGET_DIR", folder);
+    }
     command
 }
 
@@ -57,16 +62,13 @@ pub fn run(command: &mut Command) -> Outcome {
     Err(format!("`{name}` failed ({status})"))
 }
 
-/// Replaces this process by the command. On Windows it runs as a child, and Ctrl-C reaches both.
-pub fn replace_process(command: &mut Command) -> Outcome {
-    #[cfg(unix)]
-    return Err(format!(
-        "{}: {}",
-        describe_command(command),
-        std::os::unix::process::CommandExt::exec(command)
-    ));
-    #[cfg(not(unix))]
-    run(command)
+/// Lets cargo colour output that we capture, and then pass on to a terminal.
+pub(crate) fn keep_colours(command: &mut Command) {
+    if io::stdout().is_terminal()
+        && ["CARGO_TERM_COLOR", "NO_COLOR"].iter().all(|name| env::var_os(name).is_none())
+    {
+        command.env("CARGO_TERM_COLOR", "always");
+    }
 }
 
 /// Returns a command's output, or `None` if it is missing or fails.

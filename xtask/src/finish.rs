@@ -1,7 +1,7 @@
 //! Post-processes a release: names the picture for previews of links, joins the stylesheets, splits the WebAssembly
-//! into three parts, and renders the first picture.
+//! into three parts, renders the first picture, and checks that the result starts.
 //!
-//! The last two need a browser. Without one, the module stays in one part, and the page begins with an outline.
+//! The last three need a browser. Without one, the module stays in one part, and the page begins with an outline.
 
 #[allow(dead_code, reason = "the renderer of the manual uses the rest")]
 #[path = "../../crates/renderer/src/hosting.rs"]
@@ -19,7 +19,8 @@ use crate::page::copy;
 /// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
 /// are read from the linker's output and not shipped.
 pub(crate) fn emit_relocations(build: &mut Command) {
-    build.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-C link-arg=--emit-relocs");
+    const FLAGS: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
+    build.env(FLAGS, std::env::var(FLAGS).unwrap_or_default() + " -C link-arg=--emit-relocs");
 }
 
 pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
@@ -35,7 +36,11 @@ pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
     let stripped = fs::read(&judge).and_then(|module| fs::write(&judge, without_custom_sections(&module)));
     stripped.map_err(|error| format!("{}: {error}", judge.display()))?;
     match browser {
-        Ok(browser) => split_wasm(page, &browser).and_then(|()| add_first_picture(page, &browser)),
+        Ok(browser) => {
+            split_wasm(page, &browser)?;
+            add_first_picture(page, &browser)?;
+            check_start(page, &browser)
+        }
         Err(why) => {
             println!("xtask: The WebAssembly stays in one part, five times as large to begin with: {why}");
             Ok(())
@@ -164,7 +169,9 @@ fn split_wasm(page: &Path, browser: &Browser) -> Outcome {
     let wasm = page.join(format!("{built}_bg.wasm"));
     let _ = fs::remove_dir_all(&work);
     copy(page, &work.join("page"))?;
-    fs::rename(&wasm, &whole).map_err(|error| format!("{}: {error}", wasm.display()))?;
+    // Renaming would fail if the two folders are on different disks.
+    let moved = fs::copy(&wasm, &whole).and_then(|_| fs::remove_file(&wasm));
+    moved.map_err(|error| format!("{}: {error}", wasm.display()))?;
 
     println!("xtask: Profiling the page's start, to split its WebAssembly");
     run(split_command("trace").arg(&whole).arg(work.join("page").join(format!("{built}_bg.wasm"))))?;
@@ -175,7 +182,7 @@ fn split_wasm(page: &Path, browser: &Browser) -> Outcome {
     // The name must change with the contents, or a browser might mix parts of two builds.
     let name = format!("app-{}", digest(&format!("{built} {}", read(&needed)?)));
     let part = |end: &str| page.join(format!("{name}_{end}.wasm"));
-    let linked = root().join("target/wasm32-unknown-unknown/web/app.wasm");
+    let linked = xtask::wasm_folder("web").join("app.wasm");
     run(split_command("divide").arg(&whole).arg(linked).arg(&needed).args(["bg", "more", "rest"].map(part)))?;
     let imports = output_of(split_command("imports").arg(&whole)).ok_or("`split imports` failed")?;
     let js = page.join(format!("{built}.js"));
@@ -199,6 +206,14 @@ fn add_first_picture(page: &Path, browser: &Browser) -> Outcome {
     // It must run after `boot.js`.
     let tag = format!("  <script type=\"module\" src=\"./{name}\"></script>\n</head>");
     write(&page.join("index.html"), &read(&page.join("index.html"))?.replace("</head>", &tag))
+}
+
+/// Fails unless the finished site works in the browser. The parts differ from build to build, and *pages* runs no tests.
+fn check_start(page: &Path, browser: &Browser) -> Outcome {
+    println!("xtask: Checking that the divided page starts");
+    let mut visit = command(built_program("check-start"));
+    browser.configure(visit.env("RAFTARIUM_PAGE", page))?;
+    run(&mut visit)
 }
 
 /// Adapts wasm-bindgen's script to the first part: numbers the imports and adds the loaders.

@@ -2,16 +2,15 @@
 //!
 //! The output goes to a file. With a pipe, a server that outlives a crashed test would keep us waiting for its end.
 
-use std::env;
 use std::fs::{self, File};
-use std::io::{self, IsTerminal, Read, Write};
+use std::io::{self, Read, Write};
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
 use crate::Outcome;
-use crate::command::{describe_command, root, run};
+use crate::command::{describe_command, keep_colours, root, run};
 
 /// How often new output is shown.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -82,11 +81,7 @@ fn create_log(path: &Path) -> io::Result<[File; 3]> {
 fn run_logged(mut command: Command, writer: &File, reader: &mut File) -> Finished {
     // The tally needs cargo's usual lines, whatever the environment or the user's configuration asks for.
     command.env("CARGO_TERM_QUIET", "false").env("CARGO_TERM_VERBOSE", "false");
-    if io::stdout().is_terminal()
-        && ["CARGO_TERM_COLOR", "NO_COLOR"].iter().all(|name| env::var_os(name).is_none())
-    {
-        command.env("CARGO_TERM_COLOR", "always");
-    }
+    keep_colours(&mut command);
     let outcome = match writer.try_clone().and_then(|out| Ok((out, writer.try_clone()?))) {
         Ok((out, err)) => run(command.stdin(Stdio::null()).stdout(out).stderr(err)),
         Err(error) => Err(format!("{}: {error}", describe_command(&command))),

@@ -3,8 +3,8 @@
 //! The alias is in `.cargo/config.toml`. This program has no dependencies, so it compiles in a second and needs no make
 //! or shell scripts.
 //!
-//! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
-//! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] and [`long_runs`] test,
+//! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds with the program in `xtask/page`,
+//! [`serve`] serves the page, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] and [`long_runs`] test,
 //! [`sections`] runs the tests as [`job`]s and counts them in a [`tally`], [`journeys`] drives the page, [`cases`] runs scripts by the folder,
 //! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures,
 //! [`release`] has the workflows' steps, [`released`] checks against earlier releases, and [`sources`] copies files for that and for packing.
@@ -28,6 +28,7 @@ mod pins;
 mod release;
 mod released;
 mod sections;
+mod serve;
 mod sources;
 mod tally;
 mod test;
@@ -109,7 +110,7 @@ fn run_task(words: &[&str]) -> Outcome {
             println!("{USAGE}");
             Ok(())
         }
-        ["serve", flags @ ..] => page::serve(&page::ServeOptions::parse(flags)?),
+        ["serve", flags @ ..] => serve::serve(&serve::ServeOptions::parse(flags)?),
         ["build"] => page::build(Profile::Dev),
         ["build", "--release"] => page::build(Profile::Release),
         ["build", "--release", "--dist", folder] => page::publish_into(&root().join(folder)),

@@ -56,16 +56,11 @@ fn build_core(folder: &Path) -> Outcome {
     tools::build_own_tools()?;
     // For a `cdylib`, rustc generates only the code that the binding reaches.
     let mut compile = cargo(&["rustc", "--locked", "--lib", "--crate-type", "cdylib", "--profile", "web"]);
-    compile.args(["--package", "raftarium-raft", "--features", "js", "--target", "wasm32-unknown-unknown"]);
-    run(compile.args(["--target-dir", "target"]))?;
+    compile.args(["--package", "raftarium-raft", "--features", "js"]);
+    run(xtask::compile_for_browser(&mut compile))?;
     let mut bindgen = command(built_program("bindgen"));
-    bindgen.args([
-        "target/wasm32-unknown-unknown/web/raftarium_raft.wasm",
-        "--target",
-        "web",
-        "--out-name",
-        "core",
-    ]);
+    bindgen.arg(xtask::wasm_folder("web").join("raftarium_raft.wasm"));
+    bindgen.args(["--target", "web", "--out-name", "core"]);
     // Bundlers would look for a `.wasm` file at the default path.
     bindgen.args(["--omit-default-module-path", "--no-typescript", "--remove-producers-section"]);
     run(bindgen.arg("--out-dir").arg(folder))?;

@@ -1,4 +1,4 @@
-//! Builds and serves the page with `xtask/page`, and renders the lessons.
+//! Builds the page with `xtask/page`, and renders the lessons.
 
 use std::env;
 use std::fs;
@@ -8,17 +8,15 @@ use std::time::SystemTime;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, cargo, command, executable_name, replace_process, root, run};
+use crate::command::{built_program, cargo, command, executable_name, root, run};
 use crate::finish;
-use crate::job::Job;
-use crate::pins;
 use crate::tools::{self, Profile};
-
-/// The arguments with which the builder has cargo compile the development page. It reads them from `index.html`.
-const PAGE_ARGUMENTS: &str = "--locked --target wasm32-unknown-unknown --bin app --bin message_log --profile page --features app --no-default-features";
 
 /// Makes the page's version name its commit.
 pub(crate) const RELEASE_VARIABLES: &[(&str, &str)] = &[("RAFTARIUM_RELEASE", "1")];
+
+/// How long the first rendering of the lessons takes.
+pub(crate) const LESSONS_TIME: &str = "about a minute the first time, on two slow cores";
 
 const TOOLS_PROFILE: &str = "tools";
 
@@ -39,36 +37,12 @@ const LESSON_SOURCES: [&str; 8] = [
     "styles/tokens.css",
 ];
 
-/// The options of `cargo xtask serve`.
-pub struct ServeOptions {
-    profile: Profile,
-    port: Option<u16>,
-    open: bool,
-}
-
-impl ServeOptions {
-    pub fn parse(words: &[&str]) -> Outcome<ServeOptions> {
-        let mut serve = ServeOptions { profile: Profile::Dev, port: None, open: false };
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            match *word {
-                "--release" => serve.profile = Profile::Release,
-                "--open" => serve.open = true,
-                "--port" => serve.port = Some(parse_port(words.next().copied())?),
-                _ => match word.strip_prefix("--port=") {
-                    Some(number) => serve.port = Some(parse_port(Some(number))?),
-                    None => return Err(format!("serve takes --release, --port N and --open, not `{word}`")),
-                },
-            }
-        }
-        Ok(serve)
+/// Says how long the first build takes. `benches/README.md` has the measurements.
+pub(crate) fn first_build_time(profile: Profile) -> &'static str {
+    match profile {
+        Profile::Dev => "about eight minutes the first time, on two slow cores",
+        Profile::Release => "about ten minutes the first time, on two slow cores",
     }
-}
-
-fn parse_port(word: Option<&str>) -> Outcome<u16> {
-    word.and_then(|word| word.parse().ok())
-        .filter(|port| *port != 0)
-        .ok_or_else(|| "--port needs a number from 1 to 65535".to_owned())
 }
 
 /// Builds the page into `dist/`.
@@ -78,7 +52,7 @@ pub fn build(profile: Profile) -> Outcome {
         return publish_into(&dist);
     }
     tools::add_target()?;
-    println!("xtask: Building the page into dist/ (about five minutes the first time, on two cores)");
+    println!("xtask: Building the page into dist/ ({})", first_build_time(profile));
     run(build_tool("page")?.args(["make", "--to"]).arg(&dist))?;
     render_lessons_into(&dist, true)
 }
@@ -96,7 +70,7 @@ pub fn render_lessons() -> Outcome {
     render_lessons_into(&page, env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug"))
 }
 
-/// Plays all lessons. It uses the small renderer, because the command line doesn't compile without our own challenges.
+/// Plays all lessons. It uses the small renderer, which compiles much faster than the command line.
 pub(crate) fn check_lessons() -> Outcome {
     let checked = run(build_tool("lessons")?.args(["--check", "lessons"]));
     checked.map_err(|why| {
@@ -110,7 +84,7 @@ fn render_lessons_into(page: &Path, working: bool) -> Outcome {
     let changed = LESSON_SOURCES.map(|source| latest_change(&root().join(source)));
     if !working || !rendered.is_dir() || changed.iter().max() >= Some(&latest_change(&stamp)) {
         let start = SystemTime::now();
-        println!("xtask: Rendering the lessons (half a minute the first time, on two cores)");
+        println!("xtask: Rendering the lessons ({LESSONS_TIME})");
         let _ = fs::remove_file(&stamp);
         let _ = fs::remove_dir_all(&rendered);
         run(build_tool("lessons")?.arg("lessons").arg(&rendered))?;
@@ -176,7 +150,7 @@ pub(crate) fn build_release_with(
     browser: Outcome<Browser>,
 ) -> Outcome {
     tools::add_target()?;
-    println!("xtask: Building the release page (about ten minutes the first time, on two cores)");
+    println!("xtask: Building the release page ({})", first_build_time(Profile::Release));
     let mut make = if browser.is_ok() { command(built_program("page")) } else { build_tool("page")? };
     if browser.is_ok() {
         finish::emit_relocations(&mut make);
@@ -187,36 +161,8 @@ pub(crate) fn build_release_with(
     finish::post_process(folder, browser)
 }
 
-/// Builds the page, serves it and builds it again at every change, until interrupted.
-pub fn serve(options: &ServeOptions) -> Outcome {
-    tools::add_target()?;
-    let port = options.port.map_or_else(|| pins::read().map(|pins| pins.port), Ok)?;
-    println!("xtask: Compiling the page and its builder (about four minutes the first time, on two cores)");
-    if options.profile == Profile::Dev {
-        compile_page_and_builder()?;
-    }
-    let mut serve = build_tool("page")?;
-    serve.args(["serve", "--to", "dist", "--port", &port.to_string()]);
-    serve.args(options.open.then_some("--open"));
-    if options.profile == Profile::Release {
-        add_wasm_opt_argument(serve.arg("--release"))?;
-    }
-    replace_process(&mut serve)
-}
-
-/// Compiles both at once, because the page's crate leaves a core idle for a minute. The builder then finds its work done.
-fn compile_page_and_builder() -> Outcome {
-    let jobs = std::thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
-    let mut builder = compile_tool("page");
-    builder.args(["--jobs", &jobs.to_string()]);
-    let builder = Job::start(vec![builder], "target/builder.log")?;
-    // The builder reports errors in the page, and then waits for a change.
-    let _ = run(cargo(&["build"]).args(PAGE_ARGUMENTS.split(' ')));
-    builder.watch().outcome()
-}
-
 /// Passes the path of wasm-opt, if it is available.
-fn add_wasm_opt_argument(page: &mut Command) -> Outcome<&mut Command> {
+pub(crate) fn add_wasm_opt_argument(page: &mut Command) -> Outcome<&mut Command> {
     if let Some(wasm_opt) = tools::add_wasm_opt()? {
         page.arg("--optimize").arg(wasm_opt);
     }
@@ -225,18 +171,16 @@ fn add_wasm_opt_argument(page: &mut Command) -> Outcome<&mut Command> {
 
 /// Creates the command that compiles `page` or `lessons`. It names both packages, so that their common dependencies get
 /// the same features and are compiled once.
-fn compile_tool(name: &str) -> Command {
+pub(crate) fn compile_tool(name: &str) -> Command {
     let mut build = cargo(&["build", "--locked", "--quiet", "--profile", TOOLS_PROFILE, "--bin", name]);
     build.args(["--package", "page", "--package", "raftarium-renderer"]);
     build
 }
 
 /// Compiles `page` or `lessons`, and creates a command that runs it.
-fn build_tool(name: &str) -> Outcome<Command> {
+pub(crate) fn build_tool(name: &str) -> Outcome<Command> {
     run(&mut compile_tool(name))?;
-    let this = built_program("xtask");
-    let target = this.ancestors().nth(2).ok_or("xtask isn't in cargo's target folder")?;
-    Ok(command(target.join(TOOLS_PROFILE).join(executable_name(name))))
+    Ok(command(xtask::target_folder().join(TOOLS_PROFILE).join(executable_name(name))))
 }
 
 #[cfg(test)]
@@ -250,6 +194,21 @@ mod tests {
     fn no_profile_builds_into_the_rendered_lessons() {
         let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
         assert!(!manifest.contains(&RENDERED_FOLDER.replace("target/", "[profile.")));
+    }
+
+    #[test]
+    fn the_readme_the_benchmarks_and_the_message_agree_on_the_first_start() {
+        let find_line = |file: &str, start: &str| {
+            let text = fs::read_to_string(root().join(file)).unwrap();
+            text.lines().find(|line| line.starts_with(start)).unwrap().to_owned()
+        };
+        let message = first_build_time(Profile::Dev);
+        assert!(find_line("README.md", "cargo xtask serve").contains(message));
+        let row = find_line("benches/README.md", "| `cargo xtask serve`");
+        let seconds: usize = row.split('|').nth(2).unwrap().trim().parse().unwrap();
+        let mut numbers = "zero one two three four five six seven eight nine ten".split(' ');
+        let minutes = numbers.nth((seconds + 30) / 60).unwrap();
+        assert!(message.starts_with(&format!("about {minutes} minutes")), "{row}");
     }
 
     #[test]

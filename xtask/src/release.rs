@@ -126,7 +126,7 @@ pub(crate) fn write_checksums() -> Outcome<Vec<String>> {
     Ok([names, vec![CHECKSUMS_FILE.into()]].concat())
 }
 
-/// Builds the site into `dist/`. If the browser fails, perhaps after an update, the site is made without it.
+/// Builds the site into `dist/`. If the browser fails, or the divided page doesn't start in it, the site is made in one part.
 pub(crate) fn build_site() -> Outcome {
     let dist = root().join("dist");
     page::publish_into(&dist).or_else(|why| {

@@ -134,11 +134,11 @@ fn parse_summary(line: &str, has_failures: bool) -> Option<usize> {
     line.split_once(start)?.1.split_once(" passed;")?.0.parse().ok()
 }
 
-/// Removes the escape sequences that set a terminal's colours.
-fn without_colours(text: &str) -> String {
+/// Removes the escape sequences that set a terminal's colours, or erase its line.
+pub(crate) fn without_colours(text: &str) -> String {
     let mut parts = text.split('\x1b');
     let begin = parts.next().unwrap_or_default().to_owned();
-    parts.fold(begin, |plain, part| plain + part.split_once('m').map_or(part, |(_, after)| after))
+    parts.fold(begin, |plain, part| plain + part.split_once(['m', 'K']).map_or(part, |(_, after)| after))
 }
 
 #[cfg(test)]

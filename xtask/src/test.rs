@@ -241,7 +241,8 @@ pub fn test_installation() -> Outcome {
 pub(crate) fn test_wasm(browser: &Browser) -> Outcome {
     tools::add_target()?;
     tools::build_own_tools()?;
-    let mut cargo = cargo(&["test", "--locked", "--target", "wasm32-unknown-unknown"]);
+    let mut cargo = cargo(&["test", "--locked"]);
+    xtask::compile_for_browser(&mut cargo);
     cargo.args(["--no-default-features", "--features", "app", "--test", "web"]);
     // Trunk uses this profile too, so its dependencies are compiled once.
     cargo.args(["--profile", "page"]);

@@ -9,12 +9,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use xtask::WASM_TARGET;
+
 use crate::Outcome;
 use crate::command::{built_program, cargo, command, executable_name, find, output_of};
 use crate::command::{program_folders, root, run, tools_folder};
 use crate::pins;
-
-const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The version of Firefox's WebDriver.
 const GECKODRIVER_VERSION: &str = "0.37.1";
@@ -75,22 +75,24 @@ pub(crate) fn build_and_test_own_tools() -> Vec<Command> {
     vec![cargo_for_own_tools("build"), unit_tests, journeys]
 }
 
-/// Builds only the programs that make, split and picture a release page.
+/// Builds only the programs that make, split, picture and check a release page.
 pub(crate) fn build_release_tools() -> Outcome {
     let mut build = cargo(&["build", "--locked"]);
     build.args(["page", "split", "journeys"].map(|name| format!("--package={name}")));
-    run(build.args(["page", "split", "needed", "first-picture"].map(|name| format!("--bin={name}"))))
+    run(build.args(
+        ["page", "split", "needed", "first-picture", "check-start"].map(|name| format!("--bin={name}")),
+    ))
 }
 
 /// Installs the WebAssembly target if it is missing.
 pub fn add_target() -> Outcome {
     let mut rustc = command("rustc");
-    let folder = output_of(rustc.args(["--print", "target-libdir", "--target", TARGET]));
+    let folder = output_of(rustc.args(["--print", "target-libdir", "--target", WASM_TARGET]));
     if folder.is_some_and(|folder| Path::new(&folder).is_dir()) {
         return Ok(());
     }
-    report(&format!("Adding Rust's target {TARGET} (20 MB)"));
-    run(command("rustup").args(["target", "add", TARGET]))
+    report(&format!("Adding Rust's target {WASM_TARGET} (20 MB)"));
+    run(command("rustup").args(["target", "add", WASM_TARGET]))
 }
 
 /// Installs a crate's program of the same name, if it is not there in this version.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::io;
-use std::process::{Command, exit};
+use std::process::{Command, Stdio, exit};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::Outcome;
@@ -17,14 +17,25 @@ impl Children {
     /// Makes Ctrl-C and termination signals also end the running children and their descendants.
     pub fn kill_on_signal(&self) -> Outcome {
         let children = self.clone();
-        let end = move || {
-            let running = children.running(); // held until the end, so that no other child starts
-            for process in running.iter() {
-                kill_process_group(*process);
-            }
-            exit(130); // what a shell reports after Ctrl-C
-        };
-        ctrlc::set_handler(end).map_err(|error| format!("Ctrl-C can't be handled: {error}"))
+        ctrlc::set_handler(move || children.kill_and_exit())
+            .map_err(|error| format!("Ctrl-C can't be handled: {error}"))
+    }
+
+    /// Does the same when the standard input closes, which means that the parent process has ended.
+    pub fn kill_when_input_closes(&self) {
+        let children = self.clone();
+        std::thread::spawn(move || {
+            let _ = io::copy(&mut io::stdin(), &mut io::sink());
+            children.kill_and_exit();
+        });
+    }
+
+    fn kill_and_exit(&self) {
+        let running = self.running(); // held until the end, so that no other child starts
+        for process in running.iter() {
+            kill_process_group(*process);
+        }
+        exit(130); // what a shell reports after Ctrl-C
     }
 
     /// Runs a program to completion, with our standard output.
@@ -33,7 +44,7 @@ impl Children {
         let failed = |error: io::Error| format!("{name}: {error}");
         let mut child = {
             let mut running = self.running();
-            let child = in_new_process_group(command).spawn().map_err(failed)?;
+            let child = in_new_process_group(command).stdin(Stdio::null()).spawn().map_err(failed)?;
             running.insert(child.id());
             child
         };

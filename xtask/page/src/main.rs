@@ -1,4 +1,4 @@
-//! Builds the page from `index.html`, and serves it during development.
+//! Builds the page from `index.html`, once or after every change.
 //!
 //! `index.html` and Trunk's settings say what belongs to the page. This program reads them as Trunk does, so plain
 //! `trunk serve` makes the same page. It exists because it compiles in a minute and Trunk in seven, and because
@@ -10,10 +10,8 @@ mod make;
 mod markup;
 mod programs;
 mod rebuild;
-mod serve;
 mod settings;
-#[path = "../../../crates/cli/src/cli/open/site.rs"]
-mod site;
+mod watch;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -26,7 +24,7 @@ type Outcome<T = ()> = Result<T, String>;
 
 const USAGE: &str = "\
 page make --to FOLDER [--release] [--given] [--optimize WASM-OPT]
-page serve --to FOLDER --port N [--release] [--optimize WASM-OPT] [--open]
+page watch --to FOLDER [--release] [--optimize WASM-OPT]
 
 --release    compile it small, as it is published
 --given      with the content security policy, and working offline
@@ -36,11 +34,9 @@ page serve --to FOLDER --port N [--release] [--optimize WASM-OPT] [--open]
 #[derive(Default)]
 struct Arguments {
     output_folder: PathBuf,
-    port: u16,
     release: bool,
     release_settings: bool,
     optimize: Option<PathBuf>,
-    open: bool,
 }
 
 fn main() -> ExitCode {
@@ -63,10 +59,10 @@ fn run(words: &[&str]) -> Outcome {
         Settings::read(root(), profile, asked.release_settings || asked.release, asked.optimize)?;
     match *action {
         "make" => make::build_page(&settings, &asked.output_folder, &Children::default()).map(drop),
-        "serve" => {
+        "watch" => {
             // A release is served from the service worker's cache, so reloading would not show the change.
             settings.auto_reload = !asked.release;
-            serve::serve(&settings, &asked.output_folder, asked.port, asked.open)
+            watch::watch(&settings, &asked.output_folder)
         }
         _ => Err(USAGE.to_owned()),
     }
@@ -78,11 +74,9 @@ fn parse(flags: &[&str]) -> Outcome<Arguments> {
     while let Some(flag) = flags.next() {
         match *flag {
             "--to" => asked.output_folder = flags.next().ok_or(USAGE)?.into(),
-            "--port" => asked.port = flags.next().and_then(|port| port.parse().ok()).ok_or(USAGE)?,
             "--release" => asked.release = true,
             "--given" => asked.release_settings = true,
             "--optimize" => asked.optimize = Some(flags.next().ok_or(USAGE)?.into()),
-            "--open" => asked.open = true,
             _ => return Err(USAGE.to_owned()),
         }
     }

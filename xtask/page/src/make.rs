@@ -48,7 +48,7 @@ pub fn write_page(settings: &Settings, programs: &[Program], to: &Path) -> Outco
         page = page.replacen(link.element, &instead, 1);
     }
     if settings.auto_reload {
-        made.add_reload_script()?;
+        made.add_development_scripts()?;
     }
     page = page.replacen("</head>", &format!("{}</head>", made.end_of_head), 1);
     // Write the HTML last, so that it never refers to a file that doesn't exist yet.
@@ -135,8 +135,10 @@ impl BuildOutput<'_> {
         Ok(named(&settings.script))
     }
 
-    /// Adds `reload.js`, with the attributes by which it compares two builds.
-    fn add_reload_script(&mut self) -> Outcome {
+    /// Adds `pending-lessons.js`, and `reload.js` with the attributes by which it compares two builds.
+    fn add_development_scripts(&mut self) -> Outcome {
+        self.end_of_head += r#"<script src="./pending-lessons.js"></script>"#;
+        self.write("pending-lessons.js", include_bytes!("pending-lessons.js"))?;
         self.end_of_head += &format!(
             r#"<script type="module" src="./reload.js" data-build="{:016x}" data-styles="{}"></script>"#,
             self.all_but_styles.finish(),

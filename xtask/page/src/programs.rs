@@ -1,20 +1,17 @@
 //! Compiles the page's WebAssembly programs, which is the slow part of a build.
 
-use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use wasm_bindgen_cli_support::Bindgen;
+use xtask::{compile_for_browser, target_folder, wasm_folder};
 
 use crate::Outcome;
 use crate::children::Children;
 use crate::make::{cargo, hash, read, read_text};
 use crate::markup::{Link, links};
 use crate::settings::{Profile, Settings};
-
-/// The target triple.
-const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// A compiled program, with the script that binds it to the browser.
 #[derive(Default)]
@@ -50,7 +47,7 @@ pub fn read_sources(programs: &[Program]) -> Option<String> {
 fn build_program(settings: &Settings, link: &Link, children: &Children) -> Outcome<Program> {
     let name = link.attribute("data-bin")?;
     let compiled = compile(settings, link, name, children)?;
-    let work = target_folder(&settings.root).join("page-parts");
+    let work = target_folder().join("page-parts");
     let _ = fs::remove_dir_all(&work);
     let mut bindgen = Bindgen::new();
     bindgen.input_path(&compiled).out_name(name).typescript(false);
@@ -74,20 +71,14 @@ fn compile(settings: &Settings, link: &Link, name: &str, children: &Children) ->
         Profile::Dev => "data-cargo-profile-dev",
         Profile::Release => "data-cargo-profile-release",
     })?;
-    let target = target_folder(&settings.root);
     let mut cargo = cargo(settings);
-    cargo.args(["build", "--locked", "--target", WASM_TARGET]);
+    cargo.args(["build", "--locked"]);
     cargo.args(["--bin", name, "--profile", profile, "--features", link.attribute("data-cargo-features")?]);
     if link.has("data-cargo-no-default-features") {
         cargo.arg("--no-default-features");
     }
-    children.run(cargo.arg("--target-dir").arg(&target))?;
-    Ok(target.join(WASM_TARGET).join(profile).join(format!("{name}.wasm")))
-}
-
-/// Returns cargo's target folder.
-fn target_folder(root: &Path) -> PathBuf {
-    env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), |folder| root.join(folder))
+    children.run(compile_for_browser(&mut cargo))?;
+    Ok(wasm_folder(profile).join(format!("{name}.wasm")))
 }
 
 /// Shrinks the module with wasm-opt.

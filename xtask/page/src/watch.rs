@@ -1,9 +1,10 @@
-//! Serves the page, and rebuilds it whenever a source file changes.
+//! Rebuilds the page whenever a source file changes, and reports each build to `cargo xtask serve`.
 
-use std::net::TcpListener;
 use std::path::Path;
 use std::sync::mpsc::{self, Receiver};
 use std::thread;
+
+use xtask::BuildEvent;
 
 use crate::Outcome;
 use crate::changes::Watcher;
@@ -12,33 +13,26 @@ use crate::make::{build_page, render_lessons, write_page};
 use crate::programs::{Program, read_sources};
 use crate::rebuild::{Rebuild, decide};
 use crate::settings::Settings;
-use crate::site;
 
-/// Builds and serves the page, and rebuilds it on every change until interrupted.
-pub fn serve(settings: &Settings, to: &Path, port: u16, open: bool) -> Outcome {
+/// Builds the page, and rebuilds it on every change, until interrupted or until the standard input closes.
+pub fn watch(settings: &Settings, to: &Path) -> Outcome {
     let children = Children::default();
     children.kill_on_signal()?;
-    let listener = TcpListener::bind(("127.0.0.1", port))
-        .map_err(|error| format!("port {port} can't be used ({error}); choose another with --port N"))?;
-    let folder = settings.root.join(to);
-    thread::spawn(move || site::serve(listener, move |path| site::read(&folder, path)));
+    children.kill_when_input_closes();
     thread::scope(|scope| {
         let (lessons, requests) = mpsc::channel();
         scope.spawn(|| render_lessons_on_request(settings, to, &children, requests));
         let mut builder = Builder { settings, to, children: &children, programs: None, sources: None };
         let mut watcher = Watcher::new(&settings.watched_paths);
         let mut rebuild = Rebuild::Everything;
-        let mut is_shown = false;
         loop {
+            report(BuildEvent::PageStarted);
             match builder.build(rebuild) {
                 Ok(()) => {
-                    if !is_shown {
-                        announce_address(port, open);
-                        is_shown = true;
-                    }
+                    report(BuildEvent::PageBuilt);
                     let _ = lessons.send(());
                 }
-                Err(why) => report_failure(&why),
+                Err(why) => report_failure(&why, BuildEvent::PageFailed),
             }
             let changed = watcher.wait_for_changes();
             rebuild = decide(&changed, &settings.root.join("styles"), builder.sources.as_deref());
@@ -89,21 +83,19 @@ impl Builder<'_> {
 fn render_lessons_on_request(settings: &Settings, to: &Path, children: &Children, requests: Receiver<()>) {
     while requests.recv().is_ok() {
         requests.try_iter().for_each(drop); // One rendering serves all earlier builds.
-        if let Err(why) = render_lessons(settings, to, children) {
-            report_failure(&why);
+        report(BuildEvent::LessonsStarted);
+        match render_lessons(settings, to, children) {
+            Ok(()) => report(BuildEvent::LessonsBuilt),
+            Err(why) => report_failure(&why, BuildEvent::LessonsFailed),
         }
     }
 }
 
-fn report_failure(why: &str) {
-    eprintln!("\npage: {why}; waiting for a change");
+fn report(event: BuildEvent) {
+    print!("{}", event.to_line());
 }
 
-/// Prints the address, and opens a browser if asked to.
-fn announce_address(port: u16, open: bool) {
-    let address = format!("http://127.0.0.1:{port}/");
-    println!("\nRaftarium is at {address} (Ctrl-C ends it)\n");
-    if open && let Err(error) = open::that_detached(&address) {
-        eprintln!("page: no browser could be opened ({error}); open the address by hand");
-    }
+fn report_failure(why: &str, event: BuildEvent) {
+    eprintln!("\npage: {why}; waiting for a change");
+    report(event);
 }

@@ -1,6 +1,4 @@
 //! A static web server for this machine.
-//!
-//! `xtask/page` also uses this file, to serve the page during development.
 
 use std::borrow::Cow;
 use std::fs;
