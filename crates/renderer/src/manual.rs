@@ -154,6 +154,9 @@ impl Links<'_> {
     /// A site with a course of its own lacks the lessons that the manual names.
     fn find_on_site(&self, to: &str) -> Option<String> {
         let (file, anchor) = split_anchor(to);
+        if file == "../lessons" {
+            return Some("index.html".to_owned());
+        }
         let parts: Vec<&str> = file.strip_suffix(".md")?.split('/').collect();
         match parts[..] {
             [document] => Some(page_path(document) + anchor),

@@ -42,20 +42,8 @@
 //! outgoing voters), `msg` and `prop`. `ts` is the run's time in seconds plus 1,000,000,000, with further digits that
 //! order the records of one microsecond.
 //!
-//! The specification has no step for:
-//!
-//! - a change of several voters at once;
-//! - adding a server. Our leader sends entries to the new server before the change is applied, which etcd's leader
-//!   doesn't. Also, etcd starts the new server with an empty log, whereas our trace gives it the initial entries;
-//! - a message that arrives twice, or that a paused server reads when it resumes;
-//! - a heartbeat whose `prevLogIndex` is below the receiver's commit index, which happens after a lost reply;
-//! - a higher term that is first seen in a pre-vote reply, a TimeoutNow or a read, or is ignored because of
-//!   `stickiness`;
-//! - a snapshot sent to a server that has committed anything;
-//! - a crash when one of a server's pending writes has finished and a later write hasn't. The specification stores all
-//!   pending changes in a single step, called `Ready`;
-//! - initial logs, set up with `given`, that have entries of another term than 1;
-//! - anything that happens because a rule is switched off with `break`.
+//! `docs/exports.md` lists the runs for which the specification has no step. Adding a server is among them, because our
+//! leader sends entries to it before the change is applied, and etcd starts it without the initial entries.
 
 mod records;
 mod stamps;

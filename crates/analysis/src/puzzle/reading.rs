@@ -4,14 +4,7 @@
 //! This way, users notice when the table that was read isn't the one that they meant. The modules below are listed in
 //! the order in which they process the text.
 //!
-//! | in the table | how it is read |
-//! |---|---|
-//! | `1:x←3`, `1x←3`, `[1, x=3]`, `1 SET x 3`, `1 add`, `1a` | A term with its command. If two logs have different commands at the same index and term, the table can't happen. Otherwise commands don't matter. A link keeps only such conflicts |
-//! | `2:1`, `(2,1)`, `<1,2,x←3>` | An index and a term, in either order: the number that counts 1, 2, 3 in every log is the index. If every log is one pair such as `(1,2)`, it is read as two entries |
-//! | `{index: 2, term: 1}`, `#2 t1` | The same with names |
-//! | `S1: 1 2  S2: 1`, `[1, 2] [1]`, `1 2; 1` | Several logs on one line |
-//! | `index 1 2 3`, `Figure 8`, `// note`, `commitIndex: 3`, `(leader)` | Headings, captions, remarks and other state than the log, which are skipped |
-//! | The columns *Server*, *Index* and *Term* | A table in which each line is one entry of one server's log |
+//! *Pasting a table* in `docs/puzzles.md` lists the forms.
 
 mod lines;
 

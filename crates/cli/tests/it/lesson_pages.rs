@@ -184,6 +184,16 @@ fn the_index_of_the_manual_leads_to_every_document() {
 }
 
 #[test]
+fn the_index_of_the_manual_leads_to_the_lessons_and_the_glossary() {
+    for link in [
+        "<a href=\"../index.html\">The lessons</a></td>",
+        "<a href=\"../glossary.html\">The glossary</a></td>",
+    ] {
+        assert!(FILES["manual/index.html"].contains(link), "{link}");
+    }
+}
+
+#[test]
 fn published_anchors_keep_working() {
     for line in read("tests/it/published_anchors.txt").lines() {
         let (page, anchor) = line.split_once('#').unwrap();

@@ -1,16 +1,7 @@
 //! Validates a course by running it. Every script must pass, exactly the answers marked as right must come true, and
 //! each goal must hold after its solution but not before.
 //!
-//! If nothing is wrong, `raftarium lesson check` warns of these weaknesses:
-//!
-//! | warning | how it is found | what to do |
-//! |---|---|---|
-//! | A loose goal | The solution works with one statement left out | Tighten the goal, or shorten the solution |
-//! | A dead end, or a false *Too late* | The task is tried in up to 24 orders, without naming clients or servers, and with the page's three buttons, both at once and with pauses | Let the goal accept the attempt, or limit a term or a log to get *Too late* |
-//! | An option that stands out | Only some options give a reason, after a colon, *because* or *since*. Or one is over twice as long as another, and over 20 characters longer | Make the options alike |
-//! | A question that needs the prose | Its first sentence begins with a word such as *then* or *it*, or has words such as *that moment* or *the message*. Only English is recognised | Say in the question what happens, because a slide hides the prose |
-//! | A `why` that begins with *Yes* or *No* | The reader may have answered the opposite | Give only the reason |
-//! | A habit that wins | Over all lessons, choosing by length, position, a reason or a "no" beats chance by over eight percentage points and at least two answers. Only English is recognised | Vary the right answers |
+//! *What is checked* in `docs/lessons.md` lists the warnings, and how each weakness is found.
 
 mod attempts;
 mod guessing;
