@@ -153,6 +153,7 @@ pub(super) fn feedback(ask: &Ask, at: &StepState, showing: bool, send: &Callback
         AnswerState::Open | AnswerState::Given(_) => html! {},
         AnswerState::Told(chosen, happened) => html! {
             <>
+                <div class="asked-again" data-quiet="">{ prose(&ask.html) }</div>
                 { guess_feedback(ask, at, *chosen, happened, send) }
                 { for true_choices(ask, happened).map(|choice| correct_answer_view(ask.by, choice)) }
                 <p class="row">{ button(send, "quiet", phrase!("ask.try_again").text(), LessonMsg::Again) }</p>

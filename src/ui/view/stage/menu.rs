@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::document;
+use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::first_screen::stage::menu::{self, Menu, MenuItem};
 use crate::ui::state::model::Model;
@@ -22,6 +23,8 @@ use crate::ui::view::inspector::packet::name_entries;
 use crate::ui::view::stage::{find_all, use_measure};
 use crate::words;
 use crate::words::language::phrase;
+
+const MENU_ID: &str = "press-menu";
 
 /// Draws the open menu, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -73,6 +76,8 @@ pub(crate) fn PressMenu(Props { menu, sentence, servers, is_expanded, side, send
         placement::keep_placed(placed.0, placed.1, *pressed, *side)
     });
     use_effect_with((node.clone(), menu.subject), |(node, _)| borrow_focus(node));
+    // In a window so low that the page scrolls, the menu may open under its edge.
+    use_effect_with(menu.subject, |_| scroll_into_view(MENU_ID));
     use_effect_with(is_expanded, |_| focus_revealed_action());
     let toggle = send_on_click(Msg::Stage(StageMsg::ExpandMenu(!is_expanded)), send);
     let (main, more): (Vec<&MenuItem>, Vec<_>) = menu.items.iter().partition(|item| item.is_main);
@@ -83,7 +88,7 @@ pub(crate) fn PressMenu(Props { menu, sentence, servers, is_expanded, side, send
     };
     html! {
         <div class="menu-area" ref={area}>
-            <div class="press-menu" role="group" aria-label={menu.title.clone()} ref={node}>
+            <div id={MENU_ID} class="press-menu" role="group" aria-label={menu.title.clone()} ref={node}>
                 <div>
                     <div class="menu-items">{ for main.into_iter().map(item) }</div>
                     if is_expanded { <div class="menu-items">{ for more.into_iter().map(item) }</div> }

@@ -10,6 +10,11 @@ const RANDOM_VISIT: &str = concat!(
     include_str!("frame/visitor.js"),
     include_str!("frame/random_visit.js")
 );
+const LOW_VISION: &str = concat!(
+    include_str!("frame/faults.js"),
+    include_str!("frame/visitor.js"),
+    include_str!("frame/low_vision.js")
+);
 const SCREENS_PER_VISIT: usize = 10;
 /// The progress of a learner who has missed a question, and has left a lesson unfinished.
 const PROGRESS: &str = "# Progress in the lessons of Raftarium
@@ -120,6 +125,36 @@ fn nothing_is_clipped_or_covered_on_random_visits() {
             );
         }
         assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    });
+}
+
+/// Checks every tool, dialog and activity of the open page with `frame/low_vision.js`.
+async fn check_for_low_vision(page: &Page) {
+    let (looks, faults): (usize, Vec<String>) = page.eval_async(LOW_VISION, vec![]).await;
+    assert!(looks >= 35 && faults.is_empty(), "{looks} layouts:\n{}", faults.join("\n"));
+}
+
+#[test]
+fn every_tool_and_activity_is_legible_in_forced_colours() {
+    long_journey("forced colours", async |page: Page| {
+        let address = page.address().await;
+        for theme in &THEMES[sized(1, 0)..] {
+            open_paused(&page, &address, &MAIN_WINDOWS[0], None).await;
+            page.emulate_media_feature(theme, "forced-colors", "active").await;
+            page.wait_until("matchMedia('(forced-colors: active)').matches").await;
+            check_for_low_vision(&page).await;
+        }
+    });
+}
+
+#[test]
+fn every_tool_and_activity_is_usable_at_400_percent() {
+    long_journey("400 % zoom", async |page: Page| {
+        let address = page.address().await;
+        for size in &[(320, 256), (320, 180)][..sized(1, 2)] {
+            open_paused(&page, &address, &window(*size, false), None).await;
+            check_for_low_vision(&page).await;
+        }
     });
 }
 

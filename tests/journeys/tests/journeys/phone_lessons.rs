@@ -51,6 +51,8 @@ fn the_options_stay_in_place_while_servers_are_picked_the_logs_unfold_and_the_an
         page.wait_until("document.querySelector('.is-told') ?? document.querySelector('.onward').click()")
             .await;
         assert_eq!(measure(&page, controls).await, before, "with the feedback");
+        let question: String = page.eval("return document.querySelector('.asked').textContent", vec![]).await;
+        assert!(page.text().await.contains(question.trim()), "{question}");
     });
 }
 

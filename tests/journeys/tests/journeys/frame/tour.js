@@ -84,6 +84,8 @@ const parts = {
     await lookAtBothViews('seven servers');
     await enter('partition S1 S2 | S3 S4 | S5 S6 S7', 'run 100ms');
     await look('three sides');
+    await enter('cluster 5', 'kill S2', 'kill S3', 'kill S4');
+    await look('three servers to start');
     await enter('cluster 3', 'set timers=off fsync=0ms', 'timeout S1', 'timeout S2', 'timeout S1');
     await look('messages that wait');
     await enter('settle', 'partition S1 | S2 S3', 'SET x 1', 'timeout S2', 'settle');
