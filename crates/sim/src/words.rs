@@ -53,7 +53,7 @@ pub use status::{
 #[doc(hidden)] // internal
 pub use {
     caption::caption_phrase, caption::explain_refusal, stability::describe_timing, status::describe_minority,
-    status::name_rules_off,
+    status::name_role, status::name_rules_off,
 };
 
 /// A sentence, with a reference for further reading.

@@ -3,6 +3,9 @@
 //! Those elements aren't live regions themselves, because the paragraphs, links and buttons of a live region are
 //! announced separately and in no fixed order. Their text goes into one hidden region instead.
 //!
+//! The value of `data-announce` names the element's subject, such as a case. A new subject is announced whole, even if
+//! it shares lines with the one before. `data-spoken` holds lines that the screen shows only as a picture.
+//!
 //! The answers to commands come from the model, so that each is announced once, even if two read the same.
 
 use std::cell::RefCell;
@@ -12,7 +15,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::ui::browser::document;
-use crate::ui::state::model::announcements::{Announcements, to_sentence};
+use crate::ui::state::model::announcements::{Announcements, Line, to_sentence};
 use crate::words::join_sentences;
 
 /// CSS selector for the lines to announce. A `.row` holds only buttons.
@@ -59,11 +62,19 @@ pub(super) fn start() -> Option<()> {
 }
 
 /// Returns the lines in reading order, or `None` while a dialog hides the page from screen readers.
-fn visible_lines() -> Option<Vec<String>> {
+fn visible_lines() -> Option<Vec<Line>> {
     if document().query_selector("dialog[open]").ok()?.is_some() {
         return None;
     }
     let all = document().query_selector_all(LINE_SELECTOR).ok()?;
-    let lines = (0..all.length()).filter_map(|index| all.item(index)?.dyn_into::<HtmlElement>().ok());
-    Some(lines.filter(|line| line.offset_width() > 0).map(|line| line.inner_text()).collect())
+    let elements = (0..all.length()).filter_map(|index| all.item(index)?.dyn_into::<HtmlElement>().ok());
+    let mut lines = Vec::new();
+    for element in elements.filter(|element| element.offset_width() > 0) {
+        let subject = element.closest("[data-announce]").ok()??.get_attribute("data-announce")?;
+        lines.push(Line { subject, text: element.inner_text() });
+    }
+    if let Some(picture) = document().query_selector("[data-spoken]").ok()? {
+        lines.extend(picture.get_attribute("data-spoken")?.lines().map(Line::from));
+    }
+    Some(lines)
 }

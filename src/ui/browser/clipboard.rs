@@ -4,7 +4,7 @@
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{HtmlDocument, HtmlTextAreaElement};
+use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement};
 
 use crate::ui::browser::document;
 
@@ -32,8 +32,13 @@ fn copy_from_a_field(text: &str) -> Option<()> {
     let dialog = page.query_selector("dialog[open]").ok().flatten();
     let parent = dialog.or_else(|| page.body().map(Into::into))?;
     parent.append_child(&field).ok()?;
+    let focused = page.active_element().and_then(|it| it.dyn_into::<HtmlElement>().ok());
     field.select();
     let done = page.dyn_ref::<HtmlDocument>()?.exec_command("copy");
+    if let Some(focused) = focused {
+        // This cannot fail, because the element has just had the focus.
+        let _ = focused.focus();
+    }
     field.remove();
     done.ok().filter(|done| *done).map(|_| ())
 }

@@ -79,7 +79,7 @@ fn Screen(Props { round, needs_bank, children, send }: &Props) -> Html {
         <>
             { stylesheet }
             if is_styled {
-                <section {key} class="decide" aria-label={phrase!("decide.title").text()} data-case={number} data-announce="">{ children.clone() }</section>
+                <section {key} class="decide" aria-label={phrase!("decide.title").text()} data-case={number.clone()} data-announce={number.unwrap_or_default()}>{ children.clone() }</section>
             }
         </>
     }
@@ -121,7 +121,7 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, model: &Model, send: &Cal
     let is_revealed = asked.disclosure != Disclosure::Hidden;
     html! {
         <>
-            { cards::view(shown, is_revealed) }
+            { cards::view(shown, is_revealed, round.compared.as_deref()) }
             if let Some((open, given)) = shown.value.zip(asked.given).filter(|_| !is_revealed) {
                 { value::question(open, &words::name_answer(&shown.case, given.answer), send) }
             } else if !is_revealed {
@@ -146,7 +146,8 @@ fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html
     };
     html! {
         <div class="case-side">
-            { heading(&question) }
+            // The question is announced again after its cards, because the focus has read it before them.
+            <h2 tabindex="-1">{ question.to_string() }</h2>
             if is_presenting { <p class="aside">{ phrase!("decide.hands").text() }</p> }
             <div class="case-buttons choices">{ choice(yes, true, "yes") }{ choice(no, false, "no") }</div>
         </div>
@@ -180,7 +181,7 @@ fn verdict(
                 { title.to_string() }
             </h2>
             { deciding_check(shown, send) }
-            { for shown.value.map(|it| value::result(it, asked.given.and_then(|given| given.wrong_value))) }
+            { for shown.value.map(|it| value::result(it, asked.given)) }
             if !is_right { { mix_up(shown, has_lessons) } }
             <div class="case-buttons">
                 if is_dangerous { { press(&play, is_due, PracticeMsg::Watch, send) } }

@@ -34,11 +34,10 @@ pub(crate) fn view(marked: Option<u8>, learning: &LessonState, send: &Callback<M
     html! { <Page marked={find_id(marked)} {mastery} has_lessons={!learning.is_own_course} send={send.clone()} /> }
 }
 
-/// Draws the button that opens the page, with the learner's right answers so far.
-pub(crate) fn invitation(mastery: &Mastery, send: &Callback<Msg>) -> Html {
-    let (right, needed) = mastery.count_right_answers(&Topic::ALL);
-    let label = phrase!("figure_2.progress", count = phrase!("decide.count", n = right, all = needed));
-    button("btn", &label.to_string(), Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))), send)
+/// Draws the button that opens the page. It has no count, which would read as a second score beside a round's.
+pub(crate) fn invitation(send: &Callback<Msg>) -> Html {
+    let label = phrase!("figure_2.your_progress").text();
+    button("btn", label, Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))), send)
 }
 
 /// Draws a link to a row. It opens the page as a dialog, so that closing it leads back.

@@ -75,6 +75,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let is_modified = is_modified(&model.frame.cluster);
     let unsaved = model.has_unsaved_work().then(|| model.name_unsaved_work());
     let can_be_item = heading.is_some() || notes::exist(model);
+    let title = heading.as_ref().map(|heading| heading.stops.title.clone());
     let has_chip = is_modified || !faults.is_empty();
     html! {
         <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={model.runs.name.clone()}>
@@ -83,7 +84,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             if let Some(heading) = heading { { activity(heading, model, send) } }
             if !faults.is_empty() { { conditions::view(faults, model.frame.cluster.settings.link.loss, send) } } else if is_modified { { modified_tag() } }
             if can_be_item { { add_to_lecture("btn plain add-to-lecture", model, send) } }
-            <Links {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
+            <Links {title} {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
         </header>
     }
 }
@@ -142,6 +143,9 @@ fn commands_heading(send: &Callback<Msg>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct LinksProps {
+    /// The activity's name for the browser's tab; `None` in free play.
+    #[prop_or_default]
+    title: Option<String>,
     /// The name of something that should be saved and couldn't be.
     unsaved: Option<String>,
     is_assigned: bool,
@@ -151,8 +155,10 @@ struct LinksProps {
 
 /// Draws the buttons at the bar's right end. The menu also has all those that a narrow bar leaves out.
 #[component]
-fn Links(LinksProps { unsaved, is_assigned, is_modified, send }: &LinksProps) -> Html {
-    use_effect_with(*is_modified, |modified| set_title(*modified));
+fn Links(LinksProps { title, unsaved, is_assigned, is_modified, send }: &LinksProps) -> Html {
+    use_effect_with((title.clone(), *is_modified), |(title, modified)| {
+        set_title(title.as_deref(), *modified)
+    });
     html! {
         <>
             if let Some(run) = unsaved {
@@ -190,8 +196,9 @@ pub fn rules_off(cluster: &Cluster) -> Html {
     modified.map(|modified| html! { <strong class="modified">{ modified }</strong> }).unwrap_or_default()
 }
 
-fn set_title(modified: bool) {
+fn set_title(activity: Option<&str>, modified: bool) {
+    let parts = [modified.then(|| phrase!("top.modified_title").text()), activity, Some("Raftarium")];
     if let Some(page) = web_sys::window().and_then(|window| window.document()) {
-        page.set_title(if modified { phrase!("top.modified_raft_raftarium").text() } else { "Raftarium" });
+        page.set_title(&Vec::from_iter(parts.into_iter().flatten()).join(" · "));
     }
 }

@@ -3,9 +3,11 @@
 use yew::prelude::*;
 
 use crate::check::invariants::Invariant;
+use crate::sim::cluster::Cluster;
 use crate::story::Narration;
 use crate::story::card::{Card, CardButton};
 use crate::story::second_line::{SecondLine, Topic};
+use crate::story::sides::{is_gone, sides};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::guide::alarm::Alarm;
 use crate::ui::state::first_screen::guide::invitation::Invitation;
@@ -23,7 +25,8 @@ use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::guide::narration::draw_control;
 use crate::ui::view::header::rules_off;
-use crate::words::language::phrase;
+use crate::words::join_sentences;
+use crate::words::language::{Slot, phrase};
 
 /// A line with more bytes is set in smaller type where room is short.
 const MAX_LARGE_LENGTH: usize = 108;
@@ -53,7 +56,7 @@ pub(crate) fn view(
     );
     let has_verdict = !model.learning.is_asking() && !is_alarm && !text.starts_with(&narration.verdict);
     html! {
-        <div {class} data-announce={(*topic == Topic::Pause).then_some("")}>
+        <div {class} data-announce={(*topic == Topic::Pause).then_some("")} data-spoken={describe_picture(model)}>
             <span class="out-of-sight">
                 if !model.learning.is_for_beginners() { { rules_off(&model.frame.cluster) }{ " " } }
                 if has_verdict { { &narration.verdict } }
@@ -73,6 +76,34 @@ pub(crate) fn view(
             <span class="out-of-sight" role="alert">{ if is_alarm { narration.verdict.as_str() } else { "" } }</span>
         </div>
     }
+}
+
+/// Returns what only the picture shows, as lines to announce: the sides of a split network, and the leader's term.
+/// `None` where a question or a story's captions decide what is told.
+fn describe_picture(model: &Model) -> Option<String> {
+    if model.learning.is_asking()
+        || model.learning.is_for_beginners()
+        || model.layout().narrator == Some(Narrator::Notes)
+    {
+        return None;
+    }
+    let cluster = &model.frame.cluster;
+    let mut lines = if cluster.network.any_cut() { describe_sides(cluster) + "\n" } else { String::new() };
+    if let Some(host) = cluster.leader().and_then(|id| cluster.machines[&id].host.as_ref()) {
+        lines += &phrase!("summary.leads", s = host.server.id, term = host.server.current_term).to_string();
+    }
+    Some(lines)
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_sides(cluster: &Cluster) -> String {
+    let mut sentences = Vec::new();
+    for side in sides(cluster) {
+        let present = side.servers.into_iter().filter(|id| !is_gone(cluster, *id));
+        sentences
+            .push(phrase!("is.side", n = sentences.len() + 1, servers = Slot::list(present)).to_string());
+    }
+    join_sentences(sentences)
 }
 
 /// Draws what is left of the red line.

@@ -35,6 +35,8 @@ const RETIRED_PHRASES: &[&str] = &[
     "message.setting_takes",
     "cause.timeout",
     "helps.loss",
+    "top.modified_raft_raftarium",
+    "figure_2.progress",
     "helps.follows",
     "log.key.crown",
     "log.terms.some",

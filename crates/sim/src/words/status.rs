@@ -39,6 +39,13 @@ pub fn role_in(cluster: &Cluster, id: ServerId) -> &'static str {
     }
 }
 
+/// Returns a server's role in the visitor's language. A removed server is called so even after it is switched off.
+#[doc(hidden)] // internal
+pub fn name_role(cluster: &Cluster, id: ServerId) -> String {
+    let is_removed = cluster.machines.contains_key(&id) && !is_member(cluster, id);
+    translate(if is_removed { "removed" } else { role_in(cluster, id) })
+}
+
 /// Whether a server is in the cluster's [`configuration`]. If that is unknown, all servers count as members.
 pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
     facts::is_member(cluster, id)
@@ -94,7 +101,7 @@ pub fn state(cluster: &Cluster) -> String {
 
 /// Labels a server for screen readers: `S3, leader, term 4, committed 5 of 6 entries`.
 pub fn server(cluster: &Cluster, id: ServerId) -> String {
-    let role = translate(role_in(cluster, id));
+    let role = name_role(cluster, id);
     let entries = |log: &Log| phrase!("count.entries", n = log.last_index().0);
     let phrase = match cluster.machines.get(&id) {
         None => phrase!("server", s = id, role = role),
@@ -138,7 +145,7 @@ pub fn summary(cluster: &Cluster) -> String {
         None => phrase!("summary.nobody"),
     };
     let others = cluster.machines.keys().filter(|id| Some(**id) != leader);
-    let others: Vec<String> = others.map(|id| format!("{id} {}", translate(role_in(cluster, *id)))).collect();
+    let others: Vec<String> = others.map(|id| format!("{id} {}", name_role(cluster, *id))).collect();
     let servers = phrase!("count.servers", n = members(cluster).count());
     match others.is_empty() {
         true => phrase!("summary.alone", servers = servers, leads = leads),
@@ -231,6 +238,8 @@ mod tests {
         assert_eq!(role_in(&cluster, leader), "leader");
         cluster.act(&Statement::Kill(gone)).expect("it runs on until then");
         assert_eq!(role_in(&cluster, gone), "crashed");
+        assert!(summary(&cluster).contains(&format!("{gone} removed")));
+        assert!(server(&cluster, gone).starts_with(&format!("{gone}, removed")));
         assert_eq!(state(&cluster), "4 servers");
     }
 

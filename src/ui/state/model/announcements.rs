@@ -5,11 +5,25 @@ use crate::words::join_sentences;
 /// The number of updates for which the data's verdict must stay the same. Most of its changes pass by themselves.
 const MIN_VERDICT_UPDATES: u32 = 4;
 
+/// A line on the screen. The same text about another subject is a new line.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Line {
+    /// What the line is about, such as the number of a case; empty if that never changes.
+    pub subject: String,
+    pub text: String,
+}
+
+impl From<&str> for Line {
+    fn from(text: &str) -> Line {
+        Line { subject: String::new(), text: text.into() }
+    }
+}
+
 /// What was on the screen at the previous update.
 #[derive(Default)]
 pub(crate) struct Announcements {
     /// The lines, each with whether it was announced.
-    lines: Vec<(String, bool)>,
+    lines: Vec<(Line, bool)>,
     /// The verdict, and the number of updates for which it has stayed.
     verdict: (String, u32),
     /// The verdict that last stayed long enough; `None` before the first, which is not news.
@@ -27,13 +41,13 @@ impl Announcements {
     }
 
     /// Takes the lines on the screen, and returns those that are there for the second time as one text.
-    pub fn update(&mut self, lines: Vec<String>) -> String {
+    pub fn update(&mut self, lines: Vec<Line>) -> String {
         let before = std::mem::take(&mut self.lines);
         let mut sentences = Vec::new();
         for line in lines {
             let known = before.iter().find(|(old, _)| *old == line);
             if matches!(known, Some((_, false))) {
-                sentences.extend(line.lines().filter_map(to_sentence));
+                sentences.extend(line.text.lines().filter_map(to_sentence));
             }
             self.lines.push((line, known.is_some()));
         }
@@ -63,7 +77,7 @@ mod tests {
     #[test]
     fn chinese_sentences_have_no_space_between_them() {
         let (mut announcements, lines) =
-            (Announcements::default(), vec!["健康".to_string(), "已保存。".into()]);
+            (Announcements::default(), vec![Line::from("健康"), "已保存。".into()]);
         announcements.update(lines.clone());
         assert_eq!(announcements.update(lines), "健康。已保存。");
     }
@@ -89,8 +103,7 @@ mod tests {
             "saved",
             "saved",
         ];
-        let spoken =
-            screens.map(|screen| announcements.update(screen.split('|').map(String::from).collect()));
+        let spoken = screens.map(|screen| announcements.update(screen.split('|').map(Line::from).collect()));
         assert_eq!(spoken, ["", "Solved. Why?", "", "saved.", "", "", "saved."]);
     }
 }

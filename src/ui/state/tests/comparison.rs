@@ -169,7 +169,7 @@ fn figure_8_loses_a_saved_write_only_without_the_rule() {
     assert_eq!(both.names, ["With the rule", "Without the rule"]);
     assert_eq!(
         both.harms,
-        [None, Some("x = 2 was saved, and then lost. A switched-off rule allowed this.".into())]
+        [None, Some("x = 2 was saved, and then lost. Skipping a rule allowed this.".into())]
     );
     assert_eq!(
         both.players.each_ref().map(|it| crate::facts::lost_entries(&it.checked().cluster).len()),

@@ -160,7 +160,7 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
         1,
         "{said}"
     );
-    assert!(said.ends_with("A switched-off rule allowed this."), "{said}");
+    assert!(said.ends_with("Skipping a rule allowed this."), "{said}");
     assert!(!(said + &verdict(&page)).contains("lost"));
 
     page.enter("heal; beat S3; run 500ms");

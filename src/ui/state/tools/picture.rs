@@ -267,7 +267,7 @@ mod tests {
         ]);
         let ring = Drawing { marks: String::new(), width: 700.0, height: 400.0 };
         let marks = stage::drawing(&ring, &model, &palette::LIGHT).marks;
-        let line = "S2 and S3 both became leader of term 1. A switched-off rule allowed this.";
+        let line = "S2 and S3 both became leader of term 1. Skipping a rule allowed this.";
         assert!(marks.contains(&format!(r#"fill="{}">{line}<"#, palette::LIGHT.alarm())), "{marks}");
     }
 

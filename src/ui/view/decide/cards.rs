@@ -17,15 +17,28 @@ const BALLOT_FIELDS: &[&str] = &["voteGranted"];
 const ENTRIES_FIELDS: &[&str] = &["prevLogIndex", "prevLogTerm", "leaderCommit"];
 const REPLY_FIELDS: &[&str] = &["success"];
 
-pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
+/// A variable of Figure 2, by its name and its value.
+type Value = (&'static str, String);
+
+/// Draws the cards. If they show a twin, `asked` is the case that the twin is compared with.
+pub(super) fn view(shown: &Replayed, is_revealed: bool, asked: Option<&Replayed>) -> Html {
     let Replayed { case, decision, .. } = shown;
     let (own, message) = (&decision.before, &decision.message);
     let logs = if is_revealed { &shown.logs_after } else { &shown.logs_before };
     let sent = logs.only(&[LineKind::Candidate, LineKind::Entries]);
-    let (title, fields) = describe_message(message);
-    let fields = fields.iter().filter_map(|name| Some((*name, message.field(name)?.to_string())));
-    let deciding =
+    let (title, _) = describe_message(message);
+    let mut deciding =
         if is_revealed { Deciding::of(case.topic, case.entry, decision) } else { Deciding::default() };
+    if let Some(asked) = asked {
+        deciding.unmark_equal_entries(shown, asked);
+    }
+    let other = asked.map(|asked| &asked.decision);
+    let other_state = other.map(|it| list_state(it, case.topic.skill()));
+    let other_fields = other.map(|it| list_fields(&it.message));
+    let marks_own_term = deciding.terms && other.is_none_or(|it| it.before.term != own.term);
+    let marks_sent_term = deciding.terms && other.is_none_or(|it| it.message.term() != message.term());
+    let request = describe_request(message);
+    let marks_request = deciding.state && other.is_none_or(|it| describe_request(&it.message) != request);
     let is_deciding_state = |name: &str| {
         deciding.state
             && ![phrase!("decide.state.commit").text(), phrase!("decide.state.next").text()].contains(&name)
@@ -35,21 +48,34 @@ pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
     html! {
         <div class="case-cards">
             <div class={classes!("case-card", "own", hue(own.term))}>
-                <p class="case-title"><b>{ you.to_string() }</b>{ " " }<span class="aside">{ servers.to_string() }</span>{ " " }{ term(own.term, deciding.terms) }</p>
-                { values(list_state(decision, case.topic.skill()), &is_deciding_state) }
+                <p class="case-title"><b>{ you.to_string() }</b>{ " " }<span class="aside">{ servers.to_string() }</span>{ " " }{ term(own.term, marks_own_term) }</p>
+                { values(list_state(decision, case.topic.skill()), other_state, &is_deciding_state) }
                 { aligned_logs::view_marking(&logs.only(&[LineKind::Before, LineKind::After]), &deciding.own) }
-                <p class="out-of-sight">{ phrase!("decide.spoken.log", terms = Slot::list(&own.log)).to_string() }</p>
+                <p class="out-of-sight">{ describe_log(own).to_string() }</p>
                 if let Some(change) = describe_change(shown).filter(|_| is_revealed) { <p class="aside">{ change.to_string() }</p> }
             </div>
             <div class="case-card">
-                <p class="case-title"><b>{ title.to_string() }</b>{ " " }{ term(message.term(), deciding.terms) }</p>
+                <p class="case-title"><b>{ title.to_string() }</b>{ " " }{ term(message.term(), marks_sent_term) }</p>
                 if !sent.lines.is_empty() { { aligned_logs::view_marking(&sent, &deciding.sent) } }
                 if let Some(terms) = list_new_terms(message) { <p class="out-of-sight">{ phrase!("decide.spoken.entries", terms = terms).to_string() }</p> }
-                { values(fields.collect(), &|name: &str| deciding.fields.contains(&name)) }
-                if let Some(request) = describe_request(message) { <p class="aside case-request"><span class={deciding.state.then_some("deciding")}>{ request.to_string() }</span></p> }
+                { values(list_fields(message), other_fields, &|name: &str| deciding.fields.contains(&name)) }
+                if let Some(request) = request { <p class="aside case-request"><span class={marks_request.then_some("deciding")}>{ request.to_string() }</span></p> }
             </div>
             <p class="aside case-number">{ phrase!("decide.case", n = case.number).to_string() }</p>
         </div>
+    }
+}
+
+fn list_fields(message: &Message) -> Vec<Value> {
+    let (_, names) = describe_message(message);
+    names.iter().filter_map(|name| Some((*name, message.field(name)?.to_string()))).collect()
+}
+
+fn describe_log(own: &Knowledge) -> Phrase {
+    if own.log.is_empty() {
+        phrase!("decide.spoken.empty_log")
+    } else {
+        phrase!("decide.spoken.log", terms = Slot::list(&own.log))
     }
 }
 
@@ -63,9 +89,13 @@ fn term(term: Term, decides: bool) -> Html {
     html! { <span class={classes!("case-term", hue(term), decides.then_some("deciding"))}>{ phrase!("label.term", term = term).to_string() }</span> }
 }
 
-fn values(values: Vec<(&str, String)>, decides: &dyn Fn(&str) -> bool) -> Html {
-    let draw = |(name, value): &(&str, String)| {
-        let class = decides(name).then_some("deciding");
+/// Draws the values, and marks those that decide. A twin marks only what differs from the `asked` case's values, and
+/// leaves out what differs without deciding, because that would look like the reason.
+fn values(mut values: Vec<Value>, asked: Option<Vec<Value>>, decides: &dyn Fn(&str) -> bool) -> Html {
+    let is_same = |value: &Value| asked.as_ref().is_some_and(|asked| asked.contains(value));
+    values.retain(|value| asked.is_none() || is_same(value) || decides(value.0));
+    let draw = |both @ (name, value): &Value| {
+        let class = (decides(name) && !is_same(both)).then_some("deciding");
         html! { <span {class}>{ name.to_string() }{ " " }<b>{ value }</b>{ " " }</span> }
     };
     html! { if !values.is_empty() { <p class="case-values aside">{ for values.iter().map(draw) }</p> } }
@@ -84,7 +114,7 @@ fn name_vote(own: &Knowledge) -> String {
 }
 
 /// Returns the parts of a server's state that a skill's question can depend on, apart from its term and its log.
-fn list_state(decision: &Decision, skill: Skill) -> Vec<(&'static str, String)> {
+fn list_state(decision: &Decision, skill: Skill) -> Vec<Value> {
     let own = &decision.before;
     let commit = (phrase!("decide.state.commit").text(), own.commit_index.to_string());
     match (skill, &own.standing) {

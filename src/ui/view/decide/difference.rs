@@ -1,7 +1,8 @@
 //! Finds the values on a case's cards that decide it. Twins come from different runs, and so differ in much else.
 
 use crate::decide::{Decision, Topic};
-use crate::raft::{Index, Message};
+use crate::raft::{Index, Message, Term};
+use crate::ui::state::model::decide::Replayed;
 
 /// The parts of the cards to mark.
 #[derive(Debug, Default, PartialEq)]
@@ -61,6 +62,44 @@ impl Deciding {
                 Deciding { state: true, ..none }
             }
         }
+    }
+
+    /// Removes a twin's marks from a log or a message whose deciding entries are the same as in the asked case.
+    pub fn unmark_equal_entries(&mut self, twin: &Replayed, asked: &Replayed) {
+        let [own, sent] = list_compared_entries(twin);
+        let [asked_own, asked_sent] = list_compared_entries(asked);
+        if own == asked_own {
+            self.own.clear();
+        }
+        if sent == asked_sent {
+            self.sent.clear();
+        }
+    }
+}
+
+/// Returns the deciding entries of the log and of the message. An index or a term is `None` if the check ignores it.
+fn list_compared_entries(
+    Replayed { case, decision, .. }: &Replayed,
+) -> [Vec<(Option<Index>, Option<Term>)>; 2] {
+    let Deciding { own, sent, .. } = Deciding::of(case.topic, case.entry, decision);
+    let compare = |index: Index, term: Option<Term>| {
+        ((case.topic != Topic::LastTerm).then_some(index), term.filter(|_| case.topic != Topic::LogLength))
+    };
+    [
+        own.into_iter().map(|index| compare(index, decision.before.term_at(index))).collect(),
+        sent.into_iter().map(|index| compare(index, find_sent_term(&decision.message, index))).collect(),
+    ]
+}
+
+/// Returns the term that a request gives for an index that it names or carries.
+fn find_sent_term(message: &Message, index: Index) -> Option<Term> {
+    if let Message::RequestVote(request) = message {
+        return Some(request.last_log_term);
+    }
+    let Message::AppendEntries(request) = message else { return None };
+    match index.0.checked_sub(request.prev_log_index.0 + 1) {
+        Some(position) => Some(request.entries.get(position as usize)?.term),
+        None => Some(request.prev_log_term),
     }
 }
 

@@ -100,7 +100,7 @@ pub(crate) fn advice(mastery: &Mastery, send: &Callback<Msg>) -> Html {
                 if let Some(skill) = weakest {
                     { button("btn", &phrase!("practice.next", skill = name(skill)).to_string(), wrap(PracticeMsg::Start(Some(skill))), send) }
                 }
-                { figure_2::invitation(mastery, send) }
+                { figure_2::invitation(send) }
             </p>
         </div>
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::{heading, on_press};
 use crate::decide::{Decision, SENDER, ValueQuestion, Variable};
 use crate::raft::Message;
-use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::decide::{Given, PracticeMsg};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::figure_2;
 use crate::words::language::{Phrase, phrase};
@@ -48,9 +48,11 @@ pub(super) fn describe(ValueQuestion { variable, before, after, .. }: ValueQuest
 }
 
 /// Draws the right value under a verdict about the yes or no.
-pub(super) fn result(question: ValueQuestion, wrong_value: Option<u64>) -> Html {
+pub(super) fn result(question: ValueQuestion, given: Option<Given>) -> Html {
+    let wrong_value = given.and_then(|given| given.wrong_value);
     html! {
         <p class="case-value" data-right-value={question.after.to_string()}>
+            if given.is_some() && wrong_value.is_none() { { "✓ " } }
             { with_gap(&phrase!("decide.value.result", change = describe(question)).to_string()) }
             if let Some(value) = wrong_value { <span class="wrong-value">{ phrase!("decide.said", answer = value).to_string() }</span> }
         </p>

@@ -65,9 +65,10 @@ pub(crate) fn Narration<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Htm
             on_press(&stops.next, send).map(|it| ignore_stray_press(it, *turned_at)),
         )
     };
+    let stop = stops.position.map(|(current, _)| current.to_string()).unwrap_or_default();
     html! {
         <>
-            <div class={classes!("guide-text", is_unread.then_some("unread"))} ref={window} {onscroll} role="group" aria-label={stops.title.clone()} tabindex="0" data-announce="">
+            <div class={classes!("guide-text", is_unread.then_some("unread"))} ref={window} {onscroll} role="group" aria-label={stops.title.clone()} tabindex="0" data-announce={stop}>
                 <div ref={text}>{ children.clone() }</div>
             </div>
             <div class="guide-controls">

@@ -17,7 +17,7 @@ use crate::ui::view::faults::machine::clock_and_disk;
 use crate::ui::view::why;
 use crate::why::Subject;
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 const MAX_FOLLOWERS_IN_A_ROW: usize = 6;
 const MAX_LISTED_KEYS: usize = 50;
@@ -32,7 +32,7 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
     html! {
         <>
             <div class="inspector" key={id.to_string()}>
-                <h2>{ id.to_string() }{ " " }<span>{ translate(words::role_in(cluster, id)) }</span></h2>
+                <h2>{ id.to_string() }{ " " }<span>{ words::name_role(cluster, id) }</span></h2>
                 <div class="figure-2">
                     <div>{ persistent_state(id, machine, send) }</div>
                     <div>{ for running.map(|host| volatile_state(&host.server, send)) }</div>

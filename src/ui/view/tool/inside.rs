@@ -66,7 +66,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < model.now);
     html! {
         <>
-            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.playback.playing).then_some("")}>
+            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.playback.playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
                 <Decision close_up={close_up.clone()} moment={Moment(model.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
             if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {

@@ -67,6 +67,15 @@ fn a_refusal_asks_for_next_index_and_figure_2_leads_back_to_its_rule() {
         page.wait_until("document.activeElement.textContent === 'What is nextIndex[S1] afterwards?'").await;
         page.press_key("2").await;
         page.wait_for_text("In Raft, nextIndex[S1] becomes 3.").await;
+
+        page.eval::<()>("location.hash = '#case=101'", vec![]).await;
+        page.click_button("Refuse").await;
+        page.click_element("[data-value='9']").await;
+        page.wait_for_text("✓ currentTerm becomes 9.").await;
+        // Only the last term of the own log makes the difference. The twin also has another vote and lastLogIndex.
+        page.click_button("Compare its twin").await;
+        wait_for_selector(&page, "[data-case=\"102\"] .own td.deciding").await;
+        assert_eq!((page.count(".deciding").await, page.count(".case-values > span").await), (1, 1));
     });
 }
 

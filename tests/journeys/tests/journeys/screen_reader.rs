@@ -40,6 +40,54 @@ fn results_are_announced_and_tab_skips_flying_messages() {
 }
 
 #[test]
+fn sides_terms_and_whole_cases_are_announced() {
+    journey("sides and cases, announced", async |page: Page| {
+        record_announcements(&page).await;
+        page.wait_for_text("Healthy.").await;
+        page.click_button("Pause").await;
+        for line in
+            ["cluster 3", "set timers=off", "partition S1 | S2 S3", "timeout S2", "timeout S2", "settle"]
+        {
+            page.enter_line(line).await;
+        }
+        wait_for_announcement(&page, "Side 1: S1. Side 2: S2 and S3.").await;
+        wait_for_announcement(&page, "S2 leads term 2.").await;
+
+        // These cases have the same message title, term and question.
+        for number in [102, 101] {
+            let open = format!("announcer.dataset.all = ''; location.hash = '#case={number}'");
+            page.eval::<()>(&open, vec![]).await;
+            let all = wait_for_announcement(&page, &format!("Case {number}.")).await;
+            for fact in
+                ["3 servers", "votedFor", "your log", "term 9", "lastLogTerm 2", "Do you vote for S1?"]
+            {
+                assert!(all.contains(fact), "{fact}: {all}");
+            }
+        }
+        let title = page.title().await;
+        assert!(title.starts_with("Be a server") && title.ends_with(" · Raftarium"), "{title}");
+    });
+}
+
+#[test]
+fn copying_without_the_clipboard_api_keeps_the_focus() {
+    journey("the focus after copying", async |page: Page| {
+        page.click_button("Share").await;
+        let button =
+            "[...document.querySelectorAll('dialog button')].find(it => it.innerText.startsWith('Copy'))";
+        page.wait_until(button).await;
+        let copy = format!(
+            "Object.defineProperty(navigator, 'clipboard', {{ value: undefined }});
+            document.execCommand = () => window.hasCopied = true;
+            (window.pressed = {button}).focus()"
+        );
+        page.eval::<()>(&copy, vec![]).await;
+        page.press_key("Enter").await;
+        page.wait_until("window.hasCopied && document.activeElement === pressed").await;
+    });
+}
+
+#[test]
 fn hints_and_feedback_are_announced_in_order() {
     journey("a lesson, announced", async |page: Page| {
         record_announcements(&page).await;
