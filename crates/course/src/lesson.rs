@@ -13,6 +13,8 @@ pub mod code;
 pub mod data;
 pub mod describe;
 #[doc(hidden)] // internal
+pub mod marks;
+#[doc(hidden)] // internal
 pub mod means;
 #[cfg(feature = "texts")]
 #[doc(hidden)] // internal

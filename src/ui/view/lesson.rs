@@ -11,6 +11,7 @@ pub(crate) mod folded_logs;
 mod homework;
 pub(crate) mod links;
 pub(crate) mod list;
+mod marks;
 pub(crate) mod options;
 pub(crate) mod practice;
 pub(crate) mod readings;

@@ -10,8 +10,9 @@ use super::lesson::read;
 use super::output::Output;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::pasted::{Class, Submission, group_identical, read_class};
-use crate::lesson::verdict::verify_code;
+use crate::lesson::marks::{Marks, choose_columns};
+use crate::lesson::pasted::{self, Author, Class, Submission, group_identical, read_class};
+use crate::lesson::verdict::{Confirmed, verify_code};
 use crate::script::error::escaped;
 
 /// The maximum size of a file of codes.
@@ -26,6 +27,12 @@ pub struct Verify {
     /// Challenges of your own: a folder of lessons, in place of the course's.
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
+    /// Also saves the marks as CSV: a row for each student, and a column for each challenge.
+    #[arg(long, value_name = "FILE")]
+    marks: Option<PathBuf>,
+    /// The columns of the marks: a homework's link, or challenges with commas between them.
+    #[arg(long, value_name = "LINK", requires = "marks")]
+    homework: Option<String>,
 }
 
 /// Verifies all codes, one line each.
@@ -40,11 +47,13 @@ pub fn verify(arguments: &Verify) -> ExitCode {
     let mut output = Output::new();
     let (mut is_fine, mut is_decided) = (true, true);
     let mut codes = Vec::new();
+    let mut authors = Vec::new();
     for argument in &arguments.codes {
         match codes_in(argument) {
             Ok(class) => {
                 is_decided &= class.unclear.is_empty();
                 codes.extend(class.submissions);
+                authors.extend(class.authors);
             }
             Err(why) => {
                 eprintln!("{}: {why}", escaped(argument));
@@ -52,9 +61,11 @@ pub fn verify(arguments: &Verify) -> ExitCode {
             }
         }
     }
+    let mut verdicts = Vec::new();
     for Submission { label, code } in &codes {
         let who = if label.is_empty() { String::new() } else { format!(" [{}]", escaped(label)) };
-        match verify_code(course.editions(), code) {
+        let verdict = verify_code(course.editions(), code);
+        match &verdict {
             Ok(confirmed) => output.line(format!("{confirmed}{who}")),
             Err(VerifyError::Failed(why)) => {
                 is_fine = false;
@@ -62,16 +73,45 @@ pub fn verify(arguments: &Verify) -> ExitCode {
             }
             Err(VerifyError::OtherVersion(why)) => {
                 is_decided = false;
-                output.line(why + &who);
+                output.line(format!("{why}{who}"));
             }
         }
+        verdicts.push(verdict);
     }
     report_identical(&codes);
+    if let Err(why) = save_marks(arguments, &course, &codes, &authors, &verdicts) {
+        eprintln!("{why}");
+        return ExitCode::from(2);
+    }
     ExitCode::from(match (is_fine, is_decided) {
         (false, _) => 1,
         (true, false) => 3,
         (true, true) => 0,
     })
+}
+
+/// Saves the list of marks, if `--marks` asks for it.
+fn save_marks(
+    arguments: &Verify,
+    course: &Course,
+    codes: &[Submission],
+    authors: &[Author],
+    verdicts: &[Result<Confirmed, VerifyError>],
+) -> Result<(), String> {
+    let Some(path) = &arguments.marks else { return Ok(()) };
+    let name = path.display().to_string();
+    // `--marks *.csv` must not overwrite what the first student has handed in.
+    let existing = if path.is_file() { file::read_table(path, MAX_BYTES)? } else { String::new() };
+    if !pasted::codes(&existing).is_empty() {
+        return Err(format!(
+            "{} has result codes, so it is not overwritten: give --marks another file",
+            escaped(&name)
+        ));
+    }
+    let editions: Vec<_> = course.editions().collect();
+    let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), codes)?;
+    let csv = Marks::new(&columns, codes, authors, verdicts).to_csv();
+    std::fs::write(path, csv).map_err(|error| format!("{} cannot be written: {error}", escaped(&name)))
 }
 
 /// Points out identical codes on the standard error, so that the standard output has exactly one line for each code.
@@ -118,6 +158,7 @@ fn codes_in(argument: &str) -> Result<Class, String> {
     }
     if class.submissions.is_empty() {
         class.submissions.push(Submission { label: String::new(), code: text });
+        class.authors.push(Author::default());
     }
     Ok(class)
 }

@@ -107,3 +107,57 @@ fn a_code_whose_row_is_unclear_is_credited_to_nobody() {
     assert!(String::from_utf8(output.stderr).unwrap().contains("unclear which row line 2 is in"));
     assert_eq!(output.status.code(), Some(3));
 }
+
+/// Returns the lines of the list of marks, after checking that saving it changes no other output.
+fn list_marks(homework: &str, table: &str) -> Vec<String> {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("marks.csv");
+    let output =
+        raftarium(&["verify", "-", "--marks", path.to_str().unwrap(), "--homework", homework], table);
+    assert_eq!(output, raftarium(&["verify", "-"], table));
+    let text = std::fs::read_to_string(path).unwrap();
+    text.strip_prefix('\u{feff}').unwrap().split_terminator("\r\n").map(String::from).collect()
+}
+
+#[test]
+fn the_marks_have_a_row_for_each_student_and_say_what_to_check() {
+    let cut = &CODE[..30];
+    let table = format!(
+        "Time,Name,Email,Code\nMon,Íñigo,i@x.es,{CODE}\nMon,王芳,a@x.cn,{CODE}\nMon,王芳,b@x.cn,\n\
+        Tue,Íñigo,i@x.es,{cut}\nTue,,,{CODE}\nWed,,,{CODE}\n"
+    );
+    let expected = [
+        "Name,Elect S3,Solved,Still missing,To check",
+        "Íñigo,1,1,,Counted as one student: Íñigo Mon and Íñigo Tue. 1 code was refused.",
+        "王芳 a@x.cn,1,1,,",
+        "王芳 b@x.cn,0,0,Elect S3,",
+        "Code 5,1,1,,No name was found.",
+        "Code 6,1,1,,No name was found.",
+    ];
+    assert_eq!(list_marks("", &table), expected);
+    let doubtful = list_marks("", &format!("Name,Answer,Code\nAnn,\"1,2\nBo,3\",{CODE}\n"));
+    assert_eq!(doubtful[1], "Ann,1,1,,This row's lines could also be rows of different students.");
+}
+
+#[test]
+fn the_marks_have_the_homeworks_columns_and_no_formula() {
+    let table = ["=A1", "+A2", "-A3", "@A4"].map(|name| format!("{name},{CODE}\n")).concat();
+    let lines =
+        list_marks("https://example.org/#homework=outlive-two,elect-s3&locks=hints,solutions", &table);
+    assert_eq!(lines[1..], ["A1", "'+A2", "'-A3", "'@A4"].map(|name| format!("{name},0,1,1,Outlive two,")));
+}
+
+#[test]
+fn the_marks_overwrite_no_codes_and_need_known_challenges() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let path = file.path().to_str().unwrap();
+    for (text, homework, cause) in
+        [(CODE, "", "has result codes"), ("", "elect-s9", "no challenge “elect-s9”")]
+    {
+        std::fs::write(path, text).unwrap();
+        let output = raftarium(&["verify", CODE, "--marks", path, "--homework", homework], "");
+        assert_eq!(output.status.code(), Some(2));
+        assert!(String::from_utf8(output.stderr).unwrap().contains(cause));
+        assert_eq!(std::fs::read_to_string(path).unwrap(), text);
+    }
+}

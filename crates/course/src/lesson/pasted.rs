@@ -50,11 +50,23 @@ impl Submission {
     }
 }
 
+/// Who has handed in a submission.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Author {
+    /// The part of the label that all rows of one student share; empty if the code has no name.
+    pub name: String,
+    /// Whether the submission's record could also be read as several rows.
+    pub is_doubtful: bool,
+}
+
 /// What a class has handed in.
 #[doc(hidden)] // internal
 #[derive(Debug, Default)]
 pub struct Class {
     pub submissions: Vec<Submission>,
+    /// The author of each submission.
+    pub authors: Vec<Author>,
     /// The lines with text that belong to no submission, each with its number, from 1.
     pub skipped: Vec<(usize, String)>,
     /// The lines whose codes have no label because quotes leave their row unclear, numbered in the same way.
@@ -129,7 +141,16 @@ pub fn read_class(text: &str) -> Class {
     let quote_record = |record: &Range<usize>| {
         (record.start + 1, shorten(&lines[record.clone()].join(" ↵ ").replace('\t', " "), record.start))
     };
+    let doubtful_lines: BTreeSet<usize> = tables.doubtful.iter().cloned().flatten().collect();
+    let find_author = |(line, Submission { label, .. }): &(usize, Submission)| Author {
+        name: match student_at[*line] {
+            Some(student) if !label.is_empty() => shorten(&student.name, student.lines.start),
+            Some(_) | None => label.clone(),
+        },
+        is_doubtful: doubtful_lines.contains(line),
+    };
     Class {
+        authors: found.iter().map(find_author).collect(),
         submissions: found.into_iter().map(|(_, submission)| submission).collect(),
         skipped: skipped.map(quote).collect(),
         unclear,

@@ -26,6 +26,7 @@ pub(crate) mod review;
 pub mod show;
 pub(crate) mod slide;
 pub mod steps;
+mod student_solution;
 pub(crate) mod subject;
 pub mod sync;
 pub(crate) mod update;

@@ -114,7 +114,7 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
         (Some(position), Direction::Onward) => model.navigator().play_to(position, None),
         (Some(position), Direction::Back) => model.navigator().arrive(position, None),
         (None, Direction::Back) if model.activity().is_mistake() => _ = model.go(Move::Leave),
-        (None, Direction::Back) if model.is_prepared() && !leaves_item => go_to_stop(model, 0),
+        (None, Direction::Back) if notes::first_stop(model) == 0 && !leaves_item => go_to_stop(model, 0),
         (None, _) => _ = model.lecture.pass_on(direction),
     }
 }

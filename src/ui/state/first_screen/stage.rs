@@ -179,6 +179,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
         StageMsg::UnfoldLogs => Rc::make_mut(&mut model.learning).at.shows_logs = true,
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) => go_to_stop(model, number),
+        StageMsg::Marks(msg) => lesson::results::update(model, msg),
         StageMsg::Demo(msg) => editor::update(model, msg),
         StageMsg::Lecture(msg) => lecture::update(model, *msg),
         StageMsg::WhatIf(msg) => comparison::update(model, *msg),

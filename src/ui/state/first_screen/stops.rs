@@ -93,6 +93,11 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         if is_last {
             stops.next = stops.leave.clone();
         }
+    } else if model.activity().is_solution() {
+        stops.title.clone_from(&model.runs.name);
+        if is_last {
+            stops.next = Control::new(phrase!("codes.back").text(), Msg::LeaveScenario);
+        }
     } else if model.is_run_of_figure_2() {
         stops.title = translate(&model.runs.name);
         if is_last {

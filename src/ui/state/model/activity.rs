@@ -28,6 +28,8 @@ pub(crate) enum Story {
     Situation(&'static Example),
     /// The wrong answer to the case of *Be a server* that has this number.
     Mistake(u32),
+    /// A student's result code, opened from the list of marks.
+    Solution,
     /// A run that the visitor has captioned, found with the search, or opened from a link or a file.
     Demo,
 }
@@ -38,13 +40,20 @@ impl Activity {
         matches!(self, Activity::FreePlay | Activity::Story(Story::Demo))
     }
 
-    /// Returns whether the activity is a scenario, a situation or the mistake in a case.
+    /// Returns whether the activity is a scenario, a situation, the mistake in a case or a student's solution.
     pub fn is_built_in_story(self) -> bool {
-        matches!(self, Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_)))
+        matches!(
+            self,
+            Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution)
+        )
     }
 
     pub fn is_mistake(self) -> bool {
         matches!(self, Activity::Story(Story::Mistake(_)))
+    }
+
+    pub fn is_solution(self) -> bool {
+        matches!(self, Activity::Story(Story::Solution))
     }
 
     pub fn scenario(self) -> Option<&'static Scenario> {

@@ -54,8 +54,10 @@ pub(crate) struct Bookmark {
     pub puzzle: Option<PuzzleBookmark>,
     pub round: Option<RoundState>,
     pub comparison: Option<ComparisonBookmark>,
-    /// The result codes that were pasted for checking; `None` if their table was never opened.
+    /// The result codes that were pasted for checking; `None` if their table is closed, and in a place that was left.
     pub result_codes: Option<String>,
+    /// The homework by which those codes are marked.
+    pub marked_homework: String,
     pub shows_result_codes: bool,
     /// The playhead in the past of real servers, with a hash of their recording's set-up; `None` at their present.
     pub real_past: Option<(Position, TextHash)>,
@@ -79,6 +81,7 @@ pub(crate) enum Kind {
     Decide,
     /// The mistake in the case with this number.
     Mistake(u32),
+    Solution,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

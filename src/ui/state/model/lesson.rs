@@ -16,7 +16,8 @@ use serde::{Deserialize, Serialize};
 use crate::decide::Bank;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
-use crate::lesson::pasted::Submission;
+use crate::lesson::marks::Marks;
+use crate::lesson::pasted::{Author, Submission};
 use crate::lesson::verdict::Confirmed;
 use crate::raft::ServerId;
 use crate::ui::state::model::decide::PracticeMsg;
@@ -136,7 +137,10 @@ impl Review {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Results {
     pub text: String,
+    /// The homework's link or its challenges, as they were typed.
+    pub homework: String,
     pub submissions: Vec<Submission>,
+    pub authors: Vec<Author>,
     /// The lines that got no verdict, each with its number.
     pub skipped: Vec<(usize, String)>,
     /// The lines whose codes have no name because of unpaired quotes, each with its number.
@@ -145,6 +149,21 @@ pub(crate) struct Results {
     pub doubtful: Vec<(usize, String)>,
     /// The verdicts so far, in the order of `submissions`.
     pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
+    /// The marks, or what is wrong with `homework`; `None` until there are codes, and all of them are judged.
+    pub marks: Option<Result<Marks, String>>,
+    /// The position of the submission whose solution was opened last.
+    pub opened: Option<usize>,
+}
+
+/// An action in the list of marks.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum MarksMsg {
+    SetHomework(String),
+    /// Plays the submission at this position.
+    OpenSolution(usize),
+    Save,
 }
 
 impl LessonState {

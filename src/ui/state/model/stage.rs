@@ -17,6 +17,7 @@ use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::{Section, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lesson::MarksMsg;
 use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
 use crate::ui::state::model::screen::{LanguageChoice, TextSize};
 use crate::ui::state::model::spellings::Spellings;
@@ -235,6 +236,8 @@ pub enum StageMsg {
     Storage(StorageMsg),
     #[doc(hidden)] // internal
     Demo(DemoMsg),
+    #[doc(hidden)] // internal
+    Marks(MarksMsg),
     /// Returns from a "what if" to the story.
     #[doc(hidden)] // internal
     ResumeStory,

@@ -3,6 +3,7 @@
 mod history;
 mod language;
 mod lecture;
+mod marks;
 mod memory_storage;
 mod next;
 mod pairs;
@@ -97,6 +98,8 @@ fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
                 ..Entrance::link("a comparison", "#scenario=split-brain")
             },
         ],
+        // Only the list of marks leads there, so `marks.rs` tests its ways in and out.
+        Activity::Story(Story::Solution) => Vec::new(),
         Activity::Course => vec![
             Entrance::link("a question", QUESTION),
             Entrance::button("a challenge", Msg::Learn(LessonMsg::Open(Link::challenge("elect-s3")))),

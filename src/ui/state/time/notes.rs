@@ -101,7 +101,7 @@ pub(crate) fn find(model: &Model, direction: Direction) -> Option<Position> {
 /// Returns the number of a story's first stop. Scenarios and situations introduce themselves at their beginning, which is 0.
 /// Other runs start at their first caption.
 pub(crate) fn first_stop(model: &Model) -> usize {
-    usize::from(!model.is_prepared() || model.activity().is_mistake())
+    usize::from(!model.is_prepared() || model.activity().is_mistake() || model.activity().is_solution())
 }
 
 /// Returns the moment of the caption of this number, counted from 1, or the beginning for 0.
@@ -142,7 +142,9 @@ pub(crate) fn tell(model: &mut Model) {
 /// Returns whether the run is a story. While presenting, any simulated run with captions is one.
 fn is_story(model: &Model) -> bool {
     match model.activity() {
-        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_)) => true,
+        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => {
+            true
+        }
         Activity::Story(Story::Demo) => exist(model) || find_story(model).is_some(),
         Activity::FreePlay => model.screen.present && !model.player.recording().is_real() && exist(model),
         Activity::Course | Activity::Puzzles | Activity::Decide | Activity::Live => false,

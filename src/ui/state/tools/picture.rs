@@ -91,7 +91,7 @@ pub(crate) fn find_fragment(model: &Model) -> Option<String> {
                 .filter(|_| is_built_in && !at.away && at.actions == 0)
                 .map(|link| link.fragment())
         }
-        Activity::Story(Story::Situation(_) | Story::Demo)
+        Activity::Story(Story::Situation(_) | Story::Solution | Story::Demo)
         | Activity::FreePlay
         | Activity::Puzzles
         | Activity::Decide

@@ -7,14 +7,14 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::lesson::code::VerifyError;
+use crate::lesson::marks::name_or_number;
 use crate::lesson::pasted::{Submission, group_identical};
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
 use crate::ui::state::activities::lesson::{LessonMsg, LessonState, LoadState};
 use crate::ui::state::model::lesson::Results;
-use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::lesson::button;
+use crate::ui::view::lesson::{button, marks};
 use crate::words::language::{phrase, translate};
 
 pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
@@ -42,6 +42,7 @@ pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
                 <label class="code-of">{ phrase!("codes.field").text() }
                     <textarea rows="5" wrap="off" spellcheck="false" value={results.text.clone()} oninput={paste} />
                 </label>
+                { marks::homework_field(results, send) }
                 { table }
             </div>
         </>
@@ -72,15 +73,17 @@ fn Table(props: &TableProps) -> Html {
     let rows = submissions
         .iter()
         .zip(verdicts)
-        .zip(1..)
-        .map(|((submission, verdict), number)| row(number, submission, verdict));
+        .enumerate()
+        .map(|(position, (submission, verdict))| row(position, submission, verdict));
     let heading = |text: &'static str| html! { <th scope="col">{ text }</th> };
     html! {
         <>
             <p role="status">{ summary }</p>
+            { marks::view(&props.results, &props.send) }
             if !is_busy { { list_lines(phrase!("codes.unclear").text(), &props.results.unclear) }{ identical_codes(&props.results) } }
             if !is_busy { { list_lines(phrase!("codes.doubtful").text(), &props.results.doubtful) } }
             if !verdicts.is_empty() {
+                <h3>{ phrase!("codes.all").text() }</h3>
                 <table>
                     <thead><tr>{ for [phrase!("codes.name").text(), phrase!("codes.verdict").text(), phrase!("lesson.challenge").text(), phrase!("codes.actions").text(), phrase!("codes.par").text()].map(heading) }</tr></thead>
                     <tbody>{ for rows }</tbody>
@@ -110,7 +113,8 @@ fn identical_codes(Results { submissions, verdicts, .. }: &Results) -> Html {
             Ok(confirmed) => confirmed.challenge.title.as_str(),
             Err(_) => submissions[group[0]].challenge(),
         };
-        let names: Vec<String> = group.iter().map(|at| name_submission(at + 1, &submissions[*at])).collect();
+        let names: Vec<String> =
+            group.iter().map(|at| name_or_number(&submissions[*at].label, *at)).collect();
         html! { <li><b>{ challenge }</b>{ ": " }{ names.join(", ") }</li> }
     };
     html! {
@@ -121,21 +125,13 @@ fn identical_codes(Results { submissions, verdicts, .. }: &Results) -> Html {
     }
 }
 
-fn name_submission(number: usize, submission: &Submission) -> String {
-    if submission.label.is_empty() {
-        phrase!("codes.unnamed", n = number).to_string()
-    } else {
-        submission.label.clone()
-    }
-}
-
-fn row(number: usize, submission: &Submission, verdict: &Result<Confirmed, VerifyError>) -> Html {
-    let name = name_submission(number, submission);
+fn row(position: usize, submission: &Submission, verdict: &Result<Confirmed, VerifyError>) -> Html {
+    let name = name_or_number(&submission.label, position);
     let cells = match verdict {
         Ok(Confirmed { challenge, grade }) => html! {
             <>
                 <td title={phrase!("codes.took", time = print_span(grade.took)).to_string()}>{ phrase!("codes.solved").text() }</td>
-                <td><a href={Link::challenge(&challenge.id).fragment()}>{ &challenge.title }</a></td>
+                <td>{ &challenge.title }</td>
                 <td>{ grade.actions }</td>
                 <td>{ challenge.par }</td>
             </>

@@ -74,6 +74,10 @@ fn a_challenge_is_solved_and_gives_a_code() {
             page.text().await.contains("2 of 2 confirmed").then_some(())
         })
         .await;
+        page.click_element(".mark-list tr:last-child button").await;
+        page.wait_for_text("Code 2 · Elect S3").await;
+        page.click_button("Back to the marks").await;
+        page.wait_until("document.activeElement.matches('.mark-list tr:last-child button')").await;
     });
 }
 

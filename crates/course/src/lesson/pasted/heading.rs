@@ -8,8 +8,10 @@
 pub(super) enum Column {
     Unknown,
     Name,
-    /// A number, group or time, which can tell namesakes apart.
+    /// A number or a group, which can tell namesakes apart.
     Detail,
+    /// When the row was handed in.
+    Time,
     /// An address or a login, which can stand for a name.
     Account,
     Code,
@@ -18,7 +20,7 @@ pub(super) enum Column {
 }
 
 /// The words of titles. Those under `Unknown` may be part of any title.
-const WORDS: [(Column, &str); 7] = [
+const WORDS: [(Column, &str); 8] = [
     (
         Column::Unknown,
         "your full first middle last given family preferred display what is please enter paste here the of and s e address \
@@ -32,9 +34,10 @@ const WORDS: [(Column, &str); 7] = [
     (Column::Name, ROLES),
     (
         Column::Detail,
-        "id studentid number nr team group section class date time timestamp número equipo grupo fecha temporal matrícula \
-        matrikelnummer gruppe 学号 序号 班级 小组 提交时间",
+        "id studentid number nr team group section class número equipo grupo matrícula \
+        matrikelnummer gruppe 学号 序号 班级 小组",
     ),
+    (Column::Time, "date time timestamp fecha temporal 提交时间"),
     (Column::Account, "email mail user username login netid correo usuario 邮箱 电子邮件 用户名"),
     (Column::Code, "code codes resultcode código códigos codigo codice ergebniscode 成绩码 结果码 代码 код"),
     (

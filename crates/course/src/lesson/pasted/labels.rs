@@ -12,8 +12,27 @@ const RANKS: usize = 5;
 
 /// Returns a label for each row. It has the row's most telling cells, and further ones only to tell two rows apart.
 pub(super) fn choose(rows: &[(&Row, Option<&Heading>)]) -> Vec<String> {
-    let ranked: Vec<_> = rows.iter().map(|(row, heading)| rank_cells(row, *heading)).collect();
-    let mut labels = vec![String::new(); rows.len()];
+    tell_apart(rows.iter().map(|(row, heading)| rank_cells(row, *heading, true)).collect())
+}
+
+/// Returns labels that are the same in all rows of one student. They have no time, and none of the other cells that may
+/// change when a student hands in again.
+pub(super) fn name_students(rows: &[(&Row, Option<&Heading>)]) -> Vec<String> {
+    let mut ranked: Vec<_> = rows.iter().map(|(row, heading)| rank_cells(row, *heading, false)).collect();
+    for [name, account, details, others @ ..] in &mut ranked {
+        // Some forms number their responses in a column called "ID".
+        if account.contains('@') {
+            details.clear();
+        }
+        if !name.is_empty() || account.contains('@') {
+            others.fill(String::new());
+        }
+    }
+    tell_apart(ranked)
+}
+
+fn tell_apart(ranked: Vec<[String; RANKS]>) -> Vec<String> {
+    let mut labels = vec![String::new(); ranked.len()];
     for rank in 0..RANKS {
         let mut additions: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
         for (label, texts) in labels.iter().zip(&ranked) {
@@ -29,7 +48,7 @@ pub(super) fn choose(rows: &[(&Row, Option<&Heading>)]) -> Vec<String> {
 }
 
 /// Returns a row's text without its codes, sorted by how well it names the student.
-fn rank_cells(row: &Row, heading: Option<&Heading>) -> [String; RANKS] {
+fn rank_cells(row: &Row, heading: Option<&Heading>, includes_time: bool) -> [String; RANKS] {
     let columns =
         heading.map(|it| &it.columns[..]).filter(|columns| is_aligned(row, columns)).unwrap_or_default();
     let is_named =
@@ -43,10 +62,13 @@ fn rank_cells(row: &Row, heading: Option<&Heading>) -> [String; RANKS] {
         let is_long = text.chars().count() > MAX_SHORT_CELL_CHARS || cell.contains('\n');
         let rank = match columns.get(position).unwrap_or(&Column::Unknown) {
             Column::Remark => continue,
+            Column::Time if !includes_time => continue,
             Column::Name => 0,
             Column::Account => 1,
-            Column::Detail if is_named => 2,
-            Column::Detail | Column::Code | Column::Unknown => 3 + usize::from(is_long && position > 0),
+            Column::Detail | Column::Time if is_named => 2,
+            Column::Detail | Column::Time | Column::Code | Column::Unknown => {
+                3 + usize::from(is_long && position > 0)
+            }
         };
         append(&mut texts[rank], &text);
     }

@@ -30,6 +30,8 @@ pub(super) struct Tables {
 pub(super) struct Student {
     pub lines: Range<usize>,
     pub label: String,
+    /// The part of the label that all rows of this student share.
+    pub name: String,
     /// Whether the row has cells. Its codes then get its label, even an empty one.
     pub has_cells: bool,
 }
@@ -90,8 +92,9 @@ impl Tables {
     }
 
     fn add_students(&mut self, rows: &[(&Row, Option<&Heading>)]) {
-        for ((row, _), label) in rows.iter().zip(labels::choose(rows)) {
-            self.students.push(Student { lines: row.lines.clone(), label, has_cells: row.has_cells() });
+        let labels = labels::choose(rows).into_iter().zip(labels::name_students(rows));
+        for ((row, _), (label, name)) in rows.iter().zip(labels) {
+            self.students.push(Student { lines: row.lines.clone(), label, name, has_cells: row.has_cells() });
         }
     }
 }

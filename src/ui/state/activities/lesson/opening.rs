@@ -92,10 +92,10 @@ pub(crate) fn go_on_to(model: &mut Model, link: Link) {
 
 /// Closes the lesson or the table of result codes, and returns to the place before.
 pub(crate) fn leave(model: &mut Model) {
-    if model.activity() == Activity::Course {
+    let shows_results = model.learning.results.is_some() && model.screen.shelf() == Some(Shelf::Teaching);
+    if model.activity() == Activity::Course && !shows_results {
         model.go(Move::Leave);
-    }
-    if model.learning.results.is_some() {
+    } else if model.learning.results.is_some() {
         state_mut(model).results = None;
     }
 }

@@ -3,34 +3,56 @@
 use std::rc::Rc;
 
 use crate::lesson::data::ALL_CHALLENGES;
-use crate::lesson::pasted::{Class, Submission, read_class};
+use crate::lesson::marks::{Marks, choose_columns};
+use crate::lesson::pasted::{Author, Class, Submission, read_class};
 use crate::lesson::verdict::verify_code;
 use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
-use crate::ui::state::activities::lesson::{opening, state_mut};
+use crate::ui::state::activities::lesson::{opening, state_mut, student_solution};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::layout::Shelf;
-use crate::ui::state::model::lesson::{LessonState, Results};
+use crate::ui::state::model::lesson::{LessonState, MarksMsg, Results};
+use crate::ui::state::model::msg::SideEffect;
 
 pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
 /// The whole table is redrawn after each batch, so a limit on the batches keeps the time linear.
 const MAX_BATCHES: usize = 50;
 const MIN_CODES_PER_BATCH: usize = 10;
+const MARKS_FILE_NAME: &str = "raftarium marks.csv";
 
-/// Opens the table for a text, in place of any open lesson.
+/// Opens the table, in place of any open lesson. With `None`, it keeps the text that was pasted before.
 pub(crate) fn show(model: &mut Model, text: Option<String>) {
-    if model.learning.results.is_none() {
+    let is_shown = model.learning.results.is_some() && model.screen.shelf() == Some(Shelf::Teaching);
+    if !is_shown && model.activity() == Activity::Course {
         opening::leave(model);
     }
-    opening::request_index(model);
     model.screen.open_library(Shelf::Teaching);
-    let text = text.unwrap_or_default();
-    let Class { mut submissions, skipped, unclear, doubtful } = read_class(&text);
+    if text.is_some() || model.learning.results.is_none() {
+        let homework = model.learning.results.as_ref().map(|results| results.homework.clone());
+        read(model, text.unwrap_or_default(), homework.unwrap_or_default());
+    }
+}
+
+/// Fills the table with the codes in a text, which have yet to be judged.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn read(model: &mut Model, text: String, homework: String) {
+    let Class { mut submissions, mut authors, skipped, unclear, doubtful } = read_class(&text);
     // As on the command line, a text without a code counts as one, so that it is refused with a reason.
     if submissions.is_empty() && !text.trim().is_empty() {
         submissions.push(Submission { label: String::new(), code: text.clone() });
+        authors.push(Author::default());
     }
-    state_mut(model).results =
-        Some(Rc::new(Results { text, submissions, skipped, unclear, doubtful, verdicts: Vec::new() }));
+    state_mut(model).results = Some(Rc::new(Results {
+        text,
+        homework,
+        submissions,
+        authors,
+        skipped,
+        unclear,
+        doubtful,
+        ..Results::default()
+    }));
+    opening::request_index(model);
     load_editions(model);
 }
 
@@ -44,15 +66,46 @@ pub(crate) fn load_editions(model: &mut Model) {
     }
 }
 
-/// Judges the next batch of codes.
+/// Judges the next batch of codes, and makes the list of marks after the last one.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn judge_next(learning: &mut Rc<LessonState>) {
     let learning = Rc::make_mut(learning);
     let (Some(results), LoadState::Here(sheets)) = (&mut learning.results, &learning.editions) else {
         return;
     };
-    let Results { submissions, verdicts, .. } = Rc::make_mut(results);
+    let Results { homework, submissions, authors, verdicts, marks, .. } = Rc::make_mut(results);
+    let editions: Vec<_> = sheets.iter().map(|sheet| &sheet.challenge).collect();
     let batch = submissions.len().div_ceil(MAX_BATCHES).max(MIN_CODES_PER_BATCH);
     for next in submissions.iter().skip(verdicts.len()).take(batch) {
-        verdicts.push(Rc::new(verify_code(sheets.iter().map(|sheet| &sheet.challenge), &next.code)));
+        verdicts.push(Rc::new(verify_code(editions.iter().copied(), &next.code)));
+    }
+    if verdicts.len() == submissions.len() && !submissions.is_empty() {
+        let columns = choose_columns(&editions, homework, submissions);
+        *marks = Some(columns.map(|columns| Marks::new(&columns, submissions, authors, verdicts)));
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn update(model: &mut Model, msg: MarksMsg) {
+    let Some(results) = &mut Rc::make_mut(&mut model.learning).results else { return };
+    match msg {
+        MarksMsg::SetHomework(homework) => {
+            let results = Rc::make_mut(results);
+            results.homework = homework;
+            results.opened = None;
+            judge_next(&mut model.learning);
+        }
+        MarksMsg::OpenSolution(position) => {
+            Rc::make_mut(results).opened = Some(position);
+            let results = results.clone();
+            student_solution::open(model, &results, position);
+        }
+        MarksMsg::Save => {
+            if let Some(Ok(marks)) = &results.marks {
+                model
+                    .errands
+                    .push(SideEffect::HandOver { name: MARKS_FILE_NAME.into(), text: marks.to_csv() });
+            }
+        }
     }
 }

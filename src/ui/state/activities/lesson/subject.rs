@@ -39,7 +39,7 @@ fn of_story(model: &Model, story: Story) -> Subject {
     let script = match story {
         Story::Scenario(scenario) => scenario.script,
         Story::Situation(example) => example.script,
-        Story::Mistake(_) | Story::Demo => &model.branches.unknown_comments,
+        Story::Mistake(_) | Story::Solution | Story::Demo => &model.branches.unknown_comments,
     };
     let stop = notes::count_passed(&model.player, &model.guide).max(1);
     let named = script.lines().filter_map(read_comment).filter(|(first, _)| *first <= stop);

@@ -9,7 +9,6 @@ use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stops::{Control, Stop, Stops};
-use crate::ui::state::model::visit::Visit;
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The open activity in the top bar.
@@ -53,12 +52,12 @@ fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Headi
         let (label, name) = name_story_left(model.activity());
         // The list of a lesson's steps still leads out of the lesson.
         if changes_place {
-            stops.extras.push(Control { label: name_way_back(&model.visit).0.text(), ..stops.leave });
+            stops.extras.push(Control { label: name_way_back(model).0.text(), ..stops.leave });
         }
         stops.leave = Control::new(label.text(), resume);
         destination = name.text();
     } else if changes_place {
-        let (label, name) = name_way_back(&model.visit);
+        let (label, name) = name_way_back(model);
         stops.leave.label = label.text();
         destination = name.text();
     } else if model.lecture.is_on() {
@@ -83,7 +82,7 @@ fn name_story(model: &Model) -> String {
     match model.activity() {
         Activity::Story(Story::Scenario(scenario)) => scenario_text(scenario.title).into(),
         Activity::Story(Story::Situation(example)) => translate(example.title),
-        Activity::Story(Story::Mistake(_) | Story::Demo)
+        Activity::Story(Story::Mistake(_) | Story::Solution | Story::Demo)
         | Activity::FreePlay
         | Activity::Course
         | Activity::Puzzles
@@ -96,7 +95,7 @@ fn name_story(model: &Model) -> String {
 fn name_story_left(activity: Activity) -> (Phrase, Phrase) {
     if activity == Activity::Course {
         (phrase!("back.lesson"), phrase!("back.lesson.short"))
-    } else if activity.is_built_in_story() {
+    } else if activity.is_built_in_story() && !activity.is_solution() {
         (phrase!("back.scenario"), phrase!("back.scenario.short"))
     } else {
         (phrase!("stops.resume"), phrase!("back.story.short"))
@@ -104,13 +103,16 @@ fn name_story_left(activity: Activity) -> (Phrase, Phrase) {
 }
 
 /// Returns the long and the short label of the way back to the place before, or else to the visitor's own run.
-fn name_way_back(visit: &Visit) -> (Phrase, Phrase) {
+fn name_way_back(model: &Model) -> (Phrase, Phrase) {
+    let visit = &model.visit;
     match visit.way_back() {
+        _ if model.activity().is_solution() => (phrase!("codes.back"), phrase!("codes.marks")),
         _ if visit.figure_2_row().is_some() => (phrase!("back.figure_2"), phrase!("back.figure_2.short")),
         None | Some(Kind::FreePlay | Kind::Demo) => (phrase!("back.run"), phrase!("back.run.short")),
         Some(Kind::Scenario(_) | Kind::Situation(_) | Kind::Mistake(_)) => {
             (phrase!("back.scenario"), phrase!("back.scenario.short"))
         }
+        Some(Kind::Solution) => (phrase!("stops.resume"), phrase!("back.story.short")),
         Some(Kind::Course) => (phrase!("back.lesson"), phrase!("back.lesson.short")),
         Some(Kind::Puzzles) => (phrase!("puzzle.back"), phrase!("back.puzzle.short")),
         Some(Kind::Decide) => (phrase!("decide.back"), phrase!("decide.back.short")),

@@ -56,12 +56,14 @@ pub(super) fn of_place(model: &Model) -> String {
             route.map_or_else(|| link.fragment(), |route| link.append_to(&route))
         }
         Activity::Story(Story::Scenario(scenario)) => scenario.fragment(),
-        Activity::FreePlay | Activity::Story(Story::Situation(_) | Story::Demo) => match parcel {
-            _ if !model.visit.here.link.is_empty() => return model.visit.here.link.clone(),
-            Some(parcel) => parcel,
-            None if model.locks.is_empty() => return String::new(),
-            None => LESSONS_FRAGMENT.into(),
-        },
+        Activity::FreePlay | Activity::Story(Story::Situation(_) | Story::Solution | Story::Demo) => {
+            match parcel {
+                _ if !model.visit.here.link.is_empty() => return model.visit.here.link.clone(),
+                Some(parcel) => parcel,
+                None if model.locks.is_empty() => return String::new(),
+                None => LESSONS_FRAGMENT.into(),
+            }
+        }
     };
     append_locks(&fragment, model.locks)
 }

@@ -8,7 +8,6 @@ use crate::examples::scenarios::Scenario;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
 use crate::story::turning::stops::moment_of;
-use crate::ui::state::activities::lesson::LessonMsg;
 use crate::ui::state::activities::live::tracking;
 use crate::ui::state::activities::{lesson, puzzles, story};
 use crate::ui::state::commands::queue;
@@ -48,6 +47,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
     };
     let is_in_real_past =
         here.activity == Activity::Live && model.player.recording().is_real() && !model.tracks_real_time();
+    let results = model.learning.results.as_ref();
     let Moment { at, after } = model.moment();
     Bookmark {
         id: here.id,
@@ -73,7 +73,8 @@ pub(super) fn write(model: &Model) -> Bookmark {
         puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.learning.at.step)),
         round: model.round.as_ref().map(|round| round.state.clone()),
         comparison: model.comparison_shown().map(compare_runs::bookmark::write),
-        result_codes: model.learning.results.as_ref().map(|results| results.text.clone()),
+        result_codes: results.map(|results| results.text.clone()),
+        marked_homework: results.map(|results| results.homework.clone()).unwrap_or_default(),
         shows_result_codes: model.screen.shelf() == Some(Shelf::Teaching),
         real_past: is_in_real_past.then(|| (model.player.time_and_event_count(), hash_setup(&model.player))),
         view: Some(write_view(model)),
@@ -96,6 +97,7 @@ fn describe(activity: Activity) -> Kind {
         Activity::Puzzles => Kind::Puzzles,
         Activity::Decide => Kind::Decide,
         Activity::Story(Story::Mistake(number)) => Kind::Mistake(number),
+        Activity::Story(Story::Solution) => Kind::Solution,
         Activity::Live => Kind::Live,
     }
 }
@@ -114,6 +116,7 @@ fn find_activity(kind: &Kind) -> Activity {
         Kind::Puzzles => Activity::Puzzles,
         Kind::Decide => Activity::Decide,
         Kind::Mistake(number) => Activity::Story(Story::Mistake(*number)),
+        Kind::Solution => Activity::Story(Story::Solution),
         Kind::Live => Activity::Live,
     }
 }
@@ -169,11 +172,11 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
         bookmark.view.iter().for_each(|view| restore_tools(model, view));
         model.visit.here.pending = bookmark.real_past.map(|_| bookmark.clone());
     }
-    if let Some(codes) = bookmark.result_codes.clone().filter(|_| activity != Activity::Course) {
-        lesson::update(model, LessonMsg::ShowResults(Some(codes)));
-        if !bookmark.shows_result_codes {
-            model.screen.close_library();
-        }
+    if let Some(codes) = bookmark.result_codes.clone() {
+        lesson::results::read(model, codes, bookmark.marked_homework.clone());
+    }
+    if bookmark.shows_result_codes && model.learning.results.is_some() && activity != Activity::Course {
+        lesson::results::show(model, None);
     }
 }
 

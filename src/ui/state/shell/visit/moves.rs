@@ -7,8 +7,9 @@ use std::rc::Rc;
 use crate::ui::state::activities::lesson::{loading, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move, PlaceId, Story};
-use crate::ui::state::model::bookmark::Kind;
+use crate::ui::state::model::bookmark::{Bookmark, Kind};
 use crate::ui::state::model::figure_2;
+use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::StageMsg;
@@ -67,7 +68,9 @@ fn open(model: &mut Model, activity: Activity) -> bool {
     // A look at a scenario or a puzzle loses nothing, because the latest own run is always remembered.
     let is_glance = matches!(
         activity,
-        Activity::Story(Story::Scenario(_) | Story::Mistake(_)) | Activity::Puzzles | Activity::Decide
+        Activity::Story(Story::Scenario(_) | Story::Mistake(_) | Story::Solution)
+            | Activity::Puzzles
+            | Activity::Decide
     ) && (model.activity().is_own() || !autosave::needs_saving(model));
     if !is_glance && !autosave::may_leave(&mut model.runs) {
         // The storage is full or forbidden, so the visitor has to choose.
@@ -101,11 +104,12 @@ fn open_fresh(model: &mut Model, activity: Activity) {
 
 fn leave(model: &mut Model) -> bool {
     let came_from = model.visit.here.came_from;
-    let figure = model.visit.figure_2_row().map(figure_2::find_shelf);
+    let marks = model.activity().is_solution().then_some(Shelf::Teaching);
+    let shelf = marks.or(model.visit.figure_2_row().map(figure_2::find_shelf));
     if !came_from.is_some_and(|place| return_to(model, place)) {
         go_home(model);
     }
-    match figure {
+    match shelf {
         Some(shelf) => model.screen.open_library(shelf),
         None => model.screen.close_library(),
     }
@@ -168,7 +172,8 @@ fn exchange(model: &mut Model, snapshot: Snapshot, mut next: Model) {
 
 fn take_snapshot(model: &mut Model) -> Snapshot {
     end_moment(model);
-    let mut bookmark = bookmark::write(model);
+    // The result codes go along with the visitor.
+    let mut bookmark = Bookmark { result_codes: None, ..bookmark::write(model) };
     if let Some(text) = named_run::take_text(&mut bookmark) {
         autosave::save_closed_run(model, &text);
     }

@@ -109,12 +109,13 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     to.upright = take(upright);
 }
 
-/// Copies the progress and the loaded lists.
+/// Copies the progress, the loaded lists and the pasted result codes.
 fn carry_course(from: &LessonState, to: &mut LessonState) {
     to.index = from.index.clone();
     to.glossary = from.glossary.clone();
     to.misconceptions = from.misconceptions.clone();
     to.editions = from.editions.clone();
+    to.results = from.results.clone();
     to.bank = from.bank.clone();
     to.is_own_course = from.is_own_course;
     to.progress = from.progress.clone();

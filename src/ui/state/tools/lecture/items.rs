@@ -117,7 +117,9 @@ fn find_open(model: &Model) -> Option<Item> {
         Activity::Course if model.drafts.is_none() => {
             Item::of_address(&model.learning.link.as_ref()?.fragment())
         }
-        Activity::Course | Activity::Puzzles | Activity::Live => return None,
+        Activity::Story(Story::Solution) | Activity::Course | Activity::Puzzles | Activity::Live => {
+            return None;
+        }
     };
     Some(item)
 }
