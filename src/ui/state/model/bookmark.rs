@@ -39,6 +39,8 @@ pub(crate) struct Bookmark {
     pub run: Option<String>,
     /// Whether the run is the saved run called `run_name`.
     pub is_saved: bool,
+    /// Whether the visitor has named the run, or has put it into the lecture.
+    pub is_claimed: bool,
     /// The version of the saved run that the place last showed.
     pub seen: Option<TextHash>,
     /// Where the place was in that version; `None` for where the run's story was last left.

@@ -9,7 +9,7 @@ use crate::ui::state::model::runs::{TextHash, hash_text};
 /// What the comment with a marked caption begins with, in a saved run.
 pub(crate) const MARK_COMMENT: &str = "# Caption to check: ";
 /// What the comment with [`Demo::no_ending_after`] begins with.
-const NO_ENDING_COMMENT: &str = "# No stop after: ";
+pub(crate) const NO_ENDING_COMMENT: &str = "# No stop after: ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Demo {

@@ -41,7 +41,7 @@ pub(crate) struct UnsavedRun {
 pub(crate) enum Request {
     /// Reads the storage again, and stores what is pending.
     Refresh,
-    /// Deletes a run, unless another tab has replaced the version `seen`.
+    /// Deletes a run, unless the lecture has it or another tab has replaced the version `seen`.
     Withdraw {
         name: String,
         seen: TextHash,

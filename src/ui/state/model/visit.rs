@@ -41,6 +41,8 @@ pub(crate) struct Place {
     pub pending: Option<Rc<Bookmark>>,
     /// The dialog that the browser's Back button has closed, and that Forward opens again.
     pub closed_dialog: Option<Dialog>,
+    /// The runs that the visitor has named here or put into the lecture. They stay saved even without a "what if".
+    pub claimed_runs: Vec<String>,
 }
 
 /// A place that was left. It only names a saved run, so on return it shows whatever has become of that run.
@@ -150,11 +152,23 @@ impl Visit {
         })
     }
 
+    /// Records that only the visitor may delete this run.
+    pub fn claim_run(&mut self, name: &str) {
+        if !self.is_claimed(name) {
+            self.here.claimed_runs.push(name.into());
+        }
+    }
+
+    pub fn is_claimed(&self, name: &str) -> bool {
+        self.here.claimed_runs.iter().any(|claimed| claimed == name)
+    }
+
     /// Lets the places that name a saved run use its new name.
     pub fn rename_run(&mut self, old: &str, new: &str) {
         for left in self.left.iter_mut().filter(|left| left.bookmark.has_saved_run(old)) {
             let bookmark = Rc::make_mut(&mut left.bookmark);
             bookmark.run_name = new.into();
+            bookmark.is_claimed = true;
             if let Some(cursor) =
                 bookmark.lecture.as_mut().filter(|cursor| cursor.item.run_name() == Some(old))
             {

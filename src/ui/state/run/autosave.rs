@@ -19,10 +19,19 @@ const REAL_LINE_BYTES: usize = 45;
 
 /// Schedules a save after a change. A running script is saved only when it stops.
 pub fn schedule_save(model: &mut Model) {
-    if is_without_what_if(model) {
+    claim_if_listed(model);
+    if is_disposable(model) {
         withdraw_what_if(model);
     } else if !model.runs_script() && !model.errands.contains(&SideEffect::KeepRun) && needs_saving(model) {
         model.errands.push(SideEffect::KeepRun);
+    }
+}
+
+/// Protects the open run from Undo if the lecture has it.
+pub(crate) fn claim_if_listed(model: &mut Model) {
+    let Runs { name, seen, .. } = &model.runs;
+    if seen.get().is_some() && model.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
+        model.visit.claim_run(name);
     }
 }
 
@@ -35,9 +44,12 @@ fn withdraw_what_if(model: &mut Model) {
     }
 }
 
-/// Returns whether the run is a built-in story with no other branch, or a step whose "what if" has been undone.
-fn is_without_what_if(model: &Model) -> bool {
-    model.branches.all.len() <= 1 && (model.is_prepared() || model.branches.is_step_again)
+/// Returns whether the run is a built-in story with no other branch, or a step whose "what if" has been undone. A run
+/// that the visitor has named or put into the lecture doesn't count.
+fn is_disposable(model: &Model) -> bool {
+    model.branches.all.len() <= 1
+        && (model.is_prepared() || model.branches.is_step_again)
+        && !model.visit.is_claimed(&model.runs.name)
 }
 
 /// Returns whether the run has changes worth saving. A lesson's run is not saved until the user takes it
@@ -49,9 +61,7 @@ pub fn needs_saving(model: &Model) -> bool {
 
 fn is_touched(model: &Model) -> bool {
     // A run that was saved once is saved again when its last statement is taken back.
-    (has_changes(model) || model.runs.seen.get().is_some())
-        && !is_without_what_if(model)
-        && is_storable(model)
+    (has_changes(model) || model.runs.seen.get().is_some()) && !is_disposable(model) && is_storable(model)
 }
 
 /// Returns whether the run differs from that of the opening screen.

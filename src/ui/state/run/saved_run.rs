@@ -6,7 +6,7 @@ use crate::raft::Time;
 use crate::recording::{Moment, Origin, ReadError, Recording};
 use crate::store::duration;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::demo::MARK_COMMENT;
+use crate::ui::state::model::demo::{MARK_COMMENT, NO_ENDING_COMMENT};
 use crate::ui::state::model::runs::{TextHash, hash_text};
 use crate::ui::state::model::time::playback::SPEEDS;
 use crate::ui::state::run::branches::Branches;
@@ -102,12 +102,14 @@ pub(crate) fn has_header(text: &str) -> bool {
     text.starts_with(HEADER_PREFIX)
 }
 
-/// Hashes what a visitor has made of a saved run: its set-up, statements and branches. Playing, seeking and opening
-/// another branch don't count. Nor do comments, one of which earlier releases wrote in the page's language.
+/// Hashes what a visitor has made of a saved run: its set-up, statements, branches and deleted ending. Playing, seeking and
+/// opening another branch don't count. Nor do other comments, one of which earlier releases wrote in the page's language.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn hash_content(text: &str) -> TextHash {
     let is_derived = |line: &str| line.starts_with('#') || has_header(text) && read_end(line).is_some();
-    hash_text(&branches::list_content(text, |line| !is_derived(line)))
+    // Earlier releases repeated this comment, and only the first one is read.
+    let ending = text.lines().find(|line| line.starts_with(NO_ENDING_COMMENT)).unwrap_or_default();
+    hash_text(&(branches::list_content(text, |line| !is_derived(line)) + ending))
 }
 
 /// Returns the end time in a saved run's last line; `None` if that line is something else.
@@ -160,7 +162,7 @@ fn read_comments(text: &str, open: &Recording, now: Moment, end: Time) -> Result
     if let Some(header) = branches::find_skipped(text, &branches) {
         return Err(LoadError::Newer(header.trim_start_matches("# ").into()));
     }
-    let known = [HEADER_PREFIX, "# Core ", MODIFIED_PREFIX, MARK_COMMENT];
+    let known = [HEADER_PREFIX, "# Core ", MODIFIED_PREFIX, MARK_COMMENT, NO_ENDING_COMMENT];
     for line in text.lines().filter(|line| line.starts_with('#')) {
         if !branches::is_about_branch(line) && !known.iter().any(|start| line.starts_with(start)) {
             branches.unknown_comments.extend([line, "\n"]);

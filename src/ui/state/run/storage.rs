@@ -193,6 +193,10 @@ impl SavedWork<'_> {
     }
 
     fn withdraw_run(&self, name: &str, seen: TextHash) {
+        // Another tab may have listed the run a moment ago.
+        if self.load_lecture().iter().any(|item| item.run_name() == Some(name)) {
+            return;
+        }
         let unsaved = self.pending.borrow_mut().runs.remove(name);
         let seen = unsaved.map_or(Some(seen), |run| run.replaces);
         if load_run(self.storage, name).is_none_or(|stored| is_seen(seen, &stored)) {

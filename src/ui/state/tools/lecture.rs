@@ -112,17 +112,11 @@ fn replace(model: &mut Model, items: Vec<Item>, had_paper_words: Option<bool>) {
 }
 
 fn undo_removal(model: &mut Model) {
-    let Some(Removal { mut removed, mut added, had_paper_words }) = model.lecture.removals.pop() else {
+    let Some(Removal { mut removed, added, had_paper_words }) = model.lecture.removals.pop() else {
         return;
     };
     removed.retain(|(_, item)| item.run_name().is_none_or(|name| model.runs.has(name)));
-    // An item whose note was written since the replacement stays. If the old list has that item too, it gets both notes.
-    let listed = &model.lecture.items;
-    let is_annotated = |item: &Item| {
-        item.find_in(listed).is_some_and(|at| !listed[at].note.is_empty() && listed[at].note != item.note)
-    };
-    added.retain(|item| !is_annotated(item));
-    edit(model, LectureEdit::Remove(added));
+    edit(model, LectureEdit::Withdraw(added));
     edit(model, LectureEdit::Restore(removed));
     set_wording(model, had_paper_words);
 }

@@ -39,6 +39,9 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
             model.branches.renamed(&old, name);
+            if model.visit.is_claimed(&old) {
+                model.visit.claim_run(name);
+            }
             let status =
                 phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
             model.playhead().print(LineContent::Remark(status.clone()));
@@ -50,9 +53,11 @@ pub fn change(model: &mut Model, change: RunsMsg) {
         }
         RunsMsg::Scenario(id) => _ = scenario::open(model, id),
         RunsMsg::Name(name) => {
-            let old = rename(&mut model.runs, &mut model.branches, &mut model.lecture, name.trim())
-                .filter(|_| needs_saving(model));
-            if let Some(old) = old {
+            let old = rename(&mut model.runs, &mut model.branches, &mut model.lecture, name.trim());
+            if old.is_some() {
+                model.visit.claim_run(&model.runs.name);
+            }
+            if let Some(old) = old.filter(|_| needs_saving(model)) {
                 model.visit.rename_run(&old, &model.runs.name);
                 model.errands.retain(|effect| *effect != SideEffect::KeepRun);
                 model.errands.push(SideEffect::RenameRun(old));

@@ -111,6 +111,8 @@ pub(crate) enum LectureEdit {
     /// Appends those of these items that aren't listed yet.
     Include(Vec<Item>),
     Remove(Vec<Item>),
+    /// Removes these items, except those that have got another note since.
+    Withdraw(Vec<Item>),
     /// Puts items back at these positions, which ascend.
     Restore(Vec<(usize, Item)>),
     Swap(Item, Item),
@@ -133,6 +135,9 @@ impl LectureEdit {
             }
             LectureEdit::Include(new) => items.extend_from_slice(new),
             LectureEdit::Remove(removed) => _ = extract(items, removed),
+            LectureEdit::Withdraw(added) => items.retain(|item| {
+                item.find_in(added).is_none_or(|at| !item.note.is_empty() && item.note != added[at].note)
+            }),
             LectureEdit::Restore(removed) => {
                 for (position, item) in removed {
                     items.insert(items.len().min(*position), item.clone());

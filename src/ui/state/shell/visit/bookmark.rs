@@ -63,6 +63,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         run_name: model.runs.name.clone(),
         run: has_run.then(|| saved_run::write(model)),
         is_saved: has_run && autosave::needs_saving(model),
+        is_claimed: model.visit.is_claimed(&model.runs.name),
         seen: model.runs.seen.get(),
         playhead: Some(PlayheadBookmark { branch: model.branches.open, at, after, latest: model.latest }),
         has_only_auto_write: model.guide.has_only_auto_write,
@@ -203,6 +204,9 @@ fn open_run(model: &mut Model, bookmark: &Bookmark) {
     }
     model.runs.name.clone_from(&bookmark.run_name);
     model.runs.seen.set(bookmark.seen);
+    if bookmark.is_claimed {
+        model.visit.claim_run(&bookmark.run_name);
+    }
     if bookmark.is_saved {
         restore_playhead(model, bookmark);
     }

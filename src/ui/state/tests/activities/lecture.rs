@@ -262,7 +262,7 @@ fn undoing_a_replacement_keeps_the_notes_that_were_typed_since() {
     edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
     edit_lecture(&mut tab, LectureMsg::Replace);
     let annotated = Item { note: "Ask first".into(), ..tab.model.lecture.items[1].clone() };
-    edit_lecture(&mut tab, LectureMsg::Annotate(annotated.clone()));
+    edit_lecture(&mut tab.open_beside(), LectureMsg::Annotate(annotated.clone()));
     edit_lecture(&mut tab, LectureMsg::UndoRemoval);
     assert_eq!(tab.model.lecture.items, [own, annotated]);
 }

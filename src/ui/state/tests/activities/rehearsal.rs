@@ -5,6 +5,7 @@ use super::saving::{edit_lecture, notice, tell, type_line};
 use super::*;
 use crate::ui::state::activities::story::find_way_back;
 use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::storage::StorageMsg;
@@ -148,6 +149,50 @@ fn a_what_if_in_a_scenario_or_a_step_greets_no_visit_and_is_stored_until_it_is_u
         tab.go_back();
         assert_eq!(stored_names(&tab), ["Run 1"], "{address}");
     }
+}
+
+#[test]
+fn undo_keeps_a_what_if_that_is_named_or_in_the_lecture() {
+    let claims: [fn(&mut Tab, Item); 3] = [
+        |tab, _| tab.send(Msg::Runs(RunsMsg::Name("Week 3".into()))),
+        |tab, item| edit_lecture(tab, LectureMsg::Add(item)),
+        |tab, item| edit_lecture(&mut tab.open_beside(), LectureMsg::Add(item)),
+    ];
+    for address in ["#scenario=crash", QUESTION] {
+        for claim in claims {
+            let mut tab = Tab::open(address);
+            type_line(&mut tab, "kill S3");
+            let item = Item { note: "Ask first".into(), ..Item::of_run(&tab.model.runs.name) };
+            claim(&mut tab, item);
+            let before = (stored_names(&tab), tab.storage.get("playlist"));
+            for step in [BranchMsg::Undo, BranchMsg::Redo, BranchMsg::Undo] {
+                tab.send(Msg::Fork(step));
+                assert_eq!((stored_names(&tab), tab.storage.get("playlist")), before, "{address}");
+            }
+            tab.reload();
+            type_line(&mut tab, "kill S2");
+            tab.send(Msg::Fork(BranchMsg::Undo));
+            assert_eq!((stored_names(&tab), tab.storage.get("playlist")), before, "{address}");
+            assert!(!tab.storage.runs()[&before.0[0]].contains("kill S3"));
+        }
+    }
+}
+
+#[test]
+fn a_deleted_ending_travels_with_the_lecture_in_one_comment() {
+    let mut author = record(&["note first", "run 100ms", "kill S1", "run 2s"]);
+    edit_lecture(&mut author, LectureMsg::AddOpenRun);
+    let mut hall = Tab::open(&make_link(&author));
+    edit_lecture(&mut hall, LectureMsg::Keep { presents: false });
+    for msg in [DemoMsg::Open, DemoMsg::DeleteEnding] {
+        author.send(Msg::Stage(StageMsg::Demo(msg)));
+    }
+    author.reload();
+    author.reload();
+    hall.click_link(&make_link(&author));
+    edit_lecture(&mut hall, LectureMsg::Replace);
+    let demo = &hall.storage.runs()[hall.model.lecture.items[0].run_name().unwrap()];
+    assert_eq!(demo.matches("# No stop after").count(), 1, "{demo}");
 }
 
 #[test]

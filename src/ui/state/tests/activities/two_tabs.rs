@@ -1,6 +1,7 @@
 //! Random visits of two tabs that share a storage. Each typed line has a unique tag, by which the checks find it again.
 
 mod lectures;
+mod undoing;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -26,6 +26,7 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
             model.runs.kept = runs;
             model.lecture.replace_items(lecture);
             model.lecture.is_requested = true;
+            autosave::claim_if_listed(model);
             playing::sync(model);
             adopt_progress(&mut model.learning, &progress);
             autosave::give_up_taken_name(model);
