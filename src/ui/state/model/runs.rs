@@ -85,6 +85,11 @@ pub(crate) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool
     names.find(|name| !is_taken(name)).expect("there are more numbers than names in use")
 }
 
+/// Returns whether a name is `stem` with a number, as [`free_name`] makes it.
+pub(crate) fn is_numbered(name: &str, stem: &str) -> bool {
+    name.rsplit_once(' ').is_some_and(|(start, number)| start == stem && number.parse::<u32>().is_ok())
+}
+
 impl Runs {
     /// Returns `wanted`, with a number appended if a saved run already has that name.
     pub(crate) fn unique_name(&self, wanted: &str) -> String {

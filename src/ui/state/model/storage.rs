@@ -18,6 +18,8 @@ pub(crate) struct Pending {
     /// The text of each saved run, as the tab last listed or closed it. A place that was left finds its run here.
     /// Nothing is ever stored from here.
     pub texts: BTreeMap<String, String>,
+    /// The name of the file that was just read, without `.raft`; `None` once a new run has been saved since.
+    pub opened_file: Option<String>,
     /// The runs that the storage has refused, by name.
     pub runs: BTreeMap<String, UnsavedRun>,
     /// The changes to the lecture that aren't stored yet, oldest first. Every list of the lecture includes them.
@@ -81,6 +83,8 @@ pub enum StorageMsg {
     },
     /// The run with this name was left, and is now either saved or pending.
     Closed(String),
+    /// The file that was opened is the same as the saved run with this name, so the open run is now that run.
+    Reused(String),
     /// Another tab has changed or deleted the open run, which has this name.
     Outdated(String),
     /// A file was read. Unlike in `RunsMsg::Opened`, its name never means a saved run.

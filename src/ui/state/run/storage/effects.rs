@@ -9,7 +9,7 @@ use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::lecture::{LectureMsg, NamedRun};
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
-use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::runs::{RunsMsg, is_numbered};
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::{Request, StorageMsg};
 use crate::ui::state::run::{autosave, saved_run};
@@ -64,13 +64,15 @@ struct Access<'a> {
     model: &'a Model,
     /// The open run's name, which differs from the model's once the run has had to move.
     name: String,
+    /// Whether `name` is that of an equal run, which was saved when the same file was opened before.
+    is_reused: bool,
     replies: Vec<Msg>,
 }
 
 impl<'a> Access<'a> {
     fn new(storage: &'a dyn Storage, model: &'a Model) -> Access<'a> {
         let work = SavedWork { storage, pending: &model.pending };
-        Access { work, model, name: model.runs.name.clone(), replies: Vec::new() }
+        Access { work, model, name: model.runs.name.clone(), is_reused: false, replies: Vec::new() }
     }
 
     fn report(&mut self, msg: StorageMsg) {
@@ -93,8 +95,24 @@ impl<'a> Access<'a> {
         }
     }
 
+    /// Returns the saved run that has the name and the content of the file that was just opened, if there is one.
+    fn find_copy_of_file(&self, text: &str) -> Option<String> {
+        let is_new = self.model.runs.seen.get().is_none();
+        let stem = self.work.pending.borrow_mut().opened_file.take_if(|_| is_new)?;
+        let has_files_name = |name: &str| name == stem || is_numbered(name, &stem);
+        let content = has_files_name(&self.name).then(|| saved_run::hash_content(text))?;
+        let mut runs = self.work.load_all_runs().into_iter();
+        runs.find(|(name, known)| has_files_name(name) && saved_run::hash_content(known) == content)
+            .map(|(name, _)| name)
+    }
+
     fn save_open_run(&mut self) {
-        self.name = self.work.save_run(&self.name, &saved_run::write(self.model), &self.model.runs.seen);
+        let text = saved_run::write(self.model);
+        if let Some(name) = self.find_copy_of_file(&text) {
+            self.name = name;
+            self.is_reused = true;
+        }
+        self.name = self.work.save_run(&self.name, &text, &self.model.runs.seen);
         if super::load_run(self.work.storage, &self.name).is_some() {
             self.set_open();
         }
@@ -160,7 +178,10 @@ impl<'a> Access<'a> {
         if !self.model.screen.embedded {
             self.work.pending.borrow_mut().texts = runs;
         }
-        let moved = (self.name != self.model.runs.name).then_some(Msg::Runs(RunsMsg::Moved(self.name)));
+        let moved = match self.is_reused {
+            true => Some(Msg::Stage(StageMsg::Storage(StorageMsg::Reused(self.name)))),
+            false => (self.name != self.model.runs.name).then_some(Msg::Runs(RunsMsg::Moved(self.name))),
+        };
         moved.into_iter().chain([Msg::Stage(StageMsg::Storage(listed))]).chain(self.replies).collect()
     }
 }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::ui::state::model::Model;
 use crate::ui::state::model::bookmark::{Bookmark, ViewBookmark};
+use crate::ui::state::model::runs::is_numbered;
 use crate::ui::state::run::saved_run::hash_content;
 use crate::ui::state::run::storage::is_seen;
 
@@ -31,9 +32,10 @@ pub(super) fn catch_up(model: &Model, bookmark: Rc<Bookmark>) -> Rc<Bookmark> {
         return bookmark;
     }
     // If two tabs have changed the run, the storage has added a number to the name of this tab's version.
-    let stem = format!("{} ", bookmark.run_name);
-    let is_numbered = |name: &str| name.strip_prefix(&stem).is_some_and(|rest| rest.parse::<u32>().is_ok());
-    let moved = pending.texts.iter().find(|(name, text)| is_numbered(name) && is_seen(bookmark.seen, text));
+    let moved = pending
+        .texts
+        .iter()
+        .find(|(name, text)| is_numbered(name, &bookmark.run_name) && is_seen(bookmark.seen, text));
     Rc::new(match (text, moved) {
         (_, Some((name, _))) => Bookmark { run_name: name.clone(), ..(*bookmark).clone() },
         (Some(text), None) if bookmark.kind.is_own() => with_new_version(&bookmark, text),

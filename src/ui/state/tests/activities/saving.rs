@@ -77,6 +77,32 @@ fn a_run_that_makes_way_is_kept_and_a_notice_leads_back_to_it() {
 }
 
 #[test]
+fn an_unchanged_file_opens_as_the_run_that_it_made_before() {
+    let recording = saved_run::write(&tab_with_a_run().model);
+    for (file, name, text) in [
+        ("mine.raft", "mine", "cluster 3\nrun 400ms\nnote one\nkill S1\n"),
+        ("long.raft", "long", "cluster 7\nkill S1\nrun 20s\nSET x 1\n"),
+        ("mine.txt", "mine.txt", &recording),
+    ] {
+        let open = |tab: &mut Tab| {
+            drop_file(tab, file, text);
+            while tab.model.runs_script() {
+                tab.send(Msg::Tick(16.0));
+            }
+            tab.model.runs.name.clone()
+        };
+        let mut tab = Tab::open("");
+        assert_eq!([open(&mut tab), open(&mut tab)], [name, name]);
+        assert_eq!(notice(&tab), "");
+        type_line(&mut tab, "kill S2");
+        let copy = open(&mut tab);
+        assert_eq!(open(&mut tab.open_beside()), copy);
+        assert_eq!(stored_names(&tab), [name, &copy]);
+        assert!(tab.storage.runs()[name].contains("kill S2"), "the changed run stays");
+    }
+}
+
+#[test]
 fn discarding_what_does_not_fit_keeps_the_version_that_was_stored() {
     let mut tab = tab_with_a_run();
     let stored = tab.storage.runs();

@@ -37,7 +37,9 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
         // An outdated run is no loss, so the warning about an unsaved run stays.
         StorageMsg::Outdated(_) if model.notice.as_ref().is_some_and(autosave::is_about_unsaved_run) => {}
         StorageMsg::Outdated(name) => model.notice = announce_outdated(model, name).or(model.notice.take()),
+        StorageMsg::Reused(name) => continue_as_saved_run(model, name),
         StorageMsg::FileRead { name, text } => {
+            model.pending.borrow_mut().opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
             return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
         }
         StorageMsg::DraftEdited(text) => super::opening::edit_draft(model, text),
@@ -56,6 +58,14 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
         }
     }
     None
+}
+
+fn continue_as_saved_run(model: &mut Model, name: String) {
+    // Undoing the file's lines would take them out of a run that was there before.
+    model.branches.clear_undo_stack();
+    model.notice.take_if(|notice| *notice == autosave::announce_set_aside(&name));
+    model.runs.said = format!("{name} is open.");
+    model.runs.name = name;
 }
 
 /// Adds what other tabs have stored to the course's progress.
