@@ -3,6 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::ui::base::direction::Direction;
 use crate::ui::state::first_screen::demo_editor::{self as editor, Row};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::branches::BranchMsg;
@@ -13,6 +14,7 @@ use crate::ui::state::model::stops::{Stop, Stops};
 use crate::ui::state::time::notes;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
+use crate::ui::view::guide::narration::draw_control;
 use crate::ui::view::header::place::CURRENT_STOP_ID;
 use crate::ui::view::typed_text::TypedText;
 use crate::words::language::{Phrase, phrase};
@@ -140,9 +142,21 @@ pub(crate) fn edit_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! { if editor::can_open(model) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), wrap(DemoMsg::Open), send) } } }
 }
 
-/// Draws the button that saves a demo from a link, unless the demo is saved already.
+/// Draws the button that keeps a "what if" in the demo, or that saves a demo from a link.
 pub(crate) fn keep_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! { if editor::can_keep(model) { { button("btn keep-demo", phrase!("demo.keep").text(), wrap(DemoMsg::Keep), send) } } }
+    html! {
+        if let Some(control) = editor::offer_to_keep_what_if(model) {
+            <div class="keep-what-if">{ draw_control("btn", &control, send) }</div>
+        } else if editor::can_keep(model) {
+            { button("btn keep-demo", phrase!("demo.keep").text(), wrap(DemoMsg::Keep), send) }
+        }
+    }
+}
+
+/// Draws *Next* in a demo's "what if", where there is no guide to draw it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
+    html! { if editor::is_in_what_if(model) { { button("btn primary spare", phrase!("dock.next").text(), Msg::Page(Direction::Onward), send) } } }
 }
 
 #[derive(Properties, PartialEq)]

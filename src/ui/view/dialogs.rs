@@ -95,6 +95,9 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
         Sheet::Library(shelf @ Shelf::Figure2(_)) => {
             (phrase!("figure_2.title"), library::view(shelf, model, send))
         }
+        Sheet::Library(shelf @ Shelf::Lectures) => {
+            (phrase!("lecture.all"), library::view(shelf, model, send))
+        }
         Sheet::Library(shelf) => (phrase!("library.title"), library::view(shelf, model, send)),
         Sheet::Menu => (
             phrase!("top.menu"),

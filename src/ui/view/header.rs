@@ -15,7 +15,7 @@ use crate::ui::state::first_screen::stops::heading::{self, Heading};
 use crate::ui::state::first_screen::stops::lecture;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::demo::DemoMsg;
-use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::layout::{Host, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
@@ -76,6 +76,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let unsaved = model.has_unsaved_work().then(|| model.name_unsaved_work());
     let can_be_item = heading.is_some() || notes::exist(model);
     let title = heading.as_ref().map(|heading| heading.stops.title.clone());
+    let offers_lectures = model.layout().host == Host::Presenting && !model.lecture.is_on();
     let has_chip = is_modified || !faults.is_empty();
     html! {
         <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={model.runs.name.clone()}>
@@ -84,9 +85,16 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             if let Some(heading) = heading { { activity(heading, model, send) } }
             if !faults.is_empty() { { conditions::view(faults, model.frame.cluster.settings.link.loss, send) } } else if is_modified { { modified_tag() } }
             if can_be_item { { add_to_lecture("btn plain add-to-lecture", model, send) } }
+            if offers_lectures { { lectures_button(send) } }
             <Links {title} {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
         </header>
     }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn lectures_button(send: &Callback<Msg>) -> Html {
+    let open = Msg::Stage(StageMsg::OpenLibrary(Shelf::Lectures));
+    html! { <div class="open-lectures">{ button("btn", phrase!("lecture.choose").text(), open, send) }</div> }
 }
 
 fn name() -> Html {

@@ -31,12 +31,15 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
         (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
         (Shelf::Figure2(marked), _) => return figure_2::view(marked, learning, send),
+        (Shelf::Lectures, _) => {
+            return html! { <div class="shelf">{ list::view(list::plans, learning, send) }{ lecture::view(phrase!("lecture.own"), model, send) }</div> };
+        }
         (Shelf::Practice, _) => practice::view(learning, send),
         (Shelf::Runs, _) => html! {
             <>
                 { lecture::offer(model, send) }
                 if let Some(script) = &model.script.draft { { draft::view(script, send) } }
-                <div class="saved-runs">{ runs::draw(&model.runs, &model.pending.borrow(), send) }{ lecture::view(model, send) }</div>
+                <div class="saved-runs">{ runs::draw(&model.runs, &model.pending.borrow(), send) }{ lecture::view(phrase!("playlist.title"), model, send) }</div>
                 <div class="runs">{ backup::view(&learning.said, send) }</div>
             </>
         },

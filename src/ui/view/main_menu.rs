@@ -59,12 +59,21 @@ pub(crate) fn view(
     can_edit_logs: bool,
     send: &Callback<Msg>,
 ) -> Html {
+    let lectures = Entry::new(
+        "lectures",
+        phrase!("lecture.all"),
+        phrase!("lecture.all.hint"),
+        open_library(Shelf::Lectures),
+    );
     // The menu itself takes the focus, or else Enter would press *Start over*.
     html! {
         <div class="main-menu" tabindex="-1" autofocus={dialog == Dialog::Menu}>
             { verbs(send) }
             if let Some(size) = text_size { { preferences::draw_text_sizes(size, send) } }
-            <div class="places">{ for list_places().map(|(icon, entry)| entry.view(Some(icon), send)) }</div>
+            <div class="places">
+                if text_size.is_some() { { lectures.view(Some(OutlineIcon::PENCIL), send) } }
+                { for list_places().map(|(icon, entry)| entry.view(Some(icon), send)) }
+            </div>
             <details class="more-tools">
                 <summary>{ phrase!("main_menu.more").text() }</summary>
                 <>{ for list_further_entries(can_edit_logs).into_iter().map(|entry| entry.view(None, send)) }</>

@@ -42,6 +42,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 if has_run && shows_whole_run { { overview::view(model, send) } }
                 if offers_caption { { caption_button(send) }{ demo::edit_button(model, send) } }
                 <Dock {layout} send={send.clone()} />
+                if model.branches.all.len() > 1 { { demo::next_button(model, send) } }
                 if layout.host == Host::Embedded { { embed::full_page_link() } }
             </div>
         </section>

@@ -7,10 +7,12 @@ use crate::story;
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::demo::{Backdrop, DemoMsg, Draft, Mark, hash_last_line};
+use crate::ui::state::model::event_list::EventListMsg;
 use crate::ui::state::model::lesson::requests::names_client;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::Mistake;
+use crate::ui::state::model::stops::Control;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
@@ -58,6 +60,25 @@ pub(crate) fn can_keep(model: &Model) -> bool {
         && model.runs.trouble.is_none()
         && demo::is_own(model)
         && notes::are_told(model)
+}
+
+/// Returns whether the screen shows a "what if" in a demo of the visitor's own.
+pub(crate) fn is_in_what_if(model: &Model) -> bool {
+    demo::is_own(model) && notes::find_what_if(model).is_some() && model.comparison_shown().is_none()
+}
+
+/// Returns the control that asks for the caption with which a "what if" joins its demo.
+pub(crate) fn offer_to_keep_what_if(model: &Model) -> Option<Control<Msg>> {
+    is_in_what_if(model)
+        .then(|| Control::new(phrase!("demo.keep_what_if").text(), Msg::List(EventListMsg::Write)))
+}
+
+/// Returns the position of each stop that plays a marked line, from 0.
+pub(crate) fn list_marked_stops(model: &Model) -> impl Iterator<Item = usize> {
+    model.demo.marks.keys().map(move |line| {
+        let earlier = model.player.recording().acts.iter().take(*line);
+        earlier.filter(|act| matches!(act.statement, Statement::Note(_))).count()
+    })
 }
 
 pub(crate) fn list_rows(model: &Model) -> Vec<Row> {
@@ -117,6 +138,11 @@ pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
             model.notice = Some(Notice { text: describe_limits(), offer: None });
         }
         DemoMsg::Open => {
+            // While a lecture is presented, the list has its items instead of the demo's lines.
+            if model.lecture.is_on() {
+                model.screen.set_presenting(false);
+                model.errands.push(SideEffect::Paint);
+            }
             model.guide.extends_demo = false;
             notes::show_as_story(model);
             model.demo.is_list_requested = is_offered(model);

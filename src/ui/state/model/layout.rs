@@ -161,4 +161,6 @@ pub enum Shelf {
     Figure2(Option<u8>),
     Runs,
     Teaching,
+    /// The prepared lectures and the visitor's own, for the presenter view. It takes the place of the tabs.
+    Lectures,
 }

@@ -61,18 +61,31 @@ pub(crate) fn challenges(index: &Index, learning: &LessonState, _: &Callback<Msg
 }
 
 pub(crate) fn teaching(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let has_plans = index.lessons.iter().any(|listed| listed.id == FIRST_LESSON);
     html! {
         <>
             <p class="row">
                 { button(send, "", phrase!("course.check_result").text(), LessonMsg::ShowResults(None)) }
-                if has_plans { <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a> }
+                if has_plans(index) { <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a> }
             </p>
-            { for PLANS.iter().filter(|_| has_plans).map(|(minutes, _)| plan(*minutes, send)) }
+            { for PLANS.iter().filter(|_| has_plans(index)).map(|(minutes, _)| plan(*minutes, send)) }
             // A link can't name the challenges of a draft, which are only in this browser.
             if learning.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={learning.shows_homework_form} /> }
             { drafts::open_folder_section() }
         </>
+    }
+}
+
+/// Returns whether the course has the lessons that the prepared lectures play.
+fn has_plans(index: &Index) -> bool {
+    index.lessons.iter().any(|listed| listed.id == FIRST_LESSON)
+}
+
+pub(crate) fn plans(index: &Index, _: &LessonState, send: &Callback<Msg>) -> Html {
+    html! {
+        if has_plans(index) {
+            <h3>{ phrase!("lecture.prepared").text() }</h3>
+            { for PLANS.iter().map(|(minutes, _)| plan(*minutes, send)) }
+        }
     }
 }
 

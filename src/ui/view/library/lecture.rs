@@ -19,7 +19,7 @@ use crate::ui::state::tools::lecture::{items, link};
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::{Phrase, phrase, translate};
 
-pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
     let lecture = &model.lecture;
     let carry = |carry: fn(Result<String, String>, &Callback<Msg>)| {
         let items = lecture.items.clone();
@@ -37,7 +37,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let undo = |label: Phrase| button("btn", label.text(), LectureMsg::UndoRemoval.wrap(), send);
     html! {
         <section class="runs playlist">
-            <h3>{ phrase!("playlist.title").text() }</h3>
+            <h3>{ title.text() }</h3>
             <p>{ phrase!("playlist.help").text() }</p>
             if !lecture.items.is_empty() {
                 <div class="row">

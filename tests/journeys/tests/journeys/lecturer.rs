@@ -79,6 +79,20 @@ fn a_dropped_progress_file_is_imported() {
     });
 }
 
+#[test]
+fn present_leads_to_the_lectures() {
+    journey("choosing a lecture", async |page: Page| {
+        page.click_button("Present").await;
+        page.click_button("Choose a lecture").await;
+        page.wait_for_text("Your own lecture").await;
+        page.click_link("#plan=45").await;
+        page.wait_until("!document.querySelector('dialog[open], .open-lectures')").await;
+        page.click_button("Menu").await;
+        page.click_button("Lectures").await;
+        page.wait_for_text("Prepared lectures").await;
+    });
+}
+
 async fn run_drop_script(page: &Page, script: &str, arguments: Vec<serde_json::Value>) {
     let _: Option<bool> = page.eval(script, arguments).await;
 }

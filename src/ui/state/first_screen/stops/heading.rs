@@ -2,6 +2,7 @@
 
 use super::lecture;
 use crate::ui::state::activities::story::find_way_back;
+use crate::ui::state::first_screen::demo_editor;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Story};
 use crate::ui::state::model::bookmark::Kind;
@@ -54,6 +55,7 @@ fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Headi
         if changes_place {
             stops.extras.push(Control { label: name_way_back(model).0.text(), ..stops.leave });
         }
+        stops.extras.extend(demo_editor::offer_to_keep_what_if(model));
         stops.leave = Control::new(label.text(), resume);
         destination = name.text();
     } else if changes_place {

@@ -1,6 +1,8 @@
 //! Puts the open activity's stops into the list of a lecture's items.
 
 use crate::ui::base::direction::Direction;
+use crate::ui::state::first_screen::demo_editor as editor;
+use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lesson::LoadState;
@@ -72,6 +74,15 @@ pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
     } else if is_step || model.shows_puzzles() {
         stops.position.take_if(|_| is_step);
         stops.list = list_question_and_answer(model, position);
+    } else if model.screen.present && editor::is_offered(model) {
+        for marked in editor::list_marked_stops(model) {
+            if let Some(stop) = stops.list.get_mut(marked) {
+                stop.result = ("⚠\u{fe0e}", phrase!("demo.check").text());
+            }
+        }
+        stops
+            .extras
+            .push(Control::new(phrase!("demo.edit").text(), Msg::Stage(StageMsg::Demo(DemoMsg::Open))));
     }
     if model.screen.embedded {
         return;

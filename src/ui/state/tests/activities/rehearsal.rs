@@ -57,6 +57,22 @@ fn several_changes_in_a_lecture_stay_whichever_way_it_is_left() {
 }
 
 #[test]
+fn a_rehearsal_offers_to_keep_a_what_if_and_marks_the_stops_that_it_changes() {
+    let list = |tab: &Tab| stops::heading::of(&tab.model).unwrap().stops;
+    let find = |tab: &Tab, label: &str| list(tab).extras.into_iter().find(|it| it.label == label)?.msg;
+    let mut tab = record(&["run 400ms", "note one", "run 1s", "note two"]);
+    present(&mut tab);
+    assert!(find(&tab, "Keep with a caption").is_none());
+    type_line(&mut tab, "kill leader");
+    tab.send(find(&tab, "Keep with a caption").unwrap());
+    type_line(&mut tab, "note crash");
+    let marked = list(&tab).list.into_iter().filter(|stop| !stop.result.0.is_empty());
+    assert_eq!(Vec::from_iter(marked.map(|stop| stop.title)), ["two"]);
+    tab.send(find(&tab, "Edit the demo").unwrap());
+    assert!(tab.model.demo.is_list_requested && !tab.model.screen.present && tab.model.lecture.is_on());
+}
+
+#[test]
 fn a_run_that_is_renamed_in_its_lecture_stays_one_run() {
     let mut tab = record(&["kill S1"]);
     present(&mut tab);
