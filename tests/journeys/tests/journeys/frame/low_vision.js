@@ -33,9 +33,9 @@ function* colourFaults(elements) {
     const behind = listBackgrounds(forcedColorAdjust === 'auto' ? document.body : element);
     const ratio = (luminance([...behind, color]) + 0.05) / (luminance(behind) + 0.05);
     if (Math.max(ratio, 1 / ratio) < MIN_CONTRAST) yield `${quote(element)} is illegible`;
-    // The emulated themes are black and white, except for links.
+    // The emulated themes are black and white.
     const hasHue = [behind, [...behind, color]].some((colours) => new Set(blend(colours)).size > 1);
-    if (hasHue && !element.closest('a')) yield `${quote(element)} ignores the system's colours`;
+    if (hasHue) yield `${quote(element)} ignores the system's colours`;
   }
 }
 
