@@ -6,7 +6,7 @@
   const lessons = new URL('lessons/', document.baseURI).href;
   const notice = Object.assign(document.createElement('a'), { href: lessons, target: '_blank', lang: 'en' });
   notice.setAttribute('aria-live', 'polite');
-  notice.style.cssText = `position: fixed; z-index: 100; inset: auto 12px 72px; width: fit-content; margin: auto; padding: 12px 16px;
+  notice.style.cssText = `position: fixed; z-index: 100; inset: auto 12px 4px; width: fit-content; margin: auto; padding: 8px 16px;
     border-radius: 10px; color: var(--surface); background: var(--ink); text-decoration: none`;
 
   // Resolves once the lessons are there. Calls `onFailure` as long as their rendering has failed.
@@ -24,6 +24,7 @@
       const parent = document.querySelector('dialog:modal') ?? document.body;
       if (notice.parentNode !== parent) parent.append(notice);
       if (notice.textContent !== text) notice.textContent = text;
+      notice.style.pointerEvents = hasFailed ? 'auto' : 'none';
       if (hasFailed) onFailure();
       await new Promise((done) => setTimeout(done, POLL_INTERVAL_MS));
     }
