@@ -15,7 +15,7 @@ use super::{conditions, store_errors};
 use crate::live::gateway::{Failure, RequestName};
 use crate::raft::ServerId;
 use crate::sim::statement::{Operation, ReadMode};
-use crate::store::{Response, text};
+use crate::store::{Error, Response, text};
 
 /// The query of a request. Unknown options are refused, because a misspelt one would silently drop a guarantee.
 #[derive(Debug, Deserialize)]
@@ -116,14 +116,19 @@ pub async fn request(
 ) -> Result<Response, HttpError> {
     let name = operation.command.name();
     match submit(shared, operation, options).await? {
-        Response::Error(error) if error.sentence.starts_with("the transaction was done") => {
-            Err(HttpError(StatusCode::GATEWAY_TIMEOUT, error.sentence))
-        }
         Response::Error(mut error) => {
-            store_errors::rename(&mut error, name, sent);
-            Err(HttpError::refused(Response::Error(error).to_string()))
+            error.rename_command(name, sent);
+            Err(to_http_error(error))
         }
         response => Ok(response),
+    }
+}
+
+fn to_http_error(error: Error) -> HttpError {
+    if error.is_committed() {
+        HttpError(StatusCode::GATEWAY_TIMEOUT, error.sentence)
+    } else {
+        HttpError::refused(Response::Error(error).to_string())
     }
 }
 
@@ -169,5 +174,23 @@ async fn submit(
             | Failure::Stopping
             | Failure::Removed(_)),
         ) => Err(HttpError::unavailable(failure.to_string())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_committed_transaction_is_not_reported_as_refused() {
+        let committed = Error::unforwarded(false, 32 << 20, ServerId(1));
+        let status =
+            |sentence: &str| to_http_error(Error { sentence: sentence.into(), ..committed.clone() }).0;
+        let of_earlier_release = "the transaction was done, but its answer of 32 MiB is too large";
+        assert_eq!(
+            [status(&committed.sentence), status(of_earlier_release)],
+            [StatusCode::GATEWAY_TIMEOUT; 2]
+        );
+        assert_eq!(status("x would have 4097 bytes"), HttpError::refused(String::new()).0);
     }
 }

@@ -15,9 +15,8 @@ use super::access::Secret;
 use super::listener::MAX_REQUEST_BYTES;
 use super::pipeline::Pipeline;
 use super::routes::Shared;
-use super::store_errors;
 use crate::live::gateway::Failure;
-use crate::store::multi::MAX_COMMANDS;
+use crate::store::multi::{MAX_COMMANDS, remove_part};
 use crate::store::{Bytes, Command, Error, Response, Store, text};
 use commands::Translation;
 use listing::Listing;
@@ -261,10 +260,9 @@ impl Connection {
 fn describe_error(mut error: Error, translations: &[Translation], is_transaction: bool) -> String {
     let parts: Vec<_> =
         translations.iter().flat_map(|it| it.commands.iter().map(|part| (&it.name, part))).collect();
-    let failed =
-        parts.iter().find(|(_, part)| parts.len() == 1 || store_errors::remove_part(&mut error, part));
+    let failed = parts.iter().find(|(_, part)| parts.len() == 1 || remove_part(&mut error, part));
     let Some((name, part)) = failed else { return error.to_string() };
-    store_errors::rename(&mut error, part.name(), name);
+    error.rename_command(part.name(), name);
     if is_transaction {
         format!("{error} (in {name}; nothing of the transaction was done)")
     } else {

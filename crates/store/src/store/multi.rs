@@ -76,14 +76,35 @@ fn syntax_help() -> String {
 
 /// Adds to an error which command of the `MULTI` failed.
 pub(super) fn refused(part: &Command, error: Error) -> Error {
-    let part = text::cut(&part.to_string(), 40);
-    Error { sentence: format!("{} (in {part}; nothing of the MULTI was done)", error.sentence), ..error }
+    Error { sentence: error.sentence + &name_part(part), ..error }
+}
+
+/// Removes the remark by which an error names the part that failed. Returns false if `part` isn't that one.
+#[doc(hidden)] // internal
+pub fn remove_part(error: &mut Error, part: &Command) -> bool {
+    let length = error.sentence.strip_suffix(&name_part(part)).map(str::len);
+    length.map(|length| error.sentence.truncate(length)).is_some()
+}
+
+fn name_part(part: &Command) -> String {
+    format!(" (in {}; nothing of the MULTI was done)", text::cut(&part.to_string(), 40))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::{Guarantee, Request, Store, random};
+    use crate::store::{Guarantee, Kind, Request, Store, random};
+
+    #[test]
+    fn an_error_can_be_told_in_the_names_of_another_protocol() {
+        let [failed, other] =
+            ["SSET h a", "SSET h b"].map(|line| Command::parse(&random::words(line)).unwrap());
+        let error_of = |name| Error::wrong_type(b"h, SSET needs a ", Kind::Hash, name, Kind::Set);
+        let mut error = refused(&failed, error_of("SSET"));
+        assert!(!remove_part(&mut error, &other) && remove_part(&mut error, &failed));
+        error.rename_command("SSET", "SADD");
+        assert_eq!(error, error_of("SADD"));
+    }
 
     #[test]
     fn a_multi_is_one_revision() {

@@ -212,15 +212,17 @@ impl<'a> Words<'a> {
             Some(_) => {
                 if self.position == 1 {
                     self.position += 1;
-                    return Err(self.error(format!("`{}` ends here", self.usage.name)));
+                    return Err(self.error_of_command("ends here"));
                 }
                 let last = self.argument();
                 self.position += 1;
                 if self.usage.name == "SET" && last == "value" {
                     let found = text::name(&self.words[self.position - 1]);
-                    return Err(self.error(format!("`SET` ends with its value or a TTL, found {found}")));
+                    return Err(
+                        self.error_of_command(&format!("ends with its value or a TTL, found {found}"))
+                    );
                 }
-                Err(self.error(format!("`{}` ends with its {last}", self.usage.name)))
+                Err(self.error_of_command(&format!("ends with its {last}")))
             }
         }
     }
@@ -234,7 +236,7 @@ impl<'a> Words<'a> {
                 "new" => "the new value".into(),
                 argument => format!("a {argument}"),
             };
-            self.error(format!("`{}` needs {missing}", self.usage.name))
+            self.error_of_command(&format!("needs {missing}"))
         })
     }
 
@@ -266,6 +268,26 @@ impl<'a> Words<'a> {
     fn error(&self, what: String) -> CommandError {
         CommandError { word: self.position - 1, message: format!("{what}: `{}`", self.usage.usage) }
     }
+
+    /// Like [`Words::error`], for a message that begins with the command's name.
+    fn error_of_command(&self, what: &str) -> CommandError {
+        self.error(format!("`{}` {what}", self.usage.name))
+    }
+}
+
+impl CommandError {
+    /// Returns the message without the store's syntax at its end.
+    #[doc(hidden)] // internal
+    pub fn without_usage(&self) -> &str {
+        self.message.rsplit_once(": `").map_or(&self.message, |(why, _)| why)
+    }
+}
+
+/// Puts the name that a client sent at the beginning of a message. Returns `None` if no command's name is there.
+#[doc(hidden)] // internal
+pub fn rename_command(message: &str, sent: &str) -> Option<String> {
+    let (name, rest) = message.strip_prefix('`')?.split_once('`')?;
+    Usage::of(name.as_bytes()).map(|_| format!("`{sent}`{rest}"))
 }
 
 #[cfg(test)]
@@ -274,6 +296,13 @@ mod tests {
 
     use super::*;
     use crate::store::random;
+
+    #[test]
+    fn an_error_can_lose_its_usage_and_name_another_command() {
+        let error = Command::parse(&random::words("SSET s")).unwrap_err();
+        assert_eq!(rename_command(error.without_usage(), "SADD").unwrap(), "`SADD` needs a member");
+        assert_eq!(rename_command("`kill` needs a server", "SADD"), None);
+    }
 
     #[test]
     fn every_example_parses() {

@@ -6,6 +6,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Bytes, Kind, MAX_LENGTH, duration, text};
 
+/// How the error about a committed transaction begins. Servers of different releases send it to each other, and its code
+/// is also that of a refused write, so these words must never change.
+const TRANSACTION_DONE: &str = "the transaction was done";
+/// How a printed [`Response::Error`] begins.
+const ERROR_PREFIX: &str = "error ";
+
 /// The answer to a command. The console and `expect reply …` use its printed form.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Response {
@@ -59,6 +65,12 @@ pub enum Code {
 }
 
 impl Response {
+    /// Returns whether a text is a printed [`Response::Error`].
+    #[doc(hidden)] // internal
+    pub fn is_printed_error(text: &str) -> bool {
+        text.starts_with(ERROR_PREFIX)
+    }
+
     /// Returns an upper bound of its encoded size, in bytes.
     #[doc(hidden)] // internal
     pub fn size(&self) -> usize {
@@ -81,9 +93,42 @@ impl Response {
 }
 
 impl Error {
+    /// Creates the error that replaces an answer of `size` bytes, which the leader can't forward.
+    #[doc(hidden)] // internal
+    pub fn unforwarded(is_read: bool, size: usize, leader: impl fmt::Display) -> Error {
+        let done = if is_read { "the read was done" } else { TRANSACTION_DONE };
+        let sentence = format!(
+            "{done}, but its answer of {} MiB is too large to pass between servers; ask the leader, {leader}, for \
+             such answers",
+            size >> 20,
+        );
+        Error { code: Code::TooLong, sentence }
+    }
+
+    /// Returns whether the error only replaces the answer of a transaction that was committed.
+    #[doc(hidden)] // internal
+    pub fn is_committed(&self) -> bool {
+        self.code == Code::TooLong && self.sentence.starts_with(TRANSACTION_DONE)
+    }
+
     pub(super) fn wrong_type(key: &[u8], holds: Kind, command: &str, needs: Kind) -> Error {
-        let sentence = format!("{} holds a {holds}, {command} needs a {needs}", text::name(key));
+        let sentence = format!("{} holds a {holds}{}{needs}", text::name(key), Error::need_of(command));
         Error { code: Code::WrongType, sentence }
+    }
+
+    /// Returns the part of a `WRONGTYPE` error that names the command.
+    fn need_of(command: &str) -> String {
+        format!(", {command} needs a ")
+    }
+
+    /// Puts the name that a client sent, such as `SADD`, in the place of the store's.
+    #[doc(hidden)] // internal
+    pub fn rename_command(&mut self, command: &str, sent: &str) {
+        if self.code == Code::WrongType
+            && let Some((before, after)) = self.sentence.rsplit_once(&Error::need_of(command))
+        {
+            self.sentence = [before, &Error::need_of(sent), after].concat();
+        }
     }
 
     pub(super) fn not_a_number(key: &[u8]) -> Error {
@@ -139,7 +184,7 @@ impl fmt::Display for Response {
             }
             Response::Lasts(Some(micros)) => f.write_str(&duration::print(*micros)),
             Response::Lasts(None) => f.write_str("none"),
-            Response::Error(error) => write!(f, "error {error}"),
+            Response::Error(error) => write!(f, "{ERROR_PREFIX}{error}"),
         }
     }
 }
@@ -170,7 +215,10 @@ mod tests {
 
     #[test]
     fn responses_print_as_the_console_shows_them() {
-        let check = |response: Response, printed: &str| assert_eq!(response.to_string(), printed);
+        let check = |response: Response, printed: &str| {
+            assert_eq!(response.to_string(), printed);
+            assert_eq!(Response::is_printed_error(printed), matches!(response, Response::Error(_)));
+        };
         check(Response::Ok, "OK");
         check(Response::Value(b"1".into()), "\"1\"");
         check(Response::Value(b"a\n\"".into()), "\"a\\n\\\"\"");

@@ -15,6 +15,7 @@ use crate::script::{KnownNames, Script, help, hint, parse_lines};
 use crate::service::access::Secret;
 use crate::service::client::{Client, HttpError, LONG_TIMEOUT};
 use crate::service::status::Status;
+use crate::store::Response;
 
 const REAL_HELP: &str = "These are real servers. `run` waits, and `expect` checks the replay of their run.";
 
@@ -84,7 +85,7 @@ impl Remote {
             }
             line => match self.send(line)? {
                 // An error of the store is an answer, as it is at the simulated prompt.
-                Err(HttpError(_, answer)) if answer.starts_with("error ") => Ok(answer),
+                Err(HttpError(_, answer)) if Response::is_printed_error(&answer) => Ok(answer),
                 answer => Ok(answer?),
             },
         }

@@ -9,7 +9,7 @@ use crate::live::gateway::{Failure, Finished, RequestKey};
 use crate::live::journal::JournalEvent;
 use crate::raft::{ServerId, Time};
 use crate::sim::packet::ClientRequest;
-use crate::store::{Code, Error, Response};
+use crate::store::{Error, Response};
 
 /// A server with this many unfinished writes takes no requests, so that a stuck disk can't fill its memory.
 const MAX_PENDING_WRITES: usize = 10_000;
@@ -102,16 +102,8 @@ impl Node {
         let Answer::Done(response) = answer else { return None };
         let (size, is_read) = (response.size(), request.operation.command.reads_only());
         let can_read_itself = is_read && self.host().store.disks().is_some();
-        (size > if can_read_itself { MAX_FORWARDED_READ_BYTES } else { MAX_FORWARDED_BYTES }).then(|| {
-            let sentence = format!(
-                "the {} was done, but its answer of {} MiB is too large to pass between servers; ask the leader, {}, for \
-                 such answers",
-                if is_read { "read" } else { "transaction" },
-                size >> 20,
-                self.current.server,
-            );
-            Answer::Done(Response::Error(Error { code: Code::TooLong, sentence }))
-        })
+        (size > if can_read_itself { MAX_FORWARDED_READ_BYTES } else { MAX_FORWARDED_BYTES })
+            .then(|| Answer::Done(Response::Error(Error::unforwarded(is_read, size, self.current.server))))
     }
 
     fn reply(&mut self, gateway: ServerId, (client, sequence): RequestKey, answer: Answer) {
