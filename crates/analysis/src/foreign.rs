@@ -18,6 +18,7 @@ pub mod palette;
 mod processes;
 mod progress;
 mod reader;
+mod refusal;
 mod rules;
 pub mod scene;
 mod spans;
@@ -35,6 +36,7 @@ pub use names::{Corrections, Matching};
 pub use processes::{join, run_of_process};
 pub(crate) use progress::Progress;
 pub use reader::{SNIFFED_BYTES, is_log};
+pub use refusal::Refusal;
 pub use rules::Rule;
 pub use text::seconds;
 
@@ -88,8 +90,8 @@ impl Run {
     /// Reads and judges a file, plain or gzip, that has at most `max_bytes` when unpacked.
     ///
     /// # Errors
-    /// If it is too large, or no message log. The message continues a sentence that begins with the file's name.
-    pub fn judge(file: Vec<u8>, max_bytes: usize, corrections: &Corrections) -> Result<Run, String> {
+    /// If it is too large, or no message log.
+    pub fn judge(file: Vec<u8>, max_bytes: usize, corrections: &Corrections) -> Result<Run, Refusal> {
         let log = reader::read(unpack::unpack(file, max_bytes)?, corrections)?;
         let (clusters, readings) = (log.clusters(), Counting::readings(&log));
         let mut best = Trial::run(&log, &clusters, readings[0], None);
@@ -216,13 +218,5 @@ impl Log {
             Event::Start(id) | Event::Crash(id) | Event::Apply(id, _) => Some(id),
             _ => self.call_at(step).map(|call| call.from),
         }
-    }
-}
-
-/// Adds to the refusal of a large log that the command line has a higher limit than the page.
-pub fn name_page_limit(why: String) -> String {
-    match why.starts_with("has more than") {
-        true => format!("{why}, the limit of the page; `raftarium judge` reads up to 200 MiB"),
-        false => why,
     }
 }

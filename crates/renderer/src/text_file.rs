@@ -40,6 +40,16 @@ pub fn read_table(path: &Path, max_bytes: usize) -> Result<String, String> {
 
 /// Reads a file; `-` is the standard input.
 pub fn read_bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
+    let bytes = read_beyond(path, max_bytes)?;
+    if bytes.len() > max_bytes {
+        return Err(format!("has more than {} MiB", max_bytes >> 20));
+    }
+    Ok(bytes)
+}
+
+/// Like [`read_bytes`], but leaves it to the caller to refuse a larger file, of which it returns one byte too many.
+#[doc(hidden)] // internal
+pub fn read_beyond(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read_limit = max_bytes as u64 + 1;
     let read = if path == Path::new("-") {
@@ -48,8 +58,5 @@ pub fn read_bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
         fs::File::open(path).and_then(|file| file.take(read_limit).read_to_end(&mut bytes))
     };
     read.map_err(|error| format!("cannot be read: {error}"))?;
-    if bytes.len() > max_bytes {
-        return Err(format!("has more than {} MiB", max_bytes >> 20));
-    }
     Ok(bytes)
 }

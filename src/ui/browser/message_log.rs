@@ -41,7 +41,7 @@ fn open_served(name: &str, send: Callback<Msg>) {
             Some(blob) => open(name, blob.unchecked_ref(), &send).await,
             None => refuse(
                 name,
-                "is shown only while `raftarium open` serves it; drop the file here instead",
+                "it is shown only while `raftarium open` serves it; drop the file here instead",
                 &send,
             ),
         }
@@ -73,20 +73,20 @@ pub(crate) async fn open(name: String, file: &Blob, send: &Callback<Msg>) {
             }
             send.emit(Msg::CloseDialog);
         }
-        Err(why) => refuse(name, &foreign::name_page_limit(why), send),
+        Err(why) => refuse(name, &why, send),
     }
 }
 
 async fn show(name: &str, file: &Blob) -> Result<(), String> {
     if file.size() > foreign::MAX_PAGE_BYTES as f64 {
-        return Err(format!("has more than {} MiB", foreign::MAX_PAGE_BYTES >> 20));
+        return Err(foreign::Refusal::larger_than(foreign::MAX_PAGE_BYTES).into_clause());
     }
-    let bytes = read(file).await.ok_or("can't be read by the browser")?;
+    let bytes = read(file).await.ok_or("it can't be read by the browser")?;
     let judge =
-        load_judge().await.ok_or("needs the judge, which didn't load; go online and reload the page")?;
+        load_judge().await.ok_or("it needs the judge, which didn't load; go online and reload the page")?;
     judge
         .open(name, &bytes)
-        .map_err(|_| "broke the judge; reload the page, and try `raftarium judge`")?
+        .map_err(|_| "it broke the judge; reload the page, and try `raftarium judge`")?
         .map_or(Ok(()), Err)
 }
 
@@ -97,6 +97,5 @@ async fn load_judge() -> Option<Judge> {
 }
 
 fn refuse(name: String, why: &str, send: &Callback<Msg>) {
-    let why = if why.starts_with("stopped") { format!("reading {why}") } else { format!("it {why}") };
-    send.emit(Msg::Runs(RunsMsg::Opened { name, text: Err(why) }));
+    send.emit(Msg::Runs(RunsMsg::Opened { name, text: Err(why.into()) }));
 }

@@ -23,7 +23,7 @@ use yew::prelude::*;
 use crate::foreign::log::{Index, Log, ServerId, StepId, Term};
 use crate::foreign::palette::Palette;
 use crate::foreign::scene::Scene;
-use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, seconds};
+use crate::foreign::{Corrections, MAX_PAGE_BYTES, Refusal, Run, seconds};
 use crate::ui::base::term::HUES;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::view::guide::narration::Narration;
@@ -41,11 +41,11 @@ thread_local! {
 /// Judges a file and shows it. Only the binary `message_log` may call this, or every visit would load the judge.
 ///
 /// # Errors
-/// If the file is too large, or no message log. The message continues a sentence that begins with the file's name.
+/// If the file is too large, or no message log.
 pub fn open(name: String, file: Vec<u8>) -> Result<(), String> {
-    let run = Run::judge(file, MAX_PAGE_BYTES, &Corrections::default())?;
+    let run = Run::judge(file, MAX_PAGE_BYTES, &Corrections::default()).map_err(Refusal::into_clause)?;
     if run.log.calls.is_empty() && run.hints.is_empty() {
-        return Err("has no messages".into());
+        return Err("it has no messages".into());
     }
     show(name, run);
     Ok(())

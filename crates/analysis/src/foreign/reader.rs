@@ -9,6 +9,7 @@ use super::bodies::Bodies;
 use super::json::Json;
 use super::log::{Answer, Apply, Call, CallId, Event, Log, MAX_NUMBER, Outcome, Rpc, ServerId, Step, StepId};
 use super::names::Corrections;
+use super::refusal::Refusal;
 use super::text::printable;
 use super::unpack::is_gzip;
 
@@ -59,19 +60,19 @@ struct Reader {
 ///
 /// # Errors
 /// If the text is no log that this version can read.
-pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, String> {
+pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, Refusal> {
     let mut reader = Reader::default();
     reader.bodies.corrections = corrections.clone();
     reader.answers = answers::Answers::new(&text);
     let head = String::from_utf8_lossy(&text.as_bytes()[..text.len().min(2 * SNIFFED_BYTES)]);
     match merge::run_of_process(&head) {
-        Some(_) => reader.read_processes(&text)?,
+        Some(_) => reader.read_processes(&text).map_err(Refusal::Other)?,
         None => reader.read_lines(&text),
     }
     let Reader { mut log, mut bodies, has_run_line, .. } = reader;
     if log.steps.is_empty() && (log.stop.is_some() || !has_run_line) {
         let advice = "is no message log: no line is a JSON object with an `event`. To make a lab's tests write one, use `raftarium tap`";
-        return Err(log.stop.unwrap_or(advice.into()));
+        return Err(log.stop.map_or(Refusal::Other(advice.into()), Refusal::Stopped));
     }
     if !has_run_line {
         log.doubt = Some("it has no `run` line, so its beginning may be missing");

@@ -119,7 +119,7 @@ fn find_logs(path: &Path) -> Vec<(PathBuf, Option<String>)> {
 
 fn judge_file(files: &Files, corrections: &Corrections, is_json: bool) -> Outcome {
     let (path, bytes) = (&files.first, files.read(MAX_LOG_BYTES));
-    let run = bytes.and_then(|bytes| Run::judge(bytes, MAX_LOG_BYTES, corrections));
+    let run = bytes.and_then(|bytes| Run::judge(bytes, MAX_LOG_BYTES, corrections).map_err(String::from));
     let name = escaped(&path.display().to_string());
     Outcome {
         verdict: run.as_ref().map_or(Verdict::Unread, Run::verdict),

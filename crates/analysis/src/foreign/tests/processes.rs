@@ -66,7 +66,7 @@ fn judge_files(files: &[String]) -> Result<Run, String> {
     for (file, name) in files.iter().zip(["a.jsonl", "b.jsonl", "c.jsonl", "d.jsonl"]) {
         join(&mut run, name, file.clone().into(), 1 << 20)?;
     }
-    Run::judge(run, 1 << 20, &Corrections::default())
+    Ok(Run::judge(run, 1 << 20, &Corrections::default())?)
 }
 
 fn rule(run: &Run) -> Option<&'static str> {

@@ -23,7 +23,17 @@ fn gzip(text: &str) -> Vec<u8> {
 }
 
 fn judge_bytes(bytes: Vec<u8>, max_bytes: usize) -> Result<Verdict, String> {
-    Run::judge(bytes, max_bytes, &Corrections::default()).map(|run| run.verdict())
+    Ok(Run::judge(bytes, max_bytes, &Corrections::default())?.verdict())
+}
+
+#[test]
+fn the_page_words_a_refusal_by_its_kind() {
+    let clause = |bytes| Run::judge(bytes, 1 << 20, &Corrections::default()).unwrap_err().into_clause();
+    assert!(
+        clause(gzip(&" ".repeat(2 << 20))).starts_with("it has more than 1 MiB when unpacked, the limit")
+    );
+    assert!(clause(br#"{"event":"run","format":99}"#.into()).starts_with("reading stopped at line 1"));
+    assert!(clause(b"hello".into()).starts_with("it is no message log"));
 }
 
 #[test]

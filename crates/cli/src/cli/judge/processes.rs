@@ -62,13 +62,13 @@ impl Files {
 
     pub(in crate::cli) fn read(&self, max_bytes: usize) -> Result<Vec<u8>, String> {
         if self.others.is_empty() {
-            return self.error.clone().map_or_else(|| file::read_bytes(&self.first, max_bytes), Err);
+            return self.error.clone().map_or_else(|| file::read_beyond(&self.first, max_bytes), Err);
         }
         let mut run = Vec::new();
         for path in [&self.first].into_iter().chain(&self.others) {
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             let added =
-                file::read_bytes(path, max_bytes).and_then(|bytes| join(&mut run, &name, bytes, max_bytes));
+                file::read_beyond(path, max_bytes).and_then(|bytes| join(&mut run, &name, bytes, max_bytes));
             added.map_err(|why| format!("{} {why}", escaped(&name)))?;
         }
         Ok(run)

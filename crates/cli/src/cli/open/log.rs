@@ -27,11 +27,10 @@ pub(super) fn read(path: &Path) -> Result<Option<ServedLog>, String> {
     {
         return Ok(None);
     }
-    let failed = |why: String| {
-        format!("{}: {}", escaped(&path.display().to_string()), crate::foreign::name_page_limit(why))
-    };
+    let failed = |why: String| format!("{}: {why}", escaped(&path.display().to_string()));
     let bytes = Files::around(path).read(MAX_PAGE_BYTES).map_err(failed)?;
-    Run::judge(bytes.clone(), MAX_PAGE_BYTES, &Corrections::default()).map_err(failed)?;
+    Run::judge(bytes.clone(), MAX_PAGE_BYTES, &Corrections::default())
+        .map_err(|why| failed(why.name_page_limit()))?;
     let encode = |byte: u8| match byte {
         b'.' | b'-' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
         _ => format!("%{byte:02X}"),
