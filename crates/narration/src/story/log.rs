@@ -123,6 +123,8 @@ pub struct LogLine {
     /// Its role or state; empty for a follower in everyday words.
     pub role: &'static str,
     pub leads: bool,
+    /// Whether it is shown as a leader that a later term has replaced.
+    pub is_old_leader: bool,
     pub is_down: bool,
     /// One for each column.
     pub cells: Vec<LogCell>,
@@ -517,9 +519,11 @@ impl<'a> Builder<'a> {
             saved.push((before.map_or(run.first, |(first, _)| first), run.last));
         }
         let has_spans = own.prefix.index.0 > 0 || columns.iter().any(Column::is_past);
+        let role = self.role(id);
         LogLine {
             servers: vec![id],
-            role: self.role(id).map_or("", |role| role.text()),
+            is_old_leader: role == Some(phrase!("label.old_leader")),
+            role: role.map_or("", |role| role.text()),
             leads: machine.host.as_ref().is_some_and(|host| host.server.is_leader()),
             is_down: machine.host.is_none(),
             cells: columns.iter().zip(variants).map(|(column, it)| self.cell(machine, column, it)).collect(),

@@ -17,6 +17,7 @@ use crate::store::Command;
 use crate::story::Scene;
 use crate::ui::state::commands::order::own_clients;
 use crate::ui::state::commands::waiting;
+use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::Stage;
 use crate::words::language::phrase;
 
@@ -195,6 +196,17 @@ pub(crate) fn describe_unrecorded(stage: &Stage) -> Option<String> {
     (!stage.queue.is_empty()).then(|| phrase!("result.unrecorded", n = stage.queue.len()).to_string())
 }
 
+/// Returns [`describe_unrecorded`] as a notice.
+pub(crate) fn warn_of_unrecorded(stage: &Stage) -> Option<Notice> {
+    describe_unrecorded(stage).map(|text| Notice { text, offer: None })
+}
+
+/// Removes the notice if it is from [`warn_of_unrecorded`]. Programs build [`Notice`], so it can't get a field for its kind.
+pub(crate) fn withdraw_warning(stage: &Stage, notice: &mut Option<Notice>) {
+    let warning = describe_unrecorded(stage);
+    notice.take_if(|notice| Some(&notice.text) == warning.as_ref());
+}
+
 /// Returns the waiting commands as lines for [`restore_waiting`], oldest first.
 pub(crate) fn write_waiting(stage: &Stage) -> Vec<String> {
     stage.queue.iter().map(Statement::to_string).collect()
@@ -207,4 +219,18 @@ pub(crate) fn restore_waiting(stage: &mut Stage, lines: &[String]) {
         _ => None,
     };
     stage.queue = lines.iter().filter_map(read).collect();
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_warning_about_waiting_commands_is_withdrawn() {
+        let stage = Stage { queue: [Statement::Heal(None)].into(), ..Stage::default() };
+        let other = Some(Notice { text: "Saved.".into(), offer: None });
+        let mut notices = [warn_of_unrecorded(&stage), other.clone()];
+        notices.iter_mut().for_each(|notice| withdraw_warning(&stage, notice));
+        assert_eq!(notices, [None, other]);
+    }
 }

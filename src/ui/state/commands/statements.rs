@@ -118,7 +118,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         announce_fork(&mut playhead!(model), &model.screen, &statement, &fork);
     }
     if matches!(statement, Statement::Note(_)) {
-        model.notice = queue::describe_unrecorded(&model.stage).map(|text| Notice { text, offer: None });
+        model.notice = queue::warn_of_unrecorded(&model.stage);
     }
     update_transcript(&mut playhead!(model), &mut model.heard, &statement);
     sync_with_player(model);

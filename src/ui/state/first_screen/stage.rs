@@ -141,8 +141,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
             }
         }
         StageMsg::Cancel(statement) => {
-            let unrecorded = queue::describe_unrecorded(&model.stage);
-            model.notice.take_if(|notice| Some(&notice.text) == unrecorded.as_ref());
+            queue::withdraw_warning(&model.stage, &mut model.notice);
             model.stage.spellings.take(&statement);
             queue::cancel(&mut model.stage, &statement);
         }

@@ -70,7 +70,7 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, drawings: Ht
             if has_role {
                 <small>{ line.role }</small>
             } else {
-                <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(|| crown_for(line.role)) }
+                <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(|| crown_for(line.is_old_leader)) }
             }
             { drawings }
         </th>
@@ -294,8 +294,8 @@ pub fn crown() -> Html {
 }
 
 /// Draws a leader's crown, which is pale and tilted if a later term has a leader too.
-fn crown_for(role: &str) -> Html {
-    if role != phrase!("label.old_leader").text() {
+fn crown_for(is_old_leader: bool) -> Html {
+    if !is_old_leader {
         return crown();
     }
     html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} opacity="0.4" transform="rotate(25 0 -7) scale(0.8)" /></svg> }

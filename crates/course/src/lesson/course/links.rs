@@ -10,10 +10,15 @@ use crate::lesson::sources::sources;
 use crate::lesson::target::Target;
 use crate::lesson::{Fault, Passage};
 
-/// How the fault of a word or misconception that no lesson uses begins.
+/// How the fault of a word or misconception that no lesson uses begins. Programs build [`Fault`], so it can't get a
+/// field for its kind.
 const UNUSED_ENTRY: &str = "nothing links to it";
 
 impl Fault {
+    fn unused_entry(title: &Passage, link: &str) -> Fault {
+        title.fault(format!("{UNUSED_ENTRY}: expected {link} somewhere in the lessons"))
+    }
+
     /// Returns whether the fault only says that no lesson uses a word or a misconception. Such a course still works.
     #[doc(hidden)] // internal
     pub fn is_unused_entry(&self) -> bool {
@@ -129,8 +134,7 @@ impl LinkChecker<'_> {
         for entry in entries {
             let link = format!("{kind}:{}", entry.id);
             if !self.used.contains(&link) {
-                let message = format!("{UNUSED_ENTRY}: expected {link} somewhere in the lessons");
-                self.faults.push(entry.title.fault(message));
+                self.faults.push(Fault::unused_entry(&entry.title, &link));
             }
         }
     }
@@ -179,4 +183,16 @@ fn texts_of_part(part: &Part) -> Vec<&Passage> {
 
 fn texts_of_task(task: &Task) -> Vec<&Passage> {
     std::iter::once(&task.text).chain(&task.hints).chain(&task.explanation).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unused_entry_is_told_from_other_faults() {
+        let title = Passage { file: "glossary.md".into(), line: 1, text: "Term".into() };
+        assert!(Fault::unused_entry(&title, "glossary:term").is_unused_entry());
+        assert!(!title.fault(format!("unknown source: {UNUSED_ENTRY}")).is_unused_entry());
+    }
 }

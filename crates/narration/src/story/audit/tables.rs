@@ -76,7 +76,8 @@ fn check_role(facts: &Facts, row: &LogLine) -> Result<(), String> {
         }
         _ => true,
     };
-    require(is_true, || format!("{id} is not the {}", row.role))
+    let has_right_crown = row.is_old_leader == (row.role == phrase!("label.old_leader").text());
+    require(is_true && has_right_crown, || format!("{id} is not the {}", row.role))
 }
 
 /// Checks the dots, the values and the verdict.

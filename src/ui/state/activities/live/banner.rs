@@ -82,7 +82,7 @@ impl Banner {
     pub fn describe_highlight(&self) -> Option<String> {
         let Highlight { subject, began, ended, .. } = self.highlight.as_ref()?;
         let time = words::span(*ended - *began);
-        let phrase = match self.answer.starts_with(&format!("{subject} →")) {
+        let phrase = match super::orders::is_answer_to(&self.answer, subject) {
             true => phrase!("live.it_took", time = time),
             false => phrase!("live.took", what = subject, time = time),
         };

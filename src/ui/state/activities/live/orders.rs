@@ -73,6 +73,15 @@ pub(crate) fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, 
     }
 }
 
+fn join_answer(asked: impl std::fmt::Display, answer: &str) -> String {
+    format!("{asked} → {answer}")
+}
+
+/// Returns whether the bar's line is the answer to `asked`.
+pub(super) fn is_answer_to(line: &str, asked: &str) -> bool {
+    line.starts_with(&join_answer(asked, ""))
+}
+
 /// Shows the cluster's answer. If only the simulator can run the statement, returns it and those queued after it.
 pub(super) fn on_reply(
     playhead: &mut Playhead,
@@ -91,7 +100,7 @@ pub(super) fn on_reply(
         Reply::Done(answer) => {
             Rc::make_mut(playhead.talk).record_real_reply(&statement, &answer);
             let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
-            live.answer = if is_sentence { answer } else { format!("{statement} → {answer}") };
+            live.answer = if is_sentence { answer } else { join_answer(&statement, &answer) };
             if is_live {
                 playhead.guide.tried.record(&statement);
             }
@@ -99,7 +108,7 @@ pub(super) fn on_reply(
         }
         Reply::Failed(why) | Reply::OnlySimulated(why) => {
             Rc::make_mut(playhead.talk).record_real_reply(&statement, &why);
-            live.answer = format!("{statement} → {why}");
+            live.answer = join_answer(&statement, &why);
             LineContent::Refused(live.answer.clone())
         }
     };

@@ -1,6 +1,7 @@
 //! Tests playback after a learner's action, animated manual deliveries, and answering questions in the ring.
 
 use super::*;
+use crate::ui::state::shell::update::{PageTurn, find_page_turn};
 
 /// Runs frames until playback pauses, and returns the time that took.
 fn watch_answer(model: &mut Model) -> f64 {
@@ -94,6 +95,18 @@ fn a_challenge_stays_paused_between_simultaneous_actions() {
     assert!(!model.playback.playing);
     enter_line(&mut model, "SET x 2");
     assert!(model.playback.playing);
+}
+
+#[test]
+fn a_press_waits_only_for_text_that_can_be_read() {
+    let presses = [Msg::Select(Some(Selection::Server(ServerId(1)))), Msg::Page(Direction::Onward)];
+    let turns = |model: &Model| presses.each_ref().map(|msg| find_page_turn(model, msg));
+    let mut model = lesson("nobody-leads-yet");
+    learn(&mut model, LessonMsg::Skip);
+    assert_eq!(turns(&model), [Some(PageTurn::ToQuestion), Some(PageTurn::ToEnd)]);
+    update(&mut model, presses[0].clone());
+    model.is_blank = true;
+    assert_eq!(turns(&model), [None, None]);
 }
 
 #[test]

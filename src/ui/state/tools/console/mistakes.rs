@@ -45,7 +45,7 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mis
 pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
     let mut mistake = of_syntax(cluster, line, error);
     let has_list = matches!(error.cause, Cause::Unknown { what, .. } if !matches!(what, Vocabulary::Other));
-    if has_list && mistake.reason == describe(line, error) {
+    if has_list && mistake.offer.is_none() {
         mistake.reason = phrase!("mistake.unknown.other", word = error.quote_word(line)).to_string();
     }
     mistake

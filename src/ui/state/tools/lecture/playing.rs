@@ -16,8 +16,10 @@ use crate::ui::state::model::compare_runs::{ComparedStop, ComparedView, Comparis
 use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::lecture::{Arrival, Cursor, LectureMsg};
 use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::Request;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::model::{Model, plan};
@@ -64,7 +66,7 @@ pub(super) fn jump(model: &mut Model, position: usize, direction: Direction) {
 
 /// Returns whether a notice says that the lecture has ended.
 pub(crate) fn is_about_end(notice: &Notice) -> bool {
-    notice.text == phrase!("lecture.end").text()
+    matches!(&notice.offer, Some((_, Msg::Stage(StageMsg::Lecture(msg)))) if matches!(**msg, LectureMsg::Finish))
 }
 
 pub(super) fn finish(model: &mut Model) {

@@ -3,7 +3,7 @@
 
 use super::found_run::FoundRun;
 use super::harm::{describe_harm, describe_overwrite};
-use super::mistakes::describe_mistake;
+use super::mistake_caption;
 use super::network::{Played, describe_delay, describe_drops, find_statement};
 use super::reasons::{describe_loss_in_crash, find_other_vote};
 use super::steps::{describe_sending, describe_statement, describe_step};
@@ -101,7 +101,7 @@ fn write_mistake(rule: Rule, played: &Played, step: usize, text: String) -> Opti
     });
     let who =
         find_actor(event).map(Party::from).or(client).or(event.sent().next().map(|packet| packet.from))?;
-    let mistake = phrase!("found.mistake", mistake = describe_mistake(rule, who)?).to_string();
+    let mistake = mistake_caption::write(rule, who)?.to_string();
     // What the server hasn't waited for shows only when the rest has reached the disk.
     let mut later =
         played.iter().enumerate().skip(step + 1).map(|(at, (event, _))| (at, find_statement(event)));
