@@ -77,6 +77,8 @@ pub use next::{Step, Suggestion, TriedActions, next};
 pub use outsiders::{describe_outsider, outsider_label};
 pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
+#[doc(hidden)] // internal
+pub use writes::number_for_x;
 pub use writes::{first_write, prompt_retry};
 
 #[cfg(test)]

@@ -23,7 +23,7 @@ pub fn command_label(command: &Command) -> String {
     let short = command.short();
     let has_short_form =
         !matches!(command, Command::Set { .. }) && !short.ends_with('…') && shown::is_as_stored(&short);
-    if has_short_form { short } else { shown::label(command, MAX_LETTERS, &[]) }
+    if has_short_form { short } else { shown::label(command, MAX_LETTERS) }
 }
 
 /// Removes the spaces from `x = 1`.

@@ -2,13 +2,15 @@
 
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
-    CodeSection, ConstExpr, DataSection, ElementSection, EntityType, ExportKind, ExportSection,
-    FunctionSection, GlobalSection, GlobalType, ImportSection, Module, TableSection, TypeSection, ValType,
+    CodeSection, DataSection, ElementSection, EntityType, ExportKind, ExportSection, FunctionSection,
+    GlobalSection, ImportSection, Module, TableSection, TypeSection,
 };
 
 use crate::Outcome;
 use crate::data::{Chunk, section};
-use crate::stub::{called_slot, copy_noting_slots, element_section, loaded_flag, shared_stubs, stubs};
+use crate::stub::{
+    add_globals, called_slot, copy_noting_slots, element_section, loaded_flag, shared_stubs, stubs,
+};
 use crate::whole::{Part, Plan, SourceModule};
 
 struct FirstPartEncoder<'a> {
@@ -115,11 +117,8 @@ impl Reencode for FirstPartEncoder<'_> {
         section: wasmparser::GlobalSectionReader<'_>,
     ) -> WriteResult {
         utils::parse_global_section(self, globals, section)?;
-        let number = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
         // A flag for each later part, and the called slot.
-        for _ in 0..=self.later_parts().len() {
-            globals.global(number, &ConstExpr::i32_const(0));
-        }
+        add_globals(globals, self.later_parts().len() + 1);
         Ok(())
     }
 

@@ -7,7 +7,9 @@
 use std::collections::BTreeMap;
 
 use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{BlockType, ConstExpr, ElementSection, Elements, Function, Instruction};
+use wasm_encoder::{
+    BlockType, ConstExpr, ElementSection, Elements, Function, GlobalSection, GlobalType, Instruction, ValType,
+};
 use wasmparser::{FunctionBody, Operator};
 
 use crate::whole::{Plan, SourceModule};
@@ -86,4 +88,12 @@ pub fn element_section(entries: &BTreeMap<u32, u32>) -> ElementSection {
         section.active(None, &ConstExpr::i32_const(row[0].0 as i32), Elements::Functions(functions.into()));
     }
     section
+}
+
+/// Adds mutable numbers that begin at zero.
+pub fn add_globals(globals: &mut GlobalSection, count: usize) {
+    let number = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
+    for _ in 0..count {
+        globals.global(number, &ConstExpr::i32_const(0));
+    }
 }

@@ -4,13 +4,11 @@
 //! equal, and the hashes differ from visit to visit. A profile could therefore miss the function that compares the keys.
 
 use wasm_encoder::reencode::{Error, Reencode, utils};
-use wasm_encoder::{
-    CodeSection, ConstExpr, ExportKind, ExportSection, GlobalSection, GlobalType, Instruction, Module,
-    ValType,
-};
+use wasm_encoder::{CodeSection, ExportKind, ExportSection, GlobalSection, Instruction, Module};
 use wasmparser::Operator;
 
 use crate::Outcome;
+use crate::stub::add_globals;
 use crate::whole::SourceModule;
 
 /// The constant with which the standard hash table repeats a byte, and finds equal bytes among eight.
@@ -71,10 +69,7 @@ impl Reencode for Instrumenter {
         section: wasmparser::GlobalSectionReader<'_>,
     ) -> WriteResult {
         utils::parse_global_section(self, globals, section)?;
-        let mark = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
-        for _ in 0..self.functions {
-            globals.global(mark, &ConstExpr::i32_const(0));
-        }
+        add_globals(globals, self.functions as usize);
         Ok(())
     }
 

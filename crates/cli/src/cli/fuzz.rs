@@ -186,7 +186,7 @@ fn parse_settings(text: &str) -> Result<FixedSettings, String> {
     }
 }
 
-fn parse_rule(text: &str) -> Result<Rule, String> {
+pub(super) fn parse_rule(text: &str) -> Result<Rule, String> {
     match parse_line(&format!("break {text}")) {
         Ok(Some(Line::Act(Statement::Break(rules)))) if rules.len() == 1 => Ok(rules[0]),
         Ok(_) => Err("expected one rule".into()),

@@ -15,19 +15,17 @@ use super::output::Output;
 use super::stop::stopped_by_ctrl_c;
 use crate::check::Invariant;
 use crate::raft::rules::{Rule, RuleInfo};
-use crate::script::{Line, parse_line};
 use crate::search::{Job, Outcome, Search, Task};
-use crate::sim::statement::Statement;
 use bar::Bar;
 
 /// The arguments of `raftarium search`.
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The rule to switch off. With all rules on, nothing should be found.
-    #[arg(long = "break", value_name = "RULE", value_parser = parse_rule)]
+    #[arg(long = "break", value_name = "RULE", value_parser = parse_breakable_rule)]
     broken: Option<Rule>,
     /// Run the same search as --break, but with the rule on: nothing should be found.
-    #[arg(long = "keep", value_name = "RULE", value_parser = parse_rule, conflicts_with = "broken")]
+    #[arg(long = "keep", value_name = "RULE", value_parser = parse_breakable_rule, conflicts_with = "broken")]
     kept: Option<Rule>,
     /// Switch off every rule in turn and print a table of what was found.
     #[arg(long, conflicts_with_all = ["broken", "kept"])]
@@ -144,12 +142,8 @@ fn format_seconds(span: Duration) -> String {
     format!("{:.1} s", span.as_secs_f64())
 }
 
-fn parse_rule(text: &str) -> Result<Rule, String> {
-    let rule = match parse_line(&format!("break {text}")) {
-        Ok(Some(Line::Act(Statement::Break(rules)))) if rules.len() == 1 => rules[0],
-        Ok(_) => return Err("expected one rule".into()),
-        Err(error) => return Err(error.message),
-    };
+fn parse_breakable_rule(text: &str) -> Result<Rule, String> {
+    let rule = super::fuzz::parse_rule(text)?;
     if rule.info().breaks.is_none() {
         return Err("this rule cannot be switched off".into());
     }

@@ -43,11 +43,6 @@ impl Caption {
     pub fn new(row: Party, tone: Tone, words: String) -> Caption {
         Caption { row, lines: vec![words], tone, is_needed: true, is_verdict: false, claim: None }
     }
-
-    /// Returns the caption with `is_needed` set. A caption that isn't needed may be left out when room is short.
-    pub fn needed_if(self, is_needed: bool) -> Caption {
-        Caption { is_needed, ..self }
-    }
 }
 
 impl Writer<'_> {

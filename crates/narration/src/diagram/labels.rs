@@ -5,7 +5,7 @@ use super::claim::{Claim, LeadershipClaim};
 use super::figure::{Area, Caption, Figure, Label, Line, Tone};
 use super::step::Step;
 use crate::sim::statement::Party;
-use crate::store::shown::abridge;
+use crate::store::shown::{self, abridge};
 use crate::story::typeface::text_width;
 
 pub(super) const FONT: i32 = 13;
@@ -46,18 +46,7 @@ pub(super) fn wrap(text: &str, width: i32) -> Vec<String> {
     let is_too_long = |word: &str| shorten(word, width).is_empty() && !word.is_empty();
     let text =
         Vec::from_iter(text.split(' ').map(|word| if is_too_long(word) { "…" } else { word })).join(" ");
-    let mut lines = vec![String::new()];
-    for letter in text.chars() {
-        let line = lines.last_mut().expect("there is one");
-        line.push(letter);
-        if width_of(line.trim_end()) > width && line.chars().count() > 1 {
-            let at = line.trim_end().rfind(' ').map_or(line.len() - letter.len_utf8(), |space| space + 1);
-            let rest = line.split_off(at);
-            line.truncate(line.trim_end().len());
-            lines.push(rest);
-        }
-    }
-    lines
+    shown::wrap(&text, &|line| width_of(line) <= width)
 }
 
 /// Joins captions where a step has more than two for one row, because a row has room for only one label above it and

@@ -88,11 +88,6 @@ impl CloseUp {
         })
     }
 
-    /// Returns the row that decided the first input; `None` if the server made no check.
-    pub fn deciding_row(&self) -> Option<&Row> {
-        self.rows.iter().find(|row| row.decides)
-    }
-
     /// Returns all that the server did, in order.
     pub fn actions(&self) -> impl Iterator<Item = &Action> {
         self.rows.iter().flat_map(|row| &row.actions).chain(&self.later_actions)

@@ -220,7 +220,7 @@ impl<'a> Trace<'a> {
 pub fn label(command: &Command) -> String {
     // Only the key tells two writes apart, so a long key gets more room.
     let room = MAX_LABEL_CHARS.max(command.key().len().min(MAX_LABEL_KEY_CHARS) + 2);
-    shown::label(command, room, &[])
+    shown::label(command, room)
 }
 
 /// Like [`Trace::repeat`], without searching the logs. A read is never a repeat, even if it goes through the log.

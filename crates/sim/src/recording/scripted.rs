@@ -7,6 +7,12 @@ use crate::script::{Script, Session};
 use crate::sim::cluster::Cluster;
 
 impl Recording {
+    /// Tries the set-up, so that an impossible one is refused before it replaces an open run.
+    #[doc(hidden)] // internal
+    pub fn check_setup(&self) -> Result<(), String> {
+        Player::new(self.setup.clone()).map(drop).map_err(|refused| refused.to_string())
+    }
+
     /// Reads a recording or records a script, and returns it with its end time.
     ///
     /// # Errors
@@ -34,7 +40,7 @@ impl Recording {
         for line in lines.take_while(|line| !Session::default().needs_cluster(line)) {
             start.apply_setup_line(line);
         }
-        Player::open(start).map_err(|refused| refused.to_string())?;
+        start.check_setup()?;
         let (session, acts) = run_case(script, case, &mut Report::default(), &mut NoObserver);
         Recording::of_session(&session, &acts)
     }

@@ -104,8 +104,29 @@ pub fn abridge_to(printed: &str, room: usize) -> String {
     abridge(printed, &|short| count_chars(short) <= room).unwrap_or_else(|| "…".into())
 }
 
-/// Names a command in whole words: `x = 1`, `x = …`, or `SET …` if not even the key fits. The last argument has no effect.
-pub fn label(command: &Command, room: usize, _others: &[Bytes]) -> String {
+/// Breaks a text into lines. It breaks at a space where it can, and anywhere in Chinese or in a very long word.
+pub fn wrap(text: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let mut lines = Vec::new();
+    let mut line = String::new();
+    for letter in text.chars().map(|letter| if letter.is_control() { ' ' } else { letter }) {
+        let last = line.len();
+        line.push(letter);
+        // A line may end with a space or a Chinese punctuation mark that doesn't fit, so that no line begins with one.
+        if " ，。：；？！、".contains(letter) || last == 0 || fits(&line) {
+            continue;
+        }
+        let may_break = |(_, before): &(usize, char)| *before == ' ' || *before >= '\u{2e80}';
+        let end =
+            line[..last].char_indices().rfind(may_break).map_or(last, |(at, before)| at + before.len_utf8());
+        let rest = line.split_off(end);
+        lines.push(std::mem::replace(&mut line, rest).trim_end().to_string());
+    }
+    lines.push(line);
+    lines
+}
+
+/// Names a command in whole words: `x = 1`, `x = …`, or `SET …` if not even the key fits.
+pub fn label(command: &Command, room: usize) -> String {
     abridge(&name(command), &|short| count_chars(short) <= room)
         .unwrap_or_else(|| abridge_to(&format!("{} …", command.name()), room))
 }
@@ -132,8 +153,8 @@ fn print_without_escapes(whole: &Command) -> String {
     words.join(" ")
 }
 
-/// Prints as many words of a command as fit. The last argument has no effect.
-pub fn short_command(whole: &Command, room: usize, _others: &[Bytes]) -> String {
+/// Prints as many words of a command as fit.
+pub fn short_command(whole: &Command, room: usize) -> String {
     abridge_to(&command(whole), room)
 }
 

@@ -4,6 +4,7 @@
 use crate::sim::client::Client;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
+use crate::story::number_for_x;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::requests::task_write;
@@ -35,7 +36,7 @@ impl NextSetCommand {
         };
         let latest = clients.values().filter_map(largest_recent_value).max().unwrap_or(0);
         let waits = clients.get(&client).is_some_and(|client| client.open.is_some());
-        let wanted = task_write(&model.learning).and_then(|(_, command)| written_value(&command));
+        let wanted = task_write(&model.learning).and_then(|(_, command)| number_for_x(&command));
         NextSetCommand { client, value: wanted.unwrap_or(latest.saturating_add(1)), waits }
     }
 
@@ -60,12 +61,5 @@ fn largest_recent_value(client: &Client) -> Option<u64> {
     let closed = client.closed.iter().rev().take(MAX_SCANNED_OPERATIONS).map(|call| &call.operation);
     let waiting = client.waiting.iter().rev().take(MAX_SCANNED_OPERATIONS);
     let all = closed.chain(waiting).chain(client.open.as_ref().map(|call| &call.operation));
-    all.filter_map(|operation| written_value(&operation.command)).max()
-}
-
-fn written_value(command: &Command) -> Option<u64> {
-    match command {
-        Command::Set { key, value, .. } if key == b"x" => std::str::from_utf8(value).ok()?.parse().ok(),
-        _ => None,
-    }
+    all.filter_map(|operation| number_for_x(&operation.command)).max()
 }

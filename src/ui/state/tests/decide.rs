@@ -238,7 +238,7 @@ fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_he
     assert_eq!((read_disk(&model), model.inside.mistake), (Some((0, Some(SENDER))), None));
     update(&mut model, NEXT);
     assert!(stops::of_notes(&model).1.contains("a new term clears the stored vote for S1"));
-    assert!(model.inside.shown.as_ref().unwrap().deciding_row().unwrap().adopts_term());
+    assert!(model.inside.shown.as_ref().unwrap().rows.iter().find(|row| row.decides).unwrap().adopts_term());
     assert!(tell(940).concat().contains("S2 confirms SET x 2 to S3 without storing it"));
 }
 

@@ -266,7 +266,7 @@ fn open_link(model: &mut Model, SharedRun { link, origin, name }: SharedRun) -> 
 /// Opens the run of a link, paused. On an error, the open run stays.
 fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Result<(), String> {
     let describe = |why: String| phrase!("share.unplayable", why = why).to_string();
-    Player::new(run.recording.setup.clone()).map_err(|refused| describe(refused.to_string()))?;
+    run.recording.check_setup().map_err(describe)?;
     if !runs::open_free_play(model, NewPace::Usual) {
         return Err(model.runs.said.clone());
     }

@@ -11,6 +11,7 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::store::Bytes;
+use crate::store::shown;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::Room;
@@ -244,7 +245,7 @@ const LINE_HEIGHT_EM: f64 = 1.3;
 fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
     let font = plan.scale.font;
     let room = ((plan.size.width - 16.0) / (font * CHAR_WIDTH_EM)).max(8.0) as usize;
-    let lines = wrap_text(text, room);
+    let lines = shown::wrap(text, &|line| count_letters(line) <= room);
     let longest = lines.iter().map(|line| count_letters(line)).max().unwrap_or_default();
     let half = longest as f64 * font * CHAR_WIDTH_EM / 2.0 + 8.0;
     let x = at.x.clamp(half.min(plan.size.width / 2.0), (plan.size.width - half).max(plan.size.width / 2.0));
@@ -275,33 +276,8 @@ fn hint(at: Point, text: &str, plan: &Plan, zones: Option<&Zones>) -> Html {
     }
 }
 
-/// Wraps text into lines of at most `room` letters, without breaking words.
-fn wrap_text(text: &str, room: usize) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for word in text.split(' ') {
-        let last = lines.last_mut().expect("there is one");
-        match last.chars().count() {
-            0 => last.push_str(word),
-            long if long + 1 + word.chars().count() <= room => *last = format!("{last} {word}"),
-            _ => lines.push(word.into()),
-        }
-    }
-    lines
-}
-
 fn path(stroke: &[Point]) -> String {
     let step =
         |(i, at): (usize, &Point)| format!("{}{} {}", if i == 0 { 'M' } else { 'L' }, px(at.x), px(at.y));
     stroke.iter().enumerate().map(step).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_long_hint_wraps() {
-        assert_eq!(wrap_text("S1 is cut off", 20), ["S1 is cut off"]);
-        assert_eq!(wrap_text("S1 is cut off from S2", 13), ["S1 is cut off", "from S2"]);
-    }
 }

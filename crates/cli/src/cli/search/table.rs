@@ -9,47 +9,50 @@ use crate::raft::rules::{RULES, RuleInfo};
 
 /// Runs one search per rule that can be switched off, and prints a row for each.
 pub fn print(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
+    let head = format_row(["rule", "breaks", "events", "messages", "servers", "runs", "time"]);
+    let rules = RULES.iter().filter(|info| info.breaks.is_some());
+    print_rows(head, rules, stop, |info| Ok(row(arguments, info, stop)))
+}
+
+/// Prints a table as its searches finish. `search` returns a rule's row, and whether it has found a run.
+pub(super) fn print_rows(
+    head: String,
+    rules: impl Iterator<Item = &'static RuleInfo>,
+    stop: &AtomicBool,
+    search: impl Fn(&RuleInfo) -> Result<(String, bool), String>,
+) -> ExitCode {
     let mut output = Output::new();
-    output.line(format_row(["rule", "breaks", "events", "messages", "servers", "runs", "time"]));
+    output.line(head);
     let (mut found, mut all) = (0, 0);
-    for info in RULES.iter().filter(|info| info.breaks.is_some()) {
-        let row = row(arguments, info, stop);
+    for info in rules {
+        let Ok((row, is_found)) = search(info).inspect_err(|why| eprintln!("{why}")) else {
+            return ExitCode::from(2);
+        };
         if stop.load(Ordering::Relaxed) {
             output.line("stopped before the end");
             break;
         }
         all += usize::from(protected_invariant(info).is_some());
-        found += usize::from(row[2] != "-");
-        output.line(format_row(row.each_ref().map(String::as_str)));
+        found += usize::from(is_found);
+        output.line(row);
         output.flush();
     }
     output.line(format!("{found} of {all} rules that guard an invariant"));
     ExitCode::from(u8::from(found < all))
 }
 
-fn row(arguments: &Arguments, info: &RuleInfo, stop: &AtomicBool) -> [String; 7] {
-    let nothing = || "-".to_string();
-    let breaks = info.breaks.unwrap_or_default().to_string();
+fn row(arguments: &Arguments, info: &RuleInfo, stop: &AtomicBool) -> (String, bool) {
+    let breaks = info.breaks.unwrap_or_default();
     if protected_invariant(info).is_none() {
-        return [info.id.into(), breaks, nothing(), nothing(), nothing(), nothing(), nothing()];
+        return (format_row([info.id, breaks, "-", "-", "-", "-", "-"]), false);
     }
     let done = run(arguments.task(Some(info.rule)), stop);
-    let [events, messages, servers] = done.search.found().map_or_else(
-        || [nothing(), nothing(), nothing()],
-        |found| {
-            let length = found.length;
-            [length.events.to_string(), length.messages.to_string(), found.setup.servers.to_string()]
-        },
-    );
-    [
-        info.id.into(),
-        breaks,
-        events,
-        messages,
-        servers,
-        done.search.runs().to_string(),
-        format_seconds(done.elapsed),
-    ]
+    let found = done.search.found();
+    let [events, messages, servers] = found.as_ref().map_or(["-"; 3].map(String::from), |it| {
+        [it.length.events.to_string(), it.length.messages.to_string(), it.setup.servers.to_string()]
+    });
+    let (runs, time) = (done.search.runs().to_string(), format_seconds(done.elapsed));
+    (format_row([info.id, breaks, &events, &messages, &servers, &runs, &time]), found.is_some())
 }
 
 fn format_row([rule, breaks, events, messages, servers, runs, time]: [&str; 7]) -> String {

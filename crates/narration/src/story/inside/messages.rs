@@ -58,7 +58,7 @@ pub fn of_packet(packet: &Packet) -> Summary {
     match &packet.body {
         Body::Server(message) => of_message(message),
         Body::Request(it) => {
-            numbered(&shown::short_command(&it.operation.command, MAX_COMMAND_LETTERS, &[]), it.sequence_num)
+            numbered(&shown::short_command(&it.operation.command, MAX_COMMAND_LETTERS), it.sequence_num)
         }
         Body::Reply(it) => {
             let answer = words::answer(&it.answer);

@@ -21,9 +21,9 @@ fn outside_isolates(printed: &str) -> String {
 fn only_what_is_invisible_is_replaced() {
     assert_eq!(whole(b" a\n\tb\0\xff "), r"␣a↵⇥b\u{0}\xff␣");
     assert_eq!(whole("a\u{200b}\u{202e}".as_bytes()), r"a\u{200b}\u{202e}");
-    assert_eq!(label(&set("x", ""), 16, &[]), "x = \"\"");
+    assert_eq!(label(&set("x", ""), 16), "x = \"\"");
     let incr = |by| Command::Incr { key: b"visits".into(), by };
-    let labels = [label(&incr(1), 16, &[]), label(&incr(10), 16, &[]), label(&incr(10), 12, &[])];
+    let labels = [label(&incr(1), 16), label(&incr(10), 16), label(&incr(10), 12)];
     assert_eq!(labels, ["INCR visits", "INCR visits 10", "INCR …"]);
     assert_eq!(command(&set("doc", r#"{"a":1}"#)), r#"SET doc '{"a":1}'"#);
     assert_eq!(line("SET א \"ב ג\""), "SET \u{2068}א\u{2069} \u{2068}\"ב ג\"\u{2069}");
@@ -31,7 +31,7 @@ fn only_what_is_invisible_is_replaced() {
 
 #[test]
 fn only_whole_words_are_left_out() {
-    let within = |room| label(&set("deploy/version", "v2.14.1"), room, &[]);
+    let within = |room| label(&set("deploy/version", "v2.14.1"), room);
     assert_eq!(
         [24, 23, 17, 15].map(within),
         ["deploy/version = v2.14.1", "deploy/version = …", "deploy/version …", "…/version = …"]
@@ -70,7 +70,7 @@ proptest! {
     fn visible_text_is_shown_unchanged(name in "[!-~éא-ת你🙂]{1,20}", value in r#"[{}"'\\nع-ي1]{1,20}"#) {
         let plain = |printed: String| printed.replace(is_isolate, "");
         let expected = format!("{name} = {value}");
-        prop_assert_eq!(plain(label(&set(&name, &value), expected.chars().count(), &[])), expected);
+        prop_assert_eq!(plain(label(&set(&name, &value), expected.chars().count())), expected);
         prop_assert!(plain(command(&set(&name, &value))).contains(&value));
         prop_assert!(plain(response(&Response::List(vec![value.clone().into()]))).contains(&value));
     }
@@ -97,9 +97,20 @@ proptest! {
     ) {
         let write = set(&name, &value);
         let list = Response::List(vec![name.into(), value.into()]);
-        for printed in [label(&write, room, &[]), short_command(&write, room, &[]), cut(&response(&list), room)] {
+        for printed in [label(&write, room), short_command(&write, room), cut(&response(&list), room)] {
             prop_assert!(!outside_isolates(&printed).contains(['א', 'ع']), "{:?}", printed);
             prop_assert!(count_chars(&printed) <= room && !printed.contains('\u{202e}'), "{:?}", printed);
         }
     }
+}
+
+#[test]
+fn a_text_is_broken_at_spaces_and_between_chinese_letters_and_loses_nothing() {
+    let within = |text: &str, room| wrap(text, &|line| line.chars().count() <= room);
+    assert_eq!(within("S1 is cut off", 20), ["S1 is cut off"]);
+    assert_eq!(within("S1 is cut off from S2", 13), ["S1 is cut off", "from S2"]);
+    assert_eq!(within("one two three", 9), ["one two", "three"]);
+    assert_eq!(within("领导者崩溃。新的", 5), ["领导者崩溃。", "新的"]);
+    assert_eq!(within("abcdefg", 3), ["abc", "def", "g"]);
+    assert_eq!(within("ab", 0), ["a", "b"]);
 }

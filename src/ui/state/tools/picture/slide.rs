@@ -1,5 +1,6 @@
 //! Puts a story's caption above a drawing, and fits both into a slide.
 
+use crate::store::shown::wrap;
 use crate::story::typeface;
 use crate::ui::state::tools::picture::palette::Palette;
 use crate::ui::state::tools::picture::{Drawing, FOOTER_HEIGHT, HEADER_HEIGHT, escape_xml};
@@ -21,7 +22,10 @@ struct Caption {
 
 impl Caption {
     fn fit(text: &str, width: f64) -> Caption {
-        let broken = |font_size| Caption { lines: wrap(text, font_size, width - 2.0 * MARGIN), font_size };
+        let broken = |font_size| Caption {
+            lines: wrap(text, &|line| text_width(line, font_size) <= width - 2.0 * MARGIN),
+            font_size,
+        };
         let [larger @ .., smallest] = FONT_SIZES;
         larger
             .into_iter()
@@ -49,27 +53,6 @@ impl Caption {
 
 pub(super) fn text_width(text: &str, font_size: f64) -> f64 {
     f64::from(typeface::text_width(text)) * font_size / 100.0
-}
-
-/// Breaks a text into lines. It breaks at a space where it can, and anywhere in Chinese or in a very long word.
-fn wrap(text: &str, font_size: f64, width: f64) -> Vec<String> {
-    let mut lines = Vec::new();
-    let mut line = String::new();
-    for letter in text.chars().map(|letter| if letter.is_control() { ' ' } else { letter }) {
-        line.push(letter);
-        // A line may end with a space or a Chinese punctuation mark that doesn't fit, so that no line begins with one.
-        if " ，。：；？！、".contains(letter) || text_width(&line, font_size) <= width {
-            continue;
-        }
-        let last = line.len() - letter.len_utf8();
-        let may_break = |(_, before): &(usize, char)| *before == ' ' || *before >= '\u{2e80}';
-        let end =
-            line[..last].char_indices().rfind(may_break).map_or(last, |(at, before)| at + before.len_utf8());
-        let rest = line.split_off(end);
-        lines.push(std::mem::replace(&mut line, rest).trim_end().to_string());
-    }
-    lines.push(line);
-    lines
 }
 
 /// Returns the drawing under its caption.
@@ -129,16 +112,6 @@ impl Room {
 mod tests {
     use super::*;
     use crate::ui::state::tools::picture::palette::LIGHT;
-
-    #[test]
-    fn a_caption_is_broken_at_spaces_and_between_chinese_letters_and_loses_nothing() {
-        assert_eq!(wrap("one two three", 10.0, 45.0), ["one two", "three"]);
-        assert_eq!(wrap("领导者崩溃。新的", 10.0, 52.0), ["领导者崩溃。", "新的"]);
-        let long = "x".repeat(300);
-        let lines = wrap(&long, 26.0, 500.0);
-        assert!(lines.iter().all(|line| text_width(line, 26.0) <= 500.0), "{lines:?}");
-        assert_eq!(lines.concat(), long);
-    }
 
     #[test]
     fn a_caption_stays_text() {

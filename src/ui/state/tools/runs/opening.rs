@@ -196,7 +196,7 @@ enum Content {
 fn read(text: &str) -> Result<Content, String> {
     match saved_run::read(text) {
         Ok(run) => {
-            Player::new(run.recording.setup.clone()).map_err(|refused| refused.to_string())?;
+            run.recording.check_setup()?;
             Ok(Content::Run(Box::new(run)))
         }
         Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),

@@ -11,46 +11,28 @@
 //! | the other rules | the shortest run that is known is longer, or needs a second change, a second write or another late message |
 
 use std::process::ExitCode;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
 
 use super::super::{Arguments, format_seconds, protected_invariant};
 use super::explore;
-use crate::cli::output::Output;
+use crate::cli::search::table::print_rows;
 use crate::raft::rules::{RULES, RuleInfo};
 
 /// Switches off every rule that guards an invariant, and prints a line about each.
 pub fn print(arguments: &Arguments, stop: &AtomicBool) -> ExitCode {
-    let mut output = Output::new();
-    output.line(format_row(["rule", "steps", "states", "time", "breaks"]));
-    let (mut found, mut all) = (0, 0);
-    for info in RULES.iter().filter(|info| protected_invariant(info).is_some()) {
-        let row = match row(arguments, info, stop) {
-            Ok(row) => row,
-            Err(why) => {
-                eprintln!("{why}");
-                return ExitCode::from(2);
-            }
-        };
-        if stop.load(Ordering::Relaxed) {
-            output.line("stopped before the end");
-            break;
-        }
-        all += 1;
-        found += usize::from(row[1] != "-");
-        output.line(format_row(row.each_ref().map(String::as_str)));
-        output.flush();
-    }
-    output.line(format!("{found} of {all} rules that guard an invariant"));
-    ExitCode::from(u8::from(found < all))
+    let head = format_row(["rule", "steps", "states", "time", "breaks"]);
+    let rules = RULES.iter().filter(|info| protected_invariant(info).is_some());
+    print_rows(head, rules, stop, |info| row(arguments, info, stop))
 }
 
-fn row(arguments: &Arguments, info: &RuleInfo, stop: &AtomicBool) -> Result<[String; 5], String> {
+fn row(arguments: &Arguments, info: &RuleInfo, stop: &AtomicBool) -> Result<(String, bool), String> {
     let explored = explore(arguments.scope(Some(info.rule))?, stop)?;
     let steps = explored.counterexample.as_ref().map_or("-".into(), |found| found.steps.to_string());
     let broken = explored.counterexample.iter().flat_map(|found| &found.violated);
     let broken: Vec<&str> = broken.map(|invariant| invariant.id()).collect();
     let (states, took) = (explored.stats.states.to_string(), format_seconds(explored.stats.elapsed));
-    Ok([info.id.into(), steps, states, took, broken.join(", ")])
+    let row = format_row([info.id, &steps, &states, &took, &broken.join(", ")]);
+    Ok((row, explored.counterexample.is_some()))
 }
 
 fn format_row([rule, steps, states, time, breaks]: [&str; 5]) -> String {
