@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use regex::Regex;
 
 use crate::listing::list_folder;
-use crate::sources::{source_folder_of, source_folders};
+use crate::sources::{find_test_files, source_folder_of, source_folders};
 
 /// The crates that must behave the same everywhere.
 const DETERMINISTIC_CRATES: [&str; 7] = ["raft", "store", "sim", "analysis", "narration", "course", "node"];
@@ -200,6 +200,13 @@ fn import_cycles_are_small() {
 }
 
 #[test]
+fn only_tests_are_left_out_of_the_imports() {
+    let imports = imports_in(&source_folder_of("facts"));
+    assert!(imports.contains_key("facts::faults") && !imports.contains_key("check::faults"));
+    assert_eq!(code_of("a\n#[cfg(test)]\nmod tests {\n    b\n}\nc\n"), "a\nc\n");
+}
+
+#[test]
 fn imports_are_found_in_every_spelling() {
     let code = "use crate::a::{self, b::{C, d as e}};\npub use super::f;\nfn g() { e::h(); crate::i::J::new(); k::l() }";
     let paths = paths_in("m::n", code);
@@ -344,7 +351,7 @@ fn imports_in(source: &Path) -> Imports {
     let mut paths = Vec::new();
     collect(source, &mut paths);
     let files: BTreeMap<String, String> =
-        read_code(source, paths).into_iter().map(|(file, code)| (module_of(&file), code)).collect();
+        read_code(paths).into_iter().map(|(file, code)| (module_of(&file), code)).collect();
     let file_of = |path: &String| {
         let mut outwards = std::iter::successors(Some(path.as_str()), |path| parent(path));
         outwards.find(|module| files.contains_key(*module)).map(String::from)
@@ -438,29 +445,21 @@ fn files_of(module: &str) -> Vec<(PathBuf, String)> {
     let source = source_folder_of(module);
     let mut paths = vec![source.join(format!("{module}.rs"))];
     collect(&source.join(module), &mut paths);
-    read_code(&source, paths)
+    read_code(paths)
 }
 
-/// Returns these files of the folder `source`, without comments and tests.
-fn read_code(source: &Path, paths: Vec<PathBuf>) -> Vec<(PathBuf, String)> {
+/// Returns these files without comments and tests.
+fn read_code(paths: Vec<PathBuf>) -> Vec<(PathBuf, String)> {
     let texts: Vec<(PathBuf, String)> = paths
         .into_iter()
         .filter_map(|path| fs::read_to_string(&path).ok().map(|text| (path, text)))
         .collect();
-    let tests: Vec<String> = texts.iter().flat_map(|(_, text)| test_modules(text)).collect();
-    let is_test = |path: &Path| {
-        let named =
-            |part: &Path| part.file_stem().is_some_and(|stem| tests.iter().any(|test| stem == test.as_str()));
-        path.strip_prefix(source).is_ok_and(|path| path.iter().any(|part| named(Path::new(part))))
-    };
-    texts.into_iter().filter(|(path, _)| !is_test(path)).map(|(path, text)| (path, code_of(&text))).collect()
-}
-
-/// Returns the names of the test-only modules that a file declares.
-fn test_modules(text: &str) -> Vec<String> {
-    let after = text.split("#[cfg(test)]\n").skip(1).filter_map(|rest| rest.lines().next());
-    let named = after.filter_map(|line| line.split("mod ").nth(1)?.strip_suffix(';'));
-    named.map(str::to_owned).collect()
+    let tests = find_test_files(&texts);
+    texts
+        .into_iter()
+        .filter(|(path, _)| !tests.contains(path))
+        .map(|(path, text)| (path, code_of(&text)))
+        .collect()
 }
 
 fn collect(path: &Path, paths: &mut Vec<PathBuf>) {
@@ -472,6 +471,7 @@ fn collect(path: &Path, paths: &mut Vec<PathBuf>) {
 }
 
 fn code_of(text: &str) -> String {
-    let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+    let (before, tests) = text.split_once("#[cfg(test)]\nmod tests {").unwrap_or((text, ""));
+    let code = [before, tests.split_once("\n}\n").map_or("", |(_, after)| after)].concat();
     code.lines().filter(|line| !line.trim_start().starts_with("//")).map(|line| format!("{line}\n")).collect()
 }

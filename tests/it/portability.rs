@@ -1,10 +1,10 @@
 //! Checks the code of all tests for two habits that work on Linux, and fail now and then on macOS.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::listing::{list_folder, list_temporary_folder};
+use crate::sources::{find_test_files, list_test_modules};
 
 /// What no test may contain, and what to use instead.
 const FORBIDDEN: [(&str, &str); 3] = [
@@ -30,36 +30,14 @@ fn read_rust_files(root: &Path) -> Vec<(PathBuf, String)> {
     files
 }
 
-/// Returns each module that a file declares under `cfg(test)`: its position, and its line from the name on, as in `tests;`.
-fn list_test_modules(text: &str) -> Vec<(usize, &str)> {
-    let mut modules = Vec::new();
-    for (position, _) in text.match_indices("#[cfg(test)]").chain(text.match_indices("#[cfg(all(test")) {
-        let item = text[position..].lines().find(|line| !line.trim_start().starts_with("#["));
-        if let Some((_, rest)) = item.and_then(|line| line.split_once("mod ")) {
-            modules.push((position, rest));
-        }
-    }
-    modules
-}
-
 /// Returns a complaint for each forbidden text in a test. Tests are in a folder `tests`, or in a module under `cfg(test)`.
 fn find_forbidden(files: &[(PathBuf, String)]) -> Vec<String> {
-    let mut test_modules = BTreeSet::new();
-    for (path, text) in files {
-        let is_root = path.ends_with("lib.rs") || path.ends_with("main.rs");
-        let folder = if is_root { path.with_file_name("") } else { path.with_extension("") };
-        for (_, rest) in list_test_modules(text) {
-            test_modules.extend(rest.strip_suffix(';').map(|name| folder.join(name)));
-        }
-    }
-
+    let test_files = find_test_files(files);
     let mut complaints = Vec::new();
     for (path, text) in
         files.iter().filter(|(path, _)| !EXEMPT_FILES.map(Path::new).contains(&path.as_path()))
     {
-        let module = path.with_extension("");
-        let is_test = path.iter().any(|part| part == "tests")
-            || module.ancestors().any(|outer| test_modules.contains(outer));
+        let is_test = path.iter().any(|part| part == "tests") || test_files.contains(path);
         let inline = list_test_modules(text).into_iter().filter(|(_, rest)| !rest.ends_with(';'));
         let start =
             if is_test { 0 } else { inline.map(|(position, _)| position).min().unwrap_or(text.len()) };
