@@ -20,6 +20,7 @@ mod remedies;
 mod sitting;
 mod tables;
 mod visitor;
+mod wording;
 
 use std::collections::BTreeSet;
 

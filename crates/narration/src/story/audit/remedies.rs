@@ -4,6 +4,7 @@
 use super::facts::{Facts, Record, log};
 use super::forecasts::{can_write, deadline};
 use super::require;
+use super::wording::says;
 use crate::check::Violation;
 use crate::raft::Time;
 use crate::raft::note::Note;
@@ -135,37 +136,41 @@ pub(super) fn check_answers(facts: &Facts, violations: &[Violation], events: &[E
 /// has something to repair.
 fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Result<(), String> {
     let machines = || facts.cluster.machines.values();
-    let claims = [
-        (" is cut", facts.cluster.network.any_cut()),
-        (" has crashed", machines().any(|machine| machine.host.is_none())),
-        (" is paused", machines().any(|machine| machine.paused)),
-        (
-            " are lost",
-            facts.is_left_to_chance()
-                || facts.cluster.network.own_settings().any(|(_, link)| link.loss.0 > 0),
-        ),
-        (" is switched off", facts.cluster.rules.are_modified()),
-        (" are switched off", facts.cluster.rules.are_modified()),
-        (" won the vote, so it leads", facts.leader().is_some() && !facts.loses_everything()),
+    let network = &facts.cluster.network;
+    let has_loss = facts.is_left_to_chance() || network.own_settings().any(|(_, link)| link.loss.0 > 0);
+    let claims: [(&[&str], bool); 7] = [
+        (&["cause.apart", "cause.link", "cause.link.former"], network.any_cut()),
+        (&["cause.outsider", "cause.asked.cut", "cause.client.cut"], network.any_cut()),
+        (&["cause.down", "cause.asked.down", "cause.leader.down"], machines().any(|it| it.host.is_none())),
+        (&["cause.paused", "cause.asked.paused", "cause.leader.paused"], machines().any(|it| it.paused)),
+        (&["cause.loss", "cause.loss.former"], has_loss),
+        (&["cause.rule", "cause.rules"], facts.cluster.rules.are_modified()),
+        (&["idea.leader"], facts.leader().is_some() && !facts.loses_everything()),
     ];
-    for (words, is_true) in claims {
-        require(is_true || !answer.cause.contains(words), || format!("the cause is over: {answer:?}"))?;
+    for (keys, is_true) in claims {
+        require(is_true || !says(&answer.cause, keys, &[]), || format!("the cause is over: {answer:?}"))?;
     }
-    for id in facts.cluster.machines.keys().filter(|id| answer.cause.contains(&format!("{id}, the leader"))) {
-        let leads = facts.cluster.machines[id].host.as_ref().is_some_and(|host| host.server.is_leader());
-        let has_stopped = [" has crashed", " is paused"].iter().any(|words| answer.cause.contains(words));
-        require(leads || has_stopped, || format!("{id} doesn't lead: {answer:?}"))?;
+    for (id, machine) in &facts.cluster.machines {
+        let names = |text: &str, slot, keys: &[&str]| says(text, keys, &[(slot, &id.to_string())]);
+        let is_called_leader = names(&answer.cause, "s", &["cause.client.cut"])
+            || names(
+                &answer.cause,
+                "leader",
+                &["cause.outsider", "cause.link", "cause.loss", "cause.blocked"],
+            );
+        let leads = machine.host.as_ref().is_some_and(|host| host.server.is_leader());
+        require(leads || !is_called_leader, || format!("{id} doesn't lead: {answer:?}"))?;
+        let is_true = facts.record.deposed.contains(id)
+            || !names(&answer.consequence, "leader", &["follows.deposed", "follows.deposes"]);
+        require(is_true, || format!("{id} never stepped down: {answer:?}"))?;
     }
-    for id in
-        facts.cluster.machines.keys().filter(|id| answer.consequence.contains(&format!("{id} step down")))
-    {
-        require(facts.record.deposed.contains(id), || format!("{id} never stepped down: {answer:?}"))?;
-    }
-    let counts_servers = answer.consequence.contains(&format!(" of the {} servers", facts.voters.len()));
+    let voters = facts.voters.len().to_string();
+    let counts_servers =
+        says(&answer.consequence, &["follows.leader", "follows.nobody"], &[("voters", &voters)]);
     require(facts.learners.is_empty() || !counts_servers, || format!("learners don't count: {answer:?}"))?;
     let mut forgetful =
         facts.cluster.machines.iter().filter(|it| it.1.disk.fault == Some(DiskFault::Forgets));
-    let is_complete = !answer.cause.contains("disk lost changes")
+    let is_complete = !says(&answer.cause, &["cause.forgets"], &[])
         || forgetful.all(|(id, _)| answer.remedy.contains(&Statement::Disk(*id, None)));
     require(is_complete, || format!("a disk still forgets: {answer:?}"))?;
     let mut copy = facts.cluster.clone();
