@@ -4,11 +4,11 @@
 mod random_runs;
 
 use raftarium::check::CheckedCluster;
-use raftarium::script::{Line, parse_line};
 use raftarium::sim::event::{EventDetail, Outcome};
 use raftarium::sim::statement::{ClientId, Setup, Statement};
 use raftarium::world::Dice;
 
+use crate::fixture::parse_statement;
 use crate::long_runs::sized;
 
 const COMMANDS: [&str; 10] = [
@@ -45,8 +45,7 @@ impl Run {
     }
 
     fn execute(&mut self, line: &str) {
-        let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line} is no statement") };
-        for statement in [statement, Statement::Settle(Vec::new())] {
+        for statement in [parse_statement(line), Statement::Settle(Vec::new())] {
             for event in self.checked.act(&statement).unwrap_or_else(|why| panic!("{line}: {why}")) {
                 let answers = event.news.into_iter().filter_map(|news| match news {
                     EventDetail::Closed { client, sequence, outcome, .. } => {

@@ -10,6 +10,8 @@ mod bad_input;
 mod challenges;
 mod concurrent_clients;
 mod embedding;
+#[path = "../common/fixture.rs"]
+mod fixture;
 #[path = "../common/invocation.rs"]
 mod invocation;
 mod layering;

@@ -15,6 +15,7 @@ use raftarium::story::inside::rows::{Outcome, usual_checks};
 use raftarium::story::inside::{CloseUp, questions};
 use raftarium::world::World;
 
+use crate::fixture::step_at_random;
 use crate::long_runs::{is_long_run, sized};
 
 const STEPS: usize = 600;
@@ -29,10 +30,7 @@ fn play(seed: u64, broken: Option<Rule>) -> Option<Player> {
         player.act(Statement::Break(vec![rule])).unwrap();
     }
     for _ in 0..STEPS {
-        match world.statement(&player.checked().cluster) {
-            Some(statement) => drop(player.act(statement)),
-            None => drop(player.step()),
-        }
+        step_at_random(&mut world, &mut player);
     }
     Some(player)
 }

@@ -16,22 +16,8 @@ use raftarium::sim::event::Event;
 use raftarium::sim::statement::{Party, Refused, Setup, Statement};
 use raftarium::world::World;
 
+use crate::fixture::{play_at_random, step_at_random};
 use crate::long_runs::sized;
-
-/// Returns a player after a number of random statements.
-fn random_player(seed: u64, steps: usize) -> Player {
-    let mut world = World::new(seed);
-    let mut player = Player::new(world.setup.clone()).unwrap();
-    for _ in 0..steps {
-        match world.statement(&player.checked().cluster) {
-            Some(statement) => drop(player.act(statement)),
-            None => {
-                player.step();
-            }
-        }
-    }
-    player
-}
 
 /// Dumps the visible state, for comparison.
 fn dump_state(player: &Player) -> String {
@@ -172,7 +158,7 @@ fn check_runs<S: Strategy>(inputs: S, check: impl Fn(S::Value) -> Result<(), Tes
 #[test]
 fn stepping_back_and_forward_restores_the_state() {
     check_runs((any::<u64>(), 1..900usize, 1..400usize), |(seed, steps, back)| {
-        let mut player = random_player(seed, steps);
+        let mut player = play_at_random(seed, steps);
         let mut pictures = Vec::new();
         for _ in 0..back {
             pictures.push(dump_state(&player));
@@ -195,7 +181,7 @@ fn stepping_back_and_forward_restores_the_state() {
 fn the_state_does_not_depend_on_the_seek_path() {
     let moments = proptest::collection::vec(0..100u64, 1..6);
     check_runs((any::<u64>(), 1..2_000usize, moments), |(seed, steps, moments)| {
-        let mut there = random_player(seed, steps);
+        let mut there = play_at_random(seed, steps);
         let end = there.now();
         for percent in moments {
             let at = Time(end.0 * percent / 100);
@@ -213,18 +199,13 @@ fn the_state_does_not_depend_on_the_seek_path() {
 #[test]
 fn statements_at_any_moment_replay_identically() {
     check_runs((any::<u64>(), 1..600usize, 0..300usize, 1..100usize), |(seed, steps, back, more)| {
-        let mut player = random_player(seed, steps);
+        let mut player = play_at_random(seed, steps);
         for _ in 0..back {
             player.back();
         }
         let mut world = World::new(seed + 1);
         for _ in 0..more {
-            match world.statement(&player.checked().cluster) {
-                Some(statement) => drop(player.act(statement)),
-                None => {
-                    player.step();
-                }
-            }
+            step_at_random(&mut world, &mut player);
         }
         assert_replays_identically(player);
         Ok(())
@@ -233,7 +214,7 @@ fn statements_at_any_moment_replay_identically() {
 
 #[test]
 fn a_recording_is_a_script() {
-    check_runs((any::<u64>(), 1..800usize), |(seed, steps)| check_script_replay(random_player(seed, steps)));
+    check_runs((any::<u64>(), 1..800usize), |(seed, steps)| check_script_replay(play_at_random(seed, steps)));
 }
 
 /// Checks that the printed script produces the same events.

@@ -5,13 +5,13 @@
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::{Micros, Time};
-use raftarium::script::{Line, parse_line};
 use raftarium::sim::client::Client;
 use raftarium::sim::event::Outcome;
 use raftarium::sim::statement::{ClientId, Setup};
 use raftarium::sim::watch::WatchEvent;
 use raftarium::store::{Bytes, Command, Record, Response, Value};
 
+use crate::fixture::parse_statement;
 use crate::long_runs::sized;
 
 /// A revision, a key and the key's new value.
@@ -22,8 +22,7 @@ struct Run(CheckedCluster);
 impl Run {
     /// Runs a statement, ignoring a refusal.
     fn act(&mut self, line: &str) {
-        let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line} does nothing") };
-        let _ = self.0.act(&statement);
+        let _ = self.0.act(&parse_statement(line));
     }
 
     fn run_for(&mut self, span: Micros) {

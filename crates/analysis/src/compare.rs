@@ -186,6 +186,7 @@ impl Comparison {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::run_line;
     use crate::raft::rules::Rule;
     use crate::script;
     use crate::script::Line;
@@ -196,8 +197,7 @@ mod tests {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in lines {
             player.run_to(Time(player.now().0 + 500_000));
-            let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
-            player.act(statement).unwrap();
+            run_line(&mut player, line);
         }
         player.run_to(Time(3_000_000));
         (player.recording().clone(), player.now())

@@ -39,6 +39,10 @@ pub mod puzzle;
 
 mod old_names;
 
+#[path = "../../../tests/common/fixture.rs"]
+#[cfg(test)]
+mod fixture;
+
 #[path = "../../../tests/common/long_runs.rs"]
 #[cfg(test)]
 mod long_runs;

@@ -24,6 +24,10 @@ pub mod diagram;
 pub mod story;
 pub mod why;
 
+#[path = "../../../tests/common/fixture.rs"]
+#[cfg(test)]
+mod fixture;
+
 #[path = "../../../tests/common/long_runs.rs"]
 #[cfg(test)]
 mod long_runs;

@@ -101,6 +101,13 @@ fn new_model() -> Model {
     Model::in_new_tab(StartupInput::default())
 }
 
+/// Opens an address in a new tab, and serves the lessons that it asks for.
+fn open_address(fragment: &str) -> Model {
+    let mut model = Model::at_address(fragment);
+    lesson::serve_requested_files(&mut model);
+    model
+}
+
 /// Builds a paused model whose first leader is selected.
 fn with_a_leader() -> (Model, ServerId) {
     let mut model = new_model();

@@ -4,7 +4,7 @@ use regex::Regex;
 use serde_json::Value;
 
 use super::*;
-use crate::script::{Line, parse_line};
+use crate::fixture::{parse_statement, play_lines};
 use crate::sim::statement::Setup;
 
 /// A run in which a client writes, a leader crashes and a server joins.
@@ -22,8 +22,7 @@ fn sample_recording() -> (Recording, Time) {
     ];
     for (act, second) in acts.into_iter().zip(1..) {
         player.run_to(Time(700_000 * second));
-        let Ok(Some(Line::Act(statement))) = parse_line(act) else { panic!("{act}") };
-        let _ = player.act(statement);
+        let _ = player.act(parse_statement(act));
     }
     player.run_to(Time(9_000_000));
     (player.recording().clone(), Time(9_000_000))
@@ -161,14 +160,7 @@ fn the_trace_stays_in_order_when_etcds_script_sorts_it() {
 
 #[test]
 fn a_joint_change_writes_no_empty_record() {
-    let mut player = Player::new(Setup::default()).unwrap();
-    for line in ["set membership=joint", "run 1s", "reconfigure S1 S2 S4", "run 3s"] {
-        match parse_line(line) {
-            Ok(Some(Line::Act(act))) => player.act(act).unwrap(),
-            Ok(Some(Line::Run(span))) => player.run_to(player.now() + span),
-            other => panic!("{other:?}"),
-        }
-    }
+    let player = play_lines(3, ["set membership=joint", "run 1s", "reconfigure S1 S2 S4", "run 3s"]);
     let text = export(player.recording(), player.now(), Form::Tla).unwrap();
     let changes = |line: &str| {
         let record: Value = serde_json::from_str(line).unwrap();
@@ -245,11 +237,7 @@ fn the_traced_commit_index_survives_a_crash() {
 
 /// Has S1 request a vote from S2, then runs `fault` and `arrives`. Returns the last line of the ShiViz log.
 fn last_line_of_vote_request(fault: &str, arrives: &str) -> String {
-    let mut player = Player::new(Setup { servers: 2, ..Setup::default() }).unwrap();
-    for line in ["set timers=off fsync=0ms", "timeout S1", fault, arrives] {
-        let Ok(Some(Line::Act(act))) = parse_line(line) else { panic!("{line}") };
-        player.act(act).unwrap();
-    }
+    let player = play_lines(2, ["set timers=off fsync=0ms", "timeout S1", fault, arrives]);
     let mut clocks = shiviz::Clocks::default();
     player.events().iter().flat_map(|event| clocks.lines(event)).last().unwrap()
 }

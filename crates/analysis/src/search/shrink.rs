@@ -257,8 +257,8 @@ fn pairs_of(parties: impl Iterator<Item = Party> + Clone) -> impl Iterator<Item 
 mod tests {
     use super::*;
     use crate::check::Invariant;
+    use crate::fixture::parse_statement;
     use crate::raft::rules::Rule;
-    use crate::script::parse_line;
 
     /// Shrinks a run of five servers with two leaders in one term.
     fn shrunk(may_remove_servers: bool) -> (FailingRun, Target) {
@@ -268,12 +268,8 @@ mod tests {
         let text = "timeout S5|deliver S5 -> S4|deliver S5 -> S3|deliver S3 -> S5|kill S2|start S2|deliver S4 -> S5|beat S5\
                     |timeout S1|deliver S1 -> S3 RequestVote|deliver S1 -> S4|deliver S4 -> S1|deliver S1 -> S2\
                     |deliver S3 -> S1|timeout S2";
-        let act = |line: &str| match parse_line(line) {
-            Ok(Some(Line::Act(statement))) => SearchStep::Do(statement),
-            other => panic!("{line}: {other:?}"),
-        };
         let target = Target::Broken(Some(Invariant::ElectionSafety));
-        let steps: Vec<SearchStep> = text.split('|').map(act).collect();
+        let steps: Vec<SearchStep> = text.split('|').map(parse_statement).map(SearchStep::Do).collect();
         let broken = FailingRun::from_steps(&setup, &steps, target).unwrap();
         assert_eq!(broken.length, Length { events: 8, messages: 12 });
         (broken.shrunk(target, may_remove_servers), target)

@@ -1,10 +1,10 @@
 //! A hash or set that keeps growing costs work in proportion to its additions, in the stores, the judge and the player.
 
 use crate::check::Verdict;
+use crate::fixture::run_line;
 use crate::long_runs::sized;
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
-use crate::script::{self, Line};
 use crate::sim::statement::Setup;
 use crate::store::work;
 use crate::story::data::{Data, Sight};
@@ -16,8 +16,7 @@ fn grow(command: &str, rounds: usize) {
     for round in 0..rounds {
         for client in [1, 2] {
             let line = format!("c{client}: {}", command.replace('#', &format!("{round}-{client}")));
-            let Ok(Some(Line::Act(statement))) = script::parse_line(&line) else { panic!("{line}") };
-            player.act(statement).unwrap();
+            run_line(&mut player, &line);
         }
         while player.checked().cluster.clients.values().any(|client| client.open.is_some()) {
             player.run_to(player.now() + Micros::millis(5));

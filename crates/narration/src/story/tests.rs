@@ -1,18 +1,15 @@
 //! Tests the three actions in every order, and the card, on simulated clusters.
 
-#[path = "../../../sim/src/facts/tests/fixture.rs"]
-mod fixture;
-
 use std::collections::BTreeSet;
 
-pub(crate) use fixture::cluster;
+pub(crate) use crate::fixture::cluster;
 
 use super::card::Card;
 use super::last_action::LastAction;
 use super::*;
 use crate::check::CheckedCluster;
+use crate::fixture::parse_statement;
 use crate::raft::{Micros, ServerId};
-use crate::script;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::{Setup, Statement};
@@ -84,10 +81,7 @@ impl Visit {
 
     /// Runs a line of the script language.
     fn enter(&mut self, line: &str) {
-        let script::Line::Act(statement) = script::parse_line(line).unwrap().unwrap() else {
-            panic!("{line} is no statement")
-        };
-        self.act(&statement);
+        self.act(&parse_statement(line));
     }
 
     fn card(&self) -> Card {

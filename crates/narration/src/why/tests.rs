@@ -2,35 +2,8 @@
 
 use super::entry::{Copy, Verdict, entry_status};
 use super::*;
+use crate::fixture::{play, play_at_random};
 use crate::recording::Player;
-use crate::script;
-use crate::sim::statement::Setup;
-use raftarium_sim::world::World;
-
-/// Runs these lines on three servers.
-fn play(lines: &str) -> Player {
-    let mut player = Player::new(Setup::default()).unwrap();
-    for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        match script::parse_line(line).unwrap().unwrap() {
-            script::Line::Act(statement) => player.act(statement).unwrap(),
-            script::Line::Run(span) => player.run_to(player.now() + span),
-            other => panic!("{other:?}"),
-        }
-    }
-    player
-}
-
-fn play_at_random(seed: u64, steps: usize) -> Player {
-    let mut world = World::new(seed);
-    let mut player = Player::new(world.setup.clone()).unwrap();
-    for _ in 0..steps {
-        match world.statement(&player.checked().cluster) {
-            Some(statement) => drop(player.act(statement)),
-            None => drop(player.step()),
-        }
-    }
-    player
-}
 
 fn ask(player: &Player, subject: Subject) -> Why {
     why(&player.checked().cluster, player.events(), subject).expect("it is answered")

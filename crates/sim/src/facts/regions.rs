@@ -101,8 +101,8 @@ fn list_delays(cluster: &Cluster, groups: &[Vec<ServerId>]) -> Vec<RegionDelay> 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::run_line;
     use crate::recording::Player;
-    use crate::script::{self, Line};
     use crate::sim::statement::Setup;
 
     /// Returns five servers whose links take 1 ms, except those in `links`, such as `1-3:30ms` or `1>3:30ms`.
@@ -112,8 +112,7 @@ mod tests {
             format!("link S{}", link.replace('-', " - S").replace('>', " -> S").replace(':', " latency="))
         };
         for line in ["set latency=1ms".to_owned()].into_iter().chain(links.split_whitespace().map(to_line)) {
-            let Ok(Some(Line::Act(statement))) = script::parse_line(&line) else { panic!("{line}") };
-            player.act(statement).unwrap();
+            run_line(&mut player, &line);
         }
         player.checked().cluster.clone()
     }

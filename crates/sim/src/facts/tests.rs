@@ -1,8 +1,6 @@
 //! Tests the facts of small scripted runs. `tests/transcripts/` shows the words that the page chooses for them.
 
-mod fixture;
-
-pub(super) use fixture::cluster;
+pub(super) use crate::fixture::cluster;
 
 use super::*;
 use crate::raft::configuration::Configuration;

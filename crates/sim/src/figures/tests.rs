@@ -1,16 +1,10 @@
 use super::*;
+use crate::fixture::run_line;
 use crate::recording::Player;
-use crate::script::{self, Line};
 use crate::sim::statement::Setup;
 
 fn execute(player: &mut Player, lines: &[&str]) {
-    for line in lines {
-        match script::parse_line(line) {
-            Ok(Some(Line::Act(statement))) => player.act(statement).expect(line),
-            Ok(Some(Line::Run(span))) => player.run_to(player.now() + span),
-            other => panic!("{line}: {other:?}"),
-        }
-    }
+    lines.iter().for_each(|line| run_line(player, line));
 }
 
 /// Returns three servers led by S1, with timers off and a latency of 10 ms.

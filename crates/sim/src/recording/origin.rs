@@ -193,21 +193,16 @@ impl fmt::Display for Divergence {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::parse_statement;
     use crate::recording::{Moment, Recording};
-    use crate::script::{Line, parse_line};
-    use crate::sim::statement::{Setup, Statement};
-
-    fn statement(line: &str) -> Statement {
-        let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
-        statement
-    }
+    use crate::sim::statement::Setup;
 
     /// Plays these lines, half a second apart.
     fn play_lines(lines: &[&str]) -> Player {
         let mut player = Player::new(Setup::default()).unwrap();
         for line in lines {
             player.run_to(Time(player.now().0 + 500_000));
-            player.act(statement(line)).unwrap();
+            player.act(parse_statement(line)).unwrap();
         }
         player.run_to(Time(3_000_000));
         player
@@ -233,7 +228,7 @@ mod tests {
             assert_eq!(player.origin(), origin, "at {at}");
         }
         player.go_to(Moment { at: Time(500_000), after: Some(0) });
-        player.act(statement("SET y 1")).unwrap();
+        player.act(parse_statement("SET y 1")).unwrap();
         player.run_to(Time(3_000_000));
         assert_ne!(player.origin(), origin);
         let mut again = Player::open(player.recording().clone()).unwrap();
@@ -269,7 +264,7 @@ mod tests {
         );
         player.seek(Time(0));
         assert_eq!(player.divergence(Time(3_000_000)), Some(departure), "it is known from anywhere");
-        player.act(statement("SET y 1")).unwrap();
+        player.act(parse_statement("SET y 1")).unwrap();
         assert_eq!((player.is_foreign(), player.origin().core_version), (false, CORE));
     }
 
@@ -280,7 +275,7 @@ mod tests {
         let text = "A later version of Raftarium made this run and may have played it differently.";
         assert_eq!(again.describe_divergence(Time(3_000_000)).as_deref(), Some(text));
         let mut act = recording.acts.last().unwrap().clone();
-        act.statement = statement("start S2");
+        act.statement = parse_statement("start S2");
         recording.acts.push(act);
         let text = open_as_other_version(&recording, DigestTrail::default())
             .describe_divergence(Time(3_000_000))

@@ -84,9 +84,8 @@ impl Fate {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::run_line;
     use crate::recording::Player;
-    use crate::script;
-    use crate::script::Line;
     use crate::sim::statement::Setup;
 
     /// A player of three servers led by S1.
@@ -96,11 +95,6 @@ mod tests {
             run_line(&mut player, line);
         }
         player
-    }
-
-    fn run_line(player: &mut Player, line: &str) {
-        let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
-        player.act(statement).unwrap();
     }
 
     fn fate(player: &Player) -> Fate {

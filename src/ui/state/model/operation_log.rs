@@ -166,14 +166,11 @@ fn changes_store(payload: &Payload, response: Option<&Response>) -> bool {
 mod tests {
     use super::*;
     use crate::recording::Player;
-    use crate::script;
-    use crate::script::Line;
     use crate::sim::statement::ClientId;
     use crate::sim::statement::Setup;
 
     fn run_line(player: &mut Player, operations: &mut OperationLog, line: &str) {
-        let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
-        player.act(statement).unwrap();
+        crate::fixture::run_line(player, line);
         operations.sync(player.events());
     }
 

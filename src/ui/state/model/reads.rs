@@ -172,21 +172,10 @@ pub struct Comparison {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::recording::Player;
-    use crate::script;
-    use crate::script::Line;
-    use crate::sim::statement::Setup;
+    use crate::fixture::play_lines;
 
     fn run(lines: &[&str]) -> Cluster {
-        let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).unwrap();
-        for line in lines {
-            match script::parse_line(line) {
-                Ok(Some(Line::Act(statement))) => player.act(statement).unwrap(),
-                Ok(Some(Line::Run(span))) => player.run_to(player.now() + span),
-                other => panic!("{other:?}"),
-            }
-        }
-        player.checked().cluster.clone()
+        play_lines(5, lines.iter().copied()).checked().cluster.clone()
     }
 
     #[test]

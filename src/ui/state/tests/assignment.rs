@@ -10,7 +10,7 @@ fn model_with_locks(locks: &str) -> Model {
     let options = crate::recording::link::Options { locks: Locks::read(locks), ..Default::default() };
     let link =
         Link { recording: model.player.recording().clone(), end: model.latest, options, ..Link::default() };
-    Model::in_new_tab(StartupInput { fragment: link.encode(), ..StartupInput::default() })
+    Model::at_address(&link.encode())
 }
 
 fn notice(model: &Model) -> &str {

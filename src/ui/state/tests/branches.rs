@@ -320,7 +320,7 @@ fn very_long_run_opens_without_blocking() {
     let end = Time(1_000_000_000_000);
     let fragment =
         Link { recording, end, now: crate::recording::Moment::end_of(end), ..Link::default() }.encode();
-    let mut model = Model::in_new_tab(StartupInput { fragment, ..StartupInput::default() });
+    let mut model = Model::at_address(&fragment);
     assert_eq!((model.latest, model.goal), (end, Some(end)));
     let reached = model.player.now();
     assert_eq!((model.now, model.pace()), (reached, Pace::Toward(end)), "one sees how far it is");

@@ -387,8 +387,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
         update(&mut model, NEXT);
         assert_eq!(list_numbers(&model).len(), 10, "{fragment}");
     }
-    let mut model =
-        Model::in_new_tab(StartupInput { fragment: "#case=88.".into(), ..StartupInput::default() });
+    let mut model = Model::at_address("#case=88.");
     for text in ["", "<html>"] {
         practise(&mut model, PracticeMsg::Loaded(Ok(text.into())));
         update(&mut model, NEXT);

@@ -237,8 +237,7 @@ fn only_ones_own_demo_can_be_edited() {
 fn a_demo_from_a_link_is_kept_with_one_press() {
     let mut model = record(&SCRIPT);
     update(&mut model, Msg::Share(ShareMsg::Show));
-    let mut linked =
-        Model::in_new_tab(StartupInput { fragment: model.sharing.fragment, ..StartupInput::default() });
+    let mut linked = Model::at_address(&model.sharing.fragment);
     assert!(editor::can_keep(&linked));
     send(&mut linked, DemoMsg::Keep);
     assert!(linked.errands.contains(&SideEffect::KeepRun) && !editor::can_keep(&linked));
@@ -248,8 +247,7 @@ fn a_demo_from_a_link_is_kept_with_one_press() {
 fn the_first_edit_of_a_demo_from_a_link_says_that_it_is_kept() {
     let mut model = record(&SCRIPT);
     update(&mut model, Msg::Share(ShareMsg::Show));
-    let mut linked =
-        Model::in_new_tab(StartupInput { fragment: model.sharing.fragment, ..StartupInput::default() });
+    let mut linked = Model::at_address(&model.sharing.fragment);
     send(&mut linked, DemoMsg::Delete(1));
     assert!(linked.errands.contains(&SideEffect::KeepRun));
     assert!(linked.notice.take().is_some_and(|notice| notice.text.ends_with("is now among your runs.")));

@@ -20,7 +20,7 @@ use crate::ui::state::time::notes;
 use crate::ui::state::tools::find::palette;
 
 fn open_at(fragment: &str) -> Model {
-    let mut model = Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() });
+    let mut model = Model::at_address(fragment);
     update(&mut model, deliver_bank());
     model
 }
@@ -90,8 +90,7 @@ fn a_lesson_and_a_round_lead_back_to_the_row_that_opened_them() {
 fn a_rule_leads_to_the_story_of_a_run_without_it() {
     let scripts = render_page().scripts;
     for rule in ROWS.iter().filter_map(|row| row.rule) {
-        let mut model =
-            Model::in_new_tab(StartupInput { fragment: "#figure-2".into(), ..StartupInput::default() });
+        let mut model = Model::at_address("#figure-2");
         update(&mut model, Msg::Stage(StageMsg::RunWithout(rule, scripts[rule.id()].clone())));
         let captions: String = notes::in_run(&model.player).map(|(_, text)| text.to_string()).collect();
         let is_stall = crate::raft::rules::RULES[rule as usize].breaks == Some("stuck");

@@ -66,8 +66,7 @@ fn the_idle_write_never_changes_a_users_run() {
         left_open: Some(("Mine".into(), saved_run::write(&touched))),
         ..StartupInput::default()
     });
-    let lesson =
-        Model::in_new_tab(StartupInput { fragment: "#challenge=elect-s3".into(), ..StartupInput::default() });
+    let lesson = Model::at_address("#challenge=elect-s3");
     for mut model in [touched, linked, saved, lesson] {
         model.playback.playing = true;
         watch(&mut model, 30);

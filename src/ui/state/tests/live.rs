@@ -39,7 +39,7 @@ struct LiveFixture {
 }
 
 fn connecting() -> Model {
-    Model::in_new_tab(StartupInput { fragment: "#live".into(), ..StartupInput::default() })
+    Model::at_address("#live")
 }
 
 fn showing(model: &Model) -> Option<DisplayMode> {

@@ -11,6 +11,10 @@ impl Model {
         Model::start(input, Some(PlaceId::default()), None)
     }
 
+    pub(crate) fn at_address(fragment: &str) -> Model {
+        Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
+    }
+
     /// Returns the tab that corresponds to the open tool or lesson. Without either, only the command field is there.
     pub(super) fn rail(&self) -> Rail {
         find_open(self).and_then(|(_, rail)| rail).unwrap_or(Rail::Console)

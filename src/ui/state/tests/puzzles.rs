@@ -5,10 +5,6 @@ use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
 use crate::ui::state::activities::puzzles::find_neighbour;
 use crate::ui::state::model::puzzles::{Disclosure, Mode, PuzzleMsg};
 
-fn open(fragment: &str) -> Model {
-    Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
-}
-
 fn table(model: &Model) -> String {
     model.puzzles.as_ref().unwrap().solution().table.to_link()
 }
@@ -17,13 +13,13 @@ fn table(model: &Model) -> String {
 fn the_specimens_of_links_open_their_tables() {
     for line in include_str!("../../../../tests/specimens/puzzles.txt").lines() {
         let (link, logs) = line.split_once(' ').unwrap();
-        assert_eq!(table(&open(link)), logs, "{link}");
+        assert_eq!(table(&Model::at_address(link)), logs, "{link}");
     }
 }
 
 #[test]
 fn a_mistake_keeps_the_address_and_hides_the_answers() {
-    let mut model = open("#logs");
+    let mut model = Model::at_address("#logs");
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1".into())));
     assert_eq!(model.rewritten_addresses().last(), Some(&"#logs=1,2/1"));
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1 x".into())));
@@ -34,7 +30,8 @@ fn a_mistake_keeps_the_address_and_hides_the_answers() {
 
 #[test]
 fn a_long_search_goes_on_after_the_keystroke() {
-    let (mut model, hard) = (open("#logs=1/1"), "1,2,5,9,12/1,3,7,14/1,4,8,11/1,6,10/1,2,13/1,3,15/16");
+    let (mut model, hard) =
+        (Model::at_address("#logs=1/1"), "1,2,5,9,12/1,3,7,14/1,4,8,11/1,6,10/1,2,13/1,3,15/16");
     let solved = |text| Msg::Puzzle(PuzzleMsg::Solved(Box::new(Solution::of(Table::read(text).unwrap()))));
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type(hard.into())));
     update(&mut model, solved("2/2"));
@@ -45,7 +42,7 @@ fn a_long_search_goes_on_after_the_keystroke() {
 
 #[test]
 fn a_clicker_reaches_every_question_and_then_plays_a_run() {
-    let mut model = open("#logs=1,2,4/1,2/1,2/1/1,3");
+    let mut model = Model::at_address("#logs=1,2,4/1,2/1,2/1/1,3");
     update(&mut model, Msg::Present);
     for question in 0..3 {
         let shown = |model: &Model| model.puzzles.as_ref().map(|it| (it.question, it.progress));
@@ -66,7 +63,7 @@ fn a_clicker_reaches_every_question_and_then_plays_a_run() {
 
 #[test]
 fn going_back_from_a_run_keeps_the_guess() {
-    let mut model = open("#puzzle=20");
+    let mut model = Model::at_address("#puzzle=20");
     update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(Some(Guess::Safe(3)))));
     assert_eq!(model.learning.aside, Some(("misconceptions", "an-entry-on-a-majority-is-committed".into())));
     let before = model.puzzles.as_ref().unwrap().mode.clone();
@@ -82,7 +79,7 @@ fn going_back_from_a_run_keeps_the_guess() {
 
 #[test]
 fn a_lock_on_solutions_hides_the_answer() {
-    let mut model = open("#puzzle=20&locks=solutions");
+    let mut model = Model::at_address("#puzzle=20&locks=solutions");
     update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(None)));
     update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Past)));
     update(&mut model, Msg::Page(Direction::Onward));
@@ -106,7 +103,7 @@ fn the_trap_of_figure_8_comes_early_and_often_and_every_puzzle_comes_once() {
 
 #[test]
 fn only_the_first_answer_to_a_puzzle_counts() {
-    let mut model = open("#puzzle=20");
+    let mut model = Model::at_address("#puzzle=20");
     for guess in [None, Some(Guess::Safe(3)), Some(Guess::Safe(2))] {
         update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(guess)));
     }

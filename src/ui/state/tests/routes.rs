@@ -10,12 +10,6 @@ use crate::ui::state::tools::route::{Route, Target};
 const ENDINGS: [&str; 14] =
     [".", ",", ";", ":", "!", "?", ").", "]", "%3E", "%22", "'", "**", "%E3%80%82", "%E2%80%9D%20"];
 
-fn visit(fragment: &str) -> Model {
-    let mut model = Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() });
-    lesson::serve_requested_files(&mut model);
-    model
-}
-
 #[test]
 fn punctuation_and_escaped_separators_change_no_address() {
     let run = RunLink::default().encode();
@@ -55,7 +49,7 @@ fn punctuation_and_escaped_separators_change_no_address() {
 
 #[test]
 fn homework_at_the_end_of_a_sentence_keeps_its_challenges_and_locks() {
-    let model = visit("#homework=outlive-two%2Cmake-logs-differ&amp;locks=faults%2csolutions.");
+    let model = open_address("#homework=outlive-two%2Cmake-logs-differ&amp;locks=faults%2csolutions.");
     assert_eq!(model.learning.link, Some(Link::challenge("outlive-two")));
     assert_eq!(model.learning.homework, ["outlive-two", "make-logs-differ"]);
     assert_eq!(model.locks, Locks::read("faults,solutions"));
@@ -64,10 +58,14 @@ fn homework_at_the_end_of_a_sentence_keeps_its_challenges_and_locks() {
 #[test]
 fn a_table_keeps_its_own_signs_and_loses_those_of_the_sentence() {
     for (address, table) in [("#logs=1,2/-/?", "1,2/-/?"), ("#logs=1%2C2/1/1%E3%80%82", "1,2/1/1")] {
-        assert_eq!(address::derive(&visit(address)), format!("#logs={table}"));
+        assert_eq!(address::derive(&open_address(address)), format!("#logs={table}"));
     }
     for ending in ENDINGS {
-        assert_eq!(address::derive(&visit(&format!("#logs=1,2/1/1{ending}"))), "#logs=1,2/1/1", "{ending}");
+        assert_eq!(
+            address::derive(&open_address(&format!("#logs=1,2/1/1{ending}"))),
+            "#logs=1,2/1/1",
+            "{ending}"
+        );
     }
 }
 
@@ -87,7 +85,7 @@ fn a_lock_that_is_not_understood_is_reported_and_closes_hints_and_solutions() {
     for (locks, quoted, expected) in
         [("faults,solut", "“solut”", "faults,hints,solutions"), ("", "“”", "hints,solutions")]
     {
-        let mut model = visit(&format!("#challenge=elect-s3&locks={locks}"));
+        let mut model = open_address(&format!("#challenge=elect-s3&locks={locks}"));
         assert!(model.notice.as_ref().unwrap().text.contains(quoted), "{:?}", model.notice);
         assert_eq!(address::derive(&model), format!("#challenge=elect-s3&locks={expected}"));
         update(&mut model, Msg::Learn(LessonMsg::Hint));
@@ -97,5 +95,5 @@ fn a_lock_that_is_not_understood_is_reported_and_closes_hints_and_solutions() {
 
 #[test]
 fn locks_do_not_hide_why_an_address_opened_nothing() {
-    assert!(visit("#scenario=nonesuch&locks=hints").notice.unwrap().text.contains("nonesuch"));
+    assert!(open_address("#scenario=nonesuch&locks=hints").notice.unwrap().text.contains("nonesuch"));
 }

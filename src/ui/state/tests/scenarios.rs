@@ -11,14 +11,10 @@ use crate::ui::state::tools::sharing::ShareMsg;
 /// How long a scenario may play from one caption to the next.
 const MAX_STEP_SECONDS: u32 = 15;
 
-fn open_fragment(fragment: &str) -> Model {
-    Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
-}
-
 #[test]
 fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
     for scenario in SCENARIOS {
-        let mut model = open_fragment(&scenario.fragment());
+        let mut model = Model::at_address(&scenario.fragment());
         assert!(of_notes(&model).1.starts_with("Coming up: "), "{}", scenario.id);
         watch(&mut model, 3);
         assert_eq!(model.now, Time(0), "{}: its summary is being read", scenario.id);
@@ -50,7 +46,7 @@ fn the_back_button_returns_to_the_run_before() {
 
 #[test]
 fn a_changed_scenario_is_the_visitors_own_run() {
-    let mut model = open_fragment("#scenario=crash");
+    let mut model = Model::at_address("#scenario=crash");
     watch(&mut model, 3);
     update(&mut model, Msg::Act(Action::Split));
     assert!(model.unmodified_scenario().is_none() && model.errands.contains(&SideEffect::KeepRun));
@@ -58,9 +54,12 @@ fn a_changed_scenario_is_the_visitors_own_run() {
 
 #[test]
 fn an_unknown_scenario_is_named() {
-    assert_eq!(open_fragment("#scenario=crush").notice.unwrap().text, "There is no scenario called `crush`.");
-    assert_eq!(open_fragment("#scenario=").notice.unwrap().text, "This link names no scenario.");
-    let long = open_fragment(&format!("#scenario={}", "w".repeat(500))).notice.unwrap().text;
+    assert_eq!(
+        Model::at_address("#scenario=crush").notice.unwrap().text,
+        "There is no scenario called `crush`."
+    );
+    assert_eq!(Model::at_address("#scenario=").notice.unwrap().text, "This link names no scenario.");
+    let long = Model::at_address(&format!("#scenario={}", "w".repeat(500))).notice.unwrap().text;
     assert!(long.ends_with("w…`.") && long.len() < 80, "{long}");
 }
 
@@ -80,7 +79,7 @@ fn without_notes_the_clicker_goes_to_turning_points() {
 fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::ui::base::direction::Direction;
     use crate::ui::state::first_screen::guide;
-    let mut model = open_fragment("#scenario=figure-8");
+    let mut model = Model::at_address("#scenario=figure-8");
     model.playback.still = true;
     for _ in 0..5 {
         update(&mut model, Msg::Page(Direction::Onward));
@@ -100,7 +99,7 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
 fn the_previous_turning_point_turns_the_clock_back_to_the_latest_event() {
     use crate::ui::base::direction::Direction;
     let mut model =
-        open_fragment("#script=cluster%203%0Aset%20timers=off%0Arun%2010ms%0Akill%20S1%0Arun%2050ms");
+        Model::at_address("#script=cluster%203%0Aset%20timers=off%0Arun%2010ms%0Akill%20S1%0Arun%2050ms");
     model.playhead().go_to_latest();
     assert_eq!(model.now, Time(60_000));
     update(&mut model, Msg::Page(Direction::Back));

@@ -88,8 +88,8 @@ fn describe_copy(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::run_line;
     use crate::recording::Player;
-    use crate::script;
     use crate::sim::statement::Setup;
 
     #[test]
@@ -104,10 +104,7 @@ mod tests {
             "settle",
         ];
         for line in lines {
-            let Some(script::Line::Act(statement)) = script::parse_line(line).unwrap() else {
-                panic!("{line}")
-            };
-            player.act(statement).unwrap();
+            run_line(&mut player, line);
         }
         let cluster = &player.checked().cluster;
         let standing = entry_status(cluster, ServerId(3), Index(2)).unwrap();

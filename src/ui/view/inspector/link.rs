@@ -110,19 +110,13 @@ fn suggestion_button(line: String, send: &Callback<Msg>) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::run_line;
     use crate::raft::ServerId;
     use crate::recording::Player;
-    use crate::script;
-    use crate::script::Line;
     use crate::sim::statement::Setup;
 
     const S1: Party = Party::Server(ServerId(1));
     const S2: Party = Party::Server(ServerId(2));
-
-    fn run_line(player: &mut Player, line: &str) {
-        let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
-        player.act(statement).unwrap();
-    }
 
     fn value(player: &Player, from: Party, to: Party, name: &str) -> String {
         let fields = fields(&player.checked().cluster, from, to);

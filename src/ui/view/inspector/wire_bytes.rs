@@ -318,9 +318,8 @@ fn printable(bytes: &[u8]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::run_line;
     use crate::recording::Player;
-    use crate::script::Line;
-    use crate::script::parse_line;
     use crate::sim::statement::Setup;
 
     #[test]
@@ -339,8 +338,7 @@ mod tests {
             "c2: WATCH PREFIX h @0",
             "c2: SSET ha m",
         ] {
-            let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
-            player.act(statement).unwrap();
+            run_line(&mut player, line);
         }
         let mut kinds = std::collections::BTreeSet::new();
         for _ in 0..2_000 {

@@ -1,8 +1,8 @@
 //! Tests of the ballots and counts in `Tallies`. Each test plays a short script to reach the moment that it checks.
 
 use super::*;
+use crate::fixture::play_lines;
 use crate::recording::Player;
-use crate::script::{Line, parse_line};
 use crate::sim::statement::Setup;
 
 const ELECTED: &str = "timeout S1\nsettle";
@@ -13,12 +13,7 @@ fn tally(servers: u16, lines: &str) -> (Vec<String>, Vec<String>) {
 }
 
 fn play(servers: u16, lines: &str) -> Player {
-    let mut player = Player::new(Setup { servers, ..Setup::default() }).unwrap();
-    for line in format!("set timers=off fsync=0ms changes=book\n{lines}").lines() {
-        let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
-        player.act(statement).unwrap_or_else(|why| panic!("{line}: {why}"));
-    }
-    player
+    play_lines(servers, format!("set timers=off fsync=0ms changes=book\n{lines}").lines())
 }
 
 fn describe(player: &Player) -> (Vec<String>, Vec<String>) {

@@ -127,7 +127,7 @@ impl Locks {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::script::{Line, parse_line};
+    use crate::fixture::parse_statement;
 
     #[test]
     fn locks_round_trip() {
@@ -141,8 +141,11 @@ mod tests {
     #[test]
     fn a_lock_forbids_only_its_own_statements() {
         let check = |locks: &str, line: &str, expected: Option<Lock>| {
-            let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
-            assert_eq!(Locks::read(locks).lock_forbidding(&statement), expected, "{locks}: {line}");
+            assert_eq!(
+                Locks::read(locks).lock_forbidding(&parse_statement(line)),
+                expected,
+                "{locks}: {line}"
+            );
         };
         check("settings", "set latency=5..5ms", Some(Lock::Settings));
         check("settings", "break persist-vote", Some(Lock::Settings));

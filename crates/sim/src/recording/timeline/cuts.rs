@@ -80,14 +80,13 @@ pub use record_statement as take;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::script::{self, Line};
+    use crate::fixture::parse_statement;
 
     /// Checks the periods that result from these statements, a millisecond apart.
     fn check(lines: &[&str], expected: &[(u64, Option<u64>, &str)]) {
         let mut cuts = Vec::new();
         for (ms, line) in lines.iter().enumerate() {
-            let Ok(Some(Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
-            record_statement(&mut cuts, &statement, Time(ms as u64));
+            record_statement(&mut cuts, &parse_statement(line), Time(ms as u64));
         }
         let found: Vec<_> = cuts.iter().map(|cut| (cut.from.0, cut.to.map(|to| to.0), cut.text())).collect();
         let expected: Vec<_> =

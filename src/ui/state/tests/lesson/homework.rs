@@ -9,12 +9,6 @@ use crate::ui::state::tools::sharing::ShareMsg;
 
 const LINK: &str = "#homework=everybody-wins,vote-for-both";
 
-fn open_address(fragment: &str) -> Model {
-    let mut model = Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() });
-    serve_requested_files(&mut model);
-    model
-}
-
 fn press_next(model: &mut Model) -> Option<usize> {
     let msg = stops::lesson::of(&model.learning, false, false).next.msg?;
     update(model, msg);

@@ -77,7 +77,7 @@ fn back_returns_to_a_shared_run_with_the_visitors_changes() {
     enter_line(&mut sender, "kill S1");
     update(&mut sender, Msg::Share(ShareMsg::Show));
     let link = sender.sharing.fragment;
-    let mut model = Model::in_new_tab(StartupInput { fragment: link.clone(), ..StartupInput::default() });
+    let mut model = Model::at_address(&link);
     enter_line(&mut model, "kill S2");
     for address in ["#challenge=elect-s3", "#scenario=crash", "#challenge=elect-s3"] {
         go_to_address(&mut model, address);

@@ -82,8 +82,7 @@ fn one_key_presents_a_whole_step() {
 #[test]
 fn a_link_opens_its_step_and_an_empty_one_leaves() {
     let fragment = "#lesson=02-leader-election&step=why-a-majority".to_string();
-    let mut model = Model::in_new_tab(StartupInput { fragment, ..StartupInput::default() });
-    serve_requested_files(&mut model);
+    let mut model = open_address(&fragment);
     assert_eq!(model.learning.at.step, 2);
     assert_eq!((model.rail(), model.panel()), (Rail::Learn, Panel::Learn));
     update(&mut model, Msg::Linked("#lesson=02-leader-election&step=question-1".into()));
@@ -95,12 +94,11 @@ fn a_link_opens_its_step_and_an_empty_one_leaves() {
 #[test]
 fn locks_stay_in_force_in_the_list() {
     let fragment = "#challenge=elect-s3&locks=solutions".to_string();
-    let mut model = Model::in_new_tab(StartupInput { fragment, ..StartupInput::default() });
-    serve_requested_files(&mut model);
+    let mut model = open_address(&fragment);
     update(&mut model, Msg::Learn(LessonMsg::Leave));
     let list = "#lessons&locks=solutions".to_string();
     assert!(model.has_pushed(&list));
-    let again = Model::in_new_tab(StartupInput { fragment: list, ..StartupInput::default() });
+    let again = Model::at_address(&list);
     assert_eq!((again.locks, again.rail()), (model.locks, Rail::Learn));
 }
 

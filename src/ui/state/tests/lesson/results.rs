@@ -69,8 +69,7 @@ fn a_shared_link_checks_its_code() {
     let fragment = model.errands.iter().find_map(|effect| {
         if let SideEffect::CopyAddress { fragment, .. } = effect { Some(fragment.clone()) } else { None }
     });
-    let mut friend =
-        Model::in_new_tab(StartupInput { fragment: fragment.unwrap(), ..StartupInput::default() });
+    let mut friend = Model::at_address(&fragment.unwrap());
     assert_eq!(table(&mut friend), [(String::new(), true)]);
     learn(&mut friend, LessonMsg::Leave);
     assert!(friend.learning.results.is_none());

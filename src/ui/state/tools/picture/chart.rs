@@ -328,22 +328,7 @@ fn round_to_tenth(x: f64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::recording::Player;
-    use crate::script;
-    use crate::script::Line;
-    use crate::sim::statement::Setup;
-
-    fn player_after(lines: &[&str]) -> Player {
-        let mut player = Player::new(Setup::default()).unwrap();
-        for line in lines {
-            match script::parse_line(line) {
-                Ok(Some(Line::Act(statement))) => player.act(statement).expect(line),
-                Ok(Some(Line::Run(span))) => player.run_to(player.now() + span),
-                other => panic!("{line}: {other:?}"),
-            }
-        }
-        player
-    }
+    use crate::fixture::play_lines;
 
     fn charts_after(lines: &[&str]) -> Vec<Chart> {
         all(player_after(lines).figures())
@@ -401,7 +386,7 @@ mod tests {
         let values = [1, 3, 5, 9].map(|end| charts_after(&lines[..end])[4].value.clone());
         assert_eq!(values, ["not ready yet", "no outage", "down since 1.000 s", "down for 400 ms"]);
         assert_eq!(
-            describe_outages(player_after(&lines).figures().outages()),
+            describe_outages(play_lines(3, lines).figures().outages()),
             "The cluster was ready for writes at 0.020 s. In 2 outages, writes couldn't be saved for 400 ms in all. The longest took 300 ms."
         );
     }
@@ -419,7 +404,7 @@ mod tests {
     fn a_commands_cost_counts_from_the_previous_commit() {
         let lines =
             ["set timers=off", "timeout S1", "run 200ms", "c1: SET x 1", "run 1s", "c1: SET x 2", "run 1s"];
-        let stretches = merge_buckets_without_commits(player_after(&lines).figures());
+        let stretches = merge_buckets_without_commits(play_lines(3, lines).figures());
         assert_eq!(stretches.iter().map(|(.., sum)| sum.commands).sum::<u32>(), 2);
         let idle =
             |(_, _, sum): &&(f64, f64, Bucket)| sum.time.iter().map(|time| time.0).sum::<u64>() > 500_000;

@@ -69,18 +69,11 @@ impl Annotator<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::recording::Player;
-    use crate::script::Line;
-    use crate::script::parse_line;
-    use crate::sim::statement::Setup;
+    use crate::fixture::play_lines;
 
     #[test]
     fn entry_that_adds_a_server_is_shown_as_a_join() {
-        let mut player = Player::new(Setup::default()).unwrap();
-        for line in ["set timers=off fsync=0ms", "timeout S1", "settle", "add S4"] {
-            let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
-            player.act(statement).unwrap();
-        }
+        let player = play_lines(3, ["set timers=off fsync=0ms", "timeout S1", "settle", "add S4"]);
         let sent: Vec<_> = player.events().iter().flat_map(|event| event.sent()).collect();
         let parts = sent.iter().rev().find_map(|packet| fixed_parts(packet)).unwrap();
         let bytes: Vec<u8> = parts.into_iter().flat_map(|part| part.bytes).collect();

@@ -1,7 +1,7 @@
 //! Checks the words under the logs by their positions.
 
 use super::*;
-use crate::fixture::cluster;
+use crate::fixture::{cluster, step_at_random};
 use crate::long_runs::sized;
 use crate::recording::Player;
 use crate::story::log::{LogTable, Room};
@@ -47,10 +47,7 @@ fn the_label_is_at_its_entry_and_the_remark_beside_it() {
         let mut world = World::new(seed);
         let Ok(mut player) = Player::new(world.setup.clone()) else { continue };
         for step in 0..400_usize {
-            match world.statement(&player.checked().cluster) {
-                Some(statement) => drop(player.act(statement)),
-                None => drop(player.step()),
-            }
+            step_at_random(&mut world, &mut player);
             if step % 4 != 0 {
                 continue;
             }

@@ -5,15 +5,14 @@ use std::process::Command;
 
 use super::*;
 use crate::facts::{has_left, seated_servers};
+use crate::fixture::{play_lines, step_at_random};
 use crate::long_runs::sized;
 use crate::raft::message::Field;
 use crate::raft::note::Note;
 use crate::raft::server::Role;
 use crate::recording::Player;
-use crate::script;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventDetail;
-use crate::sim::statement::Setup;
 use crate::story::audit::watch_sitting;
 use crate::story::sides::sides;
 use crate::story::voters::voter_groups;
@@ -39,10 +38,7 @@ fn visit_moments(mut check: impl FnMut(&Player, &str)) {
         world.setup.servers = 3 + (seed % 7) as u16;
         let Ok(mut player) = Player::new(world.setup.clone()) else { continue };
         for step in 0..150 {
-            match world.statement(&player.checked().cluster) {
-                Some(statement) => drop(player.act(statement)),
-                None => drop(player.step()),
-            }
+            step_at_random(&mut world, &mut player);
             let cluster = &player.checked().cluster;
             if cluster.machines.len() <= 9
                 && (step % 10 == 0 || step % 3 == 0 && !candidates(cluster).is_empty())
@@ -172,12 +168,7 @@ fn split_with_two_leaders(old: u16, new: u16) -> Player {
 }
 
 fn play(servers: u16, lines: &str) -> Player {
-    let mut player = Player::new(Setup { servers, ..Setup::default() }).unwrap();
-    for line in lines.split("; ") {
-        let Ok(Some(script::Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
-        player.act(statement).unwrap();
-    }
-    player
+    play_lines(servers, lines.split("; "))
 }
 
 #[test]
