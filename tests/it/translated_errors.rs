@@ -25,6 +25,7 @@ const ERRORS: &[(&str, &str)] = &[
     ("SSET s", "needs member"),
     ("SET x two words", "set_ends"),
     ("GET x y", "ends_with"),
+    ("UNWATCH x", "ends_here"),
     ("HSET h f", "no_colon"),
     ("CAS x", "needs expected_value"),
     ("CAS x 1", "needs new_value"),

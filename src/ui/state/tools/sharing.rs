@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::lesson::course::Files;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size};
-use crate::recording::{Digest, Moment, Origin, Player};
+use crate::recording::{Digest, Moment, Origin};
 use crate::sim::event::EventId;
 use crate::ui::state::activities::decide;
 use crate::ui::state::activities::lesson::preview;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::examples::EXAMPLES;
-use crate::recording::{Player, ReadError};
+use crate::recording::ReadError;
 use crate::script::line_error::LineError;
 use crate::script::{self, Script};
 use crate::ui::state::activities::lesson::{progress_file, subject};
