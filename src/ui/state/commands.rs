@@ -4,7 +4,7 @@
 
 pub(crate) mod expiry;
 mod newcomers;
-mod order;
+pub(crate) mod order;
 pub(crate) mod queue;
 pub(crate) mod statements;
 pub(crate) mod waiting;

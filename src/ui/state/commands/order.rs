@@ -15,7 +15,7 @@ use crate::ui::state::commands::Manner;
 use crate::ui::state::model::stage::Stage;
 
 /// Returns the clients that send the user's requests, and no automatic load.
-pub(super) fn own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
+pub(crate) fn own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
     cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id))
 }
 

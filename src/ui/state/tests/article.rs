@@ -1,5 +1,6 @@
 //! A script in the address, and the requests of an article that embeds the page.
 
+use super::assignment::notice;
 use super::*;
 use crate::ui::state::model::article::ArticleMsg;
 
@@ -9,10 +10,6 @@ fn embedded(fragment: &str) -> Model {
 
 fn script(text: &str) -> Model {
     embedded(&format!("#script={}", text.replace('%', "%25").replace('\n', "%0A").replace(' ', "%20")))
-}
-
-fn notice(model: &Model) -> &str {
-    model.notice.as_ref().map_or("", |notice| &notice.text)
 }
 
 /// Runs lines for the article, and returns the reply.

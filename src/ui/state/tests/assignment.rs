@@ -13,7 +13,7 @@ fn model_with_locks(locks: &str) -> Model {
     Model::at_address(&link.encode())
 }
 
-fn notice(model: &Model) -> &str {
+pub(super) fn notice(model: &Model) -> &str {
     model.notice.as_ref().map_or("", |notice| &notice.text)
 }
 

@@ -12,7 +12,7 @@ use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::tools::console::editing::Edit;
 use crate::ui::state::tools::runs::RunsMsg;
 
-fn key(key: &str, on: Focus) -> KeyPress {
+pub(super) fn key(key: &str, on: Focus) -> KeyPress {
     KeyPress { key: key.into(), shift: false, command: false, on, letters: true }
 }
 

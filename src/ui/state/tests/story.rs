@@ -1,5 +1,6 @@
 //! Tests *Next* and *Back* in every kind of story, with a clicker's keys, a playlist and a reload.
 
+use super::clicker::key;
 use super::*;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
@@ -137,10 +138,6 @@ fn the_clicker_goes_through_the_playlist_in_both_directions() {
     update(&mut model, Msg::Runs(RunsMsg::Name("C".into())));
     update(&mut model, Msg::Runs(RunsMsg::Forget("B".into())));
     assert!(model.lecture.items == [Item::of_run("C")] && model.screen.present);
-}
-
-fn key(key: &str, on: Focus) -> KeyPress {
-    KeyPress { key: key.into(), shift: false, command: false, on, letters: true }
 }
 
 #[test]

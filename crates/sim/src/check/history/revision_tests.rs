@@ -1,3 +1,4 @@
+use super::tests::command;
 use super::*;
 use crate::check::changes::Changes;
 use crate::store::{Code, Error, Told, Value};
@@ -18,11 +19,6 @@ fn apply(history: &mut History, commands: &[&str], oldest: u64) {
             assert_eq!(record_step(history, Step::Changed(change.into())), None);
         }
     }
-}
-
-fn command(line: &str) -> Command {
-    let words: Vec<Bytes> = line.split(' ').map(Bytes::from).collect();
-    Command::parse(&words).unwrap()
 }
 
 fn record_step(history: &mut History, step: Step) -> Option<String> {

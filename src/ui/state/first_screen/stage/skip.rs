@@ -2,9 +2,10 @@
 
 use crate::facts::{self, Reply};
 use crate::raft::Time;
-use crate::sim::client::{Call, Client};
+use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::ui::state::commands;
+use crate::ui::state::commands::order::own_clients;
 use crate::ui::state::first_screen::stage::{answers, is_free_play};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::last_statement::MAX_STATEMENT_EVENTS;
@@ -52,21 +53,16 @@ pub(super) fn to_answers(model: &mut Model) {
     report_missing_answer(model, start, is_overdue);
 }
 
-/// Returns the clients that send the visitor's requests, and no automatic load.
-fn list_own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
-    cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id))
-}
-
 fn is_waiting(model: &Model) -> bool {
     let cluster = &model.player.checked().cluster;
     !model.stage.queue.is_empty()
-        || list_own_clients(cluster).any(|client| client.open.is_some())
+        || own_clients(cluster).any(|client| client.open.is_some())
         || facts::recent_changes(cluster).any(|change| change.state.is_open())
 }
 
 /// Returns when a request or a change last got its answer; zero if none has.
 fn find_latest_answer(cluster: &Cluster) -> Time {
-    let calls = list_own_clients(cluster).filter_map(|client| client.closed.last());
+    let calls = own_clients(cluster).filter_map(|client| client.closed.last());
     let answers = calls.filter(|call| !has_timed_out(call)).filter_map(|call| Some(call.end.as_ref()?.at));
     let changes = facts::recent_changes(cluster).filter(|change| !change.state.is_open());
     answers.chain(changes.map(|change| change.updated_at)).max().unwrap_or(Time(0))
@@ -81,8 +77,8 @@ fn report_missing_answer(model: &mut Model, start: Time, is_overdue: bool) {
     let cluster = &model.frame.cluster;
     let is_unanswered =
         |call: &&Call| call.end.as_ref().map_or(is_overdue, |end| end.at > start && has_timed_out(call));
-    let unanswered = list_own_clients(cluster)
-        .find_map(|client| Some((client.id, client.latest().filter(is_unanswered)?)));
+    let unanswered =
+        own_clients(cluster).find_map(|client| Some((client.id, client.latest().filter(is_unanswered)?)));
     let cause = match (unanswered, model.stage.queue.first()) {
         (Some((client, call)), _) => {
             answers::describe_obstacle(cluster, client, call).map(|it| it.to_string())
