@@ -331,7 +331,7 @@ mod tests {
     use crate::fixture::play_lines;
 
     fn charts_after(lines: &[&str]) -> Vec<Chart> {
-        all(player_after(lines).figures())
+        all(play_lines(3, lines.iter().copied()).figures())
     }
 
     fn path_of_class(chart: &Chart, class: &str) -> String {
