@@ -37,8 +37,8 @@ impl Deciding {
             | Topic::LeaderTerm
             | Topic::TimerLeader
             | Topic::DiskTerm => Deciding { terms: true, ..none },
-            Topic::FreeVote | Topic::DiskVote => Deciding { terms: true, state: true, ..none },
-            Topic::TimerVote => Deciding { terms: true, state: true, ..last_entries(&[]) },
+            Topic::FreeVote => Deciding { terms: true, state: true, ..none },
+            Topic::TimerVote | Topic::DiskVote => Deciding { terms: true, state: true, ..last_entries(&[]) },
             Topic::LastTerm => last_entries(&["lastLogTerm"]),
             Topic::LogLength => last_entries(&["lastLogIndex"]),
             Topic::RepeatedVote | Topic::VoteMajority => Deciding { state: true, ..none },
@@ -58,9 +58,8 @@ impl Deciding {
             Topic::OwnTerm => Deciding { terms: true, own: vec![find_majority_index(decision)], ..none },
             Topic::CheckedPrefix => Deciding { own: vec![entry], sent: vec![end], ..none },
             Topic::ReplyRefused => Deciding { fields: &["success"], ..none },
-            Topic::CopyMajority | Topic::ReplyRepeated | Topic::ReplyReach | Topic::ReplyLate => {
-                Deciding { state: true, ..none }
-            }
+            Topic::ReplyReach => Deciding { state: true, own: vec![entry], ..none },
+            Topic::CopyMajority | Topic::ReplyRepeated | Topic::ReplyLate => Deciding { state: true, ..none },
         }
     }
 
@@ -82,8 +81,9 @@ fn list_compared_entries(
     Replayed { case, decision, .. }: &Replayed,
 ) -> [Vec<(Option<Index>, Option<Term>)>; 2] {
     let Deciding { own, sent, .. } = Deciding::of(case.topic, case.entry, decision);
+    let has_term = !matches!(case.topic, Topic::LogLength | Topic::ReplyReach);
     let compare = |index: Index, term: Option<Term>| {
-        ((case.topic != Topic::LastTerm).then_some(index), term.filter(|_| case.topic != Topic::LogLength))
+        ((case.topic != Topic::LastTerm).then_some(index), term.filter(|_| has_term))
     };
     [
         own.into_iter().map(|index| compare(index, decision.before.term_at(index))).collect(),
@@ -124,7 +124,17 @@ fn find_majority_index(Decision { after, .. }: &Decision) -> Index {
 mod tests {
     use super::*;
     use crate::raft::observation::Check;
-    use crate::ui::state::tests::decide::show_each_kind_of_case;
+    use crate::ui::state::tests::decide::{show_case, show_each_kind_of_case};
+
+    #[test]
+    fn twins_that_differ_only_in_their_entries_keep_a_mark() {
+        for number in [101, 657, 687] {
+            let twin = show_case(number + 1);
+            let mut deciding = Deciding::of(twin.case.topic, twin.case.entry, &twin.decision);
+            deciding.unmark_equal_entries(&twin, &show_case(number));
+            assert!(!deciding.own.is_empty() || !deciding.sent.is_empty(), "case {number}");
+        }
+    }
 
     #[test]
     fn the_marked_entry_is_the_one_that_the_core_checked() {
