@@ -4,6 +4,7 @@
 
 use super::course::Files;
 use crate::recording::link::packed::{Format, PackError};
+use crate::words::language::phrase;
 
 #[doc(hidden)] // internal
 pub const MARK: &str = "#own-lesson=";
@@ -24,9 +25,9 @@ pub fn decode(text: &str) -> Option<Result<Files, &'static str>> {
 
 fn describe(error: PackError) -> &'static str {
     match error {
-        PackError::Damaged => "The lesson in this link is cut short or altered. Ask for it as a file.",
-        PackError::Newer => "The lesson in this link is from a newer version of Raftarium.",
-        PackError::TooLarge => "This lesson is larger than the 256 KiB that a link may hold.",
+        PackError::Damaged => phrase!("link.lesson.damaged").text(),
+        PackError::Newer => phrase!("link.lesson.newer").text(),
+        PackError::TooLarge => phrase!("link.lesson.too_large").text(),
     }
 }
 

@@ -28,6 +28,7 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use super::{Moment, Origin, ReadError, Recording};
 use crate::raft::Time;
 use crate::store::octets::{Reader, Writer};
+use crate::words::language::phrase;
 
 pub use opening::{Options, View};
 pub use pasted::{has_link, is_link};
@@ -190,16 +191,14 @@ fn read(text: &str) -> Result<(Link, Origin), LinkError> {
 impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            LinkError::Foreign => f.write_str("This is not a link to a run."),
-            LinkError::CutShort => f.write_str("This link is cut short: its end is missing."),
-            LinkError::Altered => f.write_str("This link was altered on its way."),
-            LinkError::Newer(version) => {
-                write!(
-                    f,
-                    "This link is from a newer version: it has format {version}, and {VERSION} is known here."
-                )
-            }
-            LinkError::TooLarge => f.write_str("The run in this link is too large."),
+            LinkError::Foreign => f.write_str(phrase!("link.run.foreign").text()),
+            LinkError::CutShort => f.write_str(phrase!("link.run.cut_short").text()),
+            LinkError::Altered => f.write_str(phrase!("link.run.altered").text()),
+            LinkError::Newer(version) => f.write_str(
+                &phrase!("link.run.newer", found = version.to_string(), known = VERSION.to_string())
+                    .to_string(),
+            ),
+            LinkError::TooLarge => f.write_str(phrase!("link.run.too_large").text()),
             LinkError::Unread(ReadError::NoScript(why)) => write!(f, "This link holds no recording: {why}."),
             LinkError::Unread(ReadError::OnlyScript(line)) => {
                 write!(f, "This link holds no recording: line {line} is not allowed in one.")

@@ -151,7 +151,7 @@ fn an_embed_of_another_origin_notices_a_pinch() {
         page.navigate(&format!("{}fonts.css", page.address().await)).await;
         // WebDriver finds no frame in a shadow tree, so the element puts its frame into a plain box.
         let unhide = "Element.prototype.attachShadow = function () {
-            const value = document.documentElement.insertBefore(document.createElement('div'), document.body);
+            const value = document.body.insertBefore(document.createElement('div'), this.parentNode);
             return Object.defineProperty(this, 'shadowRoot', { value }).shadowRoot;
         }";
         page.eval::<()>(unhide, vec![]).await;
