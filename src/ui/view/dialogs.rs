@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
-use web_sys::HtmlDialogElement;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
+use crate::ui::browser::document;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
@@ -24,6 +26,9 @@ use crate::words::language::{phrase, translate};
 
 #[doc(hidden)]
 pub use crate::ui::legacy::wrappers::{Dialogs, DialogsProps as Props};
+
+/// The id of the control by which the visitor left a dialog. It gets the focus when the dialog opens again.
+pub(super) const RETURN_FOCUS_ID: &str = "return-focus";
 
 /// Draws the open dialog, if there is one.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
@@ -73,6 +78,10 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
             // All dialogs share this element, which keeps its scroll position.
             if open.is_some() {
                 dialog.set_scroll_top(0);
+                if let Some(control) = document().get_element_by_id(RETURN_FOCUS_ID) {
+                    // Focusing a button can't fail.
+                    _ = control.unchecked_into::<HtmlElement>().focus();
+                }
             }
         }
     });
