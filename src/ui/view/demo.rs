@@ -10,7 +10,7 @@ use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::demo::{DemoMsg, Draft};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::stops::{Stop, Stops};
+use crate::ui::state::model::stops::{Control, Stop, Stops};
 use crate::ui::state::time::notes;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
@@ -142,21 +142,20 @@ pub(crate) fn edit_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! { if editor::can_open(model) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), wrap(DemoMsg::Open), send) } } }
 }
 
-/// Draws the button that keeps a "what if" in the demo, or that saves a demo from a link.
+/// Draws the button that saves a demo from a link, unless the demo is saved already.
 pub(crate) fn keep_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! {
-        if let Some(control) = editor::offer_to_keep_what_if(model) {
-            <div class="keep-what-if">{ draw_control("btn", &control, send) }</div>
-        } else if editor::can_keep(model) {
-            { button("btn keep-demo", phrase!("demo.keep").text(), wrap(DemoMsg::Keep), send) }
-        }
-    }
+    html! { if editor::can_keep(model) { { button("btn keep-demo", phrase!("demo.keep").text(), wrap(DemoMsg::Keep), send) } } }
 }
 
-/// Draws *Next* in a demo's "what if", where there is no guide to draw it.
+/// Draws the two ways on from a demo's "what if": keeping it, and *Next*.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! { if editor::is_in_what_if(model) { { button("btn primary spare", phrase!("dock.next").text(), Msg::Page(Direction::Onward), send) } } }
+pub(crate) fn what_if_buttons(keep: &Control<Msg>, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="what-if-buttons spare">
+            { draw_control("btn", keep, send) }
+            { button("btn primary", phrase!("dock.next").text(), Msg::Page(Direction::Onward), send) }
+        </div>
+    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::activities::live::banner::Banner;
+use crate::ui::state::first_screen::demo_editor;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::event_list::EventListMsg;
 use crate::ui::state::model::keys::tooltip;
@@ -25,7 +26,9 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let playback = &model.playback;
     let has_run = layout.picture != Picture::Puzzle;
     let is_own_run = model.learning.link.is_none() && !model.is_prepared() && model.live.is_none();
+    let keep = demo_editor::offer_to_keep_what_if(model);
     let offers_caption = !playback.playing
+        && keep.is_none()
         && is_own_run
         && has_run
         && layout.host == Host::Page
@@ -42,7 +45,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 if has_run && shows_whole_run { { overview::view(model, send) } }
                 if offers_caption { { caption_button(send) }{ demo::edit_button(model, send) } }
                 <Dock {layout} send={send.clone()} />
-                if model.branches.all.len() > 1 { { demo::next_button(model, send) } }
+                if let Some(keep) = &keep { { demo::what_if_buttons(keep, send) } }
                 if layout.host == Host::Embedded { { embed::full_page_link() } }
             </div>
         </section>

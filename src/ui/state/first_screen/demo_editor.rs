@@ -62,15 +62,12 @@ pub(crate) fn can_keep(model: &Model) -> bool {
         && notes::are_told(model)
 }
 
-/// Returns whether the screen shows a "what if" in a demo of the visitor's own.
-pub(crate) fn is_in_what_if(model: &Model) -> bool {
-    demo::is_own(model) && notes::find_what_if(model).is_some() && model.comparison_shown().is_none()
-}
-
-/// Returns the control that asks for the caption with which a "what if" joins its demo.
+/// Returns the control that asks for the caption with which a "what if" joins the visitor's demo; `None` unless the
+/// screen shows such a "what if".
 pub(crate) fn offer_to_keep_what_if(model: &Model) -> Option<Control<Msg>> {
-    is_in_what_if(model)
-        .then(|| Control::new(phrase!("demo.keep_what_if").text(), Msg::List(EventListMsg::Write)))
+    notes::find_what_if(model)?;
+    let keep = Control::new(phrase!("demo.keep_what_if").text(), Msg::List(EventListMsg::Write));
+    (demo::is_own(model) && model.comparison_shown().is_none()).then_some(keep)
 }
 
 /// Returns the position of each stop that plays a marked line, from 0.
