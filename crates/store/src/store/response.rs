@@ -112,22 +112,18 @@ impl Error {
     }
 
     pub(super) fn wrong_type(key: &[u8], holds: Kind, command: &str, needs: Kind) -> Error {
-        let sentence = format!("{} holds a {holds}{}{needs}", text::name(key), Error::need_of(command));
+        let sentence = format!("{} holds a {holds}, {command} needs a {needs}", text::name(key));
         Error { code: Code::WrongType, sentence }
     }
 
-    /// Returns the part of a `WRONGTYPE` error that names the command.
-    fn need_of(command: &str) -> String {
-        format!(", {command} needs a ")
-    }
-
-    /// Puts the name that a client sent, such as `SADD`, in the place of the store's.
+    /// Puts the name that a client sent, such as `SADD`, in the place of the store's in the sentence above.
     #[doc(hidden)] // internal
     pub fn rename_command(&mut self, command: &str, sent: &str) {
+        let [old, new] = [command, sent].map(|name| format!(", {name} needs a "));
         if self.code == Code::WrongType
-            && let Some((before, after)) = self.sentence.rsplit_once(&Error::need_of(command))
+            && let Some((before, after)) = self.sentence.rsplit_once(&old)
         {
-            self.sentence = [before, &Error::need_of(sent), after].concat();
+            self.sentence = [before, new.as_str(), after].concat();
         }
     }
 
