@@ -18,18 +18,23 @@ type Correction = (String, String);
 
 /// Explains a line that doesn't parse. A correction is offered only if it parses itself.
 pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
+    offer_correction(cluster, line, error, &describe(line, error))
+}
+
+/// Finds what was meant. `reason` is given unless the correction has one of its own.
+fn offer_correction(cluster: &Cluster, line: &str, error: &LineError, reason: &str) -> Mistake {
     let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
     let is_setting = rest.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name.trim()).is_some());
     let corrections = match first.to_lowercase().as_str() {
         _ if matches!(error.cause, Cause::MissingOption { .. }) => [None, None, None],
         // A wrong value of a setting is no write.
         "set" if is_setting && first != "SET" => [None, None, None],
-        "set" => [misspelt(line, error), assignment(rest), unquoted(rest)],
-        "hset" => [misspelt(line, error), hash_with_equals(rest), None],
+        "set" => [misspelt(line, error, reason), assignment(rest), unquoted(rest)],
+        "hset" => [misspelt(line, error, reason), hash_with_equals(rest), None],
         _ if rest.trim().eq_ignore_ascii_case("all") => {
-            [all_servers(cluster, first), misspelt(line, error), None]
+            [all_servers(cluster, first), misspelt(line, error, reason), None]
         }
-        _ => [setting(line), assignment(line), misspelt(line, error)],
+        _ => [setting(line), assignment(line), misspelt(line, error, reason)],
     };
     // `set x=1` is more likely a write than a misspelt setting, unless its name is long enough to tell.
     let is_short = first.eq_ignore_ascii_case("set") && error.length < MIN_MISSPELT_SETTING;
@@ -37,18 +42,19 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mis
     let mut corrections = full_width(line).into_iter().chain(corrections);
     match corrections.find(|(line, _)| command::parse(cluster, line).is_ok()) {
         Some((line, reason)) => Mistake::new(Some(line), reason),
-        None => Mistake::new(None, describe(line, error)),
+        None => Mistake::new(None, reason.into()),
     }
 }
 
 /// Like [`of_syntax`], for a field that doesn't take `help`, and so must not recommend it.
 pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
-    let mut mistake = of_syntax(cluster, line, error);
-    let has_list = matches!(error.cause, Cause::Unknown { what, .. } if !matches!(what, Vocabulary::Other));
-    if has_list && mistake.offer.is_none() {
-        mistake.reason = phrase!("mistake.unknown.other", word = error.quote_word(line)).to_string();
-    }
-    mistake
+    let reason = match error.cause {
+        Cause::Unknown { what, .. } if !matches!(what, Vocabulary::Other) => {
+            phrase!("mistake.unknown.other", word = error.quote_word(line)).to_string()
+        }
+        _ => describe(line, error),
+    };
+    offer_correction(cluster, line, error, &reason)
 }
 
 /// Says what is wrong with a line. The parser's message is used where it says more than the cause.
@@ -159,16 +165,15 @@ fn hash_with_equals(arguments: &str) -> Option<Correction> {
 }
 
 /// Replaces the word at fault with the one that the parser suggests.
-fn misspelt(line: &str, error: &LineError) -> Option<Correction> {
+fn misspelt(line: &str, error: &LineError, reason: &str) -> Option<Correction> {
     let Cause::Unknown { meant: Some(meant), .. } = error.cause else { return None };
     let before: String = line.chars().take(error.column - 1).collect();
     let after: String = line.chars().skip(error.column - 1 + error.length).collect();
     let corrected = format!("{before}{meant}{after}");
-    let reason = describe(line, error);
     match script::parse_line(&corrected).ok()? {
         // Commands of the store are written in capitals everywhere else on the stage.
-        Some(request @ Line::Act(Statement::Ask { .. })) => Some((request.to_string(), reason)),
-        _ => Some((corrected, reason)),
+        Some(request @ Line::Act(Statement::Ask { .. })) => Some((request.to_string(), reason.into())),
+        _ => Some((corrected, reason.into())),
     }
 }
 
