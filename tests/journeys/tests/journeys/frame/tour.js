@@ -74,10 +74,13 @@ const parts = {
     await enter('cluster 5');
     await enter('at 1s SET x 1', 'run 100ms', 'partition S1 S2 | S3 S4 S5', 'c2: SET x 2 @S1', 'run 900ms');
     await look('a split');
+    scrollTo(0, 0);
     const ring = JSON.stringify(boxOf(find('.field')));
     await press('.hit[data-server=S3]');
     await until(() => find('.press-menu'));
     await look('a card');
+    // A very low page scrolls to the card.
+    scrollTo(0, 0);
     if (JSON.stringify(boxOf(find('.field'))) !== ring) throw new Error('a menu has moved the ring');
     await pressKey('Escape');
     await enter('heal', 'run 1s', 'add S6', 'run 1s', 'add S7', 'run 1s', 'kill S2', 'set loss=10%');
