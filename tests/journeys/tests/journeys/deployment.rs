@@ -239,7 +239,7 @@ fn behind_redirects_every_address_works_offline_and_a_correction_shows_at_once()
             assert_eq!(read_plain_page(&page, &site, file).await, [false, false], "{file}");
         }
         page.navigate(&format!("{}index.html?a=b{LINK}", site.address)).await;
-        wait_for_selector(&page, ".lesson-body").await;
+        wait_for_selector(&page, "[data-server=S3][data-term='3']").await;
         site.resume_with_new_version();
         assert_eq!(read_plain_page(&page, &site, "teaching.html").await, [true, true]);
     });
