@@ -125,6 +125,8 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     lesson::sync::after_action(model, &statement, before);
     if let Some((story, left_at)) = captioned_what_if {
         demo::adopt_what_if(model, story, left_at);
+        // What the demo still lacks matters more than what it has gained.
+        model.notice = queue::warn_of_unrecorded(&model.stage).or(model.notice.take());
     }
 }
 

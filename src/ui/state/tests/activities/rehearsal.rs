@@ -73,6 +73,16 @@ fn a_rehearsal_offers_to_keep_a_what_if_and_marks_the_stops_that_it_changes() {
 }
 
 #[test]
+fn keeping_a_what_if_warns_of_a_command_that_still_waits() {
+    let mut tab = record(&["run 400ms", "note one", "run 1s", "note two"]);
+    present(&mut tab);
+    for line in ["kill leader", "SET seat Okafor", "note crash"] {
+        type_line(&mut tab, line);
+    }
+    assert!(notice(&tab).contains("wait"), "{}", notice(&tab));
+}
+
+#[test]
 fn a_run_that_is_renamed_in_its_lecture_stays_one_run() {
     let mut tab = record(&["kill S1"]);
     present(&mut tab);
