@@ -82,8 +82,11 @@ pub(crate) fn rows(model: &Model) -> Vec<Row> {
     let repairs = [(phrase!("network.by_term"), BackUp::Term), (phrase!("network.by_entry"), BackUp::Entry)];
     let size = |servers: u16| Choice::of_message(model, servers.to_string(), StageMsg::FreshCluster(servers));
     let row = |title: &'static str, choices: &[Choice]| Row { title, choices: choices.to_vec() };
-    vec![
-        row(phrase!("network.size").text(), &SIZES.map(size)),
+    // A new cluster would end a lesson or a challenge.
+    let mut rows = Vec::from_iter(
+        model.learning.link.is_none().then(|| row(phrase!("network.size").text(), &SIZES.map(size))),
+    );
+    rows.extend([
         row(phrase!("network.loss").text(), &LOSS_PERCENTS.map(|percent| share(percent, Setting::Loss))),
         row(
             phrase!("network.duplicates").text(),
@@ -94,7 +97,8 @@ pub(crate) fn rows(model: &Model) -> Vec<Row> {
             phrase!("network.repair").text(),
             &repairs.map(|(label, it)| setting(label.to_string(), Setting::BackUp(it))),
         ),
-    ]
+    ]);
+    rows
 }
 
 /// Returns the button that opens the log editor.

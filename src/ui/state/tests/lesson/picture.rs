@@ -5,6 +5,7 @@ use crate::lesson::means::strip_expectations;
 use crate::story::Action;
 use crate::ui::state::activities::lesson::subject::{LogSummary, folds_logs, summarize_logs};
 use crate::ui::state::first_screen::guide::shows_headline;
+use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::lesson::requests::{delivery_statements, upcoming};
 use crate::ui::state::model::stage::StageMsg;
 
@@ -225,4 +226,10 @@ fn without_a_clock_the_next_statement_ends_the_mark_of_a_loss_at_a_fault() {
     );
     let crash = ["set timers=off fsync=0ms", "kill S2", "timeout S1"];
     assert_eq!(list_marked_losses(&crash, &["deliver S1 -> S2", "deliver S1 -> S3"]), ["S2", ""]);
+}
+
+#[test]
+fn the_settings_of_a_step_offer_no_new_cluster() {
+    let rows = network::rows(&open_step("06-committed", "two-of-five"));
+    assert_eq!(rows[0].choices[0].label, "0 %");
 }
