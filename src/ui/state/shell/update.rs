@@ -190,22 +190,24 @@ fn intercept(model: &mut Model, mut msg: Msg, source: Source) -> ControlFlow<boo
 }
 
 /// Takes a report of the pointer, real servers, the storage or the notes' buttons straight to its handler. If it leads to
-/// another message, that one goes the whole way.
+/// another message, that one goes the whole way. The pointer and the storage report before [`dispatch`] is loaded.
 fn deliver_report(model: &mut Model, msg: Msg) -> ControlFlow<bool, Msg> {
-    match &msg {
-        Msg::PointAt(_) | Msg::Hover { .. } => {
-            let before = model.pointed;
-            dispatch(model, msg);
-            Break(changes_highlights(before, model.pointed))
+    let pointed = match msg {
+        Msg::PointAt(at) => find_by_attribute(model, at),
+        Msg::Hover { x, y } => find_in_history(model, x, y),
+        Msg::Live(LiveMsg::More(ref text)) if let Some(live) = &mut model.live => {
+            return Break(live.receive(text));
         }
-        Msg::Live(LiveMsg::More(text)) if let Some(live) = &mut model.live => Break(live.receive(text)),
-        Msg::Stage(StageMsg::Storage(_))
-        | Msg::Notes(PresenterMsg::Next | PresenterMsg::Back | PresenterMsg::PlayOrPause) => {
-            dispatch(model, msg);
-            Break(true)
+        Msg::Stage(StageMsg::Storage(report)) => {
+            return runs::storage_reports::update(model, report).map_or(Break(true), Continue);
         }
-        _ => Continue(msg),
-    }
+        Msg::Notes(PresenterMsg::Next | PresenterMsg::Back | PresenterMsg::PlayOrPause) => {
+            dispatch(model, msg);
+            return Break(true);
+        }
+        _ => return Continue(msg),
+    };
+    Break(changes_highlights(std::mem::replace(&mut model.pointed, pointed), pointed))
 }
 
 /// What the guide's text must have shown before a message counts. Until then, the message only turns the text's page.
