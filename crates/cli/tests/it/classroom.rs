@@ -135,8 +135,8 @@ fn the_marks_have_a_row_for_each_student_and_say_what_to_check() {
         "Code 6,1,1,,No name was found.",
     ];
     assert_eq!(list_marks("", &table), expected);
-    let doubtful = list_marks("", &format!("Name,Answer,Code\nAnn,\"1,2\nBo,3\",{CODE}\n"));
-    assert_eq!(doubtful[1], "Ann,1,1,,This row's lines could also be rows of different students.");
+    let doubtful = list_marks("", &format!("Name,Answer,Code\n\"Lee, Ann\",\"1,2\nBo,3\",{CODE}\n"));
+    assert_eq!(doubtful[1], "\"Lee, Ann\",1,1,,This row's lines could also be rows of different students.");
 }
 
 #[test]
@@ -144,7 +144,7 @@ fn the_marks_have_the_homeworks_columns_and_no_formula() {
     let table = ["=A1", "+A2", "-A3", "@A4"].map(|name| format!("{name},{CODE}\n")).concat();
     let lines =
         list_marks("https://example.org/#homework=outlive-two,elect-s3&locks=hints,solutions", &table);
-    assert_eq!(lines[1..], ["A1", "'+A2", "'-A3", "'@A4"].map(|name| format!("{name},0,1,1,Outlive two,")));
+    assert_eq!(lines[1..], ["'=A1", "'+A2", "'-A3", "'@A4"].map(|name| format!("{name},0,1,1,Outlive two,")));
 }
 
 #[test]

@@ -10,15 +10,24 @@ use super::{split_words, strip_codes};
 const MAX_SHORT_CELL_CHARS: usize = 80;
 const RANKS: usize = 5;
 
+#[derive(Clone, Copy, PartialEq)]
+enum Purpose {
+    /// A code's label, which has only words.
+    Label,
+    /// A name in the list of marks. It keeps its punctuation, so that it matches the teacher's other lists.
+    Name,
+}
+
 /// Returns a label for each row. It has the row's most telling cells, and further ones only to tell two rows apart.
 pub(super) fn choose(rows: &[(&Row, Option<&Heading>)]) -> Vec<String> {
-    tell_apart(rows.iter().map(|(row, heading)| rank_cells(row, *heading, true)).collect())
+    tell_apart(rows.iter().map(|(row, heading)| rank_cells(row, *heading, Purpose::Label)).collect())
 }
 
 /// Returns labels that are the same in all rows of one student. They have no time, and none of the other cells that may
 /// change when a student hands in again.
 pub(super) fn name_students(rows: &[(&Row, Option<&Heading>)]) -> Vec<String> {
-    let mut ranked: Vec<_> = rows.iter().map(|(row, heading)| rank_cells(row, *heading, false)).collect();
+    let mut ranked: Vec<_> =
+        rows.iter().map(|(row, heading)| rank_cells(row, *heading, Purpose::Name)).collect();
     for [name, account, details, others @ ..] in &mut ranked {
         // Some forms number their responses in a column called "ID".
         if account.contains('@') {
@@ -48,7 +57,7 @@ fn tell_apart(ranked: Vec<[String; RANKS]>) -> Vec<String> {
 }
 
 /// Returns a row's text without its codes, sorted by how well it names the student.
-fn rank_cells(row: &Row, heading: Option<&Heading>, includes_time: bool) -> [String; RANKS] {
+fn rank_cells(row: &Row, heading: Option<&Heading>, purpose: Purpose) -> [String; RANKS] {
     let columns =
         heading.map(|it| &it.columns[..]).filter(|columns| is_aligned(row, columns)).unwrap_or_default();
     let is_named =
@@ -57,12 +66,13 @@ fn rank_cells(row: &Row, heading: Option<&Heading>, includes_time: bool) -> [Str
     for (position, cell) in row.cells.iter().enumerate() {
         let text = match has_code(cell) {
             true => strip_codes(cell),
+            false if purpose == Purpose::Name => cell.split_whitespace().collect::<Vec<_>>().join(" "),
             false => split_words(cell).collect::<Vec<_>>().join(" "),
         };
         let is_long = text.chars().count() > MAX_SHORT_CELL_CHARS || cell.contains('\n');
         let rank = match columns.get(position).unwrap_or(&Column::Unknown) {
             Column::Remark => continue,
-            Column::Time if !includes_time => continue,
+            Column::Time if purpose == Purpose::Name => continue,
             Column::Name => 0,
             Column::Account => 1,
             Column::Detail | Column::Time if is_named => 2,
