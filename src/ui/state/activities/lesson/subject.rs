@@ -95,7 +95,7 @@ pub(super) fn of_step(learning: &LessonState) -> Subject {
         }
     };
     let has_data = named == Some(NamedSubject::Data)
-        || lines.iter().any(reads_data)
+        || named != Some(NamedSubject::Ring) && lines.iter().any(reads_data)
         || learning.is_lesson_for_beginners();
     Subject { has_logs, has_data, ..Subject::default() }
 }

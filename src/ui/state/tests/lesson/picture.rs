@@ -52,6 +52,7 @@ fn a_step_finds_its_subject_unless_its_author_names_one() {
         (subject.has_logs, subject.has_data)
     };
     assert_eq!(find("02-leader-election", "nobody-leads-yet"), (false, false));
+    assert_eq!(find("16-pre-vote", "the-same-with-pre-vote"), (false, false), "named, though it checks data");
     assert_eq!(find("06-committed", "two-of-five"), (true, false));
     assert_eq!(find("06-committed", "three-of-five"), (false, true));
     assert_eq!(find("08-repairing-logs", "all-of-figure-7"), (true, false), "the logs are given");
