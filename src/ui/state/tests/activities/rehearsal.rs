@@ -10,6 +10,7 @@ use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::run::storage::Storage;
+use crate::ui::state::tests::stage::enter;
 
 fn record(lines: &[&str]) -> Tab {
     let mut tab = Tab::open("");
@@ -77,9 +78,9 @@ fn keeping_a_what_if_warns_of_a_command_that_still_waits() {
     let mut tab = record(&["run 400ms", "note one", "run 1s", "note two"]);
     present(&mut tab);
     for line in ["kill leader", "SET seat Okafor", "note crash"] {
-        type_line(&mut tab, line);
+        enter(&mut tab.model, line);
     }
-    assert!(notice(&tab).contains("wait"), "{}", notice(&tab));
+    assert!(notice(&tab).starts_with("1 command is still waiting"), "{}", notice(&tab));
 }
 
 #[test]
