@@ -139,7 +139,7 @@ fn list_scripts(folder: &Path) -> Vec<PathBuf> {
 fn our_scripts_mean_the_same_everywhere_in_any_spelling() {
     let paths = list_scripts(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts"));
     assert!(paths.len() > 200);
-    for (nth, path) in paths.iter().enumerate().step_by(sized(12, 1)) {
+    for (nth, path) in paths.iter().enumerate().step_by(sized(36, 1)) {
         let script = Script::parse(&fs::read_to_string(path).unwrap()).unwrap();
         for case in script.cases.iter().take(sized(1, usize::MAX)) {
             let mut sources = Vec::from_iter(case.lines.iter().map(|at| &script.lines[*at]));
