@@ -79,7 +79,7 @@ pub(crate) fn view(
 }
 
 /// Returns what only the picture shows, as lines to announce: the sides of a split network, and the leader's term.
-/// `None` where a question or a story's captions decide what is told.
+/// `None` where a question or a story's captions decide what is shown.
 fn describe_picture(model: &Model) -> Option<String> {
     if model.learning.is_asking()
         || model.learning.is_for_beginners()
