@@ -121,8 +121,8 @@ pub(super) fn check_answers(facts: &Facts, violations: &[Violation], events: &[E
         if let Subject::Entry(id, index) = subject {
             let is_committed =
                 facts.record.committed_terms.get(&index).copied() == log(cluster, id).term(index);
-            let is_true =
-                is_committed == answer.sentence.contains(" is committed") || facts.record.is_tampered;
+            let claims = ["is.entry.committed", "is.entry.not_told", "is.entry.unaware"];
+            let is_true = is_committed == says(&answer.sentence, &claims, &[]) || facts.record.is_tampered;
             require(is_true, || format!("false about an entry of {id}: {}", answer.sentence))?;
         }
         answer

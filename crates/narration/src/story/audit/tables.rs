@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::facts::{Facts, log};
+use super::wording::{ANYTHING, says};
 use super::{Moment, require};
 use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Store};
@@ -47,7 +48,7 @@ pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration)
     let is_reported = || {
         let Narration { headline, verdict, meaning, .. } = narrate();
         (verdict + &meaning).contains(phrase!("story.lost").text())
-            && headline.ends_with(" lost.")
+            && says(&headline, &["story.lost", "story.lost.write", "harm.lost"], &[])
             && Data::of(facts.cluster, true, &Sight::default()).agreement == Agreement::Disagree
     };
     require(facts.record.committed_terms.iter().all(is_kept) || is_reported(), || {
@@ -59,7 +60,7 @@ fn check_receipts(group: &LogGroup) -> Result<(), String> {
     let ticks: usize = group.rows.iter().filter(|row| row.has_receipt).map(|row| row.servers.len()).sum();
     let numbers: Vec<usize> = group.waiting.split(' ').filter_map(|word| word.parse().ok()).collect();
     let is_true = match numbers[..] {
-        [has, needs] if !group.waiting.contains(" more of ") => has < needs && ticks <= has,
+        [has, needs] if !says(&group.waiting, &["tally.more"], &[]) => has < needs && ticks <= has,
         _ => ticks == 0 || !group.waiting.is_empty(),
     };
     require(is_true, || format!("wrong receipts: {group:?}"))
@@ -140,9 +141,12 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
             let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
             let are_named =
                 behind.iter().all(is_named) || data.verdict.starts_with(&behind.len().to_string());
+            let keys = match is_lacking {
+                true => ["data.behind", "data.behind.up_to"],
+                false => ["data.to_apply", "data.to_apply.up_to"],
+            };
             are_named
-                && is_lacking != data.verdict.ends_with("to apply")
-                && data.verdict.contains(&format!(" {count} write"))
+                && says(&data.verdict, &keys, &[("count", &count), ("n", ANYTHING), ("writes", ANYTHING)])
         }
         (Agreement::Agree | Agreement::Behind | Agreement::Disagree, _) => false,
     }
