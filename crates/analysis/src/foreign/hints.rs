@@ -76,7 +76,7 @@ impl Sighting {
         let mut evidence: Vec<StepId> = others.into_iter().flatten().chain([step]).collect();
         evidence.sort_unstable();
         evidence.dedup();
-        let text = text.strip_prefix("server ").map_or(format!("{text}."), |rest| format!("Server {rest}."));
+        let text = Log::finish_sentence(&text);
         Hint { symptom, server, step, text, evidence, index }
     }
 }

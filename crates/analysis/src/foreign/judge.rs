@@ -190,7 +190,7 @@ impl<'a> Judge<'a> {
             let mut evidence: Vec<StepId> = evidence.into_iter().flatten().chain([self.now]).collect();
             evidence.sort_unstable();
             evidence.dedup();
-            let text = format!("{} {text}.", self.name(server).replacen("server ", "Server ", 1));
+            let text = Log::finish_sentence(&format!("{} {text}", self.name(server)));
             self.first_fault =
                 Some(Fault { rule, server, step: self.now, text, evidence, assumption, index });
         }

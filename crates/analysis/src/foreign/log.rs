@@ -160,6 +160,11 @@ impl Log {
         if name.starts_with(char::is_alphabetic) { name.clone() } else { format!("server {name}") }
     }
 
+    /// Makes a sentence of a text that may begin with a [`Log::server_name`]. A name from the log keeps its spelling.
+    pub(super) fn finish_sentence(text: &str) -> String {
+        text.strip_prefix("server ").map_or_else(|| format!("{text}."), |rest| format!("Server {rest}."))
+    }
+
     /// Returns the time of a step in microseconds.
     pub(super) fn at(&self, step: StepId) -> u64 {
         self.steps[step].at
@@ -198,5 +203,17 @@ impl Log {
             Some(_) => clusters,
             None => vec![0; clusters.len()],
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_word_before_a_number_gets_a_capital() {
+        let log = Log { servers: ["1", "n1", "web server 1"].map(String::from).into(), ..Log::default() };
+        let sentences = [0, 1, 2].map(|id| Log::finish_sentence(&format!("{} voted", log.server_name(id))));
+        assert_eq!(sentences, ["Server 1 voted.", "n1 voted.", "web server 1 voted."]);
     }
 }
