@@ -3,7 +3,7 @@
 
 use percent_encoding::percent_decode_str;
 
-use crate::examples::{EXAMPLES, Example};
+use crate::examples::Example;
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::recording::Origin;
@@ -15,7 +15,7 @@ use crate::ui::state::model::lesson::link::{Link, read_homework};
 use crate::ui::state::model::parameters::{Parameters, trim_to_word};
 use crate::ui::state::model::plan;
 use crate::ui::state::tools::lecture;
-use crate::ui::state::tools::scenario::situation_id;
+use crate::ui::state::tools::scenario::find_situation;
 use crate::ui::state::tools::script_link;
 
 /// A parsed address.
@@ -129,7 +129,7 @@ fn parse_named(text: &str, parameters: &Parameters) -> Option<Target> {
         "scenario" => {
             Target::Scenario(word.split(|it: char| !it.is_ascii_alphanumeric() && it != '-').next()?.into())
         }
-        "situation" => Target::Situation(EXAMPLES.iter().find(|example| situation_id(example) == word)?),
+        "situation" => Target::Situation(find_situation(word)?),
         "plan" => Target::Plan { plan: plan::find(word), step: Link::among(parameters) },
         _ => return None,
     })

@@ -1,7 +1,7 @@
 //! Opens scenarios and situations: the stories that are built into the page.
 
-use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
+use crate::examples::{EXAMPLES, Example};
 use crate::recording::{Player, Recording};
 use crate::store::text;
 use crate::ui::state::model::Model;
@@ -61,9 +61,14 @@ pub(crate) fn situation_id(example: &Example) -> String {
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-").to_ascii_lowercase()
 }
 
+/// Finds a situation by a stored name: its id in an address, or its English title in a bookmark.
+pub(crate) fn find_situation(name: &str) -> Option<&'static Example> {
+    EXAMPLES.iter().find(|example| example.title == name || situation_id(example) == name)
+}
+
 /// Returns whether a situation is a moment of the scenario of Figure 8. Only links and lectures lead to that situation.
 pub(crate) fn is_figure_8(example: &Example) -> bool {
-    example.title.ends_with(" 8")
+    situation_id(example) == "figure-8"
 }
 
 fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool {
@@ -90,5 +95,32 @@ pub(crate) fn leave(model: &mut Model) {
         model.go(Move::Leave);
     } else {
         model.end_story();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// If you reword a title, `find_situation` must still know the names in this list.
+    #[test]
+    fn the_names_in_stored_bookmarks_and_links_find_their_situations() {
+        let stored = [
+            ("Split vote", "split-vote"),
+            ("Figure 7", "figure-7"),
+            ("Figure 8", "figure-8"),
+            ("Stale leader read", "stale-leader-read"),
+            ("Exactly once", "exactly-once"),
+            ("Joint consensus", "joint-consensus"),
+            ("Snapshot catch-up", "snapshot-catch-up"),
+            ("Six-hour outage", "six-hour-outage"),
+            ("Lost messages", "lost-messages"),
+            ("A crowd", "a-crowd"),
+        ];
+        assert_eq!(stored.len(), EXAMPLES.len());
+        for (title, id) in stored {
+            assert_eq!(find_situation(title).map(situation_id).as_deref(), Some(id));
+            assert_eq!(find_situation(id).map(is_figure_8), Some(title == "Figure 8"));
+        }
     }
 }

@@ -3,7 +3,6 @@
 use std::mem::take;
 use std::rc::Rc;
 
-use crate::examples::EXAMPLES;
 use crate::examples::scenarios::Scenario;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
@@ -30,6 +29,7 @@ use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::console::script_runner::{Cases, ScriptRunner};
 use crate::ui::state::tools::history;
+use crate::ui::state::tools::scenario::find_situation;
 use crate::ui::state::tools::sharing;
 
 /// Describes the open place. The bookmark still has the text of a saved run, for [`named_run::take_text`].
@@ -109,8 +109,7 @@ fn find_activity(kind: &Kind) -> Activity {
         Kind::FreePlay => Activity::FreePlay,
         Kind::Scenario(id) => Activity::Story(Scenario::find_by_id(id).map_or(Story::Demo, Story::Scenario)),
         Kind::Situation(title) => {
-            let example = EXAMPLES.iter().find(|example| example.title == title);
-            Activity::Story(example.map_or(Story::Demo, Story::Situation))
+            Activity::Story(find_situation(title).map_or(Story::Demo, Story::Situation))
         }
         Kind::Demo => Activity::Story(Story::Demo),
         Kind::Course => Activity::Course,

@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use serde::Deserialize;
 
-use crate::examples::EXAMPLES;
 use crate::story::turning::stops::Position;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move, Story};
@@ -43,7 +42,7 @@ pub(super) fn restore(model: &mut Model, text: &str) {
         model.visit.here.pending = Some(Rc::new(pending));
         return;
     }
-    if let Some(example) = EXAMPLES.iter().find(|example| Some(example.title) == first.situation.as_deref()) {
+    if let Some(example) = first.situation.as_deref().and_then(scenario::find_situation) {
         scenario::open_situation(model, example, &translate(example.title));
     }
     if model.player.recording().acts.len() != first.statements || model.activity() == Activity::Live {
