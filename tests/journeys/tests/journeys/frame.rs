@@ -76,7 +76,7 @@ fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
         let address = page.address().await;
         let others = [window((1920, 950), false), window((820, 1100), true), window((750, 342), true)];
         let mut faults = Vec::new();
-        for screen in MAIN_WINDOWS.iter().chain(&others[..sized(0, others.len())]) {
+        for screen in MAIN_WINDOWS.iter().chain(&others).take(sized(3, usize::MAX)) {
             faults.extend(tour(&page, &address, screen, EVERYTHING).await);
         }
         // A laptop at 200 % and at 400 %.
@@ -111,7 +111,7 @@ fn nothing_is_clipped_or_covered_on_random_visits() {
         let address = page.address().await;
         let mut faults = Vec::new();
         // The periods 3, 4 and 5 have no common factor, so languages, windows and progress meet in all combinations.
-        for seed in 0..sized(3, 50) {
+        for seed in sized(1..4, 0..50) {
             let language = ["en", "zh", "es"][seed % 3];
             let screen = &MAIN_WINDOWS[seed % 4];
             let progress = matches!(seed % 5, 0 | 2).then_some(PROGRESS);

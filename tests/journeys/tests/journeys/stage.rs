@@ -1,6 +1,6 @@
 //! Free play on the stage: the field, the data, the seat and the menus, and that nothing there overlaps.
 
-use journeys::{Page, Screen, THEMES, journey};
+use journeys::{Page, Screen, THEMES, journey, sized};
 use serde_json::json;
 
 pub const FIND_FAULTS: &str = include_str!("stage/faults.js");
@@ -191,7 +191,9 @@ fn no_text_is_cut_off_or_crossed_in_random_play() {
     journey("random play", async |page: Page| {
         let mut faults = Vec::new();
         let here = page.address().await;
-        for (screen, (language, seed)) in SCREENS.iter().flat_map(|screen| RUNS.map(|run| (screen, run))) {
+        let runs = SCREENS.iter().flat_map(|screen| RUNS.map(|run| (screen, run)));
+        // Every fifth run still has each screen and each language.
+        for (screen, (language, seed)) in runs.step_by(sized(5, 1)) {
             let address = if language == "en" { here.clone() } else { format!("{here}?lang={language}") };
             page.eval::<()>("history.replaceState(null, '', arguments[0])", vec![json!(address)]).await;
             page.reload_on_screen(screen, THEMES[0]).await;
