@@ -10,14 +10,13 @@ use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
 use crate::Outcome;
-use crate::command::{built_program, command, root, run};
-use crate::long_runs::optimised_cargo;
+use crate::command::{build_command_line, built_program, command, root};
 
 /// Ends a script that hangs. Normally a script takes less than a second.
 const TIMEOUT: Duration = Duration::from_secs(600);
 
 pub fn run_folder(folder: &Path) -> Outcome {
-    run(&mut optimised_cargo(&["build", "--locked", "--bin", "raftarium"]))?;
+    build_command_line()?;
     let listed = required_cases()?;
     let found = find_scripts(folder)?;
     let (ours, others): (Vec<_>, Vec<_>) = found.iter().partition(|name| listed.contains(*name));

@@ -48,6 +48,11 @@ pub fn built_program(name: &str) -> PathBuf {
     this.with_file_name(executable_name(name))
 }
 
+/// Builds the program `raftarium` with the features that it has in the tests, so that nothing is compiled again after them.
+pub(crate) fn build_command_line() -> Outcome {
+    run(&mut cargo(&["it", "--locked", "--no-run"]))
+}
+
 pub fn executable_name(program: &str) -> String {
     format!("{program}{}", env::consts::EXE_SUFFIX)
 }

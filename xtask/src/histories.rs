@@ -9,14 +9,13 @@ use std::process::Stdio;
 use std::time::Instant;
 
 use crate::Outcome;
-use crate::command::{built_program, cargo, command, executable_name, root, run};
-use crate::long_runs::optimised_cargo;
+use crate::command::{build_command_line, built_program, cargo, command, executable_name, root, run};
 
 /// The number of histories that the benchmark lists.
 const MAX_LISTED_HISTORIES: usize = 5;
 
 pub fn check_folder(folder: &Path) -> Outcome {
-    run(&mut optimised_cargo(&["build", "--locked", "--bin", "raftarium"]))?;
+    build_command_line()?;
     let (verdicts, program) = (read_verdicts(folder)?, built_program("raftarium"));
     let check = |(name, is): &(String, bool)| check_history(&program, &folder.join(name), *is).err();
     let wrong: Vec<String> = verdicts.iter().filter_map(check).collect();

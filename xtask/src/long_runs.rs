@@ -45,7 +45,7 @@ struct Function<'a> {
 }
 
 /// Creates a cargo command that optimises the crates listed in `.cargo/optimised.toml`.
-pub(crate) fn optimised_cargo(arguments: &[&str]) -> Command {
+fn optimised_cargo(arguments: &[&str]) -> Command {
     let mut optimised = cargo(&["--config", ".cargo/optimised.toml"]);
     optimised.args(arguments);
     optimised

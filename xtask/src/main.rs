@@ -48,11 +48,11 @@ cargo xtask serve [--release] [--port N] [--open]   set up what is missing, buil
 cargo xtask build [--release]                       set up what is missing, build the page into dist/
 cargo xtask build --release --dist FOLDER           the same, into another folder
 cargo xtask test                                    the native tests, which need only Rust
-cargo xtask test --browser [--no-native]            also the lints of JavaScript and CSS, the WebAssembly tests, all journeys in Chromium, and one in Firefox and WebKit
-cargo xtask test --trunk [--no-native]              also the release page built by Trunk
+cargo xtask test --browser [--no-native]            also the lints of JavaScript and CSS, all journeys in Chromium, and one in Firefox and WebKit
+cargo xtask test --trunk [--no-native]              also the WebAssembly tests, and the release page built by Trunk
 cargo xtask test --all [--no-native]                also the npm package, more in Firefox, the installations and a rehearsed release
 cargo xtask long-runs                               the random runs and searches of the native tests at their full size, optimised
-cargo xtask long-runs --part                        the part of them that checks every change
+cargo xtask long-runs --part                        the quicker part of them
 cargo xtask wasm                                    the WebAssembly tests, in Chromium
 cargo xtask firefox                                 all journeys that work in Firefox
 cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them

@@ -47,9 +47,9 @@ impl Tiers {
             (self.native, "the native tests: `cargo xtask test`"),
             (
                 self.browser,
-                "the journeys, the WebAssembly tests, the lints of JavaScript and CSS, and the page builder's tests: `cargo xtask test --browser`",
+                "the journeys, the lints of JavaScript and CSS, and the page builder's tests: `cargo xtask test --browser`",
             ),
-            (self.trunk, "building with Trunk: `cargo xtask test --trunk`"),
+            (self.trunk, "the WebAssembly tests, and building with Trunk: `cargo xtask test --trunk`"),
             (
                 self.all,
                 "the npm package, the main journeys in Firefox, the development page, installing \
@@ -143,7 +143,9 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, tiers: &Tiers) -
             sections.run("The npm package: lints, Node, bundlers, examples", vec![xtask(&["npm", "--test"])]);
         }
     }
-    sections.run("Chromium: the WebAssembly build", vec![xtask(&["wasm"])]);
+    if tiers.trunk {
+        sections.run("Chromium: the WebAssembly build", vec![xtask(&["wasm"])]);
+    }
     if tiers.all {
         sections.run("The development page, built by Trunk", vec![xtask(&["trunk"])]);
         sections.run("The library for Rust, in a project of its own", vec![xtask(&["installed", "library"])]);
