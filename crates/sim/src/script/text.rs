@@ -92,11 +92,15 @@ impl Word {
 
     /// Returns whether it is this keyword, in either case.
     pub fn is(&self, keyword: &str) -> bool {
+        // A word is compared with hundreds of keywords, so a huge word must not be read each time. The limit leaves room
+        // for invisible characters.
+        const MAX_KEYWORD_BYTES: usize = 1_000;
+        if self.quoted || self.letters.len() > MAX_KEYWORD_BYTES {
+            return false;
+        }
         let is_same = self.letters.iter().map(|l| l.byte.to_ascii_lowercase()).eq(keyword.bytes());
         let is_ascii = self.letters.iter().all(|l| l.byte.is_ascii());
-        !self.quoted
-            && (is_same
-                || !is_ascii && self.unquoted_text().is_some_and(|text| text.eq_ignore_ascii_case(keyword)))
+        is_same || !is_ascii && self.unquoted_text().is_some_and(|text| text.eq_ignore_ascii_case(keyword))
     }
 
     /// Returns whether it begins with this character outside quotes.
@@ -247,6 +251,13 @@ mod tests {
 
     fn bytes(line: &str) -> Vec<Vec<u8>> {
         words(line).unwrap().iter().map(Word::bytes).collect()
+    }
+
+    #[test]
+    fn a_keyword_may_have_invisible_characters_but_a_huge_word_is_not_read() {
+        let padded =
+            |count| Word::typed(&format!("Ki{}ll", "\u{200b}".repeat(count)), Span { column: 1, length: 1 });
+        assert_eq!([0, 300, 400].map(|count| padded(count).is("kill")), [true, true, false]);
     }
 
     #[test]
