@@ -32,8 +32,8 @@ enum Suite {
     /// These stay unoptimised, because compiling them with the optimiser would take longer than running them.
     Unit,
     Integration(&'static str),
-    /// The unit tests of the analysis crate, optimised.
-    Analysis,
+    /// The unit tests of the page and of the analysis crate, which spend most of their time in the optimised crates.
+    OptimisedUnit,
 }
 
 /// A function in a file of tests.
@@ -79,11 +79,11 @@ fn run_tests(tests: BTreeMap<Suite, BTreeSet<String>>, property_cases: &str) -> 
 impl Suite {
     /// The folders and files with native tests. The first match gives a file's suite.
     const SOURCES: [(&str, Suite); 8] = [
-        ("crates/analysis", Suite::Analysis),
+        ("crates/analysis", Suite::OptimisedUnit),
         ("crates/cli/tests/it", Suite::Integration("it")),
         ("crates/cli/tests/servers", Suite::Integration("servers")),
         ("crates", Suite::Unit),
-        ("src", Suite::Unit),
+        ("src", Suite::OptimisedUnit),
         ("tests/bytes.rs", Suite::Integration("bytes")),
         ("tests/driver", Suite::Integration("driver")),
         ("tests/it", Suite::Integration("it")),
@@ -94,7 +94,9 @@ impl Suite {
             Suite::Unit => cargo(&["unit"]),
             Suite::Integration(name) => optimised_cargo(&["test", "--test", name]),
             // Without the command line, cargo would choose other features and compile the simulator again.
-            Suite::Analysis => optimised_cargo(&["test", "--lib", "-praftarium-cli", "-praftarium-analysis"]),
+            Suite::OptimisedUnit => {
+                optimised_cargo(&["test", "--lib", "-praftarium", "-praftarium-cli", "-praftarium-analysis"])
+            }
         }
     }
 }
@@ -106,8 +108,8 @@ fn select_tests(is_whole: bool) -> Outcome<BTreeMap<Suite, BTreeSet<String>>> {
     let listed: BTreeSet<&str> = lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
     let mut tests: BTreeMap<Suite, BTreeSet<String>> = BTreeMap::new();
     for (file, suite) in list_sources()? {
-        // Optimising the analysis crate's tests pays only for its longest ones.
-        let suite = if suite == Suite::Analysis && !is_whole { Suite::Unit } else { suite };
+        // Optimising unit tests pays only for the longest ones.
+        let suite = if suite == Suite::OptimisedUnit && !is_whole { Suite::Unit } else { suite };
         for Function { name, is_property, is_ignored } in find_tests(&read(&file)?) {
             if listed.contains(name)
                 || is_property
@@ -186,8 +188,11 @@ mod tests {
         assert!(whole[&Suite::Integration("servers")].contains("nothing_is_lost_or_stale"));
         assert!(!whole[&Suite::Integration("servers")].contains(NEED_PROGRAMS[0]));
         assert!(!whole[&Suite::Integration("it")].contains(NEED_PROGRAMS[1]));
-        assert!(whole[&Suite::Analysis].contains("larger_worlds_agree"));
-        assert!(!part.contains_key(&Suite::Integration("servers")) && !part.contains_key(&Suite::Analysis));
+        assert!(whole[&Suite::OptimisedUnit].contains("larger_worlds_agree"));
+        assert!(whole[&Suite::OptimisedUnit].contains("two_tabs_lose_nothing_and_bring_nothing_back"));
+        assert!(
+            !part.contains_key(&Suite::Integration("servers")) && !part.contains_key(&Suite::OptimisedUnit)
+        );
         assert!(part[&Suite::Integration("bytes")].contains("damaged_messages"));
     }
 }
