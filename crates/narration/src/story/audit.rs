@@ -46,7 +46,6 @@ pub use picture::{check_pictures, play_without_rule};
 /// The maximum numbers of characters that fit into the card.
 const MAX_TITLE_CHARS: usize = 48;
 const MAX_TEXT_CHARS: usize = 120;
-const MAX_LINE_CHARS: usize = 46;
 
 /// A check of one moment. It returns what is wrong.
 type Check = fn(&Moment) -> Result<(), String>;
@@ -388,7 +387,7 @@ fn check_health(Moment { facts, verdict, .. }: &Moment) -> Result<(), String> {
 fn check_card(moment: &Moment) -> Result<(), String> {
     let Some(card) = moment.card.as_ref().filter(|_| moment.is_card_new) else { return Ok(()) };
     let limits =
-        [(&card.title, MAX_TITLE_CHARS), (&card.text, MAX_TEXT_CHARS), (&card.status, 2 * MAX_LINE_CHARS)];
+        [(&card.title, MAX_TITLE_CHARS), (&card.text, MAX_TEXT_CHARS), (&card.status, MAX_TEXT_CHARS)];
     for (phrase, limit) in limits.into_iter().chain(card.line().map(|line| (line, MAX_TEXT_CHARS))) {
         require(phrase.to_string().chars().count() <= limit, || format!("too long: {phrase}"))?;
     }

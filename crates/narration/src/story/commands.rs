@@ -4,8 +4,9 @@ use crate::store::{Bytes, Command, shown};
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
-/// The width of a lost write's name in a headline, and in a sentence under it, in characters.
-pub(crate) const LOST_WRITE_LETTERS: [usize; 2] = [40, 80];
+/// The width of a lost write's name in a headline, and in a sentence under it, in characters. With a longer name, a phone
+/// would cut off the end of the sentence.
+const LOST_WRITE_LETTERS: [usize; 2] = [40, 56];
 
 /// Prints a command with its value in `room` characters. A long key gives up its middle before the value loses its end, and
 /// stays different from the keys in `others`.

@@ -426,7 +426,7 @@ fn the_card_counts_the_receipts_of_any_write() {
     visit.enter("INCR pet");
     visit.wait_for_card("First the log, then the data / INCR pet failed, and changed no data.");
     visit.enter(&format!("SET name {} @S2", "a".repeat(500)));
-    let value = "a".repeat(72);
+    let value = "a".repeat(48);
     visit.wait_for_card(&format!(
         "This write was not saved / name = {value}… is not saved, and never will be. / [Send again]"
     ));
