@@ -12,7 +12,7 @@ use raftarium::recording::timeline::Kind;
 use raftarium::recording::{Bound, Player, ReadError, Recording};
 use raftarium::script::file::Script;
 use raftarium::script::run::{Observer, run};
-use raftarium::sim::event::Event;
+use raftarium::sim::event::{Event, EventId};
 use raftarium::sim::statement::{Party, Refused, Setup, Statement};
 use raftarium::world::World;
 
@@ -34,6 +34,20 @@ fn five_server_player() -> Player {
     player.act(Statement::Pause(ServerId(1))).unwrap();
     player.run_to(Time(3_000_000));
     player
+}
+
+#[test]
+fn only_the_event_of_a_note_removes_it() {
+    let mut player = Player::new(Setup::default()).unwrap();
+    player.run_to(Time(700_000));
+    player.note("here").unwrap();
+    let note = player.events().last().unwrap().id;
+    for other in [0, 1, note.0 - 1, note.0 + 1] {
+        assert!(!player.remove_note(EventId(other)), "event {other}");
+    }
+    assert_eq!(player.recording().acts.len(), 1);
+    assert!(player.remove_note(note));
+    assert_eq!(player.recording().acts.len(), 0);
 }
 
 #[test]

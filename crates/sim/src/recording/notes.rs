@@ -4,7 +4,7 @@ use std::mem::take;
 
 use super::Timed;
 use super::player::Player;
-use crate::sim::event::EventId;
+use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::{Refused, Statement};
 
 impl super::Recording {
@@ -34,19 +34,23 @@ impl Player {
 
     /// Removes a note and seeks to just before it. Returns false if the event is not a note.
     pub fn remove_note(&mut self, event: EventId) -> bool {
-        let is_note = |act: &Timed| matches!(act.statement, Statement::Note(_));
-        self.seek_event(EventId(event.0.saturating_sub(1)));
-        let index = self.executed_statements;
-        if self.settling.is_some() || !self.recording.acts.get(index).is_some_and(is_note) {
+        let is_note =
+            |it: &Event| matches!(&it.trigger, Trigger::Act(act) if matches!(**act, Statement::Note(_)));
+        self.seek_event(event);
+        if !self.events().last().is_some_and(|last| last.id == event && is_note(last)) {
             return false;
         }
-        let mut later: Vec<Timed> = self.recording.acts.from(index).cloned().collect();
-        let note = later.remove(0);
+        let index = self.executed_statements - 1;
+        self.seek_event(EventId(event.0 - 1));
+        let mut later: Vec<Timed> = self.recording.acts.from(self.executed_statements).cloned().collect();
+        // Statements without an event may stand before the note.
+        let place = index - self.executed_statements;
+        let note = later.remove(place);
         let mut whole = take(&mut self.timeline);
         self.discard_future();
         whole.renumber_after(event, -1);
         self.timeline = whole;
-        for act in later.iter_mut().filter(|act| act.at == note.at) {
+        for act in later[place..].iter_mut().filter(|act| act.at == note.at) {
             act.nth = act.nth.saturating_sub(1);
         }
         self.recording.acts.extend(later);
