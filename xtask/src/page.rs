@@ -40,8 +40,8 @@ const LESSON_SOURCES: [&str; 8] = [
 /// Says how long the first build takes. `benches/README.md` has the measurements.
 pub(crate) fn first_build_time(profile: Profile) -> &'static str {
     match profile {
-        Profile::Dev => "about eight minutes the first time, on two slow cores",
-        Profile::Release => "about ten minutes the first time, on two slow cores",
+        Profile::Dev => "about six minutes the first time, on two slow cores",
+        Profile::Release => "about twenty minutes the first time, on two slow cores",
     }
 }
 
