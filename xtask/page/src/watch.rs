@@ -96,6 +96,6 @@ fn report(event: BuildEvent) {
 }
 
 fn report_failure(why: &str, event: BuildEvent) {
-    eprintln!("\npage: {why}; waiting for a change");
+    eprintln!("\npage: {why}\nCorrect the error and save. The build then starts again by itself.");
     report(event);
 }
