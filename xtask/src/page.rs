@@ -41,7 +41,7 @@ const LESSON_SOURCES: [&str; 8] = [
 pub(crate) fn first_build_time(profile: Profile) -> &'static str {
     match profile {
         Profile::Dev => "about six minutes the first time, on two slow cores",
-        Profile::Release => "about twenty minutes the first time, on two slow cores",
+        Profile::Release => "about fifteen minutes the first time, on two slow cores",
     }
 }
 
