@@ -148,7 +148,7 @@ impl Progress {
             (Stage::Failed(output), _) => format!("<pre id=\"error\">{}</pre>", escape(output)),
             (Stage::Building, Some(Bar { done, total, crates })) => format!(
                 "<label><progress value=\"{done}\" max=\"{total}\"></progress>\
-                 {done} of {total} parts are compiled; the last ones take longest. <code>{}</code></label>",
+                 {done} of {total} parts are compiled; the last ones take longest. <code>Compiling {}</code></label>",
                 escape(crates)
             ),
             (Stage::Building, None) => format!(

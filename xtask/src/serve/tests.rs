@@ -45,6 +45,7 @@ fn the_address_waits_for_the_first_good_build_and_then_keeps_it() {
     server.expect("GET /docs/election.png", 200, "image/png");
     server.progress.read("\x1b[K\x1b[1m    Building\x1b[0m [==>   ] 45/120: yew, serde   \r".as_bytes());
     server.expect("GET /", 503, "45 of 120");
+    server.expect("GET /", 503, "Compiling yew, serde</code>");
     server.report("\x1b[91merror\x1b[0m: expected &Vec<b>\n", PageFailed);
     server.expect("GET /", 503, "<pre id=\"error\">error: expected &amp;Vec&lt;b>\n</pre>");
     server.report("", PageStarted);
