@@ -138,23 +138,20 @@ impl Page {
         self.eval_async::<()>(WAIT_FOR_FRAME, vec![]).await;
     }
 
-    /// Returns the centre of the element that a JavaScript expression evaluates to.
+    /// Returns the centre of the element that a JavaScript expression evaluates to. In a menu, this waits until the menu
+    /// has faded in, because the menu may still move during its first frames.
     pub async fn centre_of(&self, element: &str) -> [f64; 2] {
         let script = format!(
-            "const e = {element}; if (!e) return null; const b = e.getBoundingClientRect();
-             return [b.x + b.width / 2, b.y + b.height / 2]"
+            "const e = {element}; if (!e || e.closest('.press-menu')?.getAnimations().length) return null;
+             const b = e.getBoundingClientRect(); return [b.x + b.width / 2, b.y + b.height / 2]"
         );
         self.wait_for(element, async |page| page.eval(&script, vec![]).await).await
     }
 
     /// Taps the element that a JavaScript expression evaluates to.
     pub async fn tap(&self, element: &str) {
-        let script = format!(
-            "const e = {element}; if (!e) return null; e.scrollIntoView({{ block: 'nearest' }});
-             const b = e.getBoundingClientRect(); return [b.x + b.width / 2, b.y + b.height / 2]"
-        );
-        let [x, y]: [f64; 2] =
-            self.wait_for(&format!("{element} to tap"), async |page| page.eval(&script, vec![]).await).await;
+        let scrolled = format!("(e => (e?.scrollIntoView({{ block: 'nearest' }}), e))({element})");
+        let [x, y] = self.centre_of(&scrolled).await;
         let down = json!({ "type": "touchStart", "touchPoints": [{ "x": x, "y": y }] });
         self.devtools("Input.dispatchTouchEvent", down).await;
         self.devtools("Input.dispatchTouchEvent", json!({ "type": "touchEnd", "touchPoints": [] })).await;
