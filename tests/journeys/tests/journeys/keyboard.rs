@@ -77,8 +77,8 @@ fn the_keys_work_after_a_command_a_caption_and_the_list_of_stops() {
 async fn every_control_is_reached_with_tab(page: &Page) {
     page.press_key("Space").await;
     page.eval::<()>("document.activeElement.blur()", vec![]).await;
-    let script =
-        "window.reached = new Set(); document.addEventListener('focusin', e => reached.add(e.target))";
+    // `boot.js` stops `focusin` while the last part of the page loads, but not `focus`.
+    let script = "window.reached = new Set(); addEventListener('focus', e => reached.add(e.target), true)";
     page.eval::<()>(script, vec![]).await;
     let all: usize = page.eval(&format!("return {TABBABLE}.length"), vec![]).await;
     for _ in 0..all + 5 {
