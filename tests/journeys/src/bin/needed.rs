@@ -93,6 +93,7 @@ const COLLECT_COVERAGE: &str = "const [begins, frames, after, done] = arguments;
     for (const element of document.querySelectorAll('.log-rows, .sheet, .history, .output'))
         element.dispatchEvent(new Event('scroll'));
     for (const type of ['resize', 'blur', 'focus', 'mouseup', 'pageshow']) dispatchEvent(new Event(type));
+    visualViewport.dispatchEvent(new Event('resize'));
     document.dispatchEvent(new Event('visibilitychange'));
     let left = frames;
     await until(() => begins ? --left < 0 : time() >= since + after);

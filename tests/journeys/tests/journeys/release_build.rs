@@ -55,13 +55,14 @@ const RECORD_BLOCKING_REQUESTS: &str = "window.waits = [];
         return Reflect.apply(open, request, asked);
     } });";
 
-/// Waits for the first election, hovers over a server, and returns the blocking requests.
+/// Waits for the first election, hovers over a server, resizes the viewport, and returns the blocking requests.
 const HOVER_AFTER_ELECTION: &str = "const done = arguments[arguments.length - 1];
     const soon = deed => requestAnimationFrame(() => requestAnimationFrame(deed));
     const look = () => {
         if (!document.querySelector('[data-role=candidate], [data-role=leader]')) return soon(look);
         const server = document.querySelector('[data-server]');
         server.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
+        visualViewport.dispatchEvent(new Event('resize'));
         soon(() => done(waits));
     };
     look()";
