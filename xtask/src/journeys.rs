@@ -15,7 +15,8 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 28] = [
+const NOT_IN_FIREFOX: [&str; 30] = [
+    "console::a_laptop",
     "demos::a_playlist_arrives",
     "first_visit::on_a_phone",
     "frame::",
@@ -34,6 +35,7 @@ const NOT_IN_FIREFOX: [&str; 28] = [
     "languages::no_english",
     "languages::the_browsers",
     "ring::",
+    "room::",
     "stage::a_crowded_ring",
     "stage::a_long_verdict",
     AXE,

@@ -299,7 +299,11 @@ impl Page {
     /// Waits until a JavaScript expression is true.
     pub async fn wait_until(&self, condition: &str) {
         let script = format!("return Boolean({condition})");
-        self.wait_for(condition, async |page| page.eval::<bool>(&script, vec![]).await.then_some(())).await;
+        // Firefox answers null if the page is replaced while the script runs.
+        self.wait_for(condition, async |page| {
+            page.eval::<Option<bool>>(&script, vec![]).await?.then_some(())
+        })
+        .await;
     }
 
     /// Opens *Commands*, and runs a line exactly as it is written.
