@@ -1,12 +1,13 @@
 // Starts the app. A file of its own, because the page's policy allows no inline script.
 // The build writes the names of its output files into this script's element.
-import { download, earlyListeners, isKept, load, reportWait, start } from './start.js';
+import { countArrivedParts, download, earlyListeners, isKept, load, reportWait, start } from './start.js';
 import './translation.js';
 
 const { js, wasm, rest, style } = document.querySelector('script[data-wasm]').dataset;
 const at = (path) => new URL(path, document.baseURI);
 const later = rest?.split(' ').map(at) ?? [];
 const page = document.documentElement;
+const lacksCode = () => countArrivedParts() < later.length;
 
 // An idle visitor's first write needs the last part of the WebAssembly, so the cluster waits for it before that.
 const MAX_MILLIS_WITHOUT_LAST_PART = 8000;
@@ -120,6 +121,9 @@ function deferClicks(loadLastPart) {
 
 // Keeps frames and events from the app until all of it has loaded, and then repeats the presses and keys. Any of them might
 // call a part that the network doesn't deliver. Only a first visit's first election goes on, because its code has arrived.
+//
+// Call this only while code is missing, which means that the first screen is shown. The browser still acts on a held event,
+// so in a lesson Page Down would turn two pages.
 function holdApp() {
   const [frames, events, released] = [[], [], new AbortController()];
   const requestFrame = requestAnimationFrame;
@@ -157,7 +161,7 @@ let canHold = false;
 let isFirstVisit = false;
 const showWait = (change) => {
   document.getElementById('waiting').hidden = (waits += change) === 0;
-  if (waits > 0 && canHold && !('whole' in page.dataset)) {
+  if (waits > 0 && canHold && lacksCode()) {
     canHold = false;
     holdApp();
   }
@@ -199,10 +203,10 @@ if (typeof WebAssembly === 'undefined') {
     const [more, all] = await start(at(js), at(wasm), later);
     if (addresses) await addresses.checkFirstAddress();
     if (all) deferClicks(all);
-    canHold = Boolean(all);
+    canHold = true;
     showWait(0);
     const whole = new Promise((done) => addEventListener('whole', done));
-    setTimeout(() => all && !('whole' in page.dataset) && reportWait(whole), MAX_MILLIS_WITHOUT_LAST_PART);
+    setTimeout(() => lacksCode() && reportWait(whole), MAX_MILLIS_WITHOUT_LAST_PART);
     dispatchEvent(new Event('TrunkApplicationStarted'));
     await Promise.all([more?.(), loadStyles()]);
     delete page.dataset.begins;

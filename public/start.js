@@ -5,6 +5,11 @@ const MAX_SILENT_MILLIS = 5000;
 const sleep = (millis) => new Promise((done) => setTimeout(done, millis));
 // The addresses from which something has arrived.
 const answering = new Set();
+// The later parts of the WebAssembly that have arrived, compiled, by their numbers from 1.
+const modules = {};
+
+// Returns how many of the later parts have arrived.
+export const countArrivedParts = () => Object.keys(modules).length;
 
 // The listeners that boot.js calls before the app gets an event of the window itself. Capturing isn't enough for those events:
 // Firefox 115 calls their listeners in the order in which they were added.
@@ -114,7 +119,6 @@ function canJoinSynchronously() {
 export async function start(js, wasm, later) {
   const app = await load(js);
   const pending = {};
-  const modules = {};
   const compile = (part) =>
     (pending[part] ??= download(later[part - 1], { read: compileResponse }).then((module) => (modules[part] = module)));
   const importsOf = (module, exports) => {
@@ -130,7 +134,9 @@ export async function start(js, wasm, later) {
     const here = exports[`here${part}`];
     if (here.value) return;
     if (part > 1) join(part - 1);
-    const module = modules[part] ?? new WebAssembly.Module(fetchSync(later[part - 1]));
+    const module = (modules[part] ??= new WebAssembly.Module(fetchSync(later[part - 1])));
+    // The part's loader needn't download and compile it a second time.
+    pending[part] ??= Promise.resolve(module);
     new WebAssembly.Instance(module, importsOf(module, exports));
     here.value = 1;
   };

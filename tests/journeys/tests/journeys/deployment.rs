@@ -100,6 +100,32 @@ fn while_the_last_part_is_missing_the_page_says_so_and_keeps_a_press() {
 }
 
 #[test]
+fn once_all_code_has_arrived_a_failing_download_holds_back_no_key() {
+    // Only a blocking request gets the last part. The loader's long timeouts are dropped, so that the test decides when
+    // the other request fails.
+    const STALL_LAST_PART: &str = "const [realFetch, realTimeout] = [fetch, setTimeout];
+        setTimeout = (run, delay, ...rest) => delay >= 5000 ? 0 : realTimeout(run, delay, ...rest);
+        fetch = (url, options) => `${url}`.includes('_rest.wasm')
+            ? new Promise((_, fail) => window.failDownload = fail) : realFetch(url, options);";
+    journey_allowing_errors("a key in an early lesson", async |page: Page| {
+        page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": STALL_LAST_PART })).await;
+        page.emulate_screen(&Screen { size: (683, 325), ..SCREENS[0] }, "light").await;
+        let site = Site::start(false);
+        page.navigate(&site.address).await;
+        page.wait_until("window.failDownload").await;
+        page.navigate(&format!("{}#lesson=01-one-server", site.address)).await;
+        page.wait_for_text("Read on").await;
+        page.eval::<()>("failDownload(new Error('offline'))", vec![]).await;
+        page.wait_for_text("Waiting for the network").await;
+        page.press_key("PageDown").await;
+        page.wait_for_text("Skip this step").await;
+        assert!(page.text().await.contains("1 / 9"));
+        page.press_key("PageDown").await;
+        page.wait_for_text("2 / 9").await;
+    });
+}
+
+#[test]
 fn a_frame_that_is_cancelled_while_the_last_part_is_missing_never_runs() {
     const REQUEST_FRAMES: &str = "window.ran = [];
         cancelAnimationFrame(requestAnimationFrame(() => ran.push('cancelled')));
