@@ -351,8 +351,6 @@ pub(crate) fn load_letter_shortcuts() -> bool {
 
 /// Installs the global event listeners. `on_close` is called when the page is closed.
 pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener> {
-    let still = send.reform(|()| Msg::Still(matches_media(REDUCED_MOTION_QUERY)));
-    let dark = send.reform(|()| Msg::DarkSystem(matches_media(DARK_THEME_QUERY)));
     let keeper = send.clone();
     let double_press = double_press::listen(send.clone());
     let send = send.clone();
@@ -379,12 +377,10 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         on_window("mousedown", blur_after_click),
         on_window("whole", |_| announcer::start().unwrap_or_default()),
         on_window("pagehide", move |_| on_close.emit(())),
+        on_media_change(REDUCED_MOTION_QUERY, keeper.reform(Msg::Still)),
+        on_media_change(DARK_THEME_QUERY, keeper.reform(Msg::DarkSystem)),
     ];
     listeners.extend(["pointerover", "focusin"].map(|name| on_hover(name, keeper.clone())));
-    for (query, report) in [(REDUCED_MOTION_QUERY, still), (DARK_THEME_QUERY, dark)] {
-        let list = window().match_media(query).ok().flatten();
-        listeners.extend(list.map(|list| EventListener::new(&list, "change", move |_| report.emit(()))));
-    }
     let folder = keeper.clone();
     listeners.push(on_window("folder", move |event| {
         let report = Reflect::get(event, &"detail".into()).ok().and_then(|report| report.as_string());
@@ -394,6 +390,21 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     listeners.extend(zoom::listen());
     listeners.extend(listen_for_dropped_files(&keeper));
     listeners
+}
+
+/// Reports whether a media query matches, whenever that changes. A change while the page loads is reported afterwards,
+/// because its handler would freeze the page until the last part of the WebAssembly has arrived.
+fn on_media_change(query: &'static str, report: Callback<bool>) -> EventListener {
+    let matched_at_start = matches_media(query);
+    let mut listener = None;
+    on_window("whole", move |_| {
+        let Ok(Some(list)) = window().match_media(query) else { return };
+        if list.matches() != matched_at_start {
+            report.emit(list.matches());
+        }
+        let report = report.clone();
+        listener.replace(EventListener::new(&list, "change", move |_| report.emit(matches_media(query))));
+    })
 }
 
 fn are_letter_shortcuts_on() -> bool {

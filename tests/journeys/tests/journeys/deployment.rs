@@ -126,6 +126,26 @@ fn once_all_code_has_arrived_a_failing_download_holds_back_no_key() {
 }
 
 #[test]
+fn a_change_of_the_systems_theme_waits_for_the_last_part() {
+    const WATCH_THEME: &str = "window.themeQuery = matchMedia('(prefers-color-scheme: dark)');
+        themeQuery.onchange = () => window.hasThemeChanged = true";
+    journey_allowing_errors("an early change of theme", async |page: Page| {
+        page.prefer_theme("light").await;
+        let site = visit_with(&page, "_rest.wasm", Mishap::KeepsFailing, "").await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.eval::<()>(WATCH_THEME, vec![]).await;
+        page.prefer_theme("dark").await;
+        page.wait_until("window.hasThemeChanged").await;
+        site.end_mishap();
+        wait_for_selector(&page, "[data-whole]").await;
+        // This key chooses the opposite of the theme that the app knows of.
+        page.press_key("d").await;
+        wait_for_selector(&page, "[data-theme=light]").await;
+        assert!(page.eval::<bool>("return 'themeQuery' in window", vec![]).await, "the page was reloaded");
+    });
+}
+
+#[test]
 fn a_frame_that_is_cancelled_while_the_last_part_is_missing_never_runs() {
     const REQUEST_FRAMES: &str = "window.ran = [];
         cancelAnimationFrame(requestAnimationFrame(() => ran.push('cancelled')));
