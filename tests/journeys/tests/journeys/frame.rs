@@ -159,6 +159,21 @@ fn every_tool_and_activity_is_usable_at_400_percent() {
 }
 
 #[test]
+fn on_a_projector_the_offer_to_read_a_long_key_leaves_the_answer_whole() {
+    journey("an answer beside its offer", async |page: Page| {
+        open_paused(&page, &page.address().await, &PROJECTOR, None).await;
+        page.switch_to_real_time().await;
+        page.send_shortcut(" ").await;
+        page.enter_line("SET deploy/version 1.4.2").await;
+        page.wait_until("document.querySelector('.replies .offer')?.textContent === 'GET deploy/version'")
+            .await;
+        let hidden_width = "const answer = document.querySelector('.replies .main > span');
+            return answer.scrollWidth - answer.clientWidth";
+        assert_eq!(page.eval::<u32>(hidden_width, vec![]).await, 0);
+    });
+}
+
+#[test]
 fn a_clicker_reads_on_before_it_leaves_a_step() {
     journey("Read on", async |page: Page| {
         page.emulate_screen(&ZOOMED, THEMES[0]).await;
