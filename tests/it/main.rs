@@ -24,6 +24,7 @@ mod palette;
 mod pasted_commands;
 mod phrases;
 mod portability;
+mod profiles;
 #[path = "../common/program.rs"]
 mod program;
 mod recording;

@@ -172,6 +172,7 @@ fn compile(wanted: &str, install_root: Option<&Path>) -> Outcome {
     run(cargo(&["install", "--locked"])
         .args(root_option(install_root))
         .arg(wanted)
+        .env("CARGO_PROFILE_RELEASE_BUILD_OVERRIDE_STRIP", "none") // for procedural macros; Cargo.toml says why
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
         .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))
