@@ -13,6 +13,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+// Compiles this script again in a copied checkout; see `.cargo/config.toml`.
+const _: Option<&str> = option_env!("RAFTARIUM_CHECKOUT");
+
 const WASM: &str = "wasm32-unknown-unknown";
 
 fn main() {

@@ -6,11 +6,9 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::Outcome;
+pub use xtask::root;
 
-pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask is a folder of the repository")
-}
+use crate::Outcome;
 
 /// Returns the folder of the tools that only this repository uses; git ignores it.
 pub fn tools_folder() -> PathBuf {

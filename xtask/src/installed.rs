@@ -99,11 +99,14 @@ fn install_arguments(readme: &str) -> Outcome<impl Iterator<Item = &str>> {
     Ok(line.ok_or("README.md has no `cargo install --git`")?.split_whitespace().skip(1))
 }
 
-/// Rehearses a release with the page in this folder, up to publishing it, and tests the program in its download.
+/// Rehearses a release up to publishing it, and tests the program in its download. The page is in the folder `page`, or is
+/// built into it.
 pub fn test_from_crate(browser: &Browser, page: &str) -> Outcome {
-    let dist = root().join("dist");
-    let _ = fs::remove_dir_all(&dist);
-    page::copy(&root().join(page), &dist)?;
+    let built = root().join(page);
+    if !built.join("index.html").is_file() {
+        page::build_release_into(&built)?;
+    }
+    page::replace(&built, &root().join("dist"))?;
     release::lint_workflows()?;
     let package = Some(npm::packed_file()?).filter(|file| file.is_file());
     release::gather(&pack()?, &package.map_or_else(npm::pack, Ok)?)?;

@@ -1,11 +1,36 @@
 //! What `cargo xtask` and the page's builder in `xtask/page` must agree on.
 
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
+
+// Compiles our tools again in a copied checkout; see `.cargo/config.toml`.
+const _: Option<&str> = option_env!("RAFTARIUM_CHECKOUT");
 
 /// The target triple of browsers.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
+
+/// Returns the checkout in which this program was started.
+///
+/// That needn't be the one in which it was compiled, because a target folder can be copied.
+pub fn root() -> &'static Path {
+    static ROOT: LazyLock<PathBuf> = LazyLock::new(|| {
+        // `cargo run` names the package's folder, wherever the user is.
+        let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+        let found = package.into_iter().chain(env::current_dir()).find_map(|start| find_checkout(&start));
+        found.unwrap_or_else(|| {
+            eprintln!("xtask: This folder is in no checkout of Raftarium. Run `cargo xtask` inside one");
+            std::process::exit(1)
+        })
+    });
+    &ROOT
+}
+
+/// Returns the innermost checkout that contains a folder, or `None` if there is none.
+fn find_checkout(start: &Path) -> Option<PathBuf> {
+    start.ancestors().find(|folder| folder.join("xtask/page/Cargo.toml").is_file()).map(Path::to_owned)
+}
 
 /// Returns the target folder into which cargo has built this program, wherever a variable or a setting has moved it.
 pub fn target_folder() -> PathBuf {

@@ -25,9 +25,10 @@ pub fn pack() -> Outcome<PathBuf> {
     find("npm").ok_or("the npm package needs Node.js 18 or later, with npm, on the path")?;
     let (folder, version) = (root().join("target/npm"), installed::version()?);
     let (core, package) = (folder.join("core"), folder.join("package"));
-    let _ = fs::remove_dir_all(&folder);
     install_dependencies("js")?;
-    build_core(&core)?;
+    let wasm_opt = compile_core()?;
+    let _ = fs::remove_dir_all(&folder);
+    bind_core(&core, &wasm_opt)?;
     run(command("node").arg("js/build.js").arg(&core).arg(&package).arg(&version))?;
     run(command("npm").args(["pack", "--silent", "--pack-destination"]).arg(&folder).current_dir(&package))?;
     println!("xtask: Packed target/npm/raftarium-{version}.tgz");
@@ -49,8 +50,8 @@ pub fn install_dependencies(folder: &str) -> Outcome {
     run(command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&folder))
 }
 
-/// Compiles the binding into `core.js` and `core_bg.wasm`.
-fn build_core(folder: &Path) -> Outcome {
+/// Compiles the binding and the tools that [`bind_core`] needs. Returns the path of wasm-opt.
+fn compile_core() -> Outcome<PathBuf> {
     tools::add_target()?;
     let wasm_opt = tools::add_wasm_opt()?.ok_or("the npm package needs wasm-opt to keep to its size")?;
     tools::build_own_tools()?;
@@ -58,6 +59,11 @@ fn build_core(folder: &Path) -> Outcome {
     let mut compile = cargo(&["rustc", "--locked", "--lib", "--crate-type", "cdylib", "--profile", "web"]);
     compile.args(["--package", "raftarium-raft", "--features", "js"]);
     run(xtask::compile_for_browser(&mut compile))?;
+    Ok(wasm_opt)
+}
+
+/// Makes `core.js` and `core_bg.wasm` of the compiled binding.
+fn bind_core(folder: &Path, wasm_opt: &Path) -> Outcome {
     let mut bindgen = command(built_program("bindgen"));
     bindgen.arg(xtask::wasm_folder("web").join("raftarium_raft.wasm"));
     bindgen.args(["--target", "web", "--out-name", "core"]);

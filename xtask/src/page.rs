@@ -85,9 +85,10 @@ fn render_lessons_into(page: &Path, working: bool) -> Outcome {
     if !working || !rendered.is_dir() || changed.iter().max() >= Some(&latest_change(&stamp)) {
         let start = SystemTime::now();
         println!("xtask: Rendering the lessons ({LESSONS_TIME})");
+        let mut renderer = build_tool("lessons")?;
         let _ = fs::remove_file(&stamp);
         let _ = fs::remove_dir_all(&rendered);
-        run(build_tool("lessons")?.arg("lessons").arg(&rendered))?;
+        run(renderer.arg("lessons").arg(&rendered))?;
         let stamped = fs::File::create(&stamp).and_then(|file| file.set_modified(start));
         stamped.map_err(|error| format!("{RENDERED_STAMP}: {error}"))?;
     }
@@ -101,11 +102,23 @@ fn latest_change(path: &Path) -> SystemTime {
     within.map(|entry| latest_change(&entry.path())).chain([changed]).max().unwrap_or(changed)
 }
 
+/// Replaces a folder by a copy of another one. If `from` can't be read, `to` stays as it is.
+pub(crate) fn replace(from: &Path, to: &Path) -> Outcome {
+    list_entries(from)?;
+    let _ = fs::remove_dir_all(to);
+    copy(from, to)
+}
+
+fn list_entries(folder: &Path) -> Outcome<fs::ReadDir> {
+    fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))
+}
+
 /// Copies a folder recursively.
 pub fn copy(from: &Path, to: &Path) -> Outcome {
+    let entries = list_entries(from)?;
     let describe_error = |error: std::io::Error| format!("{}: {error}", to.display());
     fs::create_dir_all(to).map_err(describe_error)?;
-    for entry in fs::read_dir(from).map_err(describe_error)? {
+    for entry in entries {
         let entry = entry.map_err(describe_error)?;
         let (from, to) = (entry.path(), to.join(entry.file_name()));
         match from.is_dir() {
@@ -209,6 +222,23 @@ mod tests {
         let mut numbers = "zero one two three four five six seven eight nine ten".split(' ');
         let minutes = numbers.nth((seconds + 30) / 60).unwrap();
         assert!(message.starts_with(&format!("about {minutes} minutes")), "{row}");
+    }
+
+    #[test]
+    fn a_folder_is_replaced_only_if_its_replacement_is_there() {
+        let folder = env::temp_dir().join(format!("raftarium-replace-{}", std::process::id()));
+        let from = folder.join("from");
+        let to = folder.join("to");
+        fs::create_dir_all(&to).unwrap();
+        fs::write(to.join("old"), "").unwrap();
+        assert!(replace(&from, &to).unwrap_err().starts_with(&from.display().to_string()));
+        assert!(to.join("old").is_file());
+
+        fs::create_dir(&from).unwrap();
+        fs::write(from.join("new"), "").unwrap();
+        replace(&from, &to).unwrap();
+        assert_eq!(["old", "new"].map(|name| to.join(name).is_file()), [false, true]);
+        fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]

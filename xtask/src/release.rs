@@ -41,9 +41,13 @@ fn check_tag(tag: &str, version: &str) -> Outcome {
 
 /// Fills [`FOLDER`] with the packed crate, the npm package, and the page of `dist/`.
 pub(crate) fn gather(packed_crate: &Path, npm_package: &Path) -> Outcome {
+    let page = root().join("dist");
+    for input in [&page.join("index.html"), packed_crate, npm_package] {
+        fs::metadata(input).map_err(|error| format!("{}: {error}", input.display()))?;
+    }
     let folder = root().join(FOLDER);
     let _ = fs::remove_dir_all(&folder);
-    page::copy(&root().join("dist"), &folder.join(PAGE_FOLDER))?;
+    page::copy(&page, &folder.join(PAGE_FOLDER))?;
     archive(PAGE_FOLDER)?;
     copy_file(packed_crate, &folder.join(CRATE_FILE))?;
     copy_file(npm_package, &folder.join(npm_package.file_name().unwrap_or_default()))

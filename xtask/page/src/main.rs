@@ -13,11 +13,12 @@ mod rebuild;
 mod settings;
 mod watch;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use children::Children;
 use settings::{Profile, Settings};
+use xtask::root;
 
 /// The result of a step: nothing, or why it failed.
 type Outcome<T = ()> = Result<T, String>;
@@ -81,8 +82,4 @@ fn parse(flags: &[&str]) -> Outcome<Arguments> {
         }
     }
     if asked.output_folder.as_os_str().is_empty() { Err(USAGE.to_owned()) } else { Ok(asked) }
-}
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("xtask/page is two folders deep")
 }
