@@ -1,5 +1,5 @@
-// Registers the service worker, and shows when a new version is ready. Only releases load this, because cached files would
-// hide changes during development.
+// Registers the service worker, and shows when a new version is ready, or the site has moved. Only releases load this, because
+// cached files would hide changes during development.
 const serviceWorker = (() => {
   try {
     return navigator.serviceWorker;
@@ -11,17 +11,18 @@ const serviceWorker = (() => {
 
 if (serviceWorker) {
   const { js } = document.querySelector('script[data-wasm]').dataset;
-  const notice = document.getElementById('new-version');
+  const notices = document.querySelectorAll('.site-notice');
   const checkForUpdate = async () => {
     const { active } = await serviceWorker.ready;
     active.postMessage((await globalThis.isTranslated) ? `${js} ${document.documentElement.lang}` : js);
   };
   serviceWorker.addEventListener('message', ({ data }) => {
-    if (data === 'the host has no release') location.reload();
-    else notice.hidden = false;
+    if (data === 'the host has no release') return location.reload();
+    const id = data === 'the site has moved' ? 'moved' : 'new-version';
+    for (const notice of notices) notice.hidden = notice.id !== id;
   });
   document.getElementById('reload').addEventListener('click', () => location.reload());
-  document.getElementById('not-now').addEventListener('click', () => notice.remove());
+  for (const notice of notices) notice.lastElementChild.addEventListener('click', () => notice.remove());
   // A first visit may stay open until after a deployment. On later visits, boot.js loads this.
   serviceWorker.addEventListener('controllerchange', () => import('./addresses.js').catch(console.warn));
   document.addEventListener('visibilitychange', () => document.hidden || checkForUpdate());

@@ -21,6 +21,8 @@ const ON_DEMAND = /^(lessons\/languages\/[^/]+\/|message[-_]log[._])/;
 const LANGUAGE_FOLDER = /^languages\/([^/ ]+)\//;
 // The cases of "Be a server" are kept once a page has used them. Each new version fetches them again.
 const CASES = new URL('cases.txt', here).href;
+// What the copy of a plain page says if the host no longer has the page. Plain pages are always in English.
+const OUTDATED_NOTICE = '<p role="status"><b>This page has moved or is gone. You see a copy that may be out of date.</b></p>';
 const MAX_ATTEMPTS = 3;
 const MAX_REQUEST_MILLIS = 20000;
 const MAX_PLAIN_PAGE_MILLIS = 3000;
@@ -57,13 +59,15 @@ addEventListener('message', (event) =>
       if (!own && cached && (await (await find(cached, here)).text()).includes(script))
         await pin((own = cached), source.id);
       if (port) reportDownload(port, own);
-      await renew().catch(() => {
-        /* Offline: keep the cached version. */
-      });
+      const isUpdated = await renew().then(
+        () => true,
+        () => false, // Keep the cached version.
+      );
       const [newest] = await versions();
       // Without any version, the storage was too full for the update, and a reload opens the host's.
       port?.postMessage(newest === own ? 'none' : 'newer');
       if (newest && newest !== own && cached) source.postMessage('a new version waits');
+      else if (!isUpdated && (await hasMoved())) source.postMessage('the site has moved');
       if (newest && language)
         await keepLanguage(newest, language).catch(() => {
           /* Offline: the next visit tries again. */
@@ -78,6 +82,18 @@ async function reportDownload(port, own) {
   if (host && !own?.endsWith(host.id)) port.postMessage('downloading');
 }
 
+// Returns whether an update failed because the page's address answers 404, or redirects. A redirect to a login page that
+// answers 200 doesn't count.
+async function hasMoved() {
+  const ask = (redirect) =>
+    fetch(here, { cache: 'no-store', redirect, signal: AbortSignal.timeout(MAX_REQUEST_MILLIS) }).catch(() => undefined);
+  // A script isn't told why a request failed, so only this request can tell a redirect from a failed connection.
+  const direct = await ask('manual');
+  if (direct?.type !== 'opaqueredirect') return isGone(direct);
+  const target = await ask('follow');
+  return !target?.ok || (await target.text()).includes('data-wasm=');
+}
+
 async function openPlainPage(event) {
   const { request, resultingClientId } = event;
   event.waitUntil(
@@ -90,7 +106,9 @@ async function openPlainPage(event) {
   const response = await Promise.race([fetched, tooLate]).catch(() => undefined);
   // The browser goes on to a redirect's target by itself, and asks here again.
   if (response?.ok || response?.type === 'opaqueredirect') return response;
-  return (await openCopy(request.url, resultingClientId)) ?? fetched;
+  const copy = await openCopy(request.url, resultingClientId);
+  if (!copy?.ok || !isGone(response)) return copy ?? fetched;
+  return new Response((await copy.text()).replace('<main>', `<main>${OUTDATED_NOTICE}`), copy);
 }
 
 // Returns the copy of a plain page by any address that a host may give it: `x` for `x.html`, and `x/` or `x` for `x/index.html`.
@@ -140,6 +158,7 @@ async function addToVersion(version, url) {
   return response;
 }
 
+const isGone = (response) => [404, 410].includes(response?.status);
 const isPage = (url) => ['', 'index', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
 const isPlainPage = (url) => url && `${url.split(/[?#]/)[0]}/`.startsWith(texts.href);
 const find = (cacheName, url, ignoreSearch) => caches.match(url, { cacheName, ignoreSearch });
@@ -182,6 +201,8 @@ async function download() {
   // A development build never asks for updates, so a cached one would hide every later edit.
   if (html.includes('data-wasm=') && !html.includes('offline.js')) return retire('the host has no release');
   if (!html.includes('data-wasm=')) throw new Error(`${here} is another page, such as a hotspot's login`);
+  // A host may redirect every file to the start page of the site's new address.
+  if (list === html) throw new Error(`${here} answers with its page for every file`);
   const [previous] = await versions();
   if (previous?.endsWith(id)) return;
   // Names sort by time: thirteen digits until the year 2286.

@@ -22,11 +22,14 @@ pub use file_sizes::{File, files};
 pub use page::{Entry, Page, Server};
 pub use screen::{SCREENS, Screen, THEMES, sample_run_path};
 pub use shared::in_one_browser;
-pub use site::{Mishap, Site, folder};
+pub use site::{Mishap, Replacement, Site, folder};
 
 use std::future::Future;
 use std::panic::resume_unwind;
 use std::time::Duration;
+
+// Compiles the journeys again in a copied checkout; see `.cargo/config.toml`.
+const _: Option<&str> = option_env!("RAFTARIUM_CHECKOUT");
 
 /// A journey that takes longer than this is considered hung.
 const TIMEOUT: Duration = Duration::from_secs(600);

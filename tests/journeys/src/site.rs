@@ -35,6 +35,27 @@ pub enum Mishap {
     IsNoRelease,
 }
 
+/// What the host answers to every request, once it no longer serves the site.
+#[derive(Clone, Debug)]
+pub enum Replacement {
+    NotFound,
+    LoginPage,
+    /// A redirect to this address.
+    Redirect(String),
+}
+
+impl Replacement {
+    /// Returns the whole response. It has no CORS header.
+    fn to_response(&self) -> String {
+        let (head, body) = match self {
+            Replacement::NotFound => ("404 Not Found".to_owned(), ""),
+            Replacement::LoginPage => ("200 OK\r\nContent-Type: text/html".to_owned(), "<h1>Log in</h1>"),
+            Replacement::Redirect(address) => (format!("302 Found\r\nLocation: {address}"), ""),
+        };
+        format!("HTTP/1.1 {head}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{body}", body.len())
+    }
+}
+
 #[derive(Clone)]
 pub struct Site {
     /// The page's URL.
@@ -49,6 +70,7 @@ struct State {
     redirects: AtomicBool,
     /// The end of a file's name, and what will happen to it.
     mishap: Mutex<Option<(String, Mishap)>>,
+    replacement: Mutex<Option<Replacement>>,
     /// Whether to compress responses with gzip.
     gzip: bool,
 }
@@ -70,6 +92,7 @@ impl Site {
             upgraded: AtomicBool::new(false),
             redirects: AtomicBool::new(false),
             mishap: Mutex::default(),
+            replacement: Mutex::default(),
             gzip,
         });
         let serving = Arc::clone(&state);
@@ -99,6 +122,11 @@ impl Site {
     /// Redirects `x.html` to `x`, and `x/index.html` to `x/`, as Cloudflare Pages does.
     pub fn redirect_pages(&self) {
         self.state.redirects.store(true, Ordering::SeqCst);
+    }
+
+    /// Answers every request with something other than the site.
+    pub fn replace(&self, replacement: Replacement) {
+        *self.state.replacement.lock().expect("no request panics") = Some(replacement);
     }
 
     /// Stops answering requests, as if the network were down.
@@ -137,6 +165,9 @@ fn handle_request(mut stream: TcpStream, state: &State) -> io::Result<()> {
     let mut lines = BufReader::new(stream.try_clone()?).lines();
     let request = lines.next().transpose()?.unwrap_or_default();
     while lines.next().transpose()?.is_some_and(|header| !header.is_empty()) {}
+    if let Some(replacement) = state.replacement.lock().expect("no request panics").clone() {
+        return stream.write_all(replacement.to_response().as_bytes());
+    }
 
     let path = request.split(' ').nth(1).unwrap_or_default();
     let upgraded = state.upgraded.load(Ordering::SeqCst);

@@ -1,6 +1,8 @@
 //! The site where people meet it: on a bad network, translated by the browser, and inside somebody's slides.
 
-use journeys::{Mishap, Page, SCREENS, Screen, Site, journey, journey_allowing_errors, journey_with_site};
+use journeys::{
+    Mishap, Page, Replacement, SCREENS, Screen, Site, journey, journey_allowing_errors, journey_with_site,
+};
 use serde_json::json;
 
 /// Returns the names of the files that the page has fetched.
@@ -401,6 +403,66 @@ fn the_update_notice_covers_nothing_and_can_be_closed() {
         page.click_button("Close").await;
         page.wait_until(FITS_BELOW_NOTICE).await;
         assert!(!page.text().await.contains("A new version is ready"));
+    });
+}
+
+/// Asks the service worker for an update twice. It answers the second time only after it has dealt with the first.
+const CHECK_FOR_UPDATES: &str = "const done = arguments[0];
+    const ask = () => new Promise(answered => {
+        const { port1, port2 } = new MessageChannel();
+        port1.onmessage = ({ data }) => data === 'downloading' || answered();
+        navigator.serviceWorker.controller.postMessage(document.querySelector('script[data-wasm]').dataset.js, [port2]);
+    });
+    ask().then(ask).then(() => done())";
+
+const OUT_OF_DATE: &str = "may be out of date";
+
+#[test]
+fn the_offline_copy_of_a_site_that_has_moved_works_and_says_so() {
+    journey_allowing_errors("a site that has moved", async |page: Page| {
+        let site = Site::start(false);
+        page.navigate(&site.address).await;
+        wait_until_kept(&page).await;
+        let with_cors = Site::start(false);
+        let without_cors = Site::start(false);
+        without_cors.replace(Replacement::LoginPage);
+        for (replacement, has_moved) in [
+            (Some(Replacement::NotFound), true),
+            (Some(Replacement::Redirect(without_cors.address)), true),
+            (Some(Replacement::Redirect(with_cors.address)), true),
+            (Some(Replacement::LoginPage), false),
+            (None, false),
+        ] {
+            match replacement.clone() {
+                Some(replacement) => site.replace(replacement),
+                None => site.go_offline(),
+            }
+            page.navigate("about:blank").await;
+            page.navigate(&site.address).await;
+            page.wait_for("a leader", async |page| page.leader().await).await;
+            page.eval_async::<()>(CHECK_FOR_UPDATES, vec![]).await;
+            match has_moved {
+                true => page.wait_for_text(OUT_OF_DATE).await,
+                false => assert!(!page.text().await.contains(OUT_OF_DATE), "{replacement:?}"),
+            }
+        }
+    });
+}
+
+#[test]
+fn the_copy_of_a_plain_page_that_is_gone_says_so() {
+    journey_allowing_errors("a plain page that is gone", async |page: Page| {
+        let site = Site::start(false);
+        page.navigate(&site.address).await;
+        wait_until_kept(&page).await;
+        site.replace(Replacement::NotFound);
+        page.navigate(&format!("{}lessons/index.html", site.address)).await;
+        wait_for_selector(&page, ".contents a").await;
+        assert!(page.text().await.contains(OUT_OF_DATE));
+        site.go_offline();
+        page.navigate(&format!("{}lessons/index.html?again", site.address)).await;
+        wait_for_selector(&page, ".contents a").await;
+        assert!(!page.text().await.contains(OUT_OF_DATE));
     });
 }
 
