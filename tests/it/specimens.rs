@@ -129,6 +129,7 @@ fn an_old_translation_opens_with_all_its_phrases() {
         "phrases-f4a55bbd.txt",
         "phrases-f4dc7ca0.txt",
         "phrases-ea424b4c.txt",
+        "phrases-616182f5.txt",
     ] {
         let phrases = fs::read_to_string(folder().join(file)).expect("a specimen");
         let language = Language::translation(&phrases).unwrap_or_else(|why| panic!("{file}: {why}"));
@@ -167,6 +168,31 @@ fn old_result_codes_verify_or_report_a_version_mismatch() {
             line.contains(": the goal is reached, ") || line.contains(": made with another version"),
             "{line}"
         );
+    }
+}
+
+#[test]
+fn the_result_code_of_every_challenge_of_616182f5_is_valid() {
+    let codes = fs::read_to_string(folder().join("616182f5/codes.txt")).expect("a specimen");
+    let output = raftarium(&["verify", "-"], codes);
+    let lines = text(&output.stdout);
+    assert_eq!(lines.matches(": the goal is reached, ").count(), 27, "{lines}");
+    assert!(output.status.success());
+}
+
+#[test]
+fn a_class_of_616182f5_keeps_its_marks() {
+    let temporary = tempfile::tempdir().expect("a folder");
+    let saved = temporary.path().join("marks.csv");
+    let class = folder().join("616182f5/class.csv");
+    raftarium(&["verify", class.to_str().expect("a name"), "--marks", saved.to_str().expect("a name")], "");
+    let today = fs::read_to_string(saved).expect("the marks");
+    let earlier = fs::read_to_string(folder().join("616182f5/marks.csv")).expect("a specimen");
+    assert_eq!(today.lines().count(), earlier.lines().count(), "{today}");
+    for (row, earlier_row) in today.lines().zip(earlier.lines()) {
+        // The last column has remarks, which may be reworded.
+        let (marks, _) = earlier_row.rsplit_once(',').expect("several columns");
+        assert!(row.starts_with(marks), "{row}");
     }
 }
 

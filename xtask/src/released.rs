@@ -8,7 +8,7 @@ use crate::command::{cargo, executable_name, root, run};
 use crate::{Outcome, npm, sources};
 
 /// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
-const RELEASES: [&str; 9] = [
+const RELEASES: [&str; 10] = [
     "567b522948d2405c8bcac2afd0afd87d4ac91ed8",
     "8ce973d1d81ac1f26096b7efbc73c2343cd3aec6",
     "85a0f56616a4255085e1bed309e2d0a39489bf84",
@@ -18,6 +18,7 @@ const RELEASES: [&str; 9] = [
     "f4a55bbddd163092b89135335473099a783fcdb8",
     "f4dc7ca008626e169d4fdd43037319abccc3cf12",
     "ea424b4c42550258e6c5d728aac9b4a6a33f5d05",
+    "616182f5396e67c5841e1ada2fd5927ecb7f3572",
 ];
 
 /// The folders of a release's integration tests, each with a prefix that keeps their names apart. The top crate has all
@@ -32,6 +33,10 @@ const PAGE_PROGRAM: &str = "tests/specimens/program-56727aad/main.rs";
 
 /// The folder for the sources of each release, and for a copy of today's workspace.
 const FOLDER: &str = "target/released";
+
+/// Cargo's settings that keep an earlier release's procedural macros from being stripped. `Cargo.toml` says why.
+const KEEP_MACROS: &str =
+    "profile.dev.package.'*'.strip = 'none'\nprofile.release.build-override.strip = 'none'\n";
 
 /// Type-checks the native integration tests of each release, an import of each of their public `ui` paths, and
 /// [`PAGE_PROGRAM`]. They all become tests of one copy of today's workspace, so that cargo can check them in parallel.
@@ -117,13 +122,19 @@ pub(crate) fn has_earlier_release() -> Outcome<bool> {
     Ok(sources::has_commit(latest)? || sources::is_shallow()?)
 }
 
-/// Extracts the latest release, and returns its folder.
+/// Extracts the latest release so that it can be built, and returns its folder.
 fn extract_latest() -> Outcome<PathBuf> {
     let [.., latest] = RELEASES;
     if !sources::has_commit(latest)? {
         return Err(format!("this clone lacks the release {latest}; `git fetch --unshallow` gets it"));
     }
-    extract(latest)
+    let old = extract(latest)?;
+    // Cargo also reads the settings of the folders above a workspace.
+    let settings = root().join(FOLDER).join(".cargo");
+    let written =
+        fs::create_dir_all(&settings).and_then(|()| fs::write(settings.join("config.toml"), KEEP_MACROS));
+    written.map_err(|error| format!("{}: {error}", settings.display()))?;
+    Ok(old)
 }
 
 /// Extracts a release, and returns its folder.

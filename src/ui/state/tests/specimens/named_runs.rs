@@ -1,4 +1,5 @@
-//! Tests that the bookmarks of version 3 that commit ea424b4c wrote open completely. They only name their saved runs.
+//! Tests that the bookmarks of version 3 that commits ea424b4c and 616182f5 wrote open completely. They only name
+//! their saved runs.
 
 use super::tabs::{caption, reload};
 use super::*;
@@ -28,4 +29,21 @@ fn a_lecture_reopens_at_its_item_and_its_stop() {
     let model = reload("lecture");
     assert_eq!((caption(&model), model.screen.present), ("Another server leads", true));
     assert_eq!(model.lecture.cursor.as_ref().unwrap().item.note, "Ask: who leads next? ¿Y ahora?");
+}
+
+#[test]
+fn a_tab_reopens_with_all_its_waiting_commands_in_order() {
+    let model = reload("waiting");
+    assert_eq!(model.now, Time(3_810_108));
+    assert_eq!(
+        queue::write_waiting(&model.stage),
+        ["SET door open", "SET door shut", "SET door open", "add S6"]
+    );
+}
+
+#[test]
+fn a_recorded_expiry_removes_only_its_own_key() {
+    let model = open("expiry.raft", specimen("runs/expiry.raft"));
+    let follower = model.frame.cluster.machines[&ServerId(2)].host.as_ref().unwrap();
+    assert_eq!(Vec::from_iter(follower.store.all_stored().map(|(key, _)| key.to_vec())), [b"session/9"]);
 }
