@@ -54,6 +54,7 @@ use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
 use crate::ui::state::run::{embed, saved_run};
+use crate::ui::state::shell::typing::WordTracker;
 use crate::ui::state::tools::find::highlight::ATTRIBUTES;
 use crate::ui::state::tools::screen::{Preferences, Screen, Theme};
 use crate::ui::state::tools::sharing::ShareMsg;
@@ -65,7 +66,6 @@ const INPUT_HISTORY_KEY: &str = "history";
 const WORDS_KEY: &str = "words";
 const TEXT_SIZE_KEY: &str = "text-size";
 const PANES_KEY: &str = "panes";
-const COMMANDS_KEY: &str = "commands";
 const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
 const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
 
@@ -119,9 +119,10 @@ pub(crate) fn wants_paper_words() -> Option<bool> {
     }
 }
 
-/// Returns whether the visitor has ever closed *Commands*.
-pub(crate) fn has_closed_commands() -> bool {
-    load_setting(COMMANDS_KEY).is_some()
+/// Returns whether the command field has text. The model may not have heard of it yet.
+pub(crate) fn has_typed_text() -> bool {
+    let field = document().get_element_by_id(COMMAND_LINE_ID);
+    field.is_some_and(|field| !field.unchecked_ref::<HtmlTextAreaElement>().value().is_empty())
 }
 
 /// Returns the saved size of the presenter view's text.
@@ -217,12 +218,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         | SideEffect::Learn(LessonEffect::Keep(_)) => {
             send_all(effects::run_effect(&Local, model, &effect), send)
         }
-        SideEffect::KeepPanes => {
-            save_setting(PANES_KEY, &model.screen.panes_to_save().write());
-            if model.screen.has_closed_commands {
-                save_setting(COMMANDS_KEY, "closed");
-            }
-        }
+        SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
         // An embed shares the browser's history with the article around it.
         SideEffect::PushAddress(fragment) if model.screen.embedded => {
             lessons::run(LessonEffect::Address(fragment), send)
@@ -354,6 +350,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     let keeper = send.clone();
     let double_press = double_press::listen(send.clone());
     let send = send.clone();
+    let mut word = WordTracker::default();
     let pressed = move |event: &Event| {
         let event: &KeyboardEvent = event.unchecked_ref();
         let Some(press) = read_key(event) else { return };
@@ -361,7 +358,8 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         let shortcut = presentation::message_for(&press, event).or_else(|| keys::message_for(&press));
         // What Escape closes depends on the focus. A key that is held down must not close one thing after another.
         let is_escape = matches!(shortcut, Some(Msg::Escape)) && !event.repeat();
-        let msg = match is_escape || keys::may_be_text(&press) {
+        let is_text = word.is_text(&press, event.time_stamp());
+        let msg = match is_escape || is_text {
             true => Some(Msg::Key { press, at: event.time_stamp() }),
             false => shortcut,
         };

@@ -115,7 +115,8 @@ struct OuterRegions {
     header: Html,
     picture_controls: Html,
     logs: Html,
-    command_and_data: Html,
+    data: Html,
+    command: Html,
     tool: Html,
     time: Html,
     dialog: Html,
@@ -161,7 +162,6 @@ impl Component for App {
         browser::earlier_visits::load(&mut model);
         model.screen.wants_paper_words = browser::wants_paper_words();
         model.screen.text_size = browser::load_text_size();
-        model.screen.has_closed_commands = browser::has_closed_commands();
         select_paper_words(model.screen.wants_paper_words == Some(true));
         if let Some(server) = browser::requested_close_up() {
             inside::open(&mut model, server);
@@ -242,7 +242,6 @@ impl Component for App {
                     return false;
                 }
                 self.model.screen.is_small = address::is_screen_small();
-                self.model.screen.fits_three_columns = address::fits_three_columns();
                 let passed = self.frames.catch_up();
                 changed = passed.is_some_and(|wall| apply(&mut self.model, Msg::Tick(wall)));
                 msg
@@ -337,6 +336,7 @@ impl Component for App {
                     Ok(notes_sender) => self.notes_sender = Some(notes_sender),
                     Err(why) => self.send.emit(Msg::NoNotes(why)),
                 },
+                SideEffect::LeaveLine if self.model.talk.input.is_empty() && browser::has_typed_text() => {}
                 SideEffect::LeaveLine => self.focus.leave_text_input(),
                 effect => browser::run(effect, &self.model, &self.send),
             }
@@ -449,7 +449,8 @@ impl App {
             match part {
                 RegionGroup::Logs => {
                     self.outer_regions.logs = self.logs();
-                    self.outer_regions.command_and_data = self.command_and_data();
+                    self.outer_regions.data = self.data();
+                    self.outer_regions.command = self.command();
                 }
                 RegionGroup::Timeline => {
                     self.outer_regions.time = view::time_bar::view(&self.model, &self.send);

@@ -20,14 +20,8 @@ use crate::ui::state::model::stage::StageMsg;
 /// The windows in which `styles/frame.css` gives a tool the room of the picture's controls, the logs and the data.
 const SMALL_SCREEN_QUERY: &str =
     "(width < 39em) or (height < 34.5em) or ((width < 58em) and (height < 52em))";
-/// The windows in which `styles/frame.css` gives a tool a column of its own.
-const THREE_COLUMNS_QUERY: &str = "(width >= 80em) and (height >= 37.5em)";
 /// The property of `history.state` that has our entry, as JSON.
 const ENTRY_PROPERTY: &str = "entry";
-
-pub(crate) fn fits_three_columns() -> bool {
-    matches_media(THREE_COLUMNS_QUERY)
-}
 
 pub(crate) fn is_screen_small() -> bool {
     matches_media(SMALL_SCREEN_QUERY)

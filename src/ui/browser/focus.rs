@@ -29,6 +29,8 @@ struct Focused {
     /// Whether the element had the focus only during a click. The focus doesn't return to such a button, because Space
     /// would press the button instead of playing.
     was_only_clicked: bool,
+    /// Whether a mouse or a finger gave it the focus.
+    was_pointed_at: bool,
 }
 
 #[derive(Default)]
@@ -77,7 +79,8 @@ impl FocusTracker {
     pub fn leave_text_input(&self) {
         let line = document().active_element().filter(is_command_or_note_input);
         let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) else { return };
-        let before = self.state.borrow_mut().return_to.take();
+        // After typing, a server that was only clicked would get a focus ring, which seems to point at it.
+        let before = self.state.borrow_mut().return_to.take().filter(|it| !it.was_pointed_at);
         // Neither call fails for an element in the document.
         let _ = match before.and_then(Focused::itself_or_successor) {
             Some(before) => before.focus(),
@@ -138,7 +141,8 @@ impl FocusState {
         let Some(element) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
-        let (now, before) = (Focused::new(element), self.focused.take());
+        let (now, before) =
+            (Focused { was_pointed_at: self.is_pointing, ..Focused::new(element) }, self.focused.take());
         match (now.is_temporary(), before) {
             (true, Some(before)) if !before.is_temporary() && !before.was_only_clicked => {
                 self.return_to = Some(before)
@@ -161,7 +165,13 @@ impl Focused {
             next = ancestor.parent_element().filter(|_| !is_tool(&ancestor));
             ancestors.push(ancestor);
         }
-        Focused { name: label_of(&element), element, ancestors, was_only_clicked: false }
+        Focused {
+            name: label_of(&element),
+            element,
+            ancestors,
+            was_only_clicked: false,
+            was_pointed_at: false,
+        }
     }
 
     /// Returns whether the focus should go back afterwards, as from a dialog or the command line.

@@ -168,7 +168,8 @@ impl Scale {
     }
 
     fn shrunk(size: Size, servers: usize, present: bool, text_scale: f64, by: f64) -> Scale {
-        let share = if present { 0.09 } else { 0.095 };
+        // The servers' names grow with the text size too, but half as much, which leaves room for the labels.
+        let share = if present { 0.045 * (1.0 + text_scale) } else { 0.095 };
         let radius = (size.height.min(size.width * 0.74) * share).clamp(21.0, 84.0) * by;
         let min_font = match (present, size.width < MIN_LAPTOP_WIDTH) {
             (_, true) => 13.0,

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::facts::seated_servers;
 use crate::story::log::Purpose;
+use crate::story::sides::sides;
 use crate::story::{self, Action};
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
@@ -13,6 +14,7 @@ use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::first_screen::{guide, stage};
+use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::{Host, Narrator, Picture, Tool};
 use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::msg::Msg;
@@ -52,7 +54,7 @@ impl App {
         self.model.playback.playing && self.model.transcript.awaits_answer()
     }
 
-    /// Returns the classes that `styles/frame.css` reads, and those that only paint. `:has()` would restyle the page for
+    /// Returns the classes that `styles/frame.css` and `styles/grid.css` read, and those that only paint. `:has()` would restyle the page for
     /// every new element.
     pub(super) fn layout_classes(&self) -> Classes {
         let model = &self.model;
@@ -86,7 +88,8 @@ impl App {
             ("has-history", layout.picture == Picture::History),
             ("prefers-logs", layout.picture == Picture::Logs),
             ("has-tool", layout.tool.is_some()),
-            ("has-tool-column", layout.has_tool_column()),
+            ("has-commands-cell", layout.has_commands_cell()),
+            ("has-acts", has_action_row(model)),
             ("has-inside", layout.tool == Some(Tool::Inside)),
             ("has-commands", layout.tool == Some(Tool::Commands)),
             ("has-events", layout.tool == Some(Tool::Events)),
@@ -123,12 +126,16 @@ impl App {
         classes.into_iter().filter(|(_, applies)| *applies).map(|(class, _)| class).collect()
     }
 
-    /// Draws the open tool and the notice.
+    /// Draws the notice, and the open tool or else the transcript.
     pub(super) fn tool(&self) -> Html {
         let model = &self.model;
         html! {
             <>
-                if let Some(tool) = model.layout().tool { { view::tool::view(tool, model, &self.outer_regions.story.line.explanations, &self.send) } }
+                if let Some(tool) = model.layout().tool {
+                    { view::tool::view(tool, model, &self.outer_regions.story.line.explanations, &self.send) }
+                } else if model.layout().has_commands_cell() {
+                    { view::console::draw_cell(model, &self.send) }
+                }
                 { notice::view(model.notice.as_ref(), None, &self.send) }
             </>
         }
@@ -163,15 +170,19 @@ impl App {
         let offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
         let side =
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
-        let has_own_buttons = matches!(narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
-        let crash = (offers[1].action == Action::Start && !has_own_buttons)
-            .then(|| story::offer(&frame.cluster, Action::Crash));
-        let action_buttons = html! { <ActionButtons {offers} {crash} {side} {next} seat={Seat::of(model)} send={send.clone()} /> };
+        let is_in_guide = matches!(narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
+        let extra = |action, is_replaced: bool| {
+            (is_replaced && !is_in_guide).then(|| story::offer(&frame.cluster, action))
+        };
+        let crash = extra(Action::Crash, offers[1].action == Action::Start);
+        let split =
+            extra(Action::Split, offers[2].action == Action::Heal && sides(&frame.cluster).is_empty());
+        let action_buttons = html! { <ActionButtons {offers} {crash} {split} {side} {next} seat={Seat::of(model)} send={send.clone()} /> };
         Story {
             status: view::second_line::view(model, &line, &telling, card.as_ref(), send),
             line,
             guide: view::guide::view(model, &action_buttons, send),
-            action_buttons: if has_own_buttons { Html::default() } else { action_buttons },
+            action_buttons: if has_action_row(model) { action_buttons } else { Html::default() },
             is_troubled: !telling.is_healthy,
             headline: guide::write_headline(model, &telling).into(),
         }
@@ -189,7 +200,7 @@ impl App {
                 { regions.story.action_buttons.clone() }
                 { regions.story.guide.clone() }
                 { regions.logs.clone() }
-                <div class="sidebar">{ regions.command_and_data.clone() }{ regions.tool.clone() }</div>
+                <div class="sidebar">{ regions.data.clone() }{ regions.tool.clone() }{ regions.command.clone() }</div>
             </main>
         }
     }
@@ -278,18 +289,30 @@ impl App {
         }
     }
 
-    pub(super) fn command_and_data(&self) -> Html {
+    pub(super) fn data(&self) -> Html {
         let layout = self.model.layout();
-        let has_commands = layout.tool == Some(Tool::Commands);
         let has_data = match layout.tool {
-            None => layout.picture != Picture::History,
-            Some(tool) => has_commands || layout.has_tool_column() && tool != Tool::Data,
+            _ if layout.picture == Picture::Puzzle => false,
+            Some(Tool::Commands) => true,
+            _ if layout.picture == Picture::History => false,
+            Some(tool) => layout.has_commands_cell() && !matches!(tool, Tool::Data | Tool::Inside),
+            None => true,
         };
-        html! {
-            if layout.picture != Picture::Puzzle {
-                if has_commands || layout.host != Host::Embedded { { field::view(&self.model, &self.send) } }
-                if has_data { { data::view(&self.model, &self.send) } }
-            }
-        }
+        html! { if has_data { { data::view(&self.model, &self.send) } } }
+    }
+
+    pub(super) fn command(&self) -> Html {
+        let layout = self.model.layout();
+        let is_wanted = layout.tool == Some(Tool::Commands) || layout.host != Host::Embedded;
+        html! { if is_wanted && layout.picture != Picture::Puzzle { { field::view(&self.model, &self.send) } } }
+    }
+}
+
+/// Returns whether the action buttons are under the ring. A lesson that isn't presented has them in its text.
+fn has_action_row(model: &Model) -> bool {
+    match model.layout().narrator {
+        Some(Narrator::Lesson) => model.screen.present && lesson::slide::has_actions(&model.learning),
+        Some(Narrator::Puzzle | Narrator::Case) => false,
+        Some(Narrator::Card | Narrator::Notes | Narrator::Script) | None => true,
     }
 }

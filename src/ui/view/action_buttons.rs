@@ -1,5 +1,11 @@
-//! The row of buttons under the ring: write, crash and split, or their opposites, and then *Add a server* and
-//! *Network and size*.
+//! The buttons under the ring. Each has a place of its own, which stays empty while the button isn't needed.
+//!
+//! ```text
+//! [ Write          ] [ Crash          ] [ Split, or Heal while it is split ]
+//! [ Add a server ] [ Network and size ] [ Start again ] [ Heal, after a cut ]
+//! ```
+//!
+//! A phone has one row, in which *Start* and *Heal* share the third place with *Split*.
 
 use yew::prelude::*;
 
@@ -18,9 +24,11 @@ use crate::words::with_gap;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub offers: [Offer; 3],
-    /// *Crash the leader*, while the second offer starts a server. *Crash the leader* keeps its whole place, so that a second
-    /// press there crashes the next leader. *Start* shares the third button's place.
+    /// *Crash the leader*, while the second offer starts a server. *Crash the leader* keeps its place, so that a second press
+    /// there crashes the next leader.
     pub crash: Option<Offer>,
+    /// *Split the network*, while the third offer heals links whose cuts don't split the network.
+    pub split: Option<Offer>,
     /// The side of a split network that gets the write, such as `to S5`. It is shown where the hints have no room.
     pub side: Option<AttrValue>,
     /// The best next step, whose button is black; `None` if nothing is suggested.
@@ -47,11 +55,12 @@ impl Seat {
     }
 }
 
-/// Draws the three buttons.
+/// Draws the buttons.
 #[component]
 pub(crate) fn ActionButtons(props: &Props) -> Html {
-    let act = |offer: &Offer| {
-        let class = classes!("act", (props.next == Some(Step::Act(offer.action))).then_some("primary"));
+    let act = |offer: &Offer, place: Option<&'static str>| {
+        let class =
+            classes!("act", place, (props.next == Some(Step::Act(offer.action))).then_some("primary"));
         // Unlike a disabled button, it keeps the focus while it has nothing to do.
         let idle = offer.statements.is_empty().then_some("true");
         let side = props.side.clone().filter(|_| offer.action == Action::Write);
@@ -67,15 +76,19 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
     let [first, second, third] = &props.offers;
     html! {
         <div class="acts" role="group" aria-label={name}>
-            { act(first) }
-            { act(props.crash.as_ref().unwrap_or(second)) }
-            <div class={props.crash.is_some().then_some("pair")}>if props.crash.is_some() { { act(second) } }{ act(third) }</div>
+            { act(first, None) }
+            { act(props.crash.as_ref().unwrap_or(second), None) }
+            <div class={(props.crash.is_some() || props.split.is_some()).then_some("pair")}>
+                if props.crash.is_some() { { act(second, Some("start")) } }
+                { act(props.split.as_ref().unwrap_or(third), Some("split")) }
+                if props.split.is_some() { { act(third, Some("heal")) } }
+            </div>
             if let Some(seat) = &props.seat { { size_buttons(seat, &props.send) } }
         </div>
     }
 }
 
-/// Draws the two buttons that end the row. They keep their places, whatever happens to the cluster.
+/// Draws *Add a server* and *Network and size*.
 fn size_buttons(Seat { waiting, is_full }: &Seat, send: &Callback<Msg>) -> Html {
     let add = if *is_full { StageMsg::Define(phrase!("seat.full").to_string()) } else { StageMsg::AddServer };
     let label = match waiting.len() {

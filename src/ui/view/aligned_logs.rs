@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::raft::{Index, Term};
 use crate::story::inside::logs::{AlignedLogs, Cell, Change, Line, LineKind};
+use crate::story::log::name_term;
 use crate::ui::base::term::hue;
 use crate::words::language::{Phrase, phrase};
 
@@ -95,5 +96,5 @@ fn cell(index: Option<Index>, cell: Cell, deciding: &[Index], truth: Option<Trut
 
 fn term_cell(class: Classes, term: Option<Term>, name: &Phrase) -> Html {
     let name = name.to_string();
-    html! { <td class={classes!(class, term.map(hue))} aria-label={name.clone()} title={name}>{ term.map(|it| it.to_string()) }</td> }
+    html! { <td class={classes!(class, term.map(hue))} aria-label={name.clone()} title={name}>{ term.map(name_term) }</td> }
 }

@@ -1,4 +1,4 @@
-//! The transcript of commands, in the tool *Commands*.
+//! The transcript of commands, in the tool *Commands* or in a cell of its own.
 //!
 //! Every click that changes the cluster prints its statement here, so anything clicked can also be typed.
 
@@ -20,9 +20,8 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::transcript::{Item, ItemKey};
 use crate::ui::state::tools::console::editing::Edit;
-use crate::ui::view::button::button;
 use crate::ui::view::console::item::{ItemView, Place};
-use crate::ui::view::stage::move_focus_with_arrows;
+use crate::ui::view::stage::{field, move_focus_with_arrows};
 use crate::words::language::{phrase, translate};
 
 #[doc(hidden)]
@@ -45,7 +44,24 @@ impl PartialEq for Props {
     }
 }
 
+/// Draws the cell that the transcript has while no tool is open. Only a window with three columns shows it.
+pub(crate) fn draw_cell(model: &Model, send: &Callback<Msg>) -> Html {
+    let name = phrase!("rail.commands").text();
+    html! {
+        <section class="transcript" aria-label={name}>
+            <h2>{ name }</h2>
+            if !model.transcript.items.is_empty() {
+                { options(model, send) }
+                { view(model, send) }
+            } else if field::explains_examples(model) {
+                { field::explain_examples(send) }
+            }
+        </section>
+    }
+}
+
 /// Draws the transcript, and under it the usage of the command that is being typed.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let transcript = &model.transcript;
     let talk = &model.talk;
@@ -58,7 +74,8 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="console">
-            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={model.stage.submissions} send={send.clone()} />
+            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={model.stage.submissions}
+                has_examples={field::explains_examples(model)} send={send.clone()} />
             if !transcript.news.is_empty() {
                 <p class="console-news">{ phrase!("console.news.show").text() }{ for transcript.news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_news) }</p>
             }
@@ -73,18 +90,22 @@ struct ItemsProps {
     news: Vec<usize>,
     /// A number that changes whenever the visitor enters a line.
     entered: usize,
+    has_examples: bool,
     send: Callback<Msg>,
 }
 
 impl PartialEq for ItemsProps {
     fn eq(&self, other: &ItemsProps) -> bool {
-        Rc::ptr_eq(&self.items, &other.items) && self.news == other.news && self.entered == other.entered
+        Rc::ptr_eq(&self.items, &other.items)
+            && self.news == other.news
+            && self.entered == other.entered
+            && self.has_examples == other.has_examples
     }
 }
 
 /// Draws the items. They stay at their end, unless the reader has scrolled up and has entered no line since.
 #[component]
-fn Items(ItemsProps { items, news, entered, send }: &ItemsProps) -> Html {
+fn Items(ItemsProps { items, news, entered, has_examples, send }: &ItemsProps) -> Html {
     let scroll = use_auto_scroll(items.clone());
     let return_to_end = scroll.return_to_end;
     use_effect_with(*entered, move |_| return_to_end.emit(()));
@@ -103,7 +124,7 @@ fn Items(ItemsProps { items, news, entered, send }: &ItemsProps) -> Html {
     };
     html! {
         <div class="output" role="group" aria-label={phrase!("rail.commands").text()} tabindex="0" ref={scroll.node} onscroll={scroll.onscroll}>
-            if items.is_empty() { { welcome(send) } }
+            if *has_examples { { field::explain_examples(send) } }
             // The announcer reads the answers, also while this tool is closed.
             <div role="log" aria-live="off" onkeydown={move_focus_with_arrows(".output .go-back")}>{ for items.iter().enumerate().map(draw_item) }</div>
         </div>
@@ -111,6 +132,7 @@ fn Items(ItemsProps { items, news, entered, send }: &ItemsProps) -> Html {
 }
 
 /// Draws the menu in the tool's head, with what is rarely needed.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
     let onchange = send.reform(|_| Msg::Stage(StageMsg::SwitchExactness));
     html! {
@@ -141,17 +163,6 @@ pub(crate) fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
             { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear, talk.lines.is_empty()) }
         </div>
     }
-}
-
-/// Draws a few commands to try in the empty console.
-fn welcome(send: &Callback<Msg>) -> Html {
-    let examples = [
-        ("SET x 1", phrase!("console.try.set").text()),
-        ("GET x", phrase!("console.try.get").text()),
-        ("kill leader", phrase!("console.try.kill").text()),
-    ];
-    let example = |(line, effect): (&str, &str)| html! { <li>{ button("try", line, Msg::Try(line.into()), send) }{ " " }{ effect }</li> };
-    html! { <div class="welcome" data-beginning=""><b>{ phrase!("console.welcome").text() }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
 }
 
 /// Draws one of the console's lines as it is.

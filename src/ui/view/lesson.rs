@@ -119,7 +119,7 @@ pub(crate) fn OpenLesson(
         None if learning.lesson.is_none() && learning.sheet.is_none() => {
             html! { <p class="lesson-text loading">{ phrase!("lesson.loading_lesson").text() }</p> }
         }
-        None if *is_presented => slide::view(props, action_buttons, is_told),
+        None if *is_presented => slide::view(props, is_told),
         None => slots(props, action_buttons, is_told),
     };
     let stops = stops::lesson::of(learning, props.showing, *is_presented);

@@ -35,11 +35,19 @@ use crate::words::language::phrase;
 /// The width of a table that isn't measured, in characters, and that of a character, in pixels.
 const DEFAULT_LETTERS: usize = 80;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
+/// The height of a table that isn't measured, in rows.
+const DEFAULT_ROWS: usize = 12;
 /// Up to this number of servers, equal logs never share a row. The stylesheet makes room for all rows instead.
 const MAX_SERVERS_WITH_OWN_ROWS: usize = 7;
 /// The heights of the captions under a group and of a wall, in hundredths of a row. `styles/logs.css` has the same values.
 const CAPTION_HEIGHT: usize = 75;
 const WALL_HEIGHT: usize = 40;
+/// From this width on, in characters, the list of entries is beside the table, and not under it.
+const MIN_LETTERS_FOR_SIDE_LIST: usize = 84;
+/// The width of a table that has the list beside it, in percent. `styles/logs.css` has the same value.
+const TABLE_PERCENT: usize = 54;
+/// The space between such a table and its list, in characters.
+const LIST_GAP_LETTERS: usize = 2;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -71,7 +79,7 @@ pub fn Logs(props: &Props) -> Html {
 pub(crate) struct PurposeProps {
     pub logs: Props,
     pub purpose: Purpose,
-    /// Whether each entry shows its term in everyday words too.
+    /// Whether a past has a band for each term in everyday words too.
     pub has_terms: bool,
     /// The name of the open run. An entry that was looked up is forgotten when another run opens.
     #[prop_or_default]
@@ -108,10 +116,10 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     let cursor =
         Cursor { place, is_entry_selected: selected.is_some(), set: looked_up.setter(), send: send.clone() };
     let (letters, rows) =
-        (count_fitting(room.0, letter.0, DEFAULT_LETTERS), count_fitting(room.1, letter.1, 12));
+        (count_fitting(room.0, letter.0, DEFAULT_LETTERS), count_fitting(room.1, letter.1, DEFAULT_ROWS));
     let servers = moment.cluster.machines.keys().filter(|id| !is_gone(&moment.cluster, **id)).count();
     let has_own_rows = servers <= MAX_SERVERS_WITH_OWN_ROWS;
-    let free_height = count_fitting(100.0 * room.1, letter.1, usize::MAX);
+    let free_height = count_fitting(100.0 * room.1, letter.1, 100 * DEFAULT_ROWS);
     let rows = if has_own_rows { usize::MAX } else { rows };
     let focus = place.map(|(_, index)| index);
     let room = Room {
@@ -124,7 +132,8 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
         has_paper_words: !plain,
         has_terms,
     };
-    let table = LogTable::of(&moment.cluster, room);
+    let (table, table_letters) = fit_table(&moment.cluster, room);
+    let has_side_list = table_letters < letters;
     let node = use_node_ref();
     // Where the height is short, the captions go before the rows get too thin.
     let sides = table.groups.len();
@@ -133,8 +142,13 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
         + WALL_HEIGHT * sides.saturating_sub(1);
     let has_captions = (bare + CAPTION_HEIGHT * sides) * lines::MIN_ROW_HEIGHT / 100 <= free_height;
     let height = bare + if has_captions { CAPTION_HEIGHT * sides } else { 0 };
-    let lines = lines::count_rows(&table, free_height, height, place.is_some());
-    use_effect_with((node.clone(), height, lines), |(node, height, lines)| {
+    let (lines, lines_under, line_letters) = if has_side_list {
+        (lines::count_rows_beside(free_height), 0, letters - table_letters - LIST_GAP_LETTERS)
+    } else {
+        let lines = lines::count_rows_under(&table, free_height, height, place.is_some());
+        (lines, lines, letters)
+    };
+    use_effect_with((node.clone(), height, lines_under), |(node, height, lines)| {
         for (name, value) in [("--rows", format!("calc({height} / 100)")), ("--lines", lines.to_string())] {
             AnimatedStyle::of(node, name).into_iter().for_each(|style| style.set(value.clone()));
         }
@@ -152,6 +166,7 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
     let class = classes!(
         "log",
         has_own_rows.then_some("own-rows"),
+        has_side_list.then_some("has-side-list"),
         (!has_captions).then_some("no-captions"),
         (sides > 1 || !table.lost.is_empty()).then_some("has-extra-rows"),
     );
@@ -160,12 +175,22 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
             { key::header(&table, room, place.and_then(|_| cursor.draw_way_back(&table))) }
             <div class="log-rows log-scroll" tabindex="0" role="group" aria-label={phrase!("log.keys").text()} {onclick} {onkeydown}>
-                { draw_table(&table, (letters, letter), place, &[]) }
+                { draw_table(&table, (table_letters, letter), place, &[]) }
             </div>
-            if lines > 0 { { lines::draw(&table, lines, letters, place) } }
+            if lines > 0 { { lines::draw(&table, lines, line_letters, place) } }
             <p class="out-of-sight" aria-live="polite">{ for place.and_then(|place| cursor::announce(&table, place)) }</p>
         </section>
     }
+}
+
+/// Returns the table and its width in characters. In a wide room, it leaves a part of the width to its list, if it has one.
+fn fit_table(cluster: &Cluster, room: Room) -> (LogTable, usize) {
+    let table = LogTable::of(cluster, room);
+    if room.letters < MIN_LETTERS_FOR_SIDE_LIST || !lines::has_any(&table) {
+        return (table, room.letters);
+    }
+    let letters = room.letters * TABLE_PERCENT / 100;
+    (LogTable::of(cluster, Room { letters, ..room }), letters)
 }
 
 /// Returns the number of columns with nextIndex and matchIndex. Without a leader they are left empty.

@@ -13,6 +13,7 @@
 
 pub mod bar;
 pub mod buttons;
+mod cards;
 pub mod gesture;
 pub mod groups;
 pub(crate) mod handlers;
@@ -69,6 +70,7 @@ use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::view::ring::bar::bar;
 use crate::ui::view::ring::buttons::Buttons;
+use crate::ui::view::ring::cards::CardText;
 use crate::ui::view::ring::gesture::Gesture;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::handlers::{bar_action, on_click, on_double_click, on_key_down};
@@ -190,7 +192,14 @@ pub fn Ring(props: &Props) -> Html {
     let (scene, removed) = (*use_scene(props, wording)).clone();
     let regions = use_memo(Moment(props.frame.clone()), |moment| Regions::of(&moment.cluster));
     let regions = (*regions).as_ref();
-    let scenery = use_layout(props, &scene, regions, *size);
+    let has_clients = !scene.clients.is_empty();
+    let texts = if has_clients {
+        CardText::list(&props.frame.cluster, &scene, &props.upcoming, props.plain)
+    } else {
+        Vec::new()
+    };
+    let scenery = use_layout(props, &scene, regions, &texts, *size);
+    let scene = if texts.is_empty() { scene } else { cards::fill(&scene, &scenery.layout, &texts) };
     let plan = scenery.layout.plan.clone();
     let bubble =
         props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
@@ -277,7 +286,13 @@ fn list_shown_losses(props: &Props, tallies: &Tallies) -> Rc<Vec<LostMark>> {
 
 /// Lays out the scene in a box of this size.
 #[hook]
-fn use_layout(props: &Props, scene: &Scene, regions: Option<&Regions>, size: Size) -> Scenery {
+fn use_layout(
+    props: &Props,
+    scene: &Scene,
+    regions: Option<&Regions>,
+    texts: &[CardText],
+    size: Size,
+) -> Scenery {
     let sides = use_memo((Moment(props.frame.clone()), scene.server_ids()), |(moment, drawn)| {
         let mut sides = sides(&moment.cluster);
         sides.iter_mut().for_each(|side| side.servers.retain(|id| drawn.contains(id)));
@@ -311,7 +326,7 @@ fn use_layout(props: &Props, scene: &Scene, regions: Option<&Regions>, size: Siz
         asked(client).filter(|_| !sides.is_empty() && call.is_none_or(|call| call.operation.at.is_some()))
     };
     let text_size = use_context::<FreePlay>().unwrap_or_default().text_size;
-    use_scenery(cast, scene.clients.iter().map(addressee).collect(), text_size, &sides)
+    use_scenery(cast, scene.clients.iter().map(addressee).collect(), texts.to_vec(), text_size, &sides)
 }
 
 /// Returns the scene of the current frame, and the servers that it leaves out, because they have given up their seats.

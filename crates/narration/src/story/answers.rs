@@ -261,6 +261,9 @@ fn of_response(call: &Call, response: &Response) -> Answer {
     let command = &call.operation.command;
     let count = |count: &i64| count.unsigned_abs();
     let verbatim = |text: String| phrase!("answer.done", response = text);
+    // "1 Saved." would read as a count.
+    let quote =
+        |text| if command.reads_only() { verbatim(text) } else { phrase!("result.value", value = text) };
     let result = match (command, response) {
         (_, Response::Error(error)) => {
             return finished(phrase!("result.refused"), Some(verbatim(error.sentence.clone())));
@@ -271,6 +274,7 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (_, Response::Ok) => phrase!("result.ok"),
         (Command::HGet { .. }, Response::Nil) => phrase!("result.no_field"),
         (_, Response::Nil) => phrase!("result.no_key"),
+        (Command::HSet { fields, .. }, Response::Count(0)) => phrase!("result.overwritten", n = fields.len()),
         (Command::HSet { .. }, Response::Count(n)) => phrase!("result.fields", n = count(n)),
         (Command::SSet { .. }, Response::Count(n)) => phrase!("result.members", n = count(n)),
         (Command::Del { .. } | Command::HDel { .. } | Command::SDel { .. }, Response::Count(n)) => {
@@ -279,8 +283,8 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (Command::HGetAll { .. } | Command::SMembers { .. }, Response::List(items)) if items.is_empty() => {
             phrase!("result.no_key")
         }
-        (_, Response::Value(value)) => verbatim(shown::whole(value)),
-        (_, other) => verbatim(shown::response(other)),
+        (_, Response::Value(value)) => quote(shown::whole(value)),
+        (_, other) => quote(shown::response(other)),
     };
     let has_written = !command.reads_only() && *response != Response::Nil;
     let detail = describe_peculiarity(call).or_else(|| has_written.then(|| phrase!("result.saved")));

@@ -98,6 +98,8 @@ pub struct Sight {
     pub is_latest_first: bool,
     /// The time for the countdowns, if it is later than the cluster's.
     pub now: Time,
+    /// The length up to which different values of one key are shown whole. Short values always are.
+    pub whole_letters: usize,
 }
 
 /// The members that are up, with their stores. The one that is furthest ahead comes first.
@@ -338,7 +340,9 @@ impl Stores<'_> {
         };
         keys.sort_by_key(|(_, (_, last), versions)| {
             let is_changing = sight.is_latest_first && (*last >= applied || versions.iter().any(is_overdue));
-            (!is_changing, !is_changing && versions.len() == 1, Reverse(*last))
+            // A snapshot replaces the writes, but the keys keep their revisions.
+            let revision = versions.iter().find_map(|version| Some(version.record?.revision));
+            (!is_changing, !is_changing && versions.len() == 1, Reverse(*last), Reverse(revision))
         });
         let (mut chosen, mut count, mut has_more) = (Vec::new(), 0, false);
         for (key, (first, _), versions) in keys {
@@ -461,7 +465,7 @@ fn lines_of(
         let mut value = record.map(|record| print(&record.value, MAX_VALUE_LETTERS[usize::from(is_opened)]));
         let mut lack = None;
         if let Some(record) = record.filter(|_| values.len() > 1 && !is_opened) {
-            let Excerpt { text, lacking } = Excerpt::of(&record.value, &values, &writes);
+            let Excerpt { text, lacking } = Excerpt::of(&record.value, &values, &writes, sight.whole_letters);
             value = Some(text);
             lack = (!lacking.is_empty()).then(|| phrase!("data.without", names = Slot::list(&lacking)));
         }

@@ -30,7 +30,7 @@ use crate::words::language::{Phrase, phrase};
 
 pub use columns::{Column, name_range};
 use faces::Variant;
-pub use faces::{Face, mark_as_term};
+pub use faces::{Face, mark_as_term, name_term};
 pub use labels::{Label, key_name, label_changes, name_members};
 pub(crate) use labels::{command as entry_command, label as entry_label};
 pub(super) use labels::{command_label, name_servers};
@@ -61,14 +61,14 @@ const MAX_SEARCHED_REPEATS: u64 = 24;
 pub struct LogTable {
     pub columns: Vec<Column>,
     pub margins: Margins,
-    /// Whether entries show their term beside their command.
+    /// Whether a past has a band for each term.
     pub has_terms: bool,
     pub groups: Vec<LogGroup>,
     /// The entries whose request is also in an earlier entry, oldest first.
     pub repeats: Vec<RepeatedEntry>,
     /// The lost entry of each column; empty if none was lost.
     pub lost: Vec<Option<LostCell>>,
-    /// The entries that may be spelled out under the table, the most important first; empty if the boxes have the commands.
+    /// The entries that may be listed in words, the most important first; empty if all boxes have their commands.
     pub lines: Vec<EntryLine>,
 }
 
@@ -244,7 +244,7 @@ pub struct Room {
     /// answer away.
     pub is_quiz: bool,
     pub has_paper_words: bool,
-    /// Whether entries show their term in everyday words too.
+    /// Whether a past has a band for each term in everyday words too.
     pub has_terms: bool,
 }
 

@@ -170,7 +170,7 @@ mod tests {
         assert_eq!(verdicts("partition S2 | S1 S3"), ["S1 Can elect: 2 of 3 servers", alone]);
         let elected = "set timers=off fsync=0ms\npartition S2 | S1 S3\ntimeout S1\nsettle";
         assert_eq!(verdicts(elected), ["S1 Can save: 2 of 3 servers", alone]);
-        assert_eq!(verdicts("partition S2 | S1 S3\nkill S3"), ["S1 Can’t save: 1 of 3 running", alone]);
+        assert_eq!(verdicts("partition S2 | S1 S3\nkill S3"), ["S1 Can’t save: 1 of 3 run here", alone]);
         assert_eq!(
             verdicts("partition S2 | S1 S3\ncut S1 -> S3"),
             ["S1 Can’t save: 1 of 3 connected", alone]

@@ -72,8 +72,8 @@ fn a_value_is_listed_once_with_its_holders_and_new_keys_come_first() {
     let cluster = after(&format!("SET x 1\nSSET likes b a\nHSET pet kind:cat\nSET x 2\n{HEARD}"));
     let expected = [
         "All three agree",
-        "pet=kind:cat (hash of 1) S1 S2 S3",
-        "likes=a, b (set of 2) S1 S2 S3",
+        "pet=kind:cat (hash, 1 field) S1 S2 S3",
+        "likes=a, b (set, 2 members) S1 S2 S3",
         "x=2 () S1 S2 S3",
     ];
     assert_eq!(data(&cluster, &lines(9)), expected);
@@ -171,11 +171,13 @@ fn long_hashes_and_sets_show_the_items_that_differ() {
         let hashes = list_versions(["HSET db host:pg-1.internal port:5432", "HSET db port:6432", last]);
         assert_eq!(
             hashes,
-            ["db=port:6432, … (hash of 2) S1 S2", "db=port:5432, … (old value, hash of 2) S3"]
+            ["db=port:6432, … (hash, 2 fields) S1 S2", "db=port:5432, … (old value, hash, 2 fields) S3"]
         );
         let sets = list_versions(["SSET s ada barbara edsger grace", "SDEL s grace", last]);
-        let expected =
-            ["s=ada, barbara, edsger (without grace, set of 3) S1 S2", "s=grace, … (old value, set of 4) S3"];
+        let expected = [
+            "s=ada, barbara, edsger (without grace, set, 3 members) S1 S2",
+            "s=grace, … (old value, set, 4 members) S3",
+        ];
         assert_eq!(sets, expected);
     }
 }
@@ -198,6 +200,27 @@ fn the_key_that_was_just_changed_can_come_first_even_if_others_differ() {
         "SET a 1\nSET b 1\n{HEARD}\npartition S1 S2 | S3\nSET a 2\nSET b 2\nSET a 1\n{HEARD}"
     ));
     assert_eq!(data(&cluster, &Sight { is_latest_first: true, ..lines(9) })[1], "a=1 () S1 S2 S3");
+}
+
+#[test]
+fn a_snapshot_keeps_the_order_of_the_keys() {
+    let writes = "SET m 1\nsettle\nSET z 1\nsettle\nSET a 1\nsettle\nbeat S1\nsettle\nsnapshot S1\nsnapshot S2\nsnapshot S3";
+    let data = Data::of(&after(writes), false, &Sight { is_latest_first: true, ..lines(9) });
+    assert_eq!(data.keys(), [b"a", b"z", b"m"]);
+}
+
+#[test]
+fn different_values_are_whole_where_they_have_room() {
+    let cluster = after(
+        "SET url postgres://primary.internal:5432\nsettle\nbeat S1\nsettle\npartition S1 S2 | S3\n\
+         SET url postgres://replica.internal:6432\nsettle",
+    );
+    let values = |whole_letters| {
+        let data = Data::of(&cluster, false, &Sight { whole_letters, ..lines(9) });
+        Vec::from_iter(data.lines.into_iter().filter_map(|line| line.value))
+    };
+    assert_eq!(values(32), ["postgres://replica.internal:6432", "postgres://primary.internal:5432"]);
+    assert!(values(31).iter().all(|value| value.contains('…')));
 }
 
 #[test]

@@ -28,6 +28,11 @@ use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
 const RETIRED_PHRASES: &[&str] = &[
+    "field.for_example",
+    "console.try.kill",
+    "console.try.get",
+    "console.try.set",
+    "console.welcome",
     "found.crashes.restarts",
     "fault.scenario",
     "log.entry.folded",

@@ -23,6 +23,9 @@ const MAX_CARDS: usize = 4;
 /// and cards have room.
 const RING_INSETS: [f64; 5] = [0.0, 0.05, 0.1, 0.15, 0.2];
 
+/// The fraction of their radius that presented discs keep, however many cards and verdicts want room.
+const MIN_PRESENTED_SHARE: f64 = 0.85;
+
 /// The free room above a split: a fraction of the stage's height, and at most this many em.
 const HEADROOM_SHARE: f64 = 0.1;
 const MAX_HEADROOM_EM: f64 = 2.8;
@@ -133,8 +136,11 @@ impl Layout {
         let arrange =
             |inset: &f64| Layout::with_walls(input, scale, if has_sides { &[] } else { clients }, *inset);
         let mut rings: Vec<Layout> = insets.iter().map(arrange).collect();
-        // Reject a narrower ring if it shrinks the discs below `MIN_RADIUS`, or further when they are already smaller.
-        let min_radius = MIN_RADIUS.min(rings[0].plan.scale.radius);
+        // Reject a narrower ring if it shrinks the discs below `MIN_RADIUS`, or further when they are already smaller. A class
+        // must be able to read the servers from afar, so there the clients give way sooner.
+        let widest = rings[0].plan.scale.radius;
+        let min_radius =
+            MIN_RADIUS.max(if input.presenting { MIN_PRESENTED_SHARE * widest } else { 0.0 }).min(widest);
         rings.retain(|ring| ring.plan.scale.radius >= min_radius);
         // Counts matter more than a wide ring, so begin with the widest ring that has nearly the most room for them.
         let ratings: Vec<usize> = rings.iter().map(Layout::rate_room_for_counts).collect();

@@ -14,6 +14,8 @@ use crate::ui::draw::geometry::{Anchor, Point, ServerPosition, Size, TIMER_RADIU
 
 /// The number of directions around a server's disc in which a place for a label is tried.
 const DIRECTIONS: u8 = 24;
+/// The number of a count's longest versions that try its usual place before any version tries another place.
+const MAX_VERSIONS_AT_USUAL_PLACE: usize = 7;
 /// The free pixels between two labels, between a label and its disc, and between a label and a link.
 const LABEL_GAP: f64 = 2.0;
 const DISC_GAP: f64 = 7.0;
@@ -102,6 +104,15 @@ impl Obstacles<'_> {
                 .chain([nth])
                 .for_each(|nth| self.seat(requests, nth, &mut places));
         }
+        with(Need::High)
+            .filter(|nth| requests[*nth].is_at_home)
+            .for_each(|nth| self.seat(requests, nth, &mut places));
+        // A count takes its usual place before a remark that comes and goes can take it.
+        for nth in with(Need::Always) {
+            let own = places[nth].take();
+            places[nth] =
+                self.find_usual(&requests[nth], &places).map(|place| (requests[nth].server, place)).or(own);
+        }
         with(Need::High).for_each(|nth| self.seat(requests, nth, &mut places));
         with(Need::High)
             .filter(|nth| requests[*nth].is_at_home)
@@ -131,9 +142,52 @@ impl Obstacles<'_> {
     /// label keeps the place that it had, if any.
     fn grow(&self, requests: &[Request], nth: usize, places: &mut [Taken]) {
         let (request, own) = (&requests[nth], places[nth].take());
-        let better = (0..request.sizes.len())
-            .find_map(|version| self.find(request, version, Licence::Nothing, places));
+        let anywhere = || {
+            (0..request.sizes.len()).find_map(|version| self.find(request, version, Licence::Nothing, places))
+        };
+        let better = self.find_usual(request, places).or_else(anywhere);
         places[nth] = better.map(|place| (request.server, place)).or(own);
+    }
+
+    /// Returns a count's usual place, with the longest version that fits there. Returns `None` if only a short version
+    /// would fit, or if the label is no count.
+    fn find_usual(&self, request: &Request, taken: &[Taken]) -> Option<Place> {
+        let is_count = request.need == Need::Always
+            && !request.is_at_home
+            && request.sizes.len() > MAX_VERSIONS_AT_USUAL_PLACE;
+        let versions = if is_count { MAX_VERSIONS_AT_USUAL_PLACE } else { 0 };
+        (0..versions).find_map(|version| self.find_beside(request, version, taken))
+    }
+
+    /// Returns a free place to the left of a disc, or to the right on the ring's right. It is as near to the disc's height
+    /// as the links allow.
+    fn find_beside(&self, request: &Request, version: usize, taken: &[Taken]) -> Option<Place> {
+        let plan = &self.layout.plan;
+        let disc = plan.servers.get(&request.server)?.at;
+        let size = request.sizes[version];
+        let across = if disc.x > plan.size.width / 2.0 + plan.scale.radius { 1.0 } else { -1.0 };
+        let down = if disc.y > plan.size.height / 2.0 { 1.0 } else { -1.0 };
+        let x = disc.x + across * (plan.scale.radius * TIMER_RADIUS + DISC_GAP + size.width / 2.0);
+        // Above the disc's height, the role may be in the way.
+        let at = |step: u8| Point {
+            x: x + across * f64::from(step % 2) * plan.scale.font,
+            y: disc.y + down * f64::from(step / 2) * plan.scale.font / 2.0,
+        };
+        let mut boxes = (0..16).map(|step| Rect { center: at(step), size }.clamped_to(plan.size));
+        let rect = boxes.find(|rect| self.is_free(request.server, *rect, Licence::Nothing, taken))?;
+        Some(Place { version, rect, anchor: anchor_beside(rect, disc), covers_links: false })
+    }
+
+    /// Returns whether a label of a server may be in this box.
+    fn is_free(&self, owner: ServerId, rect: Rect, licence: Licence, taken: &[Taken]) -> bool {
+        let is_apart = |(server, other): &(ServerId, Place)| {
+            let gap = if *server == owner || licence > Licence::Nothing { LABEL_GAP } else { STRANGER_GAP };
+            let size = Size { width: rect.size.width + 2.0 * SIDE_GAP + gap, height: rect.size.height + gap };
+            Rect { size, ..rect }.overlap(other.rect) == 0.0
+        };
+        taken.iter().flatten().all(is_apart)
+            && self.is_clear(rect, self.layout.plan.servers[&owner].at, licence)
+            && (licence > Licence::Nothing || !self.covers_links(rect))
     }
 
     /// Returns the first free place for one version of a label.
@@ -151,21 +205,10 @@ impl Obstacles<'_> {
         };
         let home = self.home(position, size).filter(|_| request.is_at_home);
         let around = distances.iter().flat_map(|further| self.around(position, size, *further));
-        let is_apart = |rect: &Rect, (server, other): &(ServerId, Place)| {
-            let gap = if *server == request.server || licence > Licence::Nothing {
-                LABEL_GAP
-            } else {
-                STRANGER_GAP
-            };
-            let size = Size { width: size.width + 2.0 * SIDE_GAP + gap, height: size.height + gap };
-            Rect { size, ..*rect }.overlap(other.rect) == 0.0
-        };
-        let is_free = |rect: &Rect| {
-            taken.iter().flatten().all(|other| is_apart(rect, other))
-                && self.is_clear(*rect, position.at, licence)
-                && (licence > Licence::Nothing || !self.covers_links(*rect))
-        };
-        let rect = home.into_iter().chain(around).find(is_free)?;
+        let rect = home
+            .into_iter()
+            .chain(around)
+            .find(|rect| self.is_free(request.server, *rect, licence, taken))?;
         let covers_links = licence > Licence::Nothing && self.covers_links(rect);
         Some(Place { version, rect, anchor: anchor_beside(rect, position.at), covers_links })
     }

@@ -12,6 +12,11 @@ pub struct Rect {
 }
 
 impl Rect {
+    /// Returns whether something of this size fits into it.
+    pub(crate) fn holds(self, size: Size) -> bool {
+        size.width <= self.size.width + 0.01 && size.height <= self.size.height + 0.01
+    }
+
     /// Returns the upper left corner.
     pub fn corner(self) -> Point {
         Point { x: self.center.x - self.size.width / 2.0, y: self.center.y - self.size.height / 2.0 }

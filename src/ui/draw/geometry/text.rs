@@ -17,6 +17,21 @@ pub(crate) fn break_in_two(text: &str) -> Vec<&str> {
     best.map_or(vec![text], |(first, second)| vec![first, second])
 }
 
+/// Breaks a text at spaces into lines of at most `width` em. A longer word gets a line of its own, and no line begins
+/// with an equals sign.
+pub(crate) fn wrap(text: &str, width: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if word == "=" || text_width(&format!("{line} {word}"), 1.0) <= width => {
+                *line += &format!(" {word}")
+            }
+            _ => lines.push(word.into()),
+        }
+    }
+    lines
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

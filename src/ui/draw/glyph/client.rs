@@ -14,6 +14,11 @@ use crate::words::count_letters;
 const MAX_CLIENT_LETTERS: usize = 24;
 /// The maximum number of letters per line on a phone.
 const MAX_NARROW_LETTERS: usize = 12;
+/// The space left and right of a card's text, and the height of its lines, in em.
+const CARD_PADDING: f64 = 0.7;
+const CARD_LINE_HEIGHT: f64 = 1.14;
+/// The factor by which a card's title is wider than other text.
+const BOLD_WIDTH: f64 = 1.05;
 
 /// The visible state of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,9 +54,55 @@ pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html
 }
 
 /// Draws a client as a card with a title and what it does: `A client`, `writes a = 5`. If the mark has a command, the
-/// command follows the `name` in the title.
+/// command follows the `name` in the title. A text that doesn't fit gets smaller type, and is shortened.
 pub(crate) fn card(mark: &ClientMark, name: &str, rect: Rect, font: f64, class: Classes) -> Html {
-    let (width, height, x) = (rect.size.width, rect.size.height, font * 0.7);
+    let (width, height, x) = (rect.size.width, rect.size.height, font * CARD_PADDING);
+    let title = format!("{name}{}", mark.wants);
+    let texts = match rect.holds(measure_card(&title, &mark.told, font)) {
+        true => draw_whole_text(&title, &mark.told, height, font),
+        false => draw_shortened_text(mark, name, rect.size, font),
+    };
+    let class = classes!("client", mark.open.then_some("open"), class);
+    html! {
+        <g key={mark.id.to_string()} {class} transform={svg_translate(rect.corner())}>
+            <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
+            <g transform={svg_translate(Point { x, y: 0.0 })}>{ texts }</g>
+        </g>
+    }
+}
+
+/// Returns the size of a card that has room for a title and a text. Both may have several lines.
+pub(crate) fn measure_card(title: &str, told: &str, font: f64) -> Size {
+    let mut size = Size { width: 0.0, height: 0.3 * font };
+    for (text, weight) in [(title, BOLD_WIDTH), (told, 1.0)] {
+        for line in text.lines() {
+            size.width =
+                size.width.max(weight * text_width(line, card_font(font)) + 2.0 * CARD_PADDING * font);
+            size.height += CARD_LINE_HEIGHT * font;
+        }
+    }
+    if title.contains('\n') || told.contains('\n') {
+        size.height += 0.4 * font;
+    }
+    size
+}
+
+fn card_font(font: f64) -> f64 {
+    (font * 0.95).max(12.0)
+}
+
+fn draw_whole_text(title: &str, told: &str, height: f64, font: f64) -> Html {
+    let lines =
+        Vec::from_iter(title.lines().map(|line| ("id", line)).chain(told.lines().map(|line| ("word", line))));
+    let first = height / 2.0 + font * (0.9 - CARD_LINE_HEIGHT * lines.len() as f64 / 2.0);
+    let draw = |(nth, (class, line)): (usize, (&'static str, &str))| {
+        html! { <text {class} y={px(first + nth as f64 * CARD_LINE_HEIGHT * font)} font-size={px(card_font(font))}>{ line }</text> }
+    };
+    lines.into_iter().enumerate().map(draw).collect()
+}
+
+fn draw_shortened_text(mark: &ClientMark, name: &str, Size { width, height }: Size, font: f64) -> Html {
+    let x = font * CARD_PADDING;
     let room = (width - 2.0 * x) / 0.5;
     let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize);
     let size = (room / count_letters(&told) as f64).min(font * 0.95).max(12.0);
@@ -60,13 +111,11 @@ pub(crate) fn card(mark: &ClientMark, name: &str, rect: Rect, font: f64, class: 
     let title_room = (0.9 * room / (font * 0.7).max(12.0)) as usize;
     let title = format!("{name}{}", fit_words(&mark.wants, title_room.saturating_sub(count_letters(name))));
     let title_size = (0.9 * room / count_letters(&title) as f64).min(font * 0.95).max(12.0);
-    let class = classes!("client", mark.open.then_some("open"), class);
     html! {
-        <g key={mark.id.to_string()} {class} transform={svg_translate(rect.corner())}>
-            <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
-            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(title_size)}>{ title }</text>
-            <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ told }</text>
-        </g>
+        <>
+            <text class="id" y={px(height / 2.0 - font * 0.24)} font-size={px(title_size)}>{ title }</text>
+            <text class="word" y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ told }</text>
+        </>
     }
 }
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 pub use crate::ui::legacy::labelled_server::server;
 
 use crate::raft::{ServerId, Term};
-use crate::story::log::mark_as_term;
+use crate::story::log::name_term;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{PRESENTED_FONT, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::votes::Votes;
@@ -263,7 +263,7 @@ fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
 /// Returns a term for a crowded ring, which has room for one letter before the number. A longer word is left out.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn short_term(term: Term) -> String {
-    mark_as_term(&term.to_string()).unwrap_or_else(|| term.to_string())
+    name_term(term)
 }
 
 /// Draws the letter of a server's group while a partition is edited.

@@ -34,7 +34,7 @@ use crate::ui::state::first_screen::demo_editor as editor;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{HistoryEntry, Move};
-use crate::ui::state::model::layout::{Narrator, Section, Tool};
+use crate::ui::state::model::layout::{Section, Tool};
 use crate::ui::state::model::lesson::requests::names_client;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
@@ -125,7 +125,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
         }
         StageMsg::Submit => {
             if !model.talk.input.trim().is_empty() {
-                make_room_for_answer(model);
+                hide_transcript(&mut model.screen);
             }
             submit(model);
             // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
@@ -290,7 +290,7 @@ fn prints_transcript(screen: &Screen) -> bool {
 
 /// Runs several lines as if they were typed one after the other.
 pub(crate) fn paste(model: &mut Model, text: String) {
-    make_room_for_answer(model);
+    hide_transcript(&mut model.screen);
     if prints_transcript(&model.screen) {
         return editing::edit(model, Edit::Paste(text));
     }
@@ -307,13 +307,9 @@ pub(crate) fn try_line(model: &mut Model, line: &str) {
     }
 }
 
-/// Opens *Commands* where it gets a column of its own. On a phone, puts the transcript away, because it covers the ring.
-fn make_room_for_answer(model: &mut Model) {
-    let is_free_play = model.layout().narrator == Some(Narrator::Card);
-    let screen = &mut model.screen;
-    let opens =
-        is_free_play && screen.fits_three_columns && screen.tool().is_none() && !screen.has_closed_commands;
-    if opens || screen.section() == Some(Section::Transcript) {
+/// Puts a phone's transcript away, because it covers the ring.
+fn hide_transcript(screen: &mut Screen) {
+    if screen.section() == Some(Section::Transcript) {
         screen.open_tool(Tool::Commands);
     }
 }

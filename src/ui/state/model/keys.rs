@@ -308,10 +308,13 @@ pub(crate) fn normalise(key: String, physical: PhysicalKey) -> Option<String> {
 
 /// Returns whether a key may be part of a word that is typed outside the command line.
 pub(crate) fn may_be_text(press: &KeyPress) -> bool {
+    is_free_character(press) && (press.key.chars().all(char::is_alphanumeric) || message_for(press).is_some())
+}
+
+/// Returns whether a key is a character that no field and no dialog takes.
+pub(crate) fn is_free_character(press: &KeyPress) -> bool {
     let is_free = press.letters && !press.command && !matches!(press.on, Focus::Text | Focus::Dialog);
-    is_free
-        && is_character(&press.key)
-        && (press.key.chars().all(char::is_alphanumeric) || message_for(press).is_some())
+    is_free && is_character(&press.key)
 }
 
 /// Returns whether a key press matches `chord`. Shift is ignored for characters, which may need it to be

@@ -1,6 +1,6 @@
 //! The one value that describes the page's layout, and the names of its tools and dialogs.
 
-/// What the frame shows. The page's regions and the classes that `styles/frame.css` reads both follow from this value.
+/// What the frame shows. The page's regions and the classes that the stylesheets read both follow from this value.
 ///
 /// It never depends on the length of a text, so no text can move a control.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,9 +14,11 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// Returns whether the tool gets a column of its own, if the window has room for three. *Inside* needs more width.
-    pub fn has_tool_column(self) -> bool {
-        self.narrator == Some(Narrator::Card) && self.tool.is_some_and(|tool| tool != Tool::Inside)
+    /// Returns whether *Data* and *Commands* each have a cell, if the window has room for three columns.
+    pub fn has_commands_cell(self) -> bool {
+        let has_own_column =
+            matches!(self.narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
+        self.host == Host::Page && !has_own_column
     }
 }
 

@@ -59,10 +59,6 @@ pub struct Screen {
     pub(crate) text_size: TextSize,
     /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
     pub(crate) is_small: bool,
-    /// Whether the window is large enough for a tool to have a column of its own.
-    pub(crate) fits_three_columns: bool,
-    /// Whether the visitor has closed *Commands*, which then never opens by itself. It is saved between visits.
-    pub(crate) has_closed_commands: bool,
     /// The site's languages; empty until the palette has been opened.
     pub(crate) languages: Vec<LanguageChoice>,
 }
@@ -114,7 +110,7 @@ pub enum TextSize {
 }
 
 impl TextSize {
-    /// Returns the factor by which text grows. `styles/slide.css` has the same values.
+    /// Returns the factor by which text grows. `styles/grid.css` has the same values.
     pub(crate) fn scale(self) -> f64 {
         match self {
             TextSize::Normal => 1.0,
@@ -214,8 +210,6 @@ impl Screen {
             overrules_lessons: false,
             text_size: TextSize::Normal,
             is_small: false,
-            fits_three_columns: false,
-            has_closed_commands: false,
             languages: Vec::new(),
         }
     }
@@ -232,8 +226,6 @@ impl Screen {
         self.overrules_lessons = other.overrules_lessons;
         self.text_size = other.text_size;
         self.is_small = other.is_small;
-        self.fits_three_columns = other.fits_three_columns;
-        self.has_closed_commands = other.has_closed_commands;
         self.languages.clone_from(&other.languages);
     }
 

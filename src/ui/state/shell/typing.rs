@@ -14,6 +14,31 @@ use crate::ui::state::tools::runs;
 
 /// Longest pause between two letters of a word, in milliseconds.
 const MAX_PAUSE: f64 = 500.0;
+/// The number of letters from which keys are a word, and not shortcuts.
+const MIN_WORD_LETTERS: usize = 2;
+
+/// Decides which keys outside the command line go to [`press`].
+///
+/// The line gets the focus only after the next render. Until then, the rest of a word must be text, although a space would
+/// otherwise press the focused button, and a colon would be dropped.
+#[derive(Default)]
+pub(crate) struct WordTracker {
+    /// The number of characters in a row without a pause.
+    length: usize,
+    last_at: f64,
+}
+
+impl WordTracker {
+    /// Returns whether a key that was pressed at this time of the page may be text.
+    pub(crate) fn is_text(&mut self, press: &KeyPress, now: f64) -> bool {
+        let length = if now - self.last_at <= MAX_PAUSE { self.length } else { 0 };
+        let is_in_word = length >= MIN_WORD_LETTERS && keys::is_free_character(press);
+        let is_letter = keys::may_be_text(press) && press.key.chars().all(char::is_alphanumeric);
+        self.length = if is_in_word || is_letter { length + 1 } else { 0 };
+        self.last_at = now;
+        is_in_word || keys::may_be_text(press)
+    }
+}
 
 /// Handles a character that was typed at this time of the page. `run_shortcut` carries out a shortcut.
 pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Msg)) {
@@ -85,5 +110,27 @@ fn undo_shortcut(model: &mut Model, before: Model) {
     runs::schedule_save(model);
     if is_saved_by_mistake {
         model.errands.push(SideEffect::ForgetRun(after.runs.name));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::state::model::press::Focus;
+
+    #[test]
+    fn the_rest_of_a_word_is_text_even_while_a_button_has_the_focus() {
+        let mut word = WordTracker::default();
+        let mut is_text = |key: &str, now| {
+            word.is_text(
+                &KeyPress { key: key.into(), shift: false, command: false, on: Focus::Button, letters: true },
+                now,
+            )
+        };
+        assert!(!is_text(" ", 1_000.0), "it presses the button");
+        for (key, now) in [("G", 1_100.0), ("E", 1_200.0), ("T", 1_300.0), (" ", 1_400.0), (":", 1_500.0)] {
+            assert!(is_text(key, now), "{key}");
+        }
+        assert!(!is_text(" ", 3_000.0));
     }
 }

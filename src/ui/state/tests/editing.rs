@@ -146,7 +146,8 @@ fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
         ),
     );
     for letters in 47..80 {
-        let table = LogTable::of(&model.frame.cluster, Room { letters, ..Room::default() });
+        // In a narrow table, no box has room for a command.
+        let table = LogTable::of(&model.frame.cluster, Room { letters: 40, ..Room::default() });
         let lines = table.list_entries(2, letters, None).lines;
         assert!(lines.iter().all(|line| line.words.ends_with(r#" = {"a":1}"#)), "{lines:?}");
         assert_ne!(lines[0].words, lines[1].words);

@@ -6,7 +6,8 @@ use super::commands::{paste, paused_cluster};
 use super::stage::{enter, replies};
 use super::*;
 use crate::story::Action;
-use crate::ui::state::model::layout::{Section, Tool};
+use crate::ui::state::first_screen::stage::answers;
+use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::transcript::{Content, Item};
 use crate::ui::state::tools::find::highlight;
@@ -105,14 +106,17 @@ fn equal_requests_keep_their_own_answers_also_after_a_reload() {
     let mut model = five_servers();
     paste(&mut model, &["c1: INCR n"; 40]);
     enter_all(&mut model, &["", "kill S2"]);
-    assert_eq!(replies(&model), ["kill S2 → Done.", "c1: INCR n → 40 Saved."]);
+    assert_eq!(replies(&model), ["kill S2 → Done.", "c1: INCR n → Result: 40. Saved."]);
     let left_open = Some(("Run".into(), saved_run::write(&model)));
     let mut reloaded =
         Model::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
     update(&mut reloaded, Msg::Tick(0.0));
     let mut items = items(&reloaded);
     items.retain(|item| item.starts_with("INCR"));
-    assert_eq!(items, Vec::from_iter((1..=40).map(|n| format!("INCR n {n} Saved. #{} at S1", n + 1))));
+    assert_eq!(
+        items,
+        Vec::from_iter((1..=40).map(|n| format!("INCR n Result: {n}. Saved. #{} at S1", n + 1)))
+    );
     assert_eq!(reloaded.transcript.unspoken, [""; 0]);
 }
 
@@ -175,19 +179,18 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
 }
 
 #[test]
-fn commands_opens_with_the_first_line_where_it_has_a_column_until_it_is_closed() {
+fn a_class_keeps_seeing_the_last_two_store_commands() {
     let mut model = five_servers();
-    assert_eq!(model.screen.tool(), None, "the window is too small");
-    model.screen.fits_three_columns = true;
-    for (msg, tool) in [
-        (StageMsg::OpenTool(Tool::Events), Some(Tool::Events)),
-        (StageMsg::CloseDialog, Some(Tool::Commands)),
-        (StageMsg::CloseDialog, None),
-    ] {
-        update(&mut model, Msg::Stage(msg));
-        enter(&mut model, "GET a");
-        assert_eq!(model.screen.tool(), tool);
+    update(&mut model, Msg::Present);
+    let list =
+        |model: &Model| Vec::from_iter(answers::under_field(model).into_iter().map(|(it, _)| it.command));
+    for line in ["SET a 1", "run 100ms", "SET b 2", "run 100ms", "GET a", "run 100ms", "heal"] {
+        enter(&mut model, line);
     }
+    assert_eq!(list(&model), ["GET a", "SET b 2"]);
+    enter(&mut model, "start S1");
+    assert!(model.stage.mistake.is_some() || list(&model)[0] == "start S1", "the refusal is shown");
+    assert!(list(&model).ends_with(&["GET a".into(), "SET b 2".into()]));
 }
 
 #[test]

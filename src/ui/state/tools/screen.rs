@@ -116,7 +116,6 @@ pub(crate) fn close_tool(screen: &mut Screen, selection: &mut Option<Selection>)
     if matches!(screen.tool(), Some(Tool::Inside | Tool::Why)) {
         *selection = None;
     }
-    screen.has_closed_commands |= screen.tool() == Some(Tool::Commands);
     screen.close_tool();
 }
 

@@ -13,13 +13,13 @@ use crate::ui::view::lesson::{Props, aside, ask, plan_summary, prose};
 use crate::words::language::{phrase, scenario_text};
 
 /// Draws the open step. With `is_told`, its exercise is over.
-pub(super) fn view(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
+pub(super) fn view(props: &Props, is_told: bool) -> Html {
     let Props { learning, send, .. } = props;
     let at = &learning.at;
     let exercise = match (learning.step().map(|step| &step.part), learning.task()) {
-        _ if at.away => Some(action_buttons.clone()),
+        _ if at.away => None,
         _ if learning.has_ended_plan() => Some(plan_summary()),
-        (_, Some(task)) => Some(goal(task, props, action_buttons)),
+        (_, Some(task)) => Some(goal(task, props)),
         (Some(Part::Ask(asked)), _) => Some(question(asked, props)),
         (Some(Part::Challenge(_)), _) => {
             Some(html! { <p class="loading">{ phrase!("lesson.loading_challenge").text() }</p> })
@@ -65,8 +65,8 @@ fn question(asked: &Ask, Props { learning, send, .. }: &Props) -> Html {
     }
 }
 
-/// Draws the goal, with the controls for an attempt. Once it is reached, its conclusion takes its place.
-fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html) -> Html {
+/// Draws the goal, with its slider if it has one. Once it is reached, its conclusion takes its place.
+fn goal(task: &Task, Props { learning, send, .. }: &Props) -> Html {
     let at = &learning.at;
     if let (Some(Ok(_)), Some(conclusion)) = (&at.reached, &task.then) {
         return prose(&format!("<p class=\"outcome conclusion\">✓ {conclusion}</p>"));
@@ -78,8 +78,6 @@ fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html
                 <p class="outcome">{ phrase!("slide.reached").text() }</p>
             } else if let Some(dial) = &task.dial {
                 <Slider dial={dial.clone()} settings={at.outlook.settings.clone()} send={send.clone()} />
-            } else {
-                { action_buttons.clone() }
             }
         </>
     }

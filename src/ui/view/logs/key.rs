@@ -32,7 +32,7 @@ pub(super) fn header(table: &LogTable, room: Room, way_back: Option<Html>) -> Ht
     html! {
         <header>
             <h2>{ phrase!("log.title").text() }</h2><ul class="pointers">{ for items }</ul>
-            if !table.is_empty() { <div class="log-buttons">{ for way_back }<Key has_paper_words={room.has_paper_words} has_terms={table.has_terms} /></div> }
+            if !table.is_empty() { <div class="log-buttons">{ for way_back }<Key has_paper_words={room.has_paper_words} /></div> }
         </header>
     }
 }
@@ -49,8 +49,8 @@ fn explain_conflict() -> Item {
     (Some(html! { <b class="differs">{ "≠" }</b> }), phrase!("log.differs").to_string())
 }
 
-fn explain_terms(has_bare_terms: bool) -> Item {
-    let marked = mark_as_term("1").filter(|_| !has_bare_terms);
+fn explain_terms() -> Item {
+    let marked = mark_as_term("1");
     (None, marked.map_or(phrase!("log.terms"), |mark| phrase!("log.terms.marked", mark = mark)).to_string())
 }
 
@@ -65,10 +65,10 @@ fn list_urgent(table: &LogTable, room: Room) -> Vec<Item> {
     }
     items.extend(table.rows().any(|row| row.conflict.is_some()).then(explain_conflict));
     if room.has_paper_words {
-        items.push(explain_box("committed", &phrase!("log.key.known")));
+        items.extend([explain_box("committed", &phrase!("log.key.known")), explain_terms()]);
         return items;
     }
-    items.extend(has_boxes.then(|| explain_terms(table.has_terms)));
+    items.push(explain_terms());
     items.push(explain_box("stored", &phrase!("log.key.copied")));
     items.push(explain_box("committed", &phrase!("log.saved")));
     items.push(explain_box("applied", &phrase!("log.key.applied")));
@@ -78,7 +78,6 @@ fn list_urgent(table: &LogTable, room: Room) -> Vec<Item> {
 #[derive(Properties, PartialEq)]
 struct KeyProps {
     has_paper_words: bool,
-    has_terms: bool,
 }
 
 #[component]
@@ -96,8 +95,8 @@ fn Key(props: &KeyProps) -> Html {
 
 /// Explains every mark that the logs can have, so that one which has just gone can be looked up too.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn draw_all(&KeyProps { has_paper_words, has_terms }: &KeyProps) -> Html {
-    let mut items = vec![explain_terms(has_terms), explain_box("stored", &phrase!("legend.copied_not"))];
+fn draw_all(&KeyProps { has_paper_words }: &KeyProps) -> Html {
+    let mut items = vec![explain_terms(), explain_box("stored", &phrase!("legend.copied_not"))];
     if has_paper_words {
         items.push(explain_box("unaware", &phrase!("log.key.unaware")));
         items.push(explain_box("committed", &phrase!("log.key.known")));

@@ -1,4 +1,4 @@
-//! The lines under the table, which spell out the entries whose boxes have no room for commands.
+//! The list beside or under the table, which spells out the entries whose boxes have no room for commands.
 
 use yew::prelude::*;
 
@@ -12,26 +12,32 @@ const LINE_HEIGHT: usize = 90;
 /// The table's rows shrink to the first height for the first [`MIN_LINES`], and to the second for further lines.
 pub(super) const MIN_ROW_HEIGHT: usize = 90;
 const USUAL_ROW_HEIGHT: usize = 110;
-const MIN_LINES: usize = 3;
-const MAX_LINES: usize = 7;
+const MIN_LINES: usize = 5;
 
-/// Returns the number of rows that are kept for the lines. It doesn't depend on the entries, so the table holds still.
-/// The heights are in hundredths of a row.
-pub(super) fn count_rows(
+/// Returns whether the table has anything to list.
+pub(super) fn has_any(table: &LogTable) -> bool {
+    table.lines.iter().any(|line| !line.words.is_empty())
+}
+
+/// Returns the number of rows of a list beside the table. The height is in hundredths of a row.
+pub(super) fn count_rows_beside(free_height: usize) -> usize {
+    (free_height / LINE_HEIGHT).max(1)
+}
+
+/// Returns the number of rows that are kept for a list under the table. It doesn't depend on the entries, so the table holds
+/// still. The heights are in hundredths of a row.
+pub(super) fn count_rows_under(
     table: &LogTable,
     free_height: usize,
     table_height: usize,
     has_cursor: bool,
 ) -> usize {
-    if table.lines.iter().all(|line| line.words.is_empty()) {
+    if !has_any(table) {
         return 0;
     }
     let fitting =
         |row_height: usize| free_height.saturating_sub(table_height * row_height / 100) / LINE_HEIGHT;
-    fitting(MIN_ROW_HEIGHT)
-        .min(MIN_LINES)
-        .max(fitting(USUAL_ROW_HEIGHT))
-        .clamp(usize::from(has_cursor), MAX_LINES)
+    fitting(MIN_ROW_HEIGHT).min(MIN_LINES).max(fitting(USUAL_ROW_HEIGHT)).max(usize::from(has_cursor))
 }
 
 /// Draws the lines that fit a number of rows of this width in characters.
@@ -52,8 +58,10 @@ pub(super) fn draw(table: &LogTable, rows: usize, letters: usize, chosen: Option
                 aria-current={is_chosen.then_some("true")}>
                 <span>{ line.name() }</span>
                 <i {class}>{ &line.face.term }</i>
-                if line.command.is_some() { <code>{ &line.words }</code> } else { <em>{ &line.words }</em> }
-                if !line.remark.is_empty() { <b>{ &line.remark }</b> }
+                <p>
+                    if line.command.is_some() { <code>{ &line.words }</code> } else { <em>{ &line.words }</em> }
+                    if !line.remark.is_empty() { { " " }<b>{ &line.remark }</b> }
+                </p>
                 if nth == 0 && !has_omission_row && !omission.is_empty() { <small>{ &omission }</small> }
             </li>
         }

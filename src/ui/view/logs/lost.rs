@@ -11,7 +11,7 @@ use crate::words::language::phrase;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn draw(table: &LogTable) -> Html {
     let cell = |lost: &Option<LostCell>| match lost {
-        Some(lost) => entry(lost, table.has_terms),
+        Some(lost) => entry(lost),
         None => html! { <td></td> },
     };
     html! {
@@ -22,12 +22,12 @@ pub(super) fn draw(table: &LogTable) -> Html {
     }
 }
 
-fn entry(LostCell { index, term, label, face }: &LostCell, has_terms: bool) -> Html {
+fn entry(LostCell { index, term, label, face }: &LostCell) -> Html {
     let what = phrase!("log.entry", index = *index, term = *term, what = describe_label(label));
     let name = AttrValue::from(phrase!("log.entry.lost", what = what).to_string());
     html! {
         <td data-lost={index.to_string()} aria-label={name.clone()} title={name}>
-            <div class={classes!("entry", "struck", hue(*term))}>{ draw_face(face, has_terms) }</div>
+            <div class={classes!("entry", "struck", hue(*term))}>{ draw_face(face) }</div>
         </td>
     }
 }

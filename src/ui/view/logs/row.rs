@@ -197,14 +197,13 @@ fn entry(
         is_unsynced.then_some("unsynced"),
         changes_members.then_some("of-members"),
         is_chosen.then_some("chosen-entry"),
-        (column.letters > 0 && column.letters < count_letters(&face.term) + 1 + usize::from(table.has_terms))
-            .then_some("tight"),
+        (column.letters > 0 && column.letters < count_letters(&face.term) + 1).then_some("tight"),
     );
     html! {
         <td key={column.index.0} data-entry={format!("{server}:{}", column.index)} data-term={term.to_string()}
             data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()} data-repeated={original.map(|it| it.to_string())}
             aria-label={name.clone()} title={name}>
-            <div {class}>{ draw_face(face, table.has_terms) }</div>
+            <div {class}>{ draw_face(face) }</div>
             if line.conflict == Some(column.index) { <b class="differs" title={phrase!("log.differs").text()}>{ "≠" }</b> }
             { pointers(marks, column.index) }
         </td>
@@ -236,17 +235,13 @@ pub(super) fn describe_box(table: &LogTable, line: &LogLine, at: usize) -> Strin
 }
 
 /// Draws what is written on an entry.
-pub(super) fn draw_face(Face { term, label }: &Face, has_terms: bool) -> Html {
+pub(super) fn draw_face(Face { term, label }: &Face) -> Html {
     let label = match label {
         Label::Blank => None,
         Label::Flag => Some(flag()),
         Label::Words(words) => Some(html! { <span>{ words }</span> }),
     };
-    html! {
-        <span>
-            if !term.is_empty() { <b class={classes!("entry-term", (!has_terms).then_some("lettered"))}>{ term }</b> }{ for label }
-        </span>
-    }
+    html! { <span><b class="entry-term">{ term }</b>{ for label }</span> }
 }
 
 /// Puts a label into words for a screen reader.

@@ -18,8 +18,8 @@ pub(super) fn view(log: &Log, scene: &Scene, palette: &Palette, turn: &Callback<
                 <tbody>{ for scene.servers.iter().map(|server| row(log, scene, palette, server)) }</tbody>
             </table>
             <p>
-                <span><i class="held">{ "2" }</i>{ " surely has an entry of term 2" }</span>
-                <span><i class="maybe">{ "2?" }</i>{ " may have it" }</span>
+                <span><i class="held">{ "t2" }</i>{ " surely has an entry of term 2" }</span>
+                <span><i class="maybe">{ "t2?" }</i>{ " may have it" }</span>
                 <span><i>{ "?" }</i>{ " unknown" }</span>
                 if scene.disputed.is_some() {
                     <span><i class="disputed">{ "\u{a0}" }</i>{ " the entry in question, as known until this line" }</span>
@@ -34,8 +34,8 @@ pub(super) fn view(log: &Log, scene: &Scene, palette: &Palette, turn: &Callback<
 fn row(log: &Log, scene: &Scene, palette: &Palette, server: &ServerScene) -> Html {
     let cell = |(column, cell): (usize, &Cell)| {
         let (class, text) = match *cell {
-            Cell::Held(term) => (classes!("held", hue_of(palette, term)), term.to_string()),
-            Cell::Maybe(term) => (classes!("maybe", hue_of(palette, term)), format!("{term}?")),
+            Cell::Held(term) => (classes!("held", hue_of(palette, term)), format!("t{term}")),
+            Cell::Maybe(term) => (classes!("maybe", hue_of(palette, term)), format!("t{term}?")),
             Cell::Unknown => (classes!(), "?".into()),
         };
         let disputed = (scene.disputed == Some((server.id, column))).then_some("disputed");

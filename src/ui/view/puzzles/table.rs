@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::facts::Status;
 use crate::puzzle::{Answer, Fate, Log, Safety, Table};
 use crate::raft::{Index, ServerId, Term};
-use crate::story::log::{Column, Face, Label, LogCell, LogGroup, LogLine, LogTable, Margins};
+use crate::story::log::{Column, Face, Label, LogCell, LogGroup, LogLine, LogTable, Margins, name_term};
 use crate::ui::view::logs::{self, row::RowNotes};
 use crate::words::language::phrase;
 
@@ -41,7 +41,7 @@ fn lay_out(table: &Table) -> LogTable {
     let entry = |term: &usize| LogCell::Entry {
         term: Term(*term as u64),
         label: Label::Blank,
-        face: Face { term: term.to_string(), label: Label::Blank },
+        face: Face { term: name_term(Term(*term as u64)), label: Label::Blank },
         key: None,
         status: Status::Stored,
         is_applied: false,

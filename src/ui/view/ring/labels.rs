@@ -33,6 +33,8 @@ pub(super) use sentences::describe_ballot;
 const MAX_WORDED_SERVERS: usize = 9;
 /// A count with more voters than this is shown as a number, instead of one dot for each voter.
 const MAX_DOTS: usize = 13;
+/// With more counts than this, a server that has one gets only one label. Otherwise nobody could tell whose each label is.
+const MAX_SEPARATE_COUNTS: usize = 3;
 
 /// The lines that a lesson shows beside servers.
 pub(crate) type Readings = Rc<[(ServerId, Vec<Line>)]>;
@@ -175,15 +177,17 @@ impl Facts<'_> {
         let is_open_election = count.is_some_and(|it| it.subject.is_election() && !it.is_reached);
         let count_wish =
             |versions, is_at_home| Wish { is_open_election, ..wish(versions, Need::Always, is_at_home) };
-        let is_beside = self.plan.scale.roles
-            && self.plan.servers.get(&mark.id).is_some_and(|it| it.label.anchor != Anchor::Middle);
+        let is_crowded = counts.is_some() && self.tallies.counts.len() > MAX_SEPARATE_COUNTS;
+        let is_beside = is_crowded
+            || self.plan.scale.roles
+                && self.plan.servers.get(&mark.id).is_some_and(|it| it.label.anchor != Anchor::Middle);
         match counts {
             Some(counts) if is_beside => {
                 let with_role =
                     counts.iter().flat_map(|count| roles.first().map(|role| [&role[..], count].concat()));
                 let joined = count_wish(with_role.chain(counts.last().cloned()).collect(), true);
                 let mut parts = vec![count_wish(counts, false), wish(roles, Need::High, true)];
-                parts.retain(|part| !part.versions.is_empty());
+                parts.retain(|part| !part.versions.is_empty() && !is_crowded);
                 wishes.push(Wish { parts, ..joined });
             }
             // A large ring has little room outside, and none inside. A count of votes says enough without the role.
@@ -192,6 +196,9 @@ impl Facts<'_> {
             }
             Some(counts) => wishes.extend([wish(roles, Need::High, true), count_wish(counts, false)]),
             None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
+        }
+        if is_crowded {
+            return wishes;
         }
         wishes.append(&mut own);
         // The remarks of a leader, or of a server whose vote is in flight, must not cover links (`Need::Modest`),
@@ -278,8 +285,8 @@ impl Facts<'_> {
             [&dots[..], &broken].concat(),
             [&dots[..], &needs].concat(),
             [result, &dots].concat(),
-            dots,
             [&digits[..], &needs].concat(),
+            dots,
             digits,
         ]
     }

@@ -23,7 +23,7 @@ use crate::ui::view::ring::FreePlay;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::TimerMark;
 use crate::ui::view::ring::scenery::{Scenery, place_barriers};
-use crate::words::language::phrase;
+use crate::ui::view::ring::wording::name_client;
 
 /// With more servers, links are thinner.
 const MAX_SERVERS_WITH_BOLD_LINKS: usize = 7;
@@ -158,12 +158,8 @@ pub fn Clients(props: &ClientsProps) -> Html {
     let one = |(nth, mark): (usize, &ClientMark)| {
         let selected = props.selected == Some(mark.id);
         if let Some(rect) = props.cards.get(nth) {
-            let title = match (props.plain, props.clients.len()) {
-                (true, 1) => phrase!("call.client").to_string(),
-                (true, _) => phrase!("call.client.named", c = mark.id).to_string(),
-                (false, _) => format!("{}: ", mark.id),
-            };
-            let font = props.plan.scale.font * rect.size.width / card_size(props.plan.scale).width;
+            let title = name_client(mark.id, props.plain, props.clients.len());
+            let font = props.plan.scale.font * (rect.size.width / card_size(props.plan.scale).width).min(1.0);
             let class =
                 classes!(selected.then_some("selected"), (props.misled == Some(mark.id)).then_some("misled"));
             if rect.size.height <= TAG_SIZE.height {

@@ -16,6 +16,7 @@ use crate::ui::draw::glyph::wall::{floor, sign, wall};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::screen::TextSize;
+use crate::ui::view::ring::cards::{self, CardText};
 use crate::words::language::phrase;
 
 /// The layout of the stage and the sides that it shows.
@@ -69,18 +70,26 @@ pub(super) fn place_barriers(plan: &Plan, links: &[LinkMark], scenery: Option<&S
     }
 }
 
-/// Returns the scenery, and recomputes the layout only when `input`, the clients' `addressees` or the text size change.
+/// Returns the scenery, and recomputes the layout only when `input`, the clients' `addressees`, their `texts` or the text
+/// size change.
 #[hook]
 pub(crate) fn use_scenery(
     input: LayoutInput,
     addressees: Vec<Option<ServerId>>,
+    texts: Vec<CardText>,
     text_size: TextSize,
     sides: &[Side],
 ) -> Scenery {
     let cache = use_mut_ref(|| None::<(LayoutInput, _, Scenery)>);
-    let details = (addressees, text_size);
+    let details = (addressees, texts, text_size);
     let sides = sides.to_vec();
-    let layout = || Rc::new(Layout::for_calls(&input, &details.0, text_size.scale()));
+    let layout = || {
+        let mut layout = Layout::for_calls(&input, &details.0, text_size.scale());
+        if !layout.cards.is_empty() {
+            cards::enlarge(&mut layout, &details.1);
+        }
+        Rc::new(layout)
+    };
     let scenery = match cache.take() {
         Some((old, known, scenery)) if old == input && details == known => Scenery { sides, ..scenery },
         Some((old, _, scenery)) if old.groups != input.groups => Scenery {

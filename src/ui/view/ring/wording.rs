@@ -70,7 +70,7 @@ const CARD_LETTERS: usize = 20;
 
 /// Completes the sentence "A client …". If a card would have room only for the verb, it says "a write" or "the answer".
 pub(crate) fn describe_call(call: &Call) -> String {
-    let whole = spell_out_call(call);
+    let whole = spell_out_call(call, false);
     match Reply::of(call) {
         _ if keep_words(&whole, CARD_LETTERS).is_some() => whole,
         Reply::Awaited => phrase!("call.sends", name = name_kind(&call.operation.command)).to_string(),
@@ -80,7 +80,18 @@ pub(crate) fn describe_call(call: &Call) -> String {
     }
 }
 
-fn spell_out_call(call: &Call) -> String {
+/// Returns the beginning of a card's title. `clients` is the number of clients on the stage.
+pub(super) fn name_client(id: ClientId, is_plain: bool, clients: usize) -> String {
+    match (is_plain, clients) {
+        (true, 1) => phrase!("call.client").to_string(),
+        (true, _) => phrase!("call.client.named", c = id).to_string(),
+        (false, _) => format!("{id}: "),
+    }
+}
+
+/// Completes the sentence "A client …" with whole keys and values. Commands other than `SET` and `GET` are only named,
+/// unless `has_arguments` is set.
+pub(super) fn spell_out_call(call: &Call, has_arguments: bool) -> String {
     let command = &call.operation.command;
     let write = match command {
         Command::Set { key, value, .. } => Some(format!("{} = {}", shown::whole(key), shown::whole(value))),
@@ -90,6 +101,7 @@ fn spell_out_call(call: &Call) -> String {
     let phrase = match (Reply::of(call), read_key) {
         (Reply::Awaited, Some(key)) => phrase!("call.reads", key = key),
         (Reply::Awaited, None) if let Some(what) = &write => phrase!("call.writes", what = what),
+        (Reply::Awaited, None) if has_arguments => phrase!("call.sends", name = shown::command(command)),
         (Reply::Awaited, None) => phrase!("call.sends", name = command.name()),
         (Reply::Answered(Response::Ok, _), _) if let Some(what) = &write => {
             phrase!("call.wrote", what = what)

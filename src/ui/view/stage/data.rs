@@ -23,7 +23,7 @@ use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The number of columns of dots that the width of the verdict and the values takes.
-const RESERVED_COLUMNS: usize = 8;
+const RESERVED_COLUMNS: usize = 7;
 /// The number of servers from which dots always become counts.
 const MIN_COUNTED_SERVERS: usize = 10;
 /// The number of holders that are named instead of counted.
@@ -31,10 +31,14 @@ const MAX_NAMED_HOLDERS: usize = 2;
 /// The number of characters that a key gets however little room there is, and in the brief form.
 const MIN_KEY_LETTERS: usize = 10;
 const MAX_BRIEF_KEY_LETTERS: usize = 12;
-/// The width of a line's padding and equals sign, of a count of holders, and of the probe for text, in characters.
-const PADDING_LETTERS: usize = 8;
+/// The width of a line's padding, of its equals sign, of a count of holders, and of the probe for text, in characters.
+const PADDING_LETTERS: usize = 2;
+const EQUALS_LETTERS: usize = 4;
 const COUNT_LETTERS: usize = 9;
 const PROBE_LETTERS: f64 = 10.0;
+/// The height of a row of text, and the height that a line with one such row has to spare, in hundredths of a line.
+const TEXT_ROW_HEIGHT: usize = 60;
+const SPARE_LINE_HEIGHT: usize = 15;
 /// The number of lines that are drawn beyond those in sight, and added whenever the reader scrolls near the end.
 const FURTHER_LINES: usize = 8;
 /// The number of values in the brief form, and of the characters of those values and the verdict together.
@@ -82,7 +86,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
     let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
     let further = use_state_eq(|| FURTHER_LINES);
     let lines = if is_brief { MAX_BRIEF_VALUES } else { count_fitting(room.1, dot.1, 4).max(1) };
-    let sight = Sight {
+    let mut sight = Sight {
         lines,
         further_lines: *further,
         prefix: (*prefix).clone(),
@@ -91,26 +95,35 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
         // Under a load, the lines would change places too fast to be read.
         is_latest_first: moment.cluster.loads.is_empty(),
         now: expiry.now,
+        whole_letters: 0,
     };
     let mut data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
-    if *has_example {
-        data.mark_example();
-    }
-    let latest = data.lines.first().filter(|_| sight.is_latest_first);
-    let sheet = use_scroll_to_top(latest.map(|line| (line.key.clone(), line.value.clone())));
     let servers = data.groups.concat().len();
     let has_dots =
         servers < MIN_COUNTED_SERVERS && servers + RESERVED_COLUMNS <= count_fitting(room.0, dot.0, 99);
     let letter = text_width / PROBE_LETTERS;
     let holders = if has_dots { servers as f64 * dot.0 } else { COUNT_LETTERS as f64 * letter };
-    let letters = count_fitting(room.0 - holders, letter, 0).saturating_sub(PADDING_LETTERS);
+    let row_letters = count_fitting(room.0 - holders, letter, 0).saturating_sub(PADDING_LETTERS);
+    let letters = row_letters.saturating_sub(EQUALS_LETTERS);
+    if !is_brief && data.lines.iter().any(|line| line.is_old) {
+        // Different values of a key get their whole text if the table has the lines for it.
+        sight.whole_letters = row_letters * (lines / data.lines.len()).saturating_sub(1).max(1);
+        data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
+    }
+    if *has_example {
+        data.mark_example();
+    }
+    let latest = data.lines.first().filter(|_| sight.is_latest_first);
+    let sheet = use_scroll_to_top(latest.map(|line| (line.key.clone(), line.value.clone())));
+    let wrapped = choose_wrapped(&data, row_letters, count_fitting(100.0 * room.1, dot.1, 0));
     let toggle =
         Callback::from(move |key: Bytes| opened.set(Some(key).filter(|key| opened.as_ref() != Some(key))));
     let line = |(nth, (it, name)): (usize, (&DataLine, String))| {
         let is_open = sight.opened.as_ref() == Some(&it.key);
-        let name = if is_open { shown::whole(&it.key) } else { name };
         let differs = it.is_old || data.lines.get(nth + 1).is_some_and(|next| next.is_old);
-        let wraps = differs || it.countdown.is_some() || it.holders.is_empty();
+        let wraps = wrapped[nth] || differs || it.countdown.is_some() || it.holders.is_empty();
+        let is_whole = is_open || wrapped[nth] || wraps && count_letters(&shown::whole(&it.key)) <= letters;
+        let name = if is_whole { shown::whole(&it.key) } else { name };
         let class = classes!(is_open.then_some("open"), differs.then_some("rival"), wraps.then_some("wraps"));
         let head = html! {
             <th scope="row" {class}><div>
@@ -125,7 +138,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
     let has_long_names = data.groups.iter().flatten().any(|id| id.0 >= 10);
     let title = phrase!("data.title").to_string();
     html! {
-        <section class={classes!("data", has_long_names.then_some("long-names"))} ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
+        <section class={classes!("data", has_long_names.then_some("long-names"), data.lines.is_empty().then_some("is-empty"))} ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
             <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i><i class="text-probe" ref={text_probe}></i>
             if is_brief {
                 { one_line(&data, *quiz, send) }
@@ -177,6 +190,7 @@ fn extend_at_end(further: UseStateHandle<usize>, has_more: bool) -> impl Fn(Even
 /// Draws the newest values and the verdict as a button that opens the table.
 fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     let (values, verdict) = summarize(data, quiz);
+    let omitted = data.key_count.saturating_sub(values.len());
     let value = |(line, words): (&DataLine, String)| {
         let class = line.holders.is_empty().then_some("unapplied");
         html! { <code {class} data-key={text::escaped(&line.key)}>{ words }</code> }
@@ -185,6 +199,7 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     html! {
         <button class="brief-data" onclick={send_on_click(Msg::Stage(StageMsg::OpenTool(Tool::Data)), send)}>
             <b>{ phrase!("data.title").text() }</b><>{ for values.into_iter().map(value) }</>
+            if omitted > 0 { <small>{ format!("+{omitted}") }</small> }
             <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
         </button>
     }
@@ -282,6 +297,25 @@ fn line(line: &DataLine, head: Html, data: &Data, has_dots: bool) -> Html {
     }
 }
 
+/// Returns for each line whether it wraps, so that it is whole. Every line gets its own height first, and the long lines
+/// share the rest, from the top down. The table's `height` is in hundredths of a line.
+fn choose_wrapped(data: &Data, letters: usize, height: usize) -> Vec<bool> {
+    let mut spare = height.saturating_sub(100 * data.lines.len());
+    let mut wrapped = Vec::new();
+    for line in &data.lines {
+        let key = count_letters(&shown::whole(&line.key)) + EQUALS_LETTERS;
+        let value = line.value.as_deref().map_or(0, count_letters);
+        let remark = count_letters(&line.remark);
+        let count_rows = |length: usize| length.div_ceil(letters.max(MIN_KEY_LETTERS));
+        let further = (count_rows(key) + count_rows(value + remark)).saturating_sub(1);
+        let cost = (further * TEXT_ROW_HEIGHT).saturating_sub(SPARE_LINE_HEIGHT);
+        let wraps = key + value + remark > letters && cost <= spare;
+        spare -= if wraps { cost } else { 0 };
+        wrapped.push(wraps);
+    }
+    wrapped
+}
+
 /// Shortens the key of each line to fit a line of this many letters. A key's values and their remarks keep up to a third
 /// of the line.
 fn fit_keys(data: &Data, letters: usize) -> Vec<String> {
@@ -371,6 +405,19 @@ fn finder(prefix: &UseStateHandle<String>, key_count: usize) -> Html {
 mod tests {
     use super::*;
     use crate::recording::{Player, Recording};
+
+    #[test]
+    fn every_key_gets_a_line_before_a_value_gets_a_second() {
+        let long = "a-value-that-needs-a-line-of-its-own";
+        let script =
+            format!("cluster 3\ntimeout S1\nrun 100ms\nSET a {long}\nSET b {long}\nSET c {long}\nrun 1s");
+        let (recording, end) = Recording::of_text(&script).unwrap();
+        let mut player = Player::open(recording).unwrap();
+        player.seek(end);
+        let data = Data::of(&player.checked().cluster, false, &Sight { lines: 9, ..Sight::default() });
+        let wrapped = [300, 400, 500].map(|height| choose_wrapped(&data, long.len(), height));
+        assert_eq!(wrapped, [[false; 3], [true, true, false], [true; 3]]);
+    }
 
     #[test]
     fn one_line_keeps_a_saved_value_when_the_only_server_that_applied_it_crashes() {

@@ -16,9 +16,10 @@ use crate::ui::state::first_screen::stage::skip;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::LineContent;
-use crate::ui::state::model::layout::{Section, Tool};
+use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::{Help, Mistake, StageMsg};
+use crate::ui::state::model::transcript::Item;
 use crate::ui::state::tools::console::editing::Edit;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{help_line, item, line, sentence};
@@ -34,12 +35,16 @@ const EXAMPLES: [(&str, &str); 4] = [
     ("SSET", "SSET likes [chess maths]"),
 ];
 
-/// A command and its answer may not fit if they have more characters than this.
+/// On a phone, a command and its answer may not fit if they have more characters than this.
 const MAX_ANSWER_LETTERS: usize = 40;
+/// Elsewhere, each of the two has three lines, which hold at least this many characters.
+const MAX_WRAPPED_LETTERS: usize = 100;
 
 /// Draws the field with its examples and answers.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let has_tool = model.screen.tool() == Some(Tool::Commands);
+    let has_cell =
+        model.screen.tool().is_none() && model.layout().has_commands_cell() && !model.screen.is_small;
     let client = model.learning.task().map(|_| model.learning.at.outlook.client.unwrap_or(ClientId(1)));
     let targets = queue::target(&model.stage, &model.frame.cluster)
         .zip(queue::other_target(&model.stage, &model.frame.cluster))
@@ -47,24 +52,57 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
         example(label, command, tab_index(nth), send)
     };
-    // A press on an example must not take the focus, or a phone's keyboard would close.
-    let keep_focus = |event: MouseEvent| event.prevent_default();
-    let below = match &model.stage.mistake {
-        Some(it) => mistake(it, send),
-        None => draw_answers(model, send),
-    };
+    // A class must still see the answers while the lecturer corrects a mistake.
+    let has_answers = model.stage.mistake.is_none() || model.screen.present && !model.screen.is_small;
     html! {
-        <div class="command">
-            <h2>{ phrase!("field.title").to_string() }</h2>
+        <div class={classes!("command", explains_examples(model).then_some("is-unused"))}>
             <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
                 onkeydown={move_focus_with_arrows(".command > .chips button")}>
-                <small aria-hidden="true">{ phrase!("field.for_example").text() }</small>
                 { for EXAMPLES.iter().enumerate().map(example) }
-                <button tabindex="-1" onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button>
+                { help_button(send) }
             </div>
-            <Field talk={model.talk.clone()} {targets} {has_tool} can_skip={skip::is_offered(model)} {client} send={send.clone()} />
-            <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>{ below }</div>
+            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} {client} send={send.clone()} />
+            <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>
+                if has_answers { { draw_answers(model, send) } }
+                if let Some(it) = &model.stage.mistake { { mistake(it, send) } }
+            </div>
             if has_tool && !needs_transcript(model) { { transcript_switch(shows_transcript(model), send) } }
+        </div>
+    }
+}
+
+/// Keeps a press on an example from taking the focus, which would close a phone's keyboard.
+fn keep_focus(event: MouseEvent) {
+    event.prevent_default();
+}
+
+fn help_button(send: &Callback<Msg>) -> Html {
+    html! { <button tabindex="-1" onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button> }
+}
+
+/// Returns whether the transcript begins with explained examples: in free play, until a command has been typed.
+pub(crate) fn explains_examples(model: &Model) -> bool {
+    let is_typed = |item: &Rc<Item>| item.answer().is_some_and(|answer| answer.is_typed);
+    model.layout().narrator == Some(Narrator::Card) && !model.transcript.items.iter().any(is_typed)
+}
+
+/// Draws the examples whole, each with what it does.
+pub(crate) fn explain_examples(send: &Callback<Msg>) -> Html {
+    let effects = [
+        phrase!("field.try.set"),
+        phrase!("field.try.get"),
+        phrase!("field.try.hset"),
+        phrase!("field.try.sset"),
+    ];
+    let explain = |(nth, (_, command)): (usize, &(&str, &str))| {
+        html! { <>{ example(&command.replace(['[', ']'], ""), command, tab_index(nth), send) }<span>{ effects[nth].text() }</span></> }
+    };
+    html! {
+        <div class="examples chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
+            onkeydown={move_focus_with_arrows(".examples button")}>
+            <p>{ phrase!("field.try.intro").text() }</p>
+            { for EXAMPLES.iter().enumerate().map(explain) }
+            { help_button(send) }<span>{ phrase!("field.try.help").text() }</span>
         </div>
     }
 }
@@ -99,8 +137,8 @@ struct Props {
     talk: Rc<ConsoleState>,
     /// The leader that commands go to, and the other one; `None` unless there are two.
     targets: Option<(ServerId, ServerId)>,
-    /// Whether the tool *Commands* is open.
-    has_tool: bool,
+    /// Whether completions appear while the visitor types, and not only after Tab.
+    completes: bool,
     /// Whether there is an answer to skip to.
     can_skip: bool,
     /// The client through which a lesson's task sends commands; `None` outside tasks.
@@ -112,15 +150,15 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         (&self.talk.input, &self.talk.offers, self.targets)
             == (&other.talk.input, &other.talk.offers, other.targets)
-            && (self.has_tool, self.can_skip, self.client) == (other.has_tool, other.can_skip, other.client)
+            && (self.completes, self.can_skip, self.client) == (other.completes, other.can_skip, other.client)
     }
 }
 
-/// Draws the field. Completions appear after Tab, and while *Commands* is open.
+/// Draws the field.
 #[component]
-fn Field(Props { talk, targets, has_tool, can_skip, client, send }: &Props) -> Html {
+fn Field(Props { talk, targets, completes, can_skip, client, send }: &Props) -> Html {
     let chosen = talk.offers.chosen;
-    let is_listing = chosen.is_some() || talk.offers.of_history || *has_tool && talk.offers.are_open();
+    let is_listing = chosen.is_some() || talk.offers.of_history || *completes && talk.offers.are_open();
     let edit = send.reform(move |msg| match msg {
         Msg::Edit(Edit::Enter) if chosen.is_none() => Msg::Stage(StageMsg::Submit),
         other => other,
@@ -187,7 +225,7 @@ fn draw_answers(model: &Model, send: &Callback<Msg>) -> Html {
     rows.map(|(nth, (answer, is_news))| draw_answer(answer, nth == main, *is_news, send)).collect()
 }
 
-/// Draws an answer in one line. If that may be too short, a button leads to the transcript.
+/// Draws a command and its answer. If they may not fit, a button leads to the transcript.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn draw_answer(answer: &Answer, is_main: bool, is_news: bool, send: &Callback<Msg>) -> Html {
     let text = answer.to_line();
@@ -202,8 +240,9 @@ fn draw_answer(answer: &Answer, is_main: bool, is_news: bool, send: &Callback<Ms
         + answer.send_now.as_ref().map_or(0, |_| count_letters(phrase!("result.send_now").text()))
         + count_letters(offer);
     let is_explained = answer.is_explained && is_main;
+    let is_long = count_letters(&answer.command).max(count_letters(&text)) > MAX_WRAPPED_LETTERS;
     html! {
-        <p class={classes!(if is_main { "main" } else { "older" }, is_explained.then_some("explained"))}>
+        <p class={classes!(if is_main { "main" } else { "older" }, is_explained.then_some("explained"), is_long.then_some("is-long"))}>
             <code title={answer.command.clone()}>if is_news { <em>{ phrase!("console.news").text() }{ " " }</em> }{ &answer.command }</code>
             <span title={text.clone()}>
                 if !text.is_empty() { <i aria-hidden="true">{ "→ " }</i> }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::puzzle::{Answer, Solution, Table, name, run_slice};
 use crate::raft::Term;
 use crate::recording::link::locks::Lock;
+use crate::story::log::name_term;
 use crate::ui::base::term::hue;
 use crate::ui::state::first_screen::stage::log_editor;
 use crate::ui::state::model::Model;
@@ -119,7 +120,8 @@ fn Grid(GridProps { editor, edit }: &GridProps) -> Html {
     let chosen = use_state(|| Some(highest));
     let choice = |term: Option<usize>| {
         let (setter, class) = (chosen.setter(), classes!("btn", term.map(|term| hue(Term(term as u64)))));
-        let label = term.map_or_else(|| phrase!("editor.erase").to_string(), |term| term.to_string());
+        let label =
+            term.map_or_else(|| phrase!("editor.erase").to_string(), |term| name_term(Term(term as u64)));
         html! { <button {class} aria-pressed={(*chosen == term).to_string()} onclick={move |_| setter.set(term)}>{ label }</button> }
     };
     let terms = latest(MIN_TERMS.max(highest + 1), MAX_TERMS).map(Some).chain([None]);
@@ -170,7 +172,10 @@ fn cell(
         None => phrase!("editor.no_entry", s = name(server), index = index),
     };
     let class = term.map(|term| hue(Term(term as u64)));
-    html! { <td><button {class} aria-label={label.to_string()} {onclick}>{ term.map(|term| term.to_string()).unwrap_or_default() }</button></td> }
+    let face = term.map(|term| name_term(Term(term as u64))).unwrap_or_default();
+    // Speech input finds a button by the text that it shows.
+    let label = format!("{face} {label}").trim_start().to_owned();
+    html! { <td><button {class} aria-label={label} {onclick}>{ face }</button></td> }
 }
 
 #[derive(Properties, PartialEq)]

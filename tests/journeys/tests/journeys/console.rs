@@ -62,7 +62,7 @@ fn a_laptop_shows_six_whole_answers_beside_five_keys_and_scrolling_up_holds_the_
         page.emulate_screen(&laptop, THEMES[0]).await;
         page.wait_for_text("Healthy.").await;
         page.enter_line("pause").await;
-        // The field has moved, and must still get every key. The empty line skips to the answers.
+        // The empty line skips to the answers.
         for line in SITTING.into_iter().chain([""]) {
             page.type_text(line).await;
             page.press_key("Enter").await;

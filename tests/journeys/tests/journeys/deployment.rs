@@ -33,7 +33,7 @@ async fn visit_with(page: &Page, file: &str, mishap: Mishap, link: &str) -> Site
 async fn crash_the_leader(page: &Page) {
     page.wait_for("the button", async |page| page.try_eval::<bool>(PRESS_CRASH).await?.then_some(())).await;
     page.wait_for_text("Start S1 again").await;
-    let is_styled = "return getComputedStyle(document.querySelector('.acts')).display === 'flex'";
+    let is_styled = "return getComputedStyle(document.querySelector('.acts')).display === 'grid'";
     page.wait_for("the styles", async |page| page.eval::<bool>(is_styled, vec![]).await.then_some(())).await;
 }
 

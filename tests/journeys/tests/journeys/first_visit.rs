@@ -25,10 +25,11 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
             page.wait_for_text(result).await;
             assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "{button}");
         }
-        let heights = "return ['.logs', '.data'].map(it => document.querySelector(it).offsetHeight)";
-        let before: [u32; 2] = page.eval(heights, vec![]).await;
         page.open_tool("Legend").await;
-        assert_eq!(page.eval::<[u32; 2]>(heights, vec![]).await, before, "a tool has a column of its own");
+        assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "a tool has a column of its own");
+        let heights = "return ['.logs', '.data'].map(it => document.querySelector(it).offsetHeight)";
+        let heights: [u32; 2] = page.eval(heights, vec![]).await;
+        assert!(heights.iter().all(|height| *height > 100), "the logs and the data stay: {heights:?}");
     });
 }
 

@@ -3,6 +3,8 @@
 use journeys::{Page, Screen, THEMES, journey, long_journey, sized};
 use serde_json::json;
 
+use crate::stage::ENTER;
+
 const TOUR: &str =
     concat!(include_str!("frame/faults.js"), include_str!("frame/visitor.js"), include_str!("frame/tour.js"));
 const RANDOM_VISIT: &str = concat!(
@@ -14,6 +16,11 @@ const LOW_VISION: &str = concat!(
     include_str!("frame/faults.js"),
     include_str!("frame/visitor.js"),
     include_str!("frame/low_vision.js")
+);
+const STEADY: &str = concat!(
+    include_str!("frame/faults.js"),
+    include_str!("frame/visitor.js"),
+    include_str!("frame/steady.js")
 );
 const SCREENS_PER_VISIT: usize = 10;
 /// The progress of a learner who has missed a question, and has left a lesson unfinished.
@@ -91,6 +98,25 @@ fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
 }
 
 #[test]
+fn nothing_moves_the_field_or_an_action_button() {
+    long_journey("steady controls", async |page: Page| {
+        let address = page.address().await;
+        let screens = [MAIN_WINDOWS[0], PROJECTOR, window((1024, 700), false), window((1920, 950), false)];
+        let mut faults = Vec::new();
+        for screen in &screens[..sized(2, 4)] {
+            for fragment in ["", "scenario=split-brain", "lesson=05-replication&step=on-its-way"] {
+                open_paused(&page, &address, screen, None).await;
+                let (looks, found): (usize, Vec<String>) =
+                    page.eval_async(STEADY, vec![json!(fragment)]).await;
+                assert!(looks >= 12, "{:?}, {fragment}: only {looks} layouts; {found:?}", screen.size);
+                faults.extend(found.iter().map(|fault| format!("{:?}, {fragment}, {fault}", screen.size)));
+            }
+        }
+        assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    });
+}
+
+#[test]
 fn three_columns_hold_three_to_nine_servers_in_every_language() {
     long_journey("three columns", async |page: Page| {
         let address = page.address().await;
@@ -159,17 +185,34 @@ fn every_tool_and_activity_is_usable_at_400_percent() {
 }
 
 #[test]
-fn on_a_projector_the_offer_to_read_a_long_key_leaves_the_answer_whole() {
-    journey("an answer beside its offer", async |page: Page| {
+fn a_class_reads_the_last_two_commands_and_their_answers_whole_in_every_text_size() {
+    /// Returns the text and the type size of each command and answer that is whole and in sight.
+    const READ_ANSWERS: &str = "const room = document.querySelector('.replies').getBoundingClientRect();
+        return [...document.querySelectorAll('.replies p > :is(code, span)')]
+            .filter(it => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight + 3
+                && it.getBoundingClientRect().top >= room.top && it.getBoundingClientRect().bottom <= room.bottom)
+            .map(it => [it.textContent, parseFloat(getComputedStyle(it).fontSize)])";
+    journey("answers on a projector", async |page: Page| {
         open_paused(&page, &page.address().await, &PROJECTOR, None).await;
-        page.switch_to_real_time().await;
-        page.send_shortcut(" ").await;
-        page.enter_line("SET deploy/version 1.4.2").await;
-        page.wait_until("document.querySelector('.replies .offer')?.textContent === 'GET deploy/version'")
-            .await;
-        let hidden_width = "const answer = document.querySelector('.replies .main > span');
-            return answer.scrollWidth - answer.clientWidth";
-        assert_eq!(page.eval::<u32>(hidden_width, vec![]).await, 0);
+        let split =
+            ["cluster 5", "timeout S1", "run 300ms", "partition S1 S2 | S3 S4 S5", "timeout S3", "run 100ms"];
+        let writes = ["SET user:42:email ada@new.example @S3", "SET user:42:email ada@old.example @S1"];
+        for line in split.into_iter().chain([writes[0], "run 100ms", writes[1], "run 100ms", "kill S5"]) {
+            page.eval_async::<()>(ENTER, vec![json!(line)]).await;
+        }
+        let mut smaller = 0.0;
+        for size in ["normal", "large", "largest"] {
+            page.wait_until(&format!("document.querySelector('[data-text-size={size}]')")).await;
+            let read: Vec<(String, f64)> = page.eval(READ_ANSWERS, vec![]).await;
+            let texts: Vec<&str> = read.iter().map(|(text, _)| text.as_str()).collect();
+            assert_eq!(
+                texts,
+                [writes[0], "→ OK. Saved.", writes[1], "→ No answer yet. S1 reaches too few servers."]
+            );
+            assert!(read.iter().all(|(_, font)| *font > smaller), "{size}: {read:?}");
+            smaller = read[0].1;
+            page.send_shortcut("+").await;
+        }
     });
 }
 

@@ -53,7 +53,7 @@ fn a_dropped_log_opens_just_before_its_fault() {
         )
         .await;
         let column = "return [...document.querySelectorAll('.log-table tr > :nth-child(2)')].map(cell => cell.textContent)";
-        assert_eq!(page.eval::<Vec<String>>(column, vec![]).await, ["0", "1", "1", "?"]);
+        assert_eq!(page.eval::<Vec<String>>(column, vec![]).await, ["0", "t1", "t1", "?"]);
         assert_eq!(page.count(".log-ring .unknown[data-log-server=c]").await, 1);
         assert_eq!(page.count(".log-why a[href$='#lesson=08-repairing-logs']").await, 1);
         page.click_button("Show the fault").await;

@@ -40,7 +40,7 @@ fn a_name_is_stored_and_read_back() {
         .await;
         wait_for_data(&page, "All five agree").await;
         assert_eq!(page.count(".data .dot:not(.lacking)").await, 5);
-        assert_eq!(page.count("[data-tool=commands]").await, 1);
+        assert_eq!(page.count(".transcript .exchange:has(.typed)").await, 2);
     });
 }
 
@@ -96,14 +96,14 @@ fn arrows_move_among_the_examples_and_a_key_marks_its_entries() {
             page.eval_async::<()>(ENTER, vec![json!(line)]).await;
         }
         wait_for_data(&page, "y = 2").await;
-        page.eval::<()>("document.querySelector('.chips [tabindex=\"0\"]').focus()", vec![]).await;
+        page.eval::<()>("document.querySelector('.command > .chips [tabindex=\"0\"]').focus()", vec![]).await;
         for (key, label) in [("ArrowRight", "GET name"), ("ArrowRight", "HSET"), ("Tab", "Command")] {
             page.press_key(key).await;
             assert_eq!(page.focused_label().await, label);
         }
         let point = "document.querySelector('[data-key=x] b').dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
             return [...document.querySelectorAll('.log [data-pointed]')].map(cell => cell.textContent)";
-        assert_eq!(page.eval::<Vec<String>>(point, vec![]).await, ["x = 1"; 5]);
+        assert_eq!(page.eval::<Vec<String>>(point, vec![]).await, ["t1x = 1"; 5]);
     });
 }
 

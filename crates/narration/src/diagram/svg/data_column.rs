@@ -30,6 +30,11 @@ impl<'a> DataColumn<'a> {
         DataColumn { data, width, keys, has_heading }
     }
 
+    /// Returns the number of keys that have no room.
+    pub fn count_omitted(&self) -> usize {
+        self.data.key_count.saturating_sub(self.keys.len())
+    }
+
     pub fn heading(&self) -> Option<String> {
         self.has_heading.then(|| fit_key(self.keys[0], self.width))
     }
@@ -97,6 +102,7 @@ mod tests {
         let data = Data::of(&cluster, false, &Sight { lines: 12, ..Sight::default() });
         let column = DataColumn::of(&data, 90, 2);
         assert!(column.heading().unwrap().ends_with("kout"));
+        assert_eq!(column.count_omitted(), 1);
         assert_eq!(column.list_values(ServerId(1)), [("on".to_string(), false)]);
         assert_eq!(column.list_values(ServerId(3)), [("off".to_string(), true)]);
     }

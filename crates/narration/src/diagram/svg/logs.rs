@@ -133,7 +133,11 @@ impl Holdings<'_> {
         };
         let top = figure.rows.first().map_or(0, |(id, _)| figure.y((*id).into())) - 17;
         let heading = column.heading().map(|key| text(right, top, &key, paint.grey, r#"text-anchor="end""#));
-        figure.rows.iter().map(|(id, _)| draw(*id)).chain(heading).collect()
+        let omitted = column.count_omitted();
+        let omission = phrase!("diagram.more_keys", n = omitted).to_string();
+        let omission = (omitted > 0)
+            .then(|| text(right, 31, &omission, paint.grey, r#"text-anchor="end" font-size="12""#));
+        figure.rows.iter().map(|(id, _)| draw(*id)).chain(heading).chain(omission).collect()
     }
 
     /// Draws the latest entries and the latest value under each server's line, for a figure whose time runs down. The
@@ -182,8 +186,9 @@ impl Holdings<'_> {
                 line.holders.iter().map(|id| text(figure.y((*id).into()), y + 14, value, paint.ink, CENTRED)),
             );
         }
-        drawn
-            + &margin(y, &format!("{}: {}", phrase!("data.title"), fit_key(key, figure.style.margin * 3 / 5)))
+        let others = if data.key_count > 1 { format!(" +{}", data.key_count - 1) } else { String::new() };
+        let name = fit_key(key, figure.style.margin * 3 / 5 - width_of(&others));
+        drawn + &margin(y, &format!("{}: {name}{others}", phrase!("data.title")))
     }
 
     /// Returns the table of logs for a width in pixels, and the width of a character in that table.
@@ -244,19 +249,9 @@ impl Holdings<'_> {
         };
         let Face { term: name, label } = face;
         let words = match label {
-            // Between the servers' numbers and their values, a bare number wouldn't be read as a term.
-            _ if self.figure.style.is_upright() => {
-                let short = phrase!("label.term.short", term = name).to_string();
-                text(
-                    middle,
-                    base,
-                    if width_of(&short) <= area.width { &short } else { name },
-                    letters,
-                    CENTRED,
-                )
-            }
+            _ if self.figure.style.is_upright() => text(middle, base, name, letters, CENTRED),
             Label::Words(words) => text(middle, base, &format!("{name} | {words}"), letters, CENTRED),
-            Label::Flag => text(middle - 7, base, name, letters, CENTRED) + &flag(middle + 4, base, letters),
+            Label::Flag => text(middle - 7, base, name, letters, CENTRED) + &flag(middle + 5, base, letters),
             Label::Blank => text(middle, base, name, letters, CENTRED),
         };
         // The sign is a badge on the entry's lower edge, because before the term it would read as "not term 2".

@@ -9,7 +9,7 @@
 use super::print;
 use crate::store::{Bytes, Command, Contents, Items, shown};
 
-/// The length up to which values are shown whole.
+/// The length up to which values are shown whole in any room.
 const MAX_WHOLE_LENGTH: usize = 20;
 /// The number of bytes that are kept before and after the place where two texts begin to differ.
 const BYTES_BEFORE: usize = 8;
@@ -26,12 +26,14 @@ pub(super) struct Excerpt {
 
 impl Excerpt {
     /// Compares a value with `all` values of its key, which include it. `writes` are the key's recent writes, newest first.
+    /// If no value is longer than `whole_letters`, the excerpt is the whole value.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn of(value: &Contents, all: &[&Contents], writes: &[&Command]) -> Excerpt {
-        let beginning = Excerpt { text: print(value, MAX_WHOLE_LENGTH), lacking: Vec::new() };
-        if all.iter().all(|it| print(it, MAX_WHOLE_LENGTH + 1).chars().count() <= MAX_WHOLE_LENGTH) {
-            return beginning;
+    pub fn of(value: &Contents, all: &[&Contents], writes: &[&Command], whole_letters: usize) -> Excerpt {
+        let whole = whole_letters.max(MAX_WHOLE_LENGTH);
+        if all.iter().all(|it| print(it, whole + 1).chars().count() <= whole) {
+            return Excerpt { text: print(value, whole), lacking: Vec::new() };
         }
+        let beginning = Excerpt { text: print(value, MAX_WHOLE_LENGTH), lacking: Vec::new() };
         let (own, all): (&Items, Vec<&Items>) = match value {
             Contents::String(text) => {
                 let texts: Vec<&Bytes> = all.iter().filter_map(|it| it.string()).collect();

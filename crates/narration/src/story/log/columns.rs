@@ -1,10 +1,11 @@
 //! Shares out the table's width among the indexes. As a log grows, it passes through three stages:
 //!
 //! 1. Every entry shows its whole command.
-//! 2. Every entry has a box with its term. All boxes are equal, and lines under the table have the commands.
+//! 2. Every entry has a box with its term. The newest boxes have their commands, as far as the width allows. A list has the
+//!    other commands.
 //! 3. The oldest entries share a column of fixed width, the *past*. The recent entries keep their boxes.
 //!
-//! From the second stage on, a column's width depends only on its age, so a write just moves the entries by one place.
+//! In the third stage, a column's width depends only on its age, so a write just moves the entries by one place.
 //! There are two exceptions. An entry at which two logs begin to differ keeps a box of its own, and the visitor can look
 //! into the past.
 
@@ -23,6 +24,8 @@ const MIN_PALE_PAST_LETTERS: usize = 13;
 const MIN_PAST_LETTERS: usize = 7;
 /// The number of boxes that a past leaves to the recent entries, if there is room.
 const MIN_RECENT_BOXES: usize = 3;
+/// The width of a snapshot that has no boxes, in characters.
+const SNAPSHOT_LETTERS: usize = 16;
 /// The number of entries that all get a box in front of an audience, even if the roles must go.
 const MAX_SHORT_LOG: u64 = 12;
 /// The table's widths from which a long log has roles, nextIndex, and matchIndex beside it, in characters.
@@ -88,24 +91,28 @@ pub(super) fn count_digits(number: u64) -> usize {
 pub(super) struct Layout {
     pub columns: Vec<Column>,
     pub margins: Margins,
-    /// Whether the commands are left to the lines under the table.
+    /// Whether some commands are left to the list.
     pub has_lines: bool,
 }
 
 impl Builder<'_> {
     /// Returns the columns that fit, oldest first. Together they hold every index.
     pub(super) fn lay_out(&self) -> Layout {
-        let may_drop_roles = self.room.purpose != Purpose::Play && !self.needs_roles();
         // An explanation may be about matchIndex, so the roles go before that column does.
-        let choices = match may_drop_roles {
-            true => [self.margins(true, 2), self.margins(false, 2)],
-            false => [self.margins(true, 2), self.margins(true, 1)],
-        };
-        if let Some(mut columns) = self.spell_out(self.letters_beside(choices[1])) {
-            let used = total_letters(&columns);
-            let margins = if used <= self.letters_beside(choices[0]) { choices[0] } else { choices[1] };
-            self.widen_snapshots(&mut columns, self.letters_beside(margins));
-            return Layout { columns, margins, has_lines: false };
+        let mut choices = vec![self.margins(true, 2)];
+        if self.room.purpose == Purpose::Play || self.needs_roles() {
+            choices.push(self.margins(true, 1));
+        }
+        if !self.needs_roles() {
+            choices.push(self.margins(false, 2));
+        }
+        for margins in choices {
+            let letters = self.letters_beside(margins);
+            let Some(mut columns) = self.list_boxes(self.box_letters(), letters) else { continue };
+            if self.spell_out(&mut columns, letters) {
+                self.widen_snapshots(&mut columns, letters);
+                return Layout { columns, margins, has_lines: false };
+            }
         }
         self.lay_out_short_log().unwrap_or_else(|| self.lay_out_long_log())
     }
@@ -124,39 +131,60 @@ impl Builder<'_> {
         count_digits(self.machines().map(|it| log(it).last_term().0).max().unwrap_or(0)) + 2
     }
 
-    /// Returns a column for each index with its whole commands; `None` if they don't fit.
-    fn spell_out(&self, letters: usize) -> Option<Vec<Column>> {
-        let mut columns = self.list_boxes(self.box_letters(), letters)?;
-        let mut used = total_letters(&columns);
-        for column in &mut columns {
+    /// Widens boxes for their whole commands, from the newest back, until a command doesn't fit into `letters` any more.
+    /// Returns whether all boxes have their commands.
+    fn spell_out(&self, columns: &mut [Column], letters: usize) -> bool {
+        let mut used = total_letters(columns);
+        for column in columns.iter_mut().rev().filter(|column| !column.is_past()) {
             let mut wanted = self.measure_labels(column.index);
             if let Some(repeat) = self.repeats.iter().find(|it| it.index == column.index && wanted > 0) {
                 wanted = wanted.max(count_letters(&name_repeat(repeat)));
             }
             used += wanted.saturating_sub(column.letters);
             if used > letters {
-                return None;
+                return false;
             }
             column.letters = column.letters.max(wanted);
             column.has_label = wanted > 0;
         }
-        Some(columns)
+        true
     }
 
-    /// Returns a box for each index; `None` if they don't fit.
+    /// Lays out the second stage from a box for each index.
+    fn lay_out_boxes(&self, mut columns: Vec<Column>, margins: Margins) -> Layout {
+        // A bare table has no list, so the commands of only some boxes would seem to be all.
+        let is_whole = !self.room.is_bare && self.spell_out(&mut columns, self.letters_beside(margins));
+        Layout { columns, margins, has_lines: !is_whole }
+    }
+
+    /// Returns a box for each index; `None` if they don't fit. In free play, many indexes that every server has in its snapshot
+    /// share one narrow column.
     fn list_boxes(&self, box_letters: usize, letters: usize) -> Option<Vec<Column>> {
-        let fits = self.end.0 <= (letters / box_letters) as u64;
-        fits.then(|| (1..=self.end.0).map(|index| Column::of_box(Index(index), box_letters)).collect())
+        if self.end.0 > (letters / box_letters) as u64 {
+            return None;
+        }
+        let mut columns =
+            Vec::from_iter((1..=self.end.0).map(|index| Column::of_box(Index(index), box_letters)));
+        let covered = self.machines().map(|it| log(it).prefix.index).min().unwrap_or_default();
+        if covered.0 as usize * box_letters > SNAPSHOT_LETTERS && self.room.purpose == Purpose::Play {
+            let mut snapshot = Column { count: covered.0, ..Column::of_box(covered, SNAPSHOT_LETTERS) };
+            snapshot.bands = self.list_bands(&snapshot);
+            columns.splice(..covered.0 as usize, [snapshot]);
+        }
+        Some(columns)
     }
 
     /// Shares out the width that is left of `letters` among the columns of each snapshot, until its data fits.
     fn widen_snapshots(&self, columns: &mut [Column], letters: usize) {
         for machine in self.machines().filter(|machine| log(machine).prefix.index.0 > 0) {
-            let count = columns.len().min(log(machine).prefix.index.0 as usize);
+            let count = columns.partition_point(|column| column.index <= log(machine).prefix.index);
             let missing = self.measure_snapshot(machine).saturating_sub(total_letters(&columns[..count]));
             for nth in (0..count).cycle().take(missing.min(letters.saturating_sub(total_letters(columns)))) {
                 columns[nth].letters += 1;
             }
+        }
+        for column in columns.iter_mut().filter(|column| column.is_past()) {
+            column.bands = self.list_bands(column);
         }
     }
 
@@ -176,7 +204,7 @@ impl Builder<'_> {
         ];
         choices.into_iter().find_map(|(margins, box_letters)| {
             let columns = self.list_boxes(box_letters, self.letters_beside(margins))?;
-            Some(Layout { columns, margins, has_lines: true })
+            Some(self.lay_out_boxes(columns, margins))
         })
     }
 
@@ -185,8 +213,10 @@ impl Builder<'_> {
         let numbers = MIN_LETTERS_FOR_NUMBERS.iter().filter(|least| self.room.letters >= **least).count();
         let margins = self.margins(self.room.letters >= MIN_LETTERS_FOR_ROLES, numbers);
         let letters = self.letters_beside(margins);
-        let boxes = self.list_boxes(self.box_letters(), letters);
-        Layout { columns: boxes.unwrap_or_else(|| self.divide_with_past(letters)), margins, has_lines: true }
+        match self.list_boxes(self.box_letters(), letters) {
+            Some(columns) => self.lay_out_boxes(columns, margins),
+            None => Layout { columns: self.divide_with_past(letters), margins, has_lines: true },
+        }
     }
 
     fn recent_box_letters(&self) -> usize {

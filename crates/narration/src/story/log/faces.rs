@@ -1,6 +1,5 @@
 //! What an entry shows in the width of its column. Two different entries at one index never show the same.
 
-use super::columns::count_digits;
 use super::{Builder, Label, labels, log};
 use crate::facts::lost_entries;
 use crate::raft::log::{Entry, Log};
@@ -16,20 +15,26 @@ const FLAG_LETTERS: usize = 2;
 #[derive(Clone, Debug, PartialEq)]
 #[doc(hidden)] // internal
 pub struct Face {
-    /// The term, as `3` or `t3`; empty if the label stands alone. With a rule off, `3'` is another entry of term 3.
+    /// The term, as [`name_term`] writes it. With a rule off, `t3'` is another entry of term 3.
     pub term: String,
     /// The entry's label; blank if it doesn't fit.
     pub label: Label,
 }
 
 impl Face {
+    /// Returns the face of an entry in a column of this width: its term, and its label if that fits too.
+    pub(super) fn fit(term: Term, label: &Label, letters: usize) -> Face {
+        let whole = Face { term: name_term(term), label: label.clone() };
+        if whole.letters() <= letters { whole } else { Face { label: Label::Blank, ..whole } }
+    }
+
     /// Returns the width of a column that has room for it, in characters; zero without a label.
     fn letters(&self) -> usize {
         let term = count_letters(&self.term);
         match &self.label {
             Label::Blank => 0,
             Label::Flag => term + FLAG_LETTERS + PADDING_LETTERS,
-            Label::Words(words) => term + usize::from(term > 0) + count_letters(words) + PADDING_LETTERS,
+            Label::Words(words) => term + 1 + count_letters(words) + PADDING_LETTERS,
         }
     }
 }
@@ -40,6 +45,13 @@ impl Face {
 pub fn mark_as_term(number: &str) -> Option<String> {
     let marked = phrase!("label.term.short", term = number).to_string();
     (marked.chars().count() <= number.chars().count() + 1).then_some(marked)
+}
+
+/// Writes a term as every box of a log has it: `t3`, or `3` in a language that has no letter for it.
+#[doc(hidden)] // internal
+pub fn name_term(term: Term) -> String {
+    let number = term.to_string();
+    mark_as_term(&number).unwrap_or(number)
 }
 
 /// One of the different entries at an index, with its whole label and its face.
@@ -64,14 +76,7 @@ impl<'a> Builder<'a> {
                 continue;
             };
             let label = self.label(own, index);
-            let mut face = self.fit_face(entry.term, &label, letters, self.room.shows_terms());
-            // The colours of terms repeat, so equal commands need their terms.
-            if variants.iter().any(|it| it.face == face) {
-                for other in &mut variants {
-                    other.face = self.fit_face(other.entry.term, &other.label, letters, true);
-                }
-                face = self.fit_face(entry.term, &label, letters, true);
-            }
+            let face = Face::fit(entry.term, &label, letters);
             variants.push(Variant { entry, label, face });
         }
         for nth in 1..variants.len() {
@@ -92,29 +97,6 @@ impl<'a> Builder<'a> {
             widest = widest.max(self.describe_lost(lost, usize::MAX).face.letters());
         }
         widest
-    }
-
-    /// Returns the face of an entry in a column of this width. With `has_term`, a command is shown beside its term.
-    pub(super) fn fit_face(&self, term: Term, label: &Label, letters: usize, has_term: bool) -> Face {
-        // Among commands such as `x = 1`, a bare number would be read as a value.
-        let name = match self.room.shows_terms() {
-            true => term.to_string(),
-            false => mark_as_term(&term.to_string()).unwrap_or_else(|| term.to_string()),
-        };
-        let fitted = match label {
-            // A term's first entry always shows the term's number, because the colours of terms repeat.
-            Label::Flag if letters >= count_digits(term.0) + FLAG_LETTERS + PADDING_LETTERS => {
-                Some(Face { term: term.to_string(), label: Label::Flag })
-            }
-            Label::Words(words) => {
-                let room = letters
-                    .saturating_sub(PADDING_LETTERS + if has_term { count_letters(&name) + 1 } else { 0 });
-                let term = if has_term { name.clone() } else { String::new() };
-                (count_letters(words) <= room).then(|| Face { term, label: label.clone() })
-            }
-            Label::Flag | Label::Blank => None,
-        };
-        fitted.unwrap_or(Face { term: name, label: Label::Blank })
     }
 
     pub(super) fn label(&self, own: &Log, index: Index) -> Label {

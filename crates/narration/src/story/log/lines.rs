@@ -1,8 +1,8 @@
-//! The lines under a table whose boxes have no room for commands. Each spells out one entry, however many logs have it.
+//! The list beside or under a table whose boxes have no room for commands. Each spells out one entry, however many logs have it.
 //!
 //! ```text
 //! 5 more entries not listed
-//! entry 6  [t1]  checkout = rollback        ≠ on S1, S2
+//! entry 6  [t1]  checkout = rollback        only on S1, S2
 //! entry 6  [t2]  new leader's empty entry   on S3, S4, S5
 //! entry 7  [t2]  checkout = enabled
 //! name     face  words                      remark
@@ -18,7 +18,7 @@ use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The number of the newest indexes that get lines, and of the conflicting indexes of one log.
-const MAX_LISTED_INDEXES: usize = 12;
+const MAX_LISTED_INDEXES: usize = 16;
 /// The number of holders that are named one by one. More are named as ranges.
 const MAX_NAMED_HOLDERS: usize = 3;
 /// The width of the spaces in a line, and the least width of its words, in characters.
@@ -70,24 +70,31 @@ impl EntryLine {
         self.index == index && self.holders.contains(&server)
     }
 
-    /// Returns the width that is left for its words in a line of `letters` that also has the text `beside`.
-    fn measure_room(&self, letters: usize, beside: &str) -> usize {
-        let texts = past::measure(&self.name()) + past::measure(&self.remark) + past::measure(beside);
-        let spacing =
-            SPACING_LETTERS + usize::from(!self.remark.is_empty()) + usize::from(!beside.is_empty());
-        letters
-            .saturating_sub(texts.div_ceil(100) + count_letters(&self.face.term) + spacing)
-            .max(MIN_WORDS_LETTERS)
+    /// Returns the number of characters that its words may have in `rows` rows of `letters`, which also have the text
+    /// `beside`. Its remark follows its last word.
+    fn measure_room(&self, rows: usize, letters: usize, beside: &str) -> usize {
+        let measure = |text: &str| if text.is_empty() { 0 } else { past::measure(text) + 100 };
+        let margins = past::measure(&self.name())
+            + measure(beside)
+            + 100 * (count_letters(&self.face.term) + SPACING_LETTERS);
+        let width = (100 * letters).saturating_sub(margins) / 100;
+        (rows * width).saturating_sub(measure(&self.remark).div_ceil(100)).max(MIN_WORDS_LETTERS)
+    }
+
+    /// Returns the number of rows of `letters` that it takes whole, but at most `most`. Only a command takes several.
+    fn count_rows(&self, letters: usize, most: usize) -> usize {
+        let length = if self.command.is_some() { count_letters(&self.words) } else { 0 };
+        (1..most).find(|rows| length <= self.measure_room(*rows, letters, "")).unwrap_or(most.max(1))
     }
 }
 
 impl LogTable {
-    /// Fits the most important lines into a number of rows that are `letters` wide. The `chosen` entry comes first. That
-    /// entry and those with a remark may take further rows for a long command.
+    /// Fits the most important lines into a number of rows that are `letters` wide. The `chosen` entry comes first. Every line
+    /// gets one row before a long command gets a second, except for that entry and for those with a remark.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn list_entries(&self, rows: usize, letters: usize, chosen: Option<(ServerId, Index)>) -> Listing {
         /// From this number of rows on, one is spared for saying what is left out.
-        const MIN_ROWS_FOR_OMISSION: usize = 4;
+        const MIN_ROWS_FOR_OMISSION: usize = 6;
         let has_omission_row =
             rows >= MIN_ROWS_FOR_OMISSION && self.count_omitted(&self.choose(rows, letters, chosen)) > 0;
         let lines = self.choose(rows - usize::from(has_omission_row), letters, chosen);
@@ -102,7 +109,7 @@ impl LogTable {
         let mut fitted = Vec::new();
         for (line, rows) in lines {
             let beside = if fitted.is_empty() && !has_omission_row { omission.as_str() } else { "" };
-            let room = rows * line.measure_room(letters, beside);
+            let room = line.measure_room(rows, letters, beside);
             let words = match &line.command {
                 Some(command) => fit_command(command, room, &keys),
                 None => shown::fit(2 * room, &|it| shown::cut(&line.words, it), &|it| {
@@ -123,7 +130,9 @@ impl LogTable {
     ) -> Vec<(&EntryLine, usize)> {
         let is_chosen = |line: &&EntryLine| chosen.is_some_and(|place| line.is_at(place));
         let others = self.lines.iter().filter(|line| !is_chosen(line) && !line.words.is_empty());
-        let mut remarks = others.clone().filter(|line| !line.remark.is_empty()).count();
+        let others = others.filter(|line| !self.is_spelled_out(line.index));
+        let mut remarks =
+            others.clone().filter(|line| !line.remark.is_empty() && line.command.is_some()).count();
         let mut lines: Vec<(&EntryLine, usize)> = Vec::new();
         for line in self.lines.iter().filter(is_chosen).chain(others) {
             if rows == 0 {
@@ -131,25 +140,37 @@ impl LogTable {
             }
             let most = if is_chosen(&line) {
                 rows
-            } else if line.remark.is_empty() {
+            } else if line.remark.is_empty() || line.command.is_none() {
                 1
             } else {
                 remarks -= 1;
                 rows / (remarks + 1)
             };
-            let needed = count_letters(&line.words).div_ceil(line.measure_room(letters, ""));
-            let taken = if line.command.is_some() { needed.min(most).max(1) } else { 1 };
+            let taken = line.count_rows(letters, most);
             let at = lines.partition_point(|(it, _)| (it.index, it.term) <= (line.index, line.term));
             lines.insert(at, (line, taken));
             rows -= taken;
         }
+        for (line, taken) in lines.iter_mut().rev() {
+            let further = line.count_rows(letters, *taken + rows) - *taken;
+            *taken += further;
+            rows -= further;
+        }
         lines
     }
 
-    /// Returns the number of entries that aren't among these lines.
+    /// Returns whether the boxes at an index have their commands.
+    fn is_spelled_out(&self, index: Index) -> bool {
+        self.columns.iter().any(|column| column.index == index && column.has_label)
+    }
+
+    /// Returns the number of entries whose words are neither among these lines nor in their boxes.
     fn count_omitted(&self, listed: &[(&EntryLine, usize)]) -> u64 {
-        let rivals = self.lines.windows(2).filter(|pair| pair[0].index == pair[1].index).count();
-        self.end().0.saturating_add(rivals as u64).saturating_sub(listed.len() as u64)
+        let is_bare = |line: &EntryLine| !self.is_spelled_out(line.index);
+        let rivals = self.lines.windows(2).filter(|pair| pair[0].index == pair[1].index && is_bare(&pair[0]));
+        let in_boxes = self.columns.iter().filter(|column| column.has_label).count();
+        let in_lines = listed.iter().filter(|(line, _)| is_bare(line)).count();
+        self.end().0.saturating_add(rivals.count() as u64).saturating_sub((in_boxes + in_lines) as u64)
     }
 }
 
@@ -206,9 +227,11 @@ impl Builder<'_> {
                 }
             }
             if conflicts.iter().any(|(id, first)| *first <= index && line.holders.contains(id)) {
-                lines.insert(0, EntryLine { remark: format!("≠ {}", name_holders(&line.holders)), ..line });
+                let remark = phrase!("log.line.only", servers = name_holders(&line.holders)).to_string();
+                lines.insert(0, EntryLine { remark, ..line });
             } else if has_rivals {
-                lines.push(EntryLine { remark: name_holders(&line.holders), ..line });
+                let remark = phrase!("log.line.holders", servers = name_holders(&line.holders)).to_string();
+                lines.push(EntryLine { remark, ..line });
             } else {
                 let repeat = self.repeats.iter().find(|it| (it.index, it.term) == (index, entry.term));
                 lines.push(EntryLine { remark: repeat.map(name_repeat).unwrap_or_default(), ..line });
@@ -241,9 +264,8 @@ fn describe_entry(index: Index, term: Term, payload: &Payload, label: &Label, fa
 }
 
 fn name_holders(holders: &[ServerId]) -> String {
-    let servers = match holders.len() {
+    match holders.len() {
         ..=MAX_NAMED_HOLDERS => Vec::from_iter(holders.iter().map(ServerId::to_string)).join(", "),
         _ => labels::name_servers(&holders.iter().copied().collect()),
-    };
-    phrase!("log.line.holders", servers = servers).to_string()
+    }
 }

@@ -34,7 +34,7 @@ impl Builder<'_> {
             Payload::Command(_) => labels::name_command(&lost.payload).map_or(Label::Blank, Label::Words),
             Payload::Configuration(members) => Label::Words(labels::name_members(members)),
         };
-        let face = self.fit_face(lost.term, &label, letters, self.room.shows_terms());
+        let face = Face::fit(lost.term, &label, letters);
         LostCell { index: lost.index, term: lost.term, label, face }
     }
 }

@@ -196,12 +196,12 @@ impl Builder<'_> {
         }
         versions.push(long);
         // A bare range would be read as indexes.
-        let has_bare_number = has_one_term && self.room.shows_terms();
-        let marked = mark_as_term(&terms).filter(|_| !has_bare_number);
-        versions.push(marked.unwrap_or(if has_one_term { terms } else { entries }));
+        versions.extend(mark_as_term(&terms));
+        // Where "t20" has no room, the bare number is better than nothing.
+        versions.push(if has_one_term { terms } else { entries });
         let width = span.right - span.left;
         let text = choose_fitting(versions, width);
-        if has_bare_number {
+        if has_one_term && self.room.shows_terms() {
             return Span { fill: Fill::Term(term), text, ..span };
         }
         let parts = if has_one_term { 1 } else { count.min(MAX_STRIPES) };

@@ -53,9 +53,17 @@ fn list_texts(row: &LogLine) -> Vec<&str> {
 #[test]
 fn a_growing_log_shows_its_commands_then_boxes_and_then_a_past() {
     let after = |writes| name_columns(&lay_out(&write(writes, "SET x 1"), room(LAPTOP, false)));
-    assert_eq!(after(6), "1* 2* 3* 4* 5* 6* 7*");
-    assert_eq!(after(7), "1 2 3 4 5 6 7 8");
+    assert_eq!(after(4), "1* 2* 3* 4* 5*");
+    assert_eq!(after(7), "1 2 3 4 5 6* 7* 8*");
     assert_eq!(after(20), "1–13 14 15 16 17 18 19 20 21");
+}
+
+#[test]
+fn a_snapshot_leaves_the_width_to_the_entries_after_it() {
+    let script = write(9, "SET x 1")
+        + "beat S1\nsettle\nsnapshot S1\nsnapshot S2\nsnapshot S3\n"
+        + &write(2, "SET key 1");
+    assert_eq!(name_columns(&lay_out(&script, room(LAPTOP, false))), "1–10 11* 12*");
 }
 
 /// Returns the lines under a laptop's table, after what it says of the others.
@@ -71,12 +79,14 @@ fn the_lines_have_the_chosen_entry_then_the_conflict_and_then_the_newest() {
     assert_eq!(spell(&write(2, "SET x 1"), 4, None), [""], "the boxes have the commands");
     let script = "SET name Ada\nsettle\npartition S1 | S2 S3\nc2: SET flags/checkout rollback @S1\nsettle\ntimeout S2\nsettle\n\
                   SET flags/checkout on @S2\nsettle\nSET n 5 @S2\nsettle";
-    let loser = "3 flags/checkout = rollback ≠ on S1";
+    let loser = "3 flags/checkout = rollback only on S1";
     let winner = "3 new leader’s empty entry on S2, S3";
-    assert_eq!(spell(script, 1, None), ["+5 more", loser]);
-    assert_eq!(spell(script, 2, Some((ServerId(3), Index(2)))), ["+4 more", "2 name = Ada", loser]);
-    assert_eq!(spell(script, 4, None), ["3 more entries are not listed", loser, winner, "5 n = 5"]);
-    assert_eq!(spell(script, 6, None)[..2], ["", "1 new leader’s empty entry"]);
+    // Entries 4 and 5 have their commands in their boxes.
+    assert_eq!(spell(script, 1, None), ["+3 more", loser]);
+    assert_eq!(spell(script, 2, Some((ServerId(3), Index(2)))), ["+2 more", "2 name = Ada", loser]);
+    assert_eq!(spell(script, 3, None), ["+1 more", "2 name = Ada", loser, winner]);
+    assert_eq!(spell(script, 4, None)[..2], ["", "1 new leader’s empty entry"]);
+    assert_eq!(spell(&write(20, "SET x 1"), 6, None)[..2], ["16 more entries are not listed", "17 x = 1"]);
 }
 
 #[test]
@@ -84,8 +94,8 @@ fn a_lost_entry_and_a_change_of_members_say_so() {
     let lost = "break majority-commits\npartition S1 | S2 S3\nSET x 1 @S1\nsettle\ntimeout S2\nsettle\nheal\nbeat S2\nsettle\n";
     assert_eq!(spell(&(lost.to_owned() + &write(9, "SET y 2 @S2")), 1, None)[1], "2 x = 1 lost");
     assert_eq!(
-        spell(&(write(9, "SET y 2") + "remove S3\nsettle"), 1, None)[1],
-        "11 S3 leaves (members change)"
+        spell(&(write(19, "SET y 2") + "remove S3\nsettle"), 1, None)[1],
+        "21 S3 leaves (members change)"
     );
 }
 
@@ -107,7 +117,7 @@ fn in_the_papers_words_only_a_server_that_knows_of_a_commit_has_it_solid() {
 
 #[test]
 fn neither_a_write_nor_a_command_nor_a_lagging_server_changes_the_columns() {
-    let long = write(16, "SET x 1");
+    let long = write(20, "SET x 1");
     let changes = [
         write(1, "SET a/very/long/key/that/fits/nowhere \"and a long value\""),
         format!("kill S3\n{}", write(9, "SET x 2")),
@@ -195,7 +205,7 @@ fn different_entries_of_one_index_and_term_look_different() {
         };
         Vec::from_iter(table.rows().filter_map(face))
     };
-    assert_eq!(faces(LAPTOP), ["|deploy/version = v2.14.1", "|deploy/version = v2.14.2"]);
+    assert_eq!(faces(LAPTOP), ["t1|deploy/version = v2.14.1", "t1|deploy/version = v2.14.2"]);
     assert_eq!(faces(40), ["t1", "t1'"]);
 }
 

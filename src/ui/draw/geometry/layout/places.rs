@@ -117,6 +117,36 @@ impl Layout {
         is_free
     }
 
+    /// Enlarges a card in its place to the first of the `sizes` that has room. A chip stays a chip.
+    pub(crate) fn enlarge_card(&mut self, nth: usize, sizes: &[Size]) {
+        let card = self.cards[nth];
+        if card.size.height <= TAG_SIZE.height || sizes.first().is_none_or(|size| card.holds(*size)) {
+            return;
+        }
+        self.cards[nth] = Rect::default();
+        let field = self.plan.size;
+        let links = self.links();
+        // It grows away from the middle of the stage, if it can.
+        let outwards =
+            [card.center.x - field.width / 2.0, card.center.y - field.height / 2.0].map(f64::signum);
+        let mut candidates = Vec::new();
+        for size in sizes {
+            for (across, down) in [(0.5, 0.5), (0.5, -0.5), (-0.5, 0.5), (-0.5, -0.5), (0.0, 0.0)] {
+                let x = card.center.x + across * outwards[0] * (size.width - card.size.width);
+                let y = card.center.y + down * outwards[1] * (size.height - card.size.height);
+                candidates.push(Rect { center: Point { x, y }, size: *size }.clamped_to(field));
+            }
+        }
+        let is_free = |rect: &Rect| {
+            !self.is_taken(*rect) && !crosses(*rect, &links) && !self.is_behind_wall(*rect, card.center)
+        };
+        let enlarged = candidates.into_iter().find(is_free).unwrap_or(card);
+        self.cards[nth] = enlarged;
+        if let Some(start) = Rc::make_mut(&mut self.plan).clients.values_mut().nth(nth) {
+            *start = enlarged.nearest(card.center.toward(*start, 3.0));
+        }
+    }
+
     /// Returns whether another server stands between `start` and the server that is `asked`, if any is.
     pub(super) fn is_out_of_sight(&self, asked: Option<ServerId>, start: Point) -> bool {
         let Plan { scale, servers, .. } = &*self.plan;

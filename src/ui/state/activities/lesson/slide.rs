@@ -23,16 +23,23 @@ pub(crate) fn shows_prose(learning: &LessonState) -> bool {
     learning.at.is_prose_switched != learning.is_generated() && !learning.at.away
 }
 
-/// Returns the classes from which `styles/frame.css` takes the height of the slide's text.
+/// Returns the classes from which `styles/grid.css` takes the height of the slide's text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn frame_classes(learning: &LessonState) -> &'static str {
     if shows_prose(learning) || learning.aside.is_some() || learning.trouble.is_some() {
         "is-slide with-prose"
     } else if learning.at.away || learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         "is-slide"
+    } else if has_actions(learning) {
+        "is-slide with-goal"
     } else {
         "is-slide with-exercise"
     }
+}
+
+/// Returns whether the slide has the action buttons: for a task without a slider, and during a "what if".
+pub(crate) fn has_actions(learning: &LessonState) -> bool {
+    learning.at.away || learning.task().is_some_and(|task| task.dial.is_none())
 }
 
 /// Returns the options that came true; none until the answer has been shown.

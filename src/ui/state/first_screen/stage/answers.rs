@@ -55,12 +55,44 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
 /// Returns the answers under the field, newest first, each with whether it is news. That is an older command whose answer
 /// has changed since the newest command; it takes the second place.
 pub(crate) fn under_field(model: &Model) -> Vec<(Answer, bool)> {
+    if model.screen.present {
+        return list_for_class(model).into_iter().map(|answer| (answer, false)).collect();
+    }
     let mut answers = latest(model).into_iter().map(|answer| (answer, false));
     let Some(newest) = answers.next() else { return Vec::new() };
     let news = model.transcript.news.last().and_then(|line| model.transcript.find_answer(*line));
     let older = news.map(|answer| (answer.clone(), true)).or(answers.next());
     let older = older.filter(|_| !newest.0.is_explained);
     [newest].into_iter().chain(older).collect()
+}
+
+/// Returns what a class sees, newest first: the two newest store commands. Another command comes before them only while it
+/// is the newest, and has more to say than "Done".
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn list_for_class(model: &Model) -> Vec<Answer> {
+    let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
+    let waiting = model.stage.queue.iter().rev().map(|it| (is_request(Some(it)), of_waiting(model, it)));
+    let commands = model.talk.issued_commands();
+    let cluster = &model.frame.cluster;
+    let issued = commands.iter().enumerate().rev();
+    let issued = issued
+        .take_while(|(_, command)| !(command.details.is_reopened && notes::are_told(model)))
+        .filter(|(nth, command)| nth + 1 == commands.len() || is_request(command.statement))
+        .filter(|(nth, command)| !is_by_page(cluster, command, &commands[..*nth]))
+        .map(|(_, command)| (is_request(command.statement), of_command(cluster, command)));
+    let mut answers = Vec::new();
+    let mut requests = 0;
+    for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
+        let is_notable = nth == 0 && (answer.has_failed || !answer.detail.is_empty());
+        if is_request || is_notable {
+            answers.push(answer);
+        }
+        requests += usize::from(is_request);
+        if requests == MAX_ANSWERS {
+            break;
+        }
+    }
+    answers
 }
 
 /// Returns whether the page has issued a command by itself, after the `earlier` ones.

@@ -22,6 +22,8 @@ pub fn edit(model: &mut Model, edit: Edit) {
     let console = Rc::make_mut(&mut model.talk);
     match edit {
         Edit::Type(text) => {
+            // A fast typist has begun the next line before the field was released.
+            model.errands.retain(|effect| text.is_empty() || !matches!(effect, SideEffect::LeaveLine));
             console.type_in(text);
             update_suggestions(console, cluster);
         }

@@ -333,7 +333,6 @@ fn draw_entry(
 fn draw_face(Face { term, label }: &Face, place: Place, fill: &str) -> String {
     let words = match label {
         Label::Blank | Label::Flag => term.clone(),
-        Label::Words(words) if term.is_empty() => words.clone(),
         Label::Words(words) => format!("{term}|{words}"),
     };
     let flag_width = if *label == Label::Flag { 2.0 * LETTER_WIDTH } else { 0.0 };

@@ -196,6 +196,41 @@ fn in_a_split_both_leaders_keep_their_crowns_and_the_waiting_write_its_count() {
     }
 }
 
+#[test]
+fn while_a_write_is_copied_the_leaders_role_count_and_client_keep_their_places() {
+    for stage in [(571.0, 390.0, false), (808.0, 610.0, false), (672.0, 455.0, true)] {
+        for leader in 1..=5 {
+            let mut player = play(5, &format!("timeout S{leader}; run 100ms; SET plan gold @S{leader}"));
+            let mut places = BTreeSet::new();
+            let mut counts = 0;
+            while player.checked().cluster.clients.values().any(|client| client.open.is_some()) {
+                let (layout, labels) = lay_out(&player, stage, true);
+                let disc = layout.plan.servers[&ServerId(leader)].at;
+                let is_role = |label: &&PlacedLabel| matches!(label.lines[0], Line::Crowned(_));
+                let role = labels.iter().find(is_role).unwrap().place.rect;
+                if let Some((count, _)) = list_counts(&labels).pop() {
+                    let is_left = count.place.rect.center.x < disc.x;
+                    assert!(is_left || leader > 1, "{stage:?}: {count:?}");
+                    places.insert(format!("count {is_left}"));
+                    counts += 1;
+                }
+                places.extend([format!("role {:?}", role.center), format!("card {:?}", layout.cards[0])]);
+                player.step();
+            }
+            assert!(counts > 3 && places.len() == 3, "S{leader} in {stage:?}: {places:#?}");
+        }
+    }
+}
+
+#[test]
+fn among_many_counts_each_server_has_one_label() {
+    let player =
+        play(5, "set timers=off; timeout S1; timeout S2; timeout S3; timeout S4; timeout S5; settle");
+    let (_, labels) = lay_out(&player, (571.0, 390.0, false), true);
+    assert_eq!(Vec::from_iter(labels.iter().map(|label| label.server.0)), [1, 2, 3, 4, 5]);
+    assert_eq!(list_counts(&labels).len(), 5);
+}
+
 /// Returns each count's label with the name of its form: its detail, and its words without their numbers.
 fn list_counts(labels: &[PlacedLabel]) -> Vec<(&PlacedLabel, String)> {
     let name_form = |line: &Line| match line {

@@ -1,9 +1,9 @@
 // Defines `findFrameFaults`, which returns what is clipped, covered or out of sight in the frame.
 const REGIONS =
-  '.top, .now, .cluster, .picture-controls, .stage > .acts, .guide, .logs, .command, .sidebar > .data, .tool, .notice, .time';
+  '.top, .now, .cluster, .picture-controls, .stage > .acts, .guide, .logs, .command, .sidebar > .data, .tool, .transcript, .notice, .time';
 // These texts may end in an ellipsis, because a press shows all of them.
 const ABRIDGED =
-  '.health.broken, .tells-notes .told, .place, .brief-data, .replies, .act small, .run-name, .pace, .live-bar, .logs header, .data header, .sheet, .holdings, #log-title';
+  '.health.broken, .tells-notes .told, .place, .brief-data, .replies, .run-name, .pace, .live-bar, .logs header, .data header, .sheet, .holdings, #log-title';
 // These are drawn by other means, or only for screen readers.
 const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .history, .ring, svg, select, textarea';
 const MIN_ROW_HEIGHT = 16,

@@ -26,15 +26,12 @@ const FIXED_CONTROLS = '.guide-controls > button, .dock button, .play, .open-men
 
 const places = new Map();
 
-// Beside the ring, the controls are on the same pixels in every state of a narration, and of free play. Only the
-// close-up, a tool's own column and logs that are the subject make the ring's column narrower.
+// The controls are on the same pixels in every state of a narration, and of free play. `steady.js` measures the others.
 function* movedControls() {
-  if (mayScroll || find('.has-history, .tells-puzzle, .has-inside')) return;
+  if (mayScroll || find('.has-history, .tells-puzzle')) return;
   const narrator = find('.frame').className.match(/tells-\w+/);
   for (const control of shown(FIXED_CONTROLS, document)) {
-    const columns = control.matches('.has-tool-column .seat') && innerWidth >= 1280 ? 3 : 2;
-    const subject = control.matches('.about-logs:not(.has-tool) .seat') ? 'logs' : 'ring';
-    const key = `${narrator} ${columns} ${subject} ${control.matches('.dock *') ? control.textContent : control.className.replace(/ primary| plain/, '')}`;
+    const key = `${narrator} ${control.matches('.dock *') ? control.textContent : control.className.replace(/ primary| plain/, '')}`;
     const { x, y, width } = boxOf(control);
     if (!places.has(key)) places.set(key, [x, y, width]);
     if ([x, y, width].some((value, at) => Math.abs(value - places.get(key)[at]) > 1))
@@ -99,7 +96,7 @@ const parts = {
       await enter(`cluster ${servers}`, 'timeout S1', 'run 60ms', 'HSET db/main host:pg-1.internal port:5432');
       await enter('HGETALL db/main', '', 'status');
       await look(`${servers} servers beside Commands`);
-      await press('.stage > .acts > div > .act');
+      await press('.stage > .acts .split');
       await enter('SET flags/checkout rollback @S1', 'run 400ms', `kill S${servers}`, '');
       await look(`${servers} servers, split`);
     }
