@@ -132,10 +132,25 @@ impl Obstacles<'_> {
                 Need::High | Need::Medium => &[Licence::Nothing, Licence::CoverLinks],
                 Need::Modest | Need::Low => &[Licence::Nothing],
             };
-            let place = licences.iter().find_map(|licence| self.find(request, shortest, *licence, places));
+            let anywhere =
+                || licences.iter().find_map(|licence| self.find(request, shortest, *licence, places));
+            let place = self.find_home(request, places).or_else(anywhere);
             places[nth] =
                 place.or_else(|| self.force(request, shortest)).map(|place| (request.server, place));
         }
+    }
+
+    /// Returns a role's home, with the shortest version that is free there. The very shortest has two lines, and may be
+    /// too high.
+    fn find_home(&self, request: &Request, taken: &[Taken]) -> Option<Place> {
+        let is_role = request.is_at_home && request.need == Need::High;
+        let position = self.layout.plan.servers.get(&request.server).filter(|_| is_role)?;
+        request.sizes.iter().enumerate().rev().find_map(|(version, size)| {
+            let rect = self.home(position, *size)?;
+            let place =
+                Place { version, rect, anchor: anchor_beside(rect, position.at), covers_links: false };
+            self.is_free(request.server, rect, Licence::Nothing, taken).then_some(place)
+        })
     }
 
     /// Gives the `nth` label a place for its longest version that covers nothing. If no version fits that way, the

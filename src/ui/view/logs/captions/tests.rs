@@ -30,7 +30,8 @@ fn a_remark_names_its_entry_unless_it_has_room_only_under_that_entry() {
     let waiting = "SET x 1\ndeliver c1 -> S1";
     assert_eq!(list_texts(waiting, 60), ["saved up to entry 1", "entry 2: 1 receipt, needs 2"]);
     assert_eq!(list_texts(waiting, 36), ["saved up to entry 1", "1 receipt, needs 2"]);
-    assert!((24..36).any(|letters| list_texts(waiting, letters) == ["saved up to 1", "needs 2"]));
+    assert_eq!(list_texts(waiting, 32), ["saved up to entry 1", "needs 2"]);
+    assert_eq!(list_texts(waiting, 24), ["saved up to 1"]);
 }
 
 #[test]
