@@ -313,8 +313,12 @@ pub(crate) fn may_be_text(press: &KeyPress) -> bool {
 
 /// Returns whether a key is a character that no field and no dialog takes.
 pub(crate) fn is_free_character(press: &KeyPress) -> bool {
-    let is_free = press.letters && !press.command && !matches!(press.on, Focus::Text | Focus::Dialog);
-    is_free && is_character(&press.key)
+    is_free(press) && is_character(&press.key)
+}
+
+/// Returns whether no field and no dialog takes a key.
+pub(crate) fn is_free(press: &KeyPress) -> bool {
+    press.letters && !press.command && !matches!(press.on, Focus::Text | Focus::Dialog)
 }
 
 /// Returns whether a key press matches `chord`. Shift is ignored for characters, which may need it to be

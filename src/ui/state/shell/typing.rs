@@ -6,6 +6,7 @@ use crate::script::{self, KnownNames};
 use crate::ui::state::activities::live::orders;
 use crate::ui::state::model::keys::{self, KeyPress};
 use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{LastKey, Model};
 use crate::ui::state::run::autosave;
 use crate::ui::state::tools::console::command::page_commands;
@@ -20,7 +21,7 @@ const MIN_WORD_LETTERS: usize = 2;
 /// Decides which keys outside the command line go to [`press`].
 ///
 /// The line gets the focus only after the next render. Until then, the rest of a word must be text, although a space would
-/// otherwise press the focused button, and a colon would be dropped.
+/// otherwise press the focused button, and a colon or Enter would be dropped.
 #[derive(Default)]
 pub(crate) struct WordTracker {
     /// The number of characters in a row without a pause.
@@ -33,10 +34,11 @@ impl WordTracker {
     pub(crate) fn is_text(&mut self, press: &KeyPress, now: f64) -> bool {
         let length = if now - self.last_at <= MAX_PAUSE { self.length } else { 0 };
         let is_in_word = length >= MIN_WORD_LETTERS && keys::is_free_character(press);
+        let ends_word = length >= MIN_WORD_LETTERS && press.key == "Enter" && keys::is_free(press);
         let is_letter = keys::may_be_text(press) && press.key.chars().all(char::is_alphanumeric);
         self.length = if is_in_word || is_letter { length + 1 } else { 0 };
         self.last_at = now;
-        is_in_word || keys::may_be_text(press)
+        is_in_word || ends_word || keys::may_be_text(press)
     }
 }
 
@@ -50,6 +52,10 @@ pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut:
     let zooms = model.shows_history() && matches!(shortcut, Some(Msg::Zoom { .. }));
     let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker && !zooms);
     match (model.last_key.take(), presented.or(shortcut)) {
+        (Some(LastKey::Typed { .. }), _) if key == "Enter" => {
+            run_shortcut(model, Msg::Stage(StageMsg::Submit))
+        }
+        _ if key == "Enter" => {}
         (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
         (Some(LastKey::Shortcut { letter, at, before }), _)
             if now - at <= MAX_PAUSE && is_command_prefix(model, &format!("{letter}{key}")) =>
@@ -131,6 +137,8 @@ mod tests {
         for (key, now) in [("G", 1_100.0), ("E", 1_200.0), ("T", 1_300.0), (" ", 1_400.0), (":", 1_500.0)] {
             assert!(is_text(key, now), "{key}");
         }
+        assert!(is_text("Enter", 1_600.0));
+        assert!(!is_text("Enter", 1_700.0), "the word has ended");
         assert!(!is_text(" ", 3_000.0));
     }
 }

@@ -75,6 +75,17 @@ fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
 }
 
 #[test]
+fn enter_sends_a_word_that_was_typed_before_the_field_got_the_focus() {
+    let mut model = new_model();
+    model.screen.set_presenting(true);
+    for name in "kill S2".chars().map(String::from).chain(["Enter".into()]) {
+        update(&mut model, Msg::Key { press: key(&name, Focus::Page), at: 0.0 });
+    }
+    assert_eq!(model.talk.input, "");
+    assert!(model.frame.cluster.machines[&ServerId(2)].host.is_none());
+}
+
+#[test]
 fn the_blank_keys_work_under_every_layout() {
     // French, Turkish, Dvorak and Bépo. On Dvorak's keys, X would crash a server and V would open the History.
     for (name, code) in
