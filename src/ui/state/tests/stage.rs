@@ -76,7 +76,7 @@ fn each_type_is_written_and_offers_its_read() {
     ] {
         enter(&mut model, write);
         assert_eq!(replies(&model)[0], format!("{write} → No answer yet."));
-        await_reply(&mut model, &format!("{write} → Saved, but the client has no OK yet."));
+        await_reply(&mut model, &format!("{write} → Its entry is saved. No answer yet."));
         await_reply(&mut model, &format!("{write} → {answer} Saved. [{read}]"));
         press_offer(&mut model, read);
         await_reply(&mut model, &format!("{read} → {value}"));
