@@ -190,7 +190,9 @@ fn on_a_phone_the_network_the_size_and_the_logs_are_a_few_presses_away() {
         visitor.see_entries("S3", 1).await;
         visitor.press(&["Menu", "Network and size", "Edit the logs"]).await;
         visitor.page.wait_for_text("These logs can happen").await;
-        visitor.press(&["t3", "S2, entry 2: none", "S3, entry 3: none", "t1", "t3 S3, entry 2: term 3"]).await;
+        visitor
+            .press(&["t3", "S2, entry 2: none", "S3, entry 3: none", "t1", "t3 S3, entry 2: term 3"])
+            .await;
         visitor.page.wait_for_text("These logs can't happen").await;
         visitor.press(&["Erase", "t3 S3, entry 3: term 3", "Start from these logs"]).await;
         visitor.see("S1", "follower", 3).await;
