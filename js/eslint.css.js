@@ -16,6 +16,7 @@ const SUPPORTED = {
 const POLISH = {
   properties: {
     'accent-color': "A slider or a checkbox has the system's colours.",
+    'field-sizing': "A tool's name is as wide as the longest name in its list.",
     'forced-color-adjust': 'Safari lacks it, and has no forced colours either.',
     'mask-image': 'The same rule has -webkit-mask-image.',
     orphans: 'A printed page may end with a single line.',

@@ -22,7 +22,8 @@ const LANGUAGE_FOLDER = /^languages\/([^/ ]+)\//;
 // The cases of "Be a server" are kept once a page has used them. Each new version fetches them again.
 const CASES = new URL('cases.txt', here).href;
 // What the copy of a plain page says if the host no longer has the page. Plain pages are always in English.
-const OUTDATED_NOTICE = '<p role="status"><b>This page has moved or is gone. You see a copy that may be out of date.</b></p>';
+const OUTDATED_NOTICE =
+  '<p role="status"><b>This page has moved or is gone. You see a copy that may be out of date.</b></p>';
 const MAX_ATTEMPTS = 3;
 const MAX_REQUEST_MILLIS = 20000;
 const MAX_PLAIN_PAGE_MILLIS = 3000;
@@ -86,7 +87,9 @@ async function reportDownload(port, own) {
 // answers 200 doesn't count.
 async function hasMoved() {
   const ask = (redirect) =>
-    fetch(here, { cache: 'no-store', redirect, signal: AbortSignal.timeout(MAX_REQUEST_MILLIS) }).catch(() => undefined);
+    fetch(here, { cache: 'no-store', redirect, signal: AbortSignal.timeout(MAX_REQUEST_MILLIS) }).catch(
+      () => undefined,
+    );
   // A script isn't told why a request failed, so only this request can tell a redirect from a failed connection.
   const direct = await ask('manual');
   if (direct?.type !== 'opaqueredirect') return isGone(direct);
