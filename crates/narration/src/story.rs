@@ -31,6 +31,8 @@ pub mod commands;
 #[doc(hidden)] // internal
 pub mod data;
 #[doc(hidden)] // internal
+pub mod effects;
+#[doc(hidden)] // internal
 pub mod harm;
 mod headline;
 mod health;

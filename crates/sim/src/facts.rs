@@ -5,6 +5,7 @@
 //! |---|---|
 //! | What has a client heard? | [`Reply`] |
 //! | What became of this write? | [`Trace`], with its [`WriteState`] and [`Location`] |
+//! | What did it do to the data? | [`Effect`] |
 //! | What has this watch received? | [`WatchProgress`] |
 //! | Is this entry saved, and who has it? | [`SavedEntries`], [`Replication`] |
 //! | Has this server applied it? Can it still be saved? | [`has_applied`], [`is_overruled`] |
@@ -14,6 +15,7 @@
 //! | Could the leader save this change? What holds it up? | [`can_save_change`], [`ChangeObstacle`] |
 //! | Is this server a member? | [`Standing`], [`has_left`] |
 //! | When does this key expire? Why hasn't it? | [`TimeLeft`] |
+//! | Which keys have expired? | [`recent_expiries`], [`find_expiring_keys`] |
 //! | Did the log's time affect this answer? | [`LogTimeLag`] |
 //! | How did this election end? | [`Election`] |
 //! | Why does this message refuse? | [`find_refusal`] |
@@ -27,7 +29,7 @@
 //! | Which keys could a shortened key be mistaken for? | [`list_long_keys`] |
 //!
 //! Where the cluster's state doesn't hold the answer, the simulator keeps a record: see `committed.rs`, `lost.rs`,
-//! `changes.rs`, `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so
+//! `changes.rs`, `expiry.rs`, `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so
 //! that a mistake here can't hide from it.
 
 mod activity;
@@ -52,6 +54,8 @@ mod watches;
 
 pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState};
 pub use crate::sim::committed::CommittedEntry;
+pub use crate::sim::effect::{Effect, NoChange};
+pub use crate::sim::expiry::{Expiry, MAX_NAMED_KEYS};
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Repeat};
 #[doc(hidden)] // internal

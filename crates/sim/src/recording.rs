@@ -7,7 +7,6 @@
 
 mod digest;
 mod digest_trail;
-mod expiry;
 mod feed;
 mod forward;
 mod frame;

@@ -65,7 +65,7 @@ pub use session::{LineResult, Session};
 pub use synonyms::{hint, synonyms};
 pub use usage::usage;
 #[doc(hidden)] // internal
-pub use {parse::options::is_option_of_set, synonyms::spell_restart};
+pub use {parse::options::are_options_of_set, synonyms::spell_restart};
 
 // The names of release 0.1.0.
 #[doc(hidden)]

@@ -24,6 +24,8 @@ pub mod cluster;
 #[doc(hidden)] // internal
 pub mod committed;
 mod delivery;
+pub(crate) mod effect;
+pub(crate) mod expiry;
 pub mod fate;
 mod leader;
 #[doc(hidden)] // internal

@@ -2,7 +2,6 @@
 //!
 //! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call [`release_due`].
 
-pub(crate) mod expiry;
 mod newcomers;
 pub(crate) mod order;
 pub(crate) mod queue;
@@ -10,18 +9,23 @@ pub(crate) mod statements;
 pub(crate) mod waiting;
 
 use crate::raft::{ServerId, Time};
+use crate::recording::Moment;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
 use crate::story;
 use crate::ui::state::commands::statements::{apply_and_echo, apply_statement};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::StepScope;
+use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::ui::state::model::queue::{Waiting, WaitingId};
 use crate::ui::state::model::stage::Stage;
-use crate::ui::state::time::notes;
+use crate::ui::state::run::{apply, autosave, branches, expiry};
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::time::seek::{is_present, sync_with_player};
+use crate::words::language::phrase;
 
-/// The number of commands at the end of the queue that can be undone one by one after a jump in time.
+/// The number of commands at the end of the queue that get a frame each during a jump in time.
 const UNBATCHED_COMMANDS: usize = 100;
 
 /// How a statement is run.
@@ -38,12 +42,16 @@ pub(crate) enum Manner {
 
 /// Runs a statement, or queues it.
 pub(crate) fn submit(model: &mut Model, statement: Statement, manner: Manner) {
+    submit_typed(model, statement, manner, None);
+}
+
+/// Like [`submit`]. `typed` is the text that the statement was typed as, or `None` for a press.
+pub(crate) fn submit_typed(model: &mut Model, statement: Statement, manner: Manner, typed: Option<String>) {
     match manner {
-        Manner::Managed if can_manage(model) => send_or_queue(model, statement),
+        Manner::Managed if can_manage(model) => send_or_queue(model, statement, typed),
         Manner::Managed | Manner::Exact => {
             let cluster = &model.player.checked().cluster;
             order::record_request(&mut model.stage, cluster, &statement, Manner::Exact);
-            let typed = model.stage.spellings.take(&statement);
             apply_and_echo(model, statement, typed);
         }
         Manner::Scripted => apply_statement(model, statement),
@@ -56,34 +64,77 @@ pub(crate) fn can_manage(model: &Model) -> bool {
     model.learning.link.is_none() && !model.player.checked().cluster.is_replay()
 }
 
-fn send_or_queue(model: &mut Model, statement: Statement) {
-    if queue::is_due(&model.stage, &model.player.checked().cluster, &statement) {
-        send(model, statement.clone());
+fn send_or_queue(model: &mut Model, statement: Statement, typed: Option<String>) {
+    model.playhead().finish_seek();
+    // A new branch begins without waiting commands.
+    let has_company = !apply::begins_branch(model);
+    if queue::is_due(&model.stage, &model.player.checked().cluster, &statement, has_company) {
+        send(model, statement.clone(), typed);
         // The cluster hasn't settled as long as that lets another command go.
         while matches!(statement, Statement::Settle(_)) && release_due(model) {
-            send(model, statement.clone());
+            send(model, statement.clone(), None);
         }
         return;
     }
     // `expect reply` must not take an earlier request's reply for that of a waiting one.
     let asker = model.heard.asker.filter(|_| queue::is_change(&statement));
     model.heard = LastStatement { asker, ..LastStatement::since(&model.player) };
-    model.stage.branches_after = (!is_present(model)).then(|| model.player.time_and_event_count());
-    model.stage.queue.push(statement);
+    statements::enqueue(model, &statement, typed);
 }
 
-/// Runs a waiting statement before its turn. Of several equal ones it takes the oldest.
+/// Runs a waiting command before its turn, at the end of its branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn send_now(model: &mut Model, statement: &Statement) {
-    if let Some(nth) = model.stage.queue.iter().position(|waiting| waiting == statement) {
-        let statement = model.stage.queue.remove(nth);
-        send(model, statement);
+pub(crate) fn send_now(model: &mut Model, id: WaitingId) {
+    if !is_present(model) {
+        let end = Moment::end_of(model.latest);
+        model.playhead().seek_towards(end);
+        sync_with_player(model);
+    }
+    if is_present(model) && model.stage.queue.get(id).is_some() {
+        branches::push_step(model);
+        release(model, id);
+        branches::record_playhead(model);
+    }
+}
+
+/// Takes a waiting command out of the queue, as a step that can be undone.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn cancel(model: &mut Model, id: WaitingId) {
+    if model.stage.queue.get(id).is_none() {
+        return;
+    }
+    branches::push_step(model);
+    queue::withdraw_warning(&model.stage, &mut model.notice);
+    model.stage.queue.remove(id, false);
+    report_finished_paste(model);
+    autosave::schedule_save(model);
+}
+
+/// Runs a waiting command.
+fn release(model: &mut Model, id: WaitingId) {
+    if let Some(Waiting { statement, typed, .. }) = model.stage.queue.remove(id, true) {
+        continue_branch(model, statement, typed);
+        report_finished_paste(model);
+    }
+}
+
+/// Runs a statement that the queue had. It belongs to the undo step and the branch in which it joined the queue.
+fn continue_branch(model: &mut Model, statement: Statement, typed: Option<String>) {
+    sync_with_player(model);
+    let scope = std::mem::replace(&mut model.step_scope, StepScope::Releasing);
+    send(model, statement, typed);
+    model.step_scope = scope;
+}
+
+/// Prints the summary of a paste, if its last waiting line has just left the queue.
+fn report_finished_paste(model: &mut Model) {
+    if let Some(ran) = model.stage.queue.take_finished_paste().filter(|ran| *ran > 1) {
+        model.playhead().print(LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
     }
 }
 
 /// Runs a managed statement whose turn has come.
-fn send(model: &mut Model, mut statement: Statement) {
-    let typed = model.stage.spellings.take(&statement);
+fn send(model: &mut Model, mut statement: Statement, typed: Option<String>) {
     let cluster = &model.player.checked().cluster;
     address_request(&mut statement, &model.stage, cluster);
     order::record_request(&mut model.stage, cluster, &statement, Manner::Managed);
@@ -94,8 +145,7 @@ fn send(model: &mut Model, mut statement: Statement) {
     }
     apply_and_echo(model, statement, typed);
     if model.heard.refused.is_none() {
-        model.stage.leaving.extend(leaving);
-        model.stage.branches_after = None;
+        model.stage.queue.leaving.extend(leaving);
     }
 }
 
@@ -112,14 +162,16 @@ pub(crate) fn address_request(statement: &mut Statement, stage: &Stage, cluster:
 
 /// Runs all waiting commands that are due, and switches off removed servers. Returns whether it ran a statement.
 pub(crate) fn release_due(model: &mut Model) -> bool {
-    if model.stage.is_idle() || !may_release(model) {
+    if model.stage.is_idle() || model.goal.is_some() || !is_present(model) {
         return false;
     }
     let LastStatement { after, refused, .. } = model.heard.clone();
     let mut has_run = false;
-    while let Some(statement) = queue::take_due(&mut model.stage, &model.player.checked().cluster) {
-        sync_with_player(model);
-        send(model, statement);
+    while let Some(due) = queue::find_due(&mut model.stage, &model.player.checked().cluster) {
+        match due {
+            queue::Due::Command(id) => release(model, id),
+            queue::Due::SwitchOff(server) => continue_branch(model, Statement::Kill(server), None),
+        }
         has_run = true;
     }
     if has_run {
@@ -135,33 +187,29 @@ pub(crate) fn release_due(model: &mut Model) -> bool {
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
 pub(crate) fn release_during_jump(model: &mut Model) {
-    // A command that begins a branch needs its own undo step.
-    let is_batched = model.stage.queue.len() > UNBATCHED_COMMANDS
-        && is_present(model)
-        && !notes::are_told(model)
-        && !notes::is_item_without_captions(model);
+    expiry::switch_on_at_end(model);
+    let is_batched = model.stage.queue.len() > UNBATCHED_COMMANDS;
     let hurried = model.hurries;
     model.hurries |= is_batched;
     release_due(model);
     model.hurries = hurried;
 }
 
-/// Returns whether waiting commands may run at the playhead. In the past they would start a new branch, which the user
-/// wants only if they entered a command there, or if the run is a prepared scenario or situation.
-fn may_release(model: &Model) -> bool {
-    let is_wanted = model.stage.branches_after.is_some_and(|it| it <= model.player.time_and_event_count());
-    model.goal.is_none() && (is_present(model) || is_wanted || model.is_prepared())
-}
-
-/// Returns whether nothing is recorded after the playhead, not even in the same microsecond.
-fn is_present(model: &Model) -> bool {
-    let player = &model.player;
-    player.now() >= model.latest && player.executed_statement_count() == player.recording().acts.len()
-}
-
 /// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due. The
 /// caller must then sync the model with the player.
 pub(crate) fn release_until(model: &mut Model, end: Time) {
+    // A run from before the setting `expiry` gets that setting at its end.
+    let has_expiry = model.player.checked().cluster.rules.has_expiry();
+    if !has_expiry
+        && model.goal.is_none()
+        && model.stage.is_idle()
+        && end > model.latest
+        && !is_present(model)
+    {
+        let present = Moment::end_of(model.latest);
+        model.playhead().seek_towards(present);
+    }
+    expiry::switch_on_at_end(model);
     if model.stage.is_idle() || model.goal.is_some() {
         return;
     }
@@ -175,7 +223,7 @@ pub(crate) fn release_until(model: &mut Model, end: Time) {
 
 /// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes
 /// by `end`.
-fn advance_towards(model: &mut Model, end: Time) -> bool {
+pub(crate) fn advance_towards(model: &mut Model, end: Time) -> bool {
     let event = model.player.next_at().filter(|at| *at <= end);
     let limit = order::find_next_limit(&model.stage, &model.player.checked().cluster);
     match limit.filter(|limit| *limit < event.unwrap_or(end)) {

@@ -38,19 +38,18 @@ pub(crate) mod plan;
 pub mod presenter;
 pub mod press;
 pub(crate) mod puzzles;
+pub(crate) mod queue;
 pub mod reads;
 pub mod runs;
 pub mod screen;
 pub mod script_runner;
 pub mod search;
 pub mod sharing;
-pub(crate) mod spellings;
 pub mod stage;
 pub(crate) mod stops;
 pub(crate) mod storage;
 pub mod stretch;
 pub(crate) mod time;
-pub(crate) mod time_left;
 pub(crate) mod transcript;
 pub(crate) mod visit;
 
@@ -62,7 +61,7 @@ use crate::recording::link::locks::Locks;
 use crate::recording::{Bound, Frame, Moment, Player};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::article::Article;
-use crate::ui::state::model::branches::Branches;
+use crate::ui::state::model::branches::{Branches, StepScope};
 use crate::ui::state::model::caption::CaptionState;
 use crate::ui::state::model::compare_runs::RunComparison;
 use crate::ui::state::model::console::ConsoleState;
@@ -149,6 +148,8 @@ pub struct Model {
     pub upright: VerticalHistory,
     /// The run's branches and the undo stack.
     pub branches: Branches,
+    /// Whether the message that is being applied has its undo step yet.
+    pub(crate) step_scope: StepScope,
     /// Two runs that are compared.
     pub beside: Option<Rc<RunComparison>>,
     /// Why two runs could not be compared.
@@ -265,6 +266,12 @@ impl Model {
     /// Returns whether the open script is running its remaining lines.
     pub(crate) fn runs_script(&self) -> bool {
         self.stepping.as_ref().is_some_and(|stepping| stepping.goes)
+    }
+
+    /// Returns whether the visitor decides how the run goes on, and no lesson, article or script does.
+    pub(crate) fn is_visitors_run(&self) -> bool {
+        let has_lines_left = self.stepping.as_ref().is_some_and(|script| script.next().is_some());
+        self.learning.link.is_none() && !self.screen.embedded && !has_lines_left
     }
 
     /// Returns the selected server, or the owner of the selected entry.

@@ -51,6 +51,7 @@ mod tutorials;
 mod typing;
 mod visits;
 mod voice;
+mod waiting;
 mod what_if;
 
 use crate::raft::{ServerId, Time};

@@ -20,14 +20,14 @@ pub fn view(stepping: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
     let next = script
         .next()
         .map_or_else(|| phrase!("script.end").to_string(), |(number, line)| numbered(number, line));
-    let (label, action) = match (script.goes, script.next()) {
-        (true, _) => (phrase!("script.stop"), ScriptMsg::Stop),
-        (false, Some(_)) => (phrase!("script.rest"), ScriptMsg::Rest),
-        (false, None) => (phrase!("script.again"), ScriptMsg::Again),
+    let control = match (script.goes, script.next()) {
+        (true, _) => Some((phrase!("script.stop"), ScriptMsg::Stop)),
+        (false, Some(_)) => Some((phrase!("script.rest"), ScriptMsg::Rest)),
+        (false, None) => None,
     };
     let text = html! {
         <div class="stepping">
-            { button("btn", label.text(), Msg::Lines(action), send) }
+            if let Some((label, action)) = control { { button("btn", label.text(), Msg::Lines(action), send) } }
             if let Some((number, why)) = &script.failed {
                 <p class="failed-line">{ "✕ " }{ numbered(number, "") }{ sentence(why) }</p>
             }

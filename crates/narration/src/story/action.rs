@@ -93,15 +93,14 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
 
 /// Lets the write of a button count on from the writes to x that wait for their turn.
 #[doc(hidden)] // internal
-pub fn write_after(waiting: &[Statement], mut offer: Offer) -> Offer {
+pub fn write_after<'a>(waiting: impl Iterator<Item = &'a Statement>, mut offer: Offer) -> Offer {
     let number = |statement: &Statement| match statement {
         Statement::Ask { operation, .. } => number_for_x(&operation.command),
         _ => None,
     };
     let last = waiting
-        .iter()
-        .chain(&offer.statements)
         .filter_map(number)
+        .chain(offer.statements.iter().filter_map(number))
         .reduce(|last, next| next.max(last.saturating_add(1)));
     if let (Some(value), [Statement::Ask { operation, .. }]) = (last, &mut offer.statements[..]) {
         operation.command = write_x(value);

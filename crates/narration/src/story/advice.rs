@@ -44,6 +44,8 @@ pub struct Proposals {
     /// Whether a repair was left out, because the visitor may not run it.
     has_forbidden: bool,
     leaving: Vec<ServerId>,
+    /// Whether a change of members or a handover waits for the repair. No trial plays it.
+    has_waiting_change: bool,
 }
 
 impl Proposals {
@@ -72,6 +74,7 @@ impl Proposals {
             repairs: Vec::new(),
             has_forbidden: false,
             leaving: Vec::new(),
+            has_waiting_change: false,
         };
         for (text, statements) in all {
             if !are_allowed(&statements) {
@@ -86,6 +89,11 @@ impl Proposals {
     /// Lets the trials switch these servers off once they are removed, as the page is going to.
     pub fn with_leaving(self, leaving: &[ServerId]) -> Proposals {
         Proposals { leaving: leaving.to_vec(), ..self }
+    }
+
+    /// Says whether a change waits that may replace the leader. The forecasts then promise no leader.
+    pub fn with_waiting_change(self, has_waiting_change: bool) -> Proposals {
+        Proposals { has_waiting_change, ..self }
     }
 
     /// Returns whether any repair has to be tried before it is shown.
@@ -136,7 +144,9 @@ impl Proposals {
             Outcome::Stalls => phrase!("trial.stalls"),
             Outcome::Unsteady => phrase!("trial.unsteady"),
             // Real servers have other delays and random numbers than their copy.
-            Outcome::Stays(_) | Outcome::Elects if cluster.is_replay() => phrase!("trial.works"),
+            Outcome::Stays(_) | Outcome::Elects if cluster.is_replay() || self.has_waiting_change => {
+                phrase!("trial.works")
+            }
             Outcome::Stays(leader) => phrase!("trial.stays", s = leader),
             // The winner isn't named, because the visitor's next action may change it.
             Outcome::Elects => phrase!("trial.elects"),

@@ -1,9 +1,10 @@
 //! The answer to a request or to a change of members, in a few words. The command field and the console show it.
 
+use super::effects::{awaits_effect, explain};
 use super::sides::share_side;
 use crate::facts::{
-    self, ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState, Freshness, LogTimeLag,
-    Repeat, Reply, TimeLeft, Trace, WriteState,
+    self, ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState, Effect, Freshness,
+    LogTimeLag, Repeat, Reply, TimeLeft, Trace, WriteState,
 };
 use crate::raft::Micros;
 use crate::raft::membership::Change;
@@ -246,7 +247,27 @@ fn of_write(cluster: &Cluster, write: &Trace) -> Answer {
         (WriteState::Saved, _) if write.is_erased(cluster) => finished(phrase!("result.erased"), None),
         (WriteState::Saved, Reply::Awaited) => pending(phrase!("result.saved.unanswered")),
         (WriteState::Saved, Reply::Answered(response, _)) if !call.is_unknown() => {
-            of_response(call, response)
+            let answer = of_response(call, response);
+            match write.effect() {
+                Some(Effect::Unchanged(why)) => Answer {
+                    took: answer.took,
+                    ..finished(phrase!("result.unchanged"), Some(explain(write, why)))
+                },
+                Some(Effect::Partial) => Answer { detail: Some(phrase!("result.partial")), ..answer },
+                Some(Effect::Done | Effect::Failed) | None => answer,
+            }
+        }
+        (WriteState::Saved, _) if awaits_effect(write) => pending(phrase!("result.saved.unapplied")),
+        (WriteState::Saved, _) if let Some(Effect::Unchanged(why)) = write.effect() => finished(
+            phrase!("result.unchanged"),
+            Some(phrase!("result.unheard.after", what = explain(write, why))),
+        ),
+        (WriteState::Saved, _) if write.effect() == Some(Effect::Failed) => finished(
+            phrase!("result.unchanged"),
+            Some(phrase!("result.unheard.after", what = phrase!("unchanged.error"))),
+        ),
+        (WriteState::Saved, _) if write.effect() == Some(Effect::Partial) => {
+            finished(phrase!("result.partial"), Some(phrase!("result.unheard")))
         }
         (WriteState::Saved, Reply::TimedOut(_)) => {
             finished(phrase!("result.saved"), Some(describe_missing_result(call)))
@@ -268,9 +289,8 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (_, Response::Error(error)) => {
             return finished(phrase!("result.refused"), Some(verbatim(error.sentence.clone())));
         }
-        (Command::SetIf { .. } | Command::Cas { .. }, Response::No | Response::Nil) => {
-            return finished(phrase!("result.unchanged"), None);
-        }
+        (Command::SetIf { .. }, Response::Nil) => quote(shown::response(response)),
+        (_, Response::Lasts(Some(_))) => phrase!("result.time_left", time = shown::response(response)),
         (_, Response::Ok) => phrase!("result.ok"),
         (Command::HGet { .. }, Response::Nil) => phrase!("result.no_field"),
         (_, Response::Nil) => phrase!("result.no_key"),
@@ -286,7 +306,7 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (_, Response::Value(value)) => quote(shown::whole(value)),
         (_, other) => quote(shown::response(other)),
     };
-    let has_written = !command.reads_only() && *response != Response::Nil;
-    let detail = describe_peculiarity(call).or_else(|| has_written.then(|| phrase!("result.saved")));
+    let detail =
+        describe_peculiarity(call).or_else(|| (!command.reads_only()).then(|| phrase!("result.saved")));
     Answer { took: call.end.as_ref().map(|end| end.at - call.invoked_at), ..finished(result, detail) }
 }

@@ -1,5 +1,6 @@
 //! The sentence on top of the stage, which says what the servers are doing.
 
+use super::effects::describe_exception;
 use super::news;
 use super::scene::{Scene, name_servers};
 use super::writes::latest_write;
@@ -126,10 +127,12 @@ fn describe_write(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<
             };
             let is_announced = |index| facts::is_announcing_commit(cluster, leader, index);
             (is_recent && scene.voters.iter().any(waits)).then(|| {
-                match write.committed_at.is_some_and(is_announced) {
-                    true => phrase!("story.tells", s = leader, what = what),
-                    false => phrase!("story.unapplied", what = what),
-                }
+                describe_exception(&write).unwrap_or_else(|| {
+                    match write.committed_at.is_some_and(is_announced) {
+                        true => phrase!("story.tells", s = leader, what = what),
+                        false => phrase!("story.unapplied", what = what),
+                    }
+                })
             })
         }
         WriteState::Lost | WriteState::Refused => None,

@@ -117,7 +117,7 @@ impl<'a> LastAction<'a> {
     }
 }
 
-/// Returns whether a statement is no action of the user: a note, a client's timeout, a leader's proposal that lets keys
+/// Returns whether a statement is no action of the user: a note, a client's timeout, what lets keys
 /// expire, the `kill` that follows a removal, or what puts a new server on one side of a split.
 ///
 /// A recording doesn't say who issued a statement, so this goes by the statement, its time `at`, and the statements
@@ -133,7 +133,8 @@ pub fn is_automatic(
         return matches!(
             statement,
             Statement::Note(_) | Statement::Real(_) | Statement::Timeout(Party::Client(_))
-        ) || places_new_server(at, statement, before);
+        ) || statement.switches_expiry_on()
+            || places_new_server(at, statement, before);
     };
     let follows_removal = before.iter().find_map(|(_, earlier)| match earlier {
         Statement::Remove { server, .. } if server == id => Some(true),

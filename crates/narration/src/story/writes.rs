@@ -1,5 +1,6 @@
 //! Describes what happened to recent writes, claiming no more than the logs show.
 
+use super::effects::describe_exception;
 use super::scene::{Scene, name_servers};
 use crate::facts::{self, Location, Trace, WriteState, request_in_entry, running_servers};
 use crate::host::system_command;
@@ -143,6 +144,7 @@ pub(super) fn describe_outcome(cluster: &Cluster, scene: &Scene, write: &Trace) 
     let (what, call) = (write.label(), write.call);
     match write.state {
         WriteState::Saved if write.is_erased(cluster) => phrase!("story.lost"),
+        WriteState::Saved if let Some(exception) = describe_exception(write) => exception,
         WriteState::Saved => match &call.end {
             Some(end) if end.outcome == Outcome::Unknown => phrase!("story.saved.unheard", what = what),
             Some(end) if call.attempts > 1 && end.at - call.invoked_at >= cluster.settings.client_timeout => {

@@ -2,7 +2,8 @@
 
 use super::Subject;
 use super::entry::{self, EntryStatus, Verdict};
-use crate::facts::{Connection, Freshness, Majority, Reply, Trace, WriteState};
+use crate::facts::{Connection, Effect, Freshness, Majority, Reply, Trace, WriteState};
+use crate::raft::note::Note;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId};
 use crate::sim::client::Client;
@@ -46,6 +47,12 @@ pub(super) fn describe_other_cause(cluster: &Cluster, event: &Event) -> Phrase {
     let lost = event.news.iter().any(|news| matches!(news, EventDetail::Lost(..)));
     match &event.trigger {
         Trigger::Act(statement) if statement.is_expiry() => phrase!("unruled.expiry"),
+        Trigger::Timer(_)
+            if event.notes().any(|(_, note)| matches!(note, Note::Appended { .. }))
+                && event.cause.is_none() =>
+        {
+            phrase!("unruled.expiry")
+        }
         Trigger::Act(_) if cluster.is_replay() => phrase!("unruled.real"),
         Trigger::Act(_) => phrase!("unruled.hand"),
         _ if lost => phrase!("unruled.network"),
@@ -151,7 +158,13 @@ fn describe_client(cluster: &Cluster, client: &Client) -> Phrase {
         }
         Reply::TimedOut(_) if command.reads_only() => phrase!("closed.timed_out.read", c = c),
         Reply::TimedOut(_) | Reply::ServerUnsure if !command.reads_only() => {
-            match Trace::of(cluster, c, call).state {
+            let write = Trace::of(cluster, c, call);
+            match write.state {
+                WriteState::Saved
+                    if matches!(write.effect(), Some(Effect::Unchanged(_) | Effect::Failed)) =>
+                {
+                    phrase!("is.client.unknown.unchanged", c = c, command = command)
+                }
                 WriteState::Pending => phrase!("is.client.unknown", c = c, command = command),
                 WriteState::Saved => phrase!("is.client.unknown.saved", c = c, command = command),
                 WriteState::Lost | WriteState::Refused => {

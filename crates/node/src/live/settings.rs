@@ -77,9 +77,11 @@ impl ClusterInfo {
 /// Returns why real servers can't use a setting, or `None` if they can.
 fn unsupported_reason(setting: Setting) -> Option<String> {
     match setting {
-        Setting::Loss(_) | Setting::Duplicate(_) | Setting::Fsync(..) | Setting::Timers(_) => {
-            Some("it is part of the simulation".into())
-        }
+        Setting::Loss(_)
+        | Setting::Duplicate(_)
+        | Setting::Fsync(..)
+        | Setting::Timers(_)
+        | Setting::Expiry(_) => Some("it is part of the simulation".into()),
         Setting::Sessions(on) => (!on).then(|| "they retry requests, which would then count twice".into()),
         Setting::Changes(changes) => {
             (changes != Changes::Careful).then(|| "a mistaken change could stop the cluster for good".into())

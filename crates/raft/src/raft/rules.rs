@@ -286,6 +286,8 @@ pub struct Rules {
     back_up: BackUp,
     /// Only the simulator's clients read it.
     has_quick_retry: bool,
+    /// Only the simulator reads it.
+    has_expiry: bool,
 }
 
 /// The form in which [`Rules`] is encoded and hashed. The settings take the highest bits, and zero means the default.
@@ -296,11 +298,12 @@ struct PackedRules {
 }
 
 impl From<Rules> for PackedRules {
-    fn from(Rules { broken, changes, back_up, has_quick_retry }: Rules) -> PackedRules {
+    fn from(Rules { broken, changes, back_up, has_quick_retry, has_expiry }: Rules) -> PackedRules {
         let bit = |position: u32, is_set: bool| u128::from(is_set) << position;
         let settings = bit(127, changes == Changes::Book)
             | bit(126, back_up == BackUp::Entry)
-            | bit(125, has_quick_retry);
+            | bit(125, has_quick_retry)
+            | bit(124, has_expiry);
         PackedRules { broken: broken | settings }
     }
 }
@@ -316,6 +319,7 @@ impl From<PackedRules> for Rules {
             changes: if take_bit(127) { Changes::Book } else { Changes::Careful },
             back_up: if take_bit(126) { BackUp::Entry } else { BackUp::Term },
             has_quick_retry: take_bit(125),
+            has_expiry: take_bit(124),
             broken,
         }
     }
@@ -376,6 +380,18 @@ impl Rules {
         Rules { has_quick_retry: on, ..self }
     }
 
+    /// Returns the setting `expiry`.
+    #[doc(hidden)] // internal
+    pub fn has_expiry(self) -> bool {
+        self.has_expiry
+    }
+
+    /// Returns a copy of these rules in which the setting `expiry` has the given value.
+    #[doc(hidden)] // internal
+    pub fn with_expiry(self, on: bool) -> Rules {
+        Rules { has_expiry: on, ..self }
+    }
+
     /// Returns a copy in which all rules are switched on. The settings keep their values.
     #[doc(hidden)] // internal
     pub fn with_all_mended(self) -> Rules {
@@ -418,6 +434,7 @@ mod tests {
             (rules.with_changes(Changes::Book), (1 << 127) | 2),
             (rules.with_back_up(BackUp::Entry), (1 << 126) | 2),
             (rules.with_quick_retry(true), (1 << 125) | 2),
+            (rules.with_expiry(true), (1 << 124) | 2),
         ] {
             let bytes = postcard::to_allocvec(&bits).unwrap();
             assert_eq!(postcard::to_allocvec(&rules).unwrap(), bytes);

@@ -1,11 +1,16 @@
 //! Works out when keys expire, and finds the answers that would be different if the log's time moved without writes.
 
 use super::{reaches_majority, running_servers};
-use crate::raft::{Micros, Time};
+use crate::host::system_command;
+use crate::raft::log::Entry;
+use crate::raft::{Index, Micros, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
+use crate::sim::expiry::Expiry;
 use crate::sim::machine::Machine;
-use crate::sim::statement::Operation;
+use crate::sim::settings::Reads;
+use crate::sim::statement::{Operation, ReadMode};
+use crate::store::system::SystemCommand;
 use crate::store::{Bytes, Command, Store};
 
 /// How far the log's time must be behind before an answer of `TTL` looks wrong.
@@ -67,6 +72,37 @@ pub fn has_deadlines(cluster: &Cluster) -> bool {
         .any(|host| host.store.next_deadline().is_some())
 }
 
+/// Returns the latest expiries, oldest first.
+pub fn recent_expiries(cluster: &Cluster) -> impl DoubleEndedIterator<Item = &Expiry> {
+    cluster.expiries.iter()
+}
+
+/// Returns the first of the keys that a leader's own entry lets expire, with the number of all those keys. Until the entry
+/// is applied, those are the keys that are overdue at its time. Returns `None` for other entries, and if no key is known.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn find_expiring_keys(cluster: &Cluster, index: Index, entry: &Entry) -> Option<(Bytes, usize)> {
+    if system_command(&entry.payload) != Some(SystemCommand::Expire) {
+        return None;
+    }
+    if index <= cluster.highest_applied() && cluster.committed().term(index) == Some(entry.term) {
+        let expiry = recent_expiries(cluster).rfind(|expiry| expiry.index == index)?;
+        return Some((expiry.keys.first()?.clone(), expiry.count));
+    }
+    // An entry that is overruled is only in the logs of servers that are behind, and their stores still have its keys.
+    let holders = cluster.machines.values().flat_map(|machine| &machine.host);
+    let holders = holders.filter(|host| host.server.log.term(index) == Some(entry.term));
+    let host = holders.max_by_key(|host| host.store.applied())?;
+    let earlier = host.server.log.get(index.previous()).map_or(0, |previous| previous.stamp.0);
+    let mut keys = host.store.keys_due_between(earlier, entry.stamp.0);
+    Some((keys.next()?.clone(), 1 + keys.count()))
+}
+
+/// Returns whether a leader has put a read into its log, so that the entry advances the log's time.
+pub fn has_advanced_log_time(call: &Call) -> bool {
+    let is_asked_for = call.operation.how == ReadMode::AsSet && call.read_mode == Reads::Log;
+    call.operation.command.reads_only() && call.observed.appended_in.0 > 0 && !is_asked_for
+}
+
 /// What it meant for a read that the log's time was behind the server's clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LogTimeLag {
@@ -93,7 +129,10 @@ impl LogTimeLag {
         if let Some((key, _)) = deadlines.iter().find(|(_, deadline)| *deadline <= answered_at) {
             return Some(LogTimeLag::Overdue(key.to_vec()));
         }
-        let is_noticeable = answered_at >= store.clock() + MIN_NOTICED_LAG.0;
+        let is_local = call.operation.how == ReadMode::Local
+            || call.operation.how == ReadMode::AsSet && call.read_mode == Reads::Local;
+        let has_own_time = call.observed.appended_in.0 > 0 || is_local && cluster.rules.has_expiry();
+        let is_noticeable = !has_own_time && answered_at >= store.clock() + MIN_NOTICED_LAG.0;
         (command.reads_time() && is_noticeable && !deadlines.is_empty()).then_some(LogTimeLag::SlowCountdown)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::{Receipts, Repeat, Replication, SavedEntries, is_overruled, log_of};
+use super::{Effect, Receipts, Repeat, Replication, SavedEntries, is_overruled, log_of};
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::quorum::majority;
 use crate::raft::{Index, ServerId, Term};
@@ -116,6 +116,16 @@ impl<'a> Trace<'a> {
     pub fn has_failed(&self) -> bool {
         let outcome = self.call.end.as_ref().map(|end| &end.outcome);
         matches!(outcome, Some(Outcome::Answered(Response::Error(_)))) && !self.call.is_unknown()
+    }
+
+    /// Returns what the write did to the data; `None` until a store has applied it.
+    pub fn effect(&self) -> Option<Effect> {
+        self.call.observed.effect.or_else(|| match &self.call.end.as_ref()?.outcome {
+            Outcome::Answered(response) if !self.call.is_unknown() => {
+                Some(Effect::of(&self.call.operation.command, response))
+            }
+            Outcome::Answered(_) | Outcome::NotLeader | Outcome::Busy | Outcome::Unknown => None,
+        })
     }
 
     /// Returns what the stores did with a second entry of this write; `None` if they have applied none.

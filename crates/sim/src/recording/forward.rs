@@ -25,8 +25,7 @@ impl Player {
     pub fn next_at(&self) -> Option<Time> {
         let settling = self.settling.map(|_| self.now());
         let act = self.recording.acts.get(self.executed_statements).map(|act| act.at);
-        let expiry = self.next_expiry().map(|(at, _)| at);
-        [settling, act, expiry, self.checked.cluster.next_at()].into_iter().flatten().min()
+        [settling, act, self.checked.cluster.next_at()].into_iter().flatten().min()
     }
 
     /// Plays the next event or recorded statement. Returns false if there is none.
@@ -52,7 +51,6 @@ impl Player {
     }
 
     fn advance(&mut self) -> Option<StepResult> {
-        self.record_due_expiry();
         if self.settling.is_none() && self.is_statement_due() {
             return Some(self.execute_next_statement());
         }

@@ -47,8 +47,6 @@ pub struct Player {
     pub(super) last_unchanged_event: EventId,
     /// The conditions being waited for.
     pub(super) wait_conditions: WaitConditions,
-    /// The time after which leaders let keys expire by themselves; `None` if they never do.
-    pub(super) expires_keys_after: Option<Time>,
 }
 
 /// The progress of a `settle`.
@@ -98,7 +96,6 @@ impl Player {
             edition: 0,
             last_unchanged_event: EventId(0),
             wait_conditions: WaitConditions::default(),
-            expires_keys_after: None,
         })
     }
 

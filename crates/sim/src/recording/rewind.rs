@@ -114,7 +114,6 @@ impl Player {
             edition: 0,
             last_unchanged_event: EventId(0),
             wait_conditions: WaitConditions::default(),
-            expires_keys_after: None,
         }
     }
 
@@ -221,6 +220,13 @@ impl Player {
         Ok(())
     }
 
+    /// Ends the recording at the current moment, as a statement would.
+    #[doc(hidden)] // internal
+    pub fn end_here(&mut self) {
+        self.expand_settle();
+        self.discard_future();
+    }
+
     pub(super) fn discard_future(&mut self) {
         (self.edition, self.last_unchanged_event) = (self.edition + 1, self.last_event_id());
         self.recording.acts.truncate(self.executed_statements);
@@ -259,7 +265,6 @@ impl Player {
         self.restore_keyframe(copy.clone());
         (self.edition, self.last_unchanged_event) = (self.edition + 1, self.last_event_id());
         self.recording = recording;
-        self.expires_keys_after = None;
         self.events.truncate(self.played_events);
         self.timeline.truncate_after(self.last_event_id(), self.now());
         self.trail.truncate_after(self.last_event_id());

@@ -43,7 +43,8 @@ pub fn help(topic: Option<&str>) -> Result<String, String> {
         let harm = info.breaks.unwrap_or(phrase!("help.rule.fixed").text());
         phrase!("help.rule", id = info.id, rule = info.rule, source = info.source, harm = harm).to_string()
     });
-    let setting = SettingInfo::named(topic).map(|info| {
+    // `expiry` names a setting and a subject, and the subject's help says more.
+    let setting = SettingInfo::named(topic).filter(|_| Subject::named(topic).is_none()).map(|info| {
         format!("set {}={}\n  {} ({})", info.name, info.default, info.describe(), info.allowed())
     });
     let found: Vec<String> = [statement, command, rule, setting].into_iter().flatten().collect();

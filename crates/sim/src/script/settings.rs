@@ -197,6 +197,12 @@ pub const SETTINGS: &[SettingInfo] = {
             Switch(Setting::QuickRetry),
             "A client that is refused and learns of no leader asks the next server after 20ms, not after its timeout.",
         ),
+        row(
+            "expiry",
+            "off",
+            Switch(Setting::Expiry),
+            "The leader appends an entry when a key's time is up, and serves TTL through the log.",
+        ),
     ]
 };
 
@@ -393,6 +399,7 @@ pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
         Setting::Revisions(settings.revisions),
         Setting::BackUp(rules.back_up()),
         Setting::QuickRetry(rules.has_quick_retry()),
+        Setting::Expiry(rules.has_expiry()),
     ]
 }
 
@@ -424,6 +431,7 @@ pub fn name_and_value(setting: Setting) -> (&'static str, String) {
         Setting::Changes(_) => ("changes", choice_name(CHANGES, setting)),
         Setting::BackUp(_) => ("back-up", choice_name(BACK_UP, setting)),
         Setting::QuickRetry(on) => ("quick-retry", on_or_off(on)),
+        Setting::Expiry(on) => ("expiry", on_or_off(on)),
         Setting::EarlySend(on) => ("early-send", on_or_off(on)),
         Setting::Noop(on) => ("noop", on_or_off(on)),
         Setting::SnapshotEvery(count) => ("snapshot-every", count.to_string()),

@@ -11,6 +11,7 @@ use super::changes::ChangeRequest;
 use super::client::Client;
 use super::committed::Committed;
 use super::event::{Event, EventDetail, EventId, Loss, Trigger};
+use super::expiry::Expiry;
 use super::fate::is_session_expired;
 use super::leaders::{self, ElectedLeader};
 use super::load::Generator;
@@ -22,6 +23,7 @@ use super::real::Replay;
 use super::settings::Settings;
 use super::statement::{ClientId, DiskFault, Given, Party};
 use crate::host::{Action, Answer, Host, HostContext};
+use crate::raft::chunked_vec::ChunkedVec;
 use crate::raft::rules::Rules;
 use crate::raft::server::{Input, Write, WriteId};
 use crate::raft::{Index, ServerId, Time};
@@ -64,6 +66,8 @@ pub struct Cluster {
     pub(super) committed: Committed,
     pub(crate) leaders: Arc<Vec<ElectedLeader>>,
     pub(super) changes: Arc<Vec<ChangeRequest>>,
+    /// The latest expiries, oldest first.
+    pub(crate) expiries: ChunkedVec<Expiry>,
     /// The digest of the store after each entry applied in the latest event, or `None` if digests are off.
     pub(crate) store_digests: Option<Vec<(ServerId, Index, u64)>>,
 }
@@ -83,6 +87,7 @@ enum NextEvent {
     ClientTimer(ClientId),
     WatchTimer(ClientId, u64),
     Load(ClientId),
+    Expiry(ServerId),
 }
 
 /// The event that is happening.
@@ -122,6 +127,7 @@ impl Cluster {
             committed: Committed::default(),
             leaders: Arc::default(),
             changes: Arc::default(),
+            expiries: ChunkedVec::default(),
             store_digests: None,
         }
     }
@@ -146,6 +152,7 @@ impl Cluster {
             NextEvent::ClientTimer(id) => self.fire_client_timer(id),
             NextEvent::WatchTimer(id, number) => self.fire_watch_timer(id, number),
             NextEvent::Load(id) => self.send_next_load_operation(id),
+            NextEvent::Expiry(id) => self.propose_expiry(id),
         }
         true
     }
@@ -228,7 +235,10 @@ impl Cluster {
         let watches = watches
             .map(|(id, w)| (w.deadline.at, w.deadline.queue_order, NextEvent::WatchTimer(*id, w.number)));
         let loads = self.loads.iter().map(|(id, load)| (load.at, load.queue_order, NextEvent::Load(*id)));
-        let timers = timers.chain(clients).chain(watches).chain(loads).filter(|_| self.settings.timers);
+        let expiry = if self.rules.has_expiry() { self.next_expiry() } else { None };
+        let expiry = expiry.map(|(at, id)| (at, u64::MAX, NextEvent::Expiry(id)));
+        let timers = timers.chain(clients).chain(watches).chain(loads).chain(expiry);
+        let timers = timers.filter(|_| self.settings.timers);
         let first = queued.into_iter().chain(timers).min_by_key(|(at, order, _)| (*at, *order));
         first.map(|(at, _, next)| (at.max(self.now), next))
     }
@@ -375,17 +385,21 @@ impl Cluster {
                 }
                 Action::Applied { index, term, payload, response, repeated, asked } => {
                     let has_expired = response.as_ref().is_some_and(is_session_expired);
-                    self.emit(EventDetail::Applied { server: id, index, term, payload, response, repeated });
                     if let Some((client, sequence)) =
                         asked.filter(|_| index > self.highest_applied && !has_expired)
                     {
                         let repeat = if repeated { Repeat::Recognised } else { Repeat::CarriedOut };
                         self.observe_repeat(ClientId(client), sequence, repeat);
+                        if let Some(response) = response.as_ref().filter(|_| !repeated) {
+                            self.observe_effect(ClientId(client), sequence, response);
+                        }
                     }
+                    self.emit(EventDetail::Applied { server: id, index, term, payload, response, repeated });
                     self.record_applied(index, asked.filter(|_| !repeated));
                 }
                 Action::Expired { index, keys } => {
-                    self.emit(EventDetail::Expired { server: id, index, keys })
+                    self.observe_expiry(index, &keys);
+                    self.emit(EventDetail::Expired { server: id, index, keys });
                 }
                 Action::Note(note) => {
                     leaders::observe(&mut self.leaders, id, &note, (self.now, self.current.id.0));

@@ -10,7 +10,7 @@ use super::packet::{Body, ClientRequest, MessageId, Packet, WatchRequest};
 use super::real;
 use super::settings::{Reads, Settings};
 use super::statement::{Party, ReadMode};
-use crate::host::{Poll, ReadPath};
+use crate::host::{Action, Answer, Host, HostContext, Poll, ReadPath};
 use crate::raft::message::Message;
 use crate::raft::rules::Rule;
 use crate::raft::server::Input;
@@ -129,6 +129,9 @@ impl Cluster {
             return self.with_host(server, |host, call| real::serve(host, request, &settings, call));
         }
         let (path, request) = (self.read_path(request), request.for_store(&self.settings));
+        if self.rules.has_expiry() {
+            return self.with_host(server, |host, call| serve_with_expiry(host, request, path, call));
+        }
         self.with_host(server, |host, call| host.request(request, path, call));
     }
 
@@ -152,6 +155,29 @@ impl Cluster {
             Guarantee::ExactlyOnce
         } else {
             Guarantee::AtLeastOnce
+        }
+    }
+}
+
+/// Serves a request so that the log's time, which stands still between entries, doesn't outdate the answer.
+///
+/// As on a real server, a leader's read goes through the log if it asks for a time to live, or if a key is overdue. Its own
+/// entry then advances the log's time. A local `TTL` goes by the server's clock.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn serve_with_expiry(host: &mut Host, request: Request, path: ReadPath, call: &mut HostContext) {
+    let now = call.now.0;
+    let reads_time = request.command.reads_time();
+    let needs_time = reads_time || host.store.next_deadline().is_some_and(|deadline| deadline <= now);
+    match path {
+        ReadPath::Leader | ReadPath::Follower if needs_time && host.server.is_leader() => {
+            host.request(request, ReadPath::Log, call)
+        }
+        ReadPath::Local if reads_time && request.command.reads_only() && request.as_of.is_none() => {
+            let answer = Answer::Done(host.store.read_ahead(&request.command, now));
+            call.actions.push(Action::Answer { client: request.client, sequence: request.sequence, answer });
+        }
+        ReadPath::Leader | ReadPath::Follower | ReadPath::Local | ReadPath::Log => {
+            host.request(request, path, call)
         }
     }
 }

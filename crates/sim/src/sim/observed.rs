@@ -3,11 +3,13 @@
 
 use std::sync::Arc;
 
-use super::client::Call;
+use super::client::{Call, Client};
 use super::cluster::Cluster;
+use super::effect::Effect;
 use super::event::Outcome;
 use super::statement::ClientId;
 use crate::raft::{Index, ServerId, Term};
+use crate::store::Response;
 
 /// The number of a client's latest calls among which a repeated request is looked for.
 const MAX_SEARCHED_CALLS: usize = 64;
@@ -24,6 +26,8 @@ pub(crate) struct Observed {
     /// `None` unless a second entry with this request was applied.
     pub repeat: Option<Repeat>,
     pub freshness: Freshness,
+    /// What a write did to the data; `None` until a store has applied it.
+    pub effect: Option<Effect>,
 }
 
 /// What the stores did with a second entry of one request.
@@ -52,17 +56,35 @@ impl Cluster {
         self.clients.get_mut(&id)?.open.as_mut().filter(|call| call.sequence == sequence)
     }
 
+    /// Returns a client's open call or one of its latest, if that has this sequence number and `is_wanted` accepts it.
+    fn recent_call_mut(
+        &mut self,
+        id: ClientId,
+        sequence: u64,
+        is_wanted: fn(&Call) -> bool,
+    ) -> Option<&mut Call> {
+        let Client { open, closed, .. } = self.clients.get_mut(&id)?;
+        let is_meant = |call: &Call| call.sequence == sequence && is_wanted(call);
+        if let Some(call) = open.as_mut().filter(|call| call.sequence == sequence) {
+            return is_meant(call).then_some(call);
+        }
+        let from_end = closed.iter().rev().take(MAX_SEARCHED_CALLS).position(|call| is_meant(call))?;
+        closed.get_mut(closed.len() - 1 - from_end).map(Arc::make_mut)
+    }
+
     /// Notes that a store has applied a new entry with this request, if the request had been applied before.
     pub(super) fn observe_repeat(&mut self, id: ClientId, sequence: u64, repeat: Repeat) {
-        if let Some(call) = self.open_call_mut(id, sequence) {
-            call.observed.repeat = call.applied_at().map(|_| repeat);
-            return;
+        if let Some(call) = self.recent_call_mut(id, sequence, |call| call.applied_at().is_some()) {
+            call.observed.repeat = Some(repeat);
         }
-        let Some(closed) = self.clients.get_mut(&id).map(|client| &mut client.closed) else { return };
-        let is_repeated = |call: &Arc<Call>| call.sequence == sequence && call.applied_at().is_some();
-        let from_end = closed.iter().rev().take(MAX_SEARCHED_CALLS).position(is_repeated);
-        if let Some(call) = from_end.and_then(|from_end| closed.get_mut(closed.len() - 1 - from_end)) {
-            Arc::make_mut(call).observed.repeat = Some(repeat);
+    }
+
+    /// Notes what a store has made of a write. Without sessions, a write counts as done if any of its copies was.
+    pub(super) fn observe_effect(&mut self, id: ClientId, sequence: u64, response: &Response) {
+        let is_open =
+            |call: &Call| !call.operation.command.reads_only() && call.observed.effect != Some(Effect::Done);
+        if let Some(call) = self.recent_call_mut(id, sequence, is_open) {
+            call.observed.effect = Some(Effect::of(&call.operation.command, response));
         }
     }
 

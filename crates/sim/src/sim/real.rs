@@ -4,7 +4,7 @@
 //! was made from the servers' journals. The events look like simulated ones, so the judge, the page and *Why?* need not
 //! know the difference. After `real off` the simulator takes over.
 //!
-//! Only the proposal that lets keys expire also works in a simulated run.
+//! Only the proposal that lets keys expire also works in a simulated run, because earlier releases recorded it there.
 
 mod requests;
 
@@ -111,11 +111,6 @@ impl RealEvent {
 }
 
 impl Statement {
-    /// Returns the statement with which a leader appends the entry that lets overdue keys expire.
-    pub(crate) fn expiry(leader: ServerId) -> Statement {
-        RealEvent::Propose(leader, SystemCommand::Expire.encode(), Durations::default()).into()
-    }
-
     /// Returns whether a leader appends the entry that lets overdue keys expire.
     #[doc(hidden)] // internal
     pub fn is_expiry(&self) -> bool {

@@ -4,8 +4,8 @@ use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes, Membership, Options};
 use crate::raft::rules::Rules;
 
-/// Everything that `set NAME=VALUE` can set, with the values a run begins with. Only `changes`, `back-up` and
-/// `quick-retry` are in [`Rules`].
+/// Everything that `set NAME=VALUE` can set, with the values a run begins with. Only `changes`, `back-up`,
+/// `quick-retry` and `expiry` are in [`Rules`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The servers' options.
@@ -115,6 +115,8 @@ pub enum Setting {
     BackUp(BackUp),
     /// `quick-retry=off`. Like `changes`, it is stored in `Rules`, not in `Settings`.
     QuickRetry(bool),
+    /// `expiry=off`. Like `changes`, it is stored in `Rules`, not in `Settings`.
+    Expiry(bool),
 }
 
 impl Settings {
@@ -129,7 +131,8 @@ impl Settings {
     /// Changes all of these settings, or none.
     ///
     /// # Errors
-    /// If the resulting settings conflict, or one of them is `changes=book`, `back-up=entry` or `quick-retry=on`.
+    /// If the resulting settings conflict, or one of them is `changes=book`, `back-up=entry`, `quick-retry=on` or
+    /// `expiry=on`.
     pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
         for setting in settings {
             let mut rules = Rules::default();
@@ -141,8 +144,8 @@ impl Settings {
         self.set_with_rules(&mut Rules::default(), settings)
     }
 
-    /// Works like [`set_all`](Settings::set_all), but accepts every value of `changes`, `back-up` and `quick-retry`,
-    /// and stores those settings in `rules`.
+    /// Works like [`set_all`](Settings::set_all), but also accepts the settings that belong to the rules, and stores
+    /// them in `rules`.
     pub(super) fn set_with_rules(&mut self, rules: &mut Rules, settings: &[Setting]) -> Result<(), String> {
         let (mut new, mut new_rules) = (self.clone(), *rules);
         settings.iter().for_each(|setting| new.put(*setting, &mut new_rules));
@@ -171,6 +174,7 @@ impl Settings {
             Setting::Changes(changes) => *rules = rules.with_changes(changes),
             Setting::BackUp(back_up) => *rules = rules.with_back_up(back_up),
             Setting::QuickRetry(on) => *rules = rules.with_quick_retry(on),
+            Setting::Expiry(on) => *rules = rules.with_expiry(on),
             Setting::EarlySend(on) => server.early_send = on,
             Setting::Noop(on) => server.noop = on,
             Setting::SnapshotEvery(entries) => self.snapshot_every = entries,

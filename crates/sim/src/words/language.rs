@@ -28,6 +28,9 @@ use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
 const RETIRED_PHRASES: &[&str] = &[
+    "script.step_through",
+    "script.again",
+    "console.time_left",
     "field.for_example",
     "console.try.kill",
     "console.try.get",

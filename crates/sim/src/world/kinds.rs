@@ -101,7 +101,7 @@ kinds! {
         MaxInflight "max-inflight": Setting::MaxInflight(_),
         ClientTimeout "client-timeout": Setting::ClientTimeout(_) | Setting::QuickRetry(_),
         MaxUncommitted "max-uncommitted": Setting::MaxUncommitted(_),
-        SessionTimeout "session-timeout": Setting::SessionTimeout(_),
+        SessionTimeout "session-timeout": Setting::SessionTimeout(_) | Setting::Expiry(_),
         Revisions "revisions": Setting::Revisions(_),
     }
 }

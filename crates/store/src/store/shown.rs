@@ -158,7 +158,8 @@ pub fn short_command(whole: &Command, room: usize) -> String {
     abridge_to(&command(whole), room)
 }
 
-/// Prints a response. Its values are in quotes, so that they differ from `nil` and from counts.
+/// Prints a response. Its values are in quotes, so that they differ from `nil` and from counts. A time to live is
+/// rounded up.
 pub fn response(whole: &Response) -> String {
     match whole {
         Response::Value(value) => quote(value),
@@ -168,7 +169,18 @@ pub fn response(whole: &Response) -> String {
         Response::Each(parts) if !parts.is_empty() => {
             parts.iter().map(response).collect::<Vec<_>>().join("; ")
         }
+        Response::Lasts(Some(micros)) => time_to_live(*micros),
         other => other.to_string(),
+    }
+}
+
+/// Prints a time to live in milliseconds below a second, in tenths below ten seconds, and else in seconds. Rounding up
+/// keeps a key that still lives from having no time left.
+fn time_to_live(micros: u64) -> String {
+    match (micros.div_ceil(1_000), micros.div_ceil(100_000)) {
+        (millis @ ..1_000, _) => format!("{millis}ms"),
+        (_, tenths @ ..100) if tenths % 10 != 0 => format!("{}.{}s", tenths / 10, tenths % 10),
+        _ => format!("{}s", micros.div_ceil(1_000_000)),
     }
 }
 

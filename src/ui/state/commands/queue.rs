@@ -3,7 +3,8 @@
 //! Each request has a client of its own, and Raft promises no order among concurrent requests. So a request waits here
 //! until no earlier one to the same server can take effect after it.
 //!
-//! The queue is the page's own: a statement is recorded only when it is run, so runs replay without it.
+//! The queue is the page's own: a statement is recorded only when it is run, so runs replay without it. Its commands
+//! run only at the end of their branch.
 
 use crate::facts::{self, ChangeRequest, prospects};
 use crate::raft::server::Server;
@@ -18,6 +19,7 @@ use crate::story::Scene;
 use crate::ui::state::commands::order::own_clients;
 use crate::ui::state::commands::waiting;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::queue::{Waiting, WaitingId};
 use crate::ui::state::model::stage::Stage;
 use crate::words::language::phrase;
 
@@ -25,38 +27,43 @@ use crate::words::language::phrase;
 /// every event would take quadratic time.
 const MAX_SEARCHED_COMMANDS: usize = 100;
 
-/// Removes and returns the next statement that is due: a waiting command, or the `kill` of a server whose removal is
-/// saved. `None` if there is none.
-pub(crate) fn take_due(stage: &mut Stage, cluster: &Cluster) -> Option<Statement> {
+/// What the page has to do now.
+pub(super) enum Due {
+    Command(WaitingId),
+    /// The removal of this server is saved.
+    SwitchOff(ServerId),
+}
+
+/// Returns what is due next; `None` if nothing is. A server to switch off is returned only once.
+pub(super) fn find_due(stage: &mut Stage, cluster: &Cluster) -> Option<Due> {
     if let Some(end) = stage.reopened_at.take() {
         continue_removals(stage, cluster, end);
     }
-    if let Some(server) = take_removed(&mut stage.leaving, cluster)
-        && !stage.queue.iter().any(|waiting| brings_back(waiting, server))
+    if let Some(server) = take_removed(&mut stage.queue.leaving, cluster)
+        && !stage.queue.statements().any(|waiting| brings_back(waiting, server))
     {
-        return Some(Statement::Kill(server));
+        return Some(Due::SwitchOff(server));
     }
-    let nth = find_due(stage, cluster)?;
-    Some(stage.queue.remove(nth))
+    find_due_command(stage, cluster).map(Due::Command)
 }
 
-/// Returns the position of the first waiting command that is due.
-fn find_due(stage: &Stage, cluster: &Cluster) -> Option<usize> {
-    stage.queue.first()?;
+/// Returns the first waiting command that is due.
+fn find_due_command(stage: &Stage, cluster: &Cluster) -> Option<WaitingId> {
+    stage.queue.commands().next()?;
     let leader = waiting::accepting_leader(stage, cluster);
     let mut blocked: Vec<Lane> = Vec::new();
     let mut flights = cluster.network.in_flight.values();
     let is_moving = flights.any(|flight| !flight.held && matches!(flight.packet.body, Body::Request(_)));
     let searched = if is_moving { MAX_SEARCHED_COMMANDS } else { usize::MAX };
-    for (nth, statement) in stage.queue.iter().enumerate().take(searched) {
+    for Waiting { id, statement, .. } in stage.queue.commands().take(searched) {
         let lane = Lane::of(statement, leader);
         if !blocked.iter().any(|earlier| earlier.holds_up(lane)) {
             if waiting::find_reason(stage, cluster, statement, leader).is_none() {
-                return Some(nth);
+                return Some(*id);
             }
             blocked.push(lane);
         } else if lane == Lane::Changes && waiting::restores_majority(cluster, statement) {
-            return Some(nth);
+            return Some(*id);
         }
     }
     None
@@ -106,17 +113,19 @@ fn continue_removals(stage: &mut Stage, cluster: &Cluster, end: Time) {
     let is_leaving = |id: &&ServerId| {
         !cluster.is_replay() && facts::latest_removal(cluster, **id).is_some_and(was_under_way)
     };
-    stage.leaving.extend(cluster.machines.keys().filter(is_leaving));
+    stage.queue.leaving.extend(cluster.machines.keys().filter(is_leaving));
 }
 
-/// Returns whether a new statement can be run now, instead of joining the queue.
-pub(crate) fn is_due(stage: &Stage, cluster: &Cluster, statement: &Statement) -> bool {
+/// Returns whether a new statement can be run now, instead of joining the queue. `has_company` is false if it needn't
+/// wait for the commands that are in the queue.
+pub(super) fn is_due(stage: &Stage, cluster: &Cluster, statement: &Statement, has_company: bool) -> bool {
     if !is_request(statement) && !is_change(statement) {
         return true;
     }
     let leader = waiting::accepting_leader(stage, cluster);
     let lane = Lane::of(statement, leader);
-    let is_behind_others = stage.queue.iter().any(|earlier| Lane::of(earlier, leader).holds_up(lane));
+    let is_behind_others =
+        has_company && stage.queue.statements().any(|earlier| Lane::of(earlier, leader).holds_up(lane));
     !is_behind_others && waiting::find_reason(stage, cluster, statement, leader).is_none()
         || waiting::restores_majority(cluster, statement)
 }
@@ -141,7 +150,7 @@ fn is_starting_watch(client: &Client) -> bool {
 
 /// Returns whether one of the user's requests still waits in the queue, or for its answer.
 pub(crate) fn has_open_request(stage: &Stage, cluster: &Cluster) -> bool {
-    stage.queue.iter().any(is_request) || own_clients(cluster).any(|client| client.open.is_some())
+    stage.queue.statements().any(is_request) || own_clients(cluster).any(|client| client.open.is_some())
 }
 
 /// Returns whether a statement asks the leader, whichever it is, to change the members or to hand over.
@@ -184,13 +193,6 @@ pub(crate) fn other_target(stage: &Stage, cluster: &Cluster) -> Option<ServerId>
     leaders.into_iter().find(|id| Some(*id) != target(stage, cluster) && !cluster.is_replay())
 }
 
-/// Takes a command out of the queue. Of several equal ones it takes the newest, whose answer is shown first.
-pub(crate) fn cancel(stage: &mut Stage, statement: &Statement) {
-    if let Some(nth) = stage.queue.iter().rposition(|waiting| waiting == statement) {
-        stage.queue.remove(nth);
-    }
-}
-
 /// Says that the waiting commands aren't in the recording yet; `None` if no command waits.
 pub(crate) fn describe_unrecorded(stage: &Stage) -> Option<String> {
     (!stage.queue.is_empty()).then(|| phrase!("result.unrecorded", n = stage.queue.len()).to_string())
@@ -209,7 +211,7 @@ pub(crate) fn withdraw_warning(stage: &Stage, notice: &mut Option<Notice>) {
 
 /// Returns the waiting commands as lines for [`restore_waiting`], oldest first.
 pub(crate) fn write_waiting(stage: &Stage) -> Vec<String> {
-    stage.queue.iter().map(Statement::to_string).collect()
+    stage.queue.statements().map(Statement::to_string).collect()
 }
 
 /// Lets the commands of [`write_waiting`] wait again, after their run has been reopened. Ignores damaged lines.
@@ -218,7 +220,7 @@ pub(crate) fn restore_waiting(stage: &mut Stage, lines: &[String]) {
         Ok(Some(Line::Act(statement))) if is_request(&statement) || is_change(&statement) => Some(statement),
         _ => None,
     };
-    stage.queue = lines.iter().filter_map(read).collect();
+    lines.iter().filter_map(read).for_each(|statement| stage.queue.push(statement, None));
 }
 
 #[cfg(test)]
@@ -227,7 +229,8 @@ mod tests {
 
     #[test]
     fn only_the_warning_about_waiting_commands_is_withdrawn() {
-        let stage = Stage { queue: [Statement::Heal(None)].into(), ..Stage::default() };
+        let mut stage = Stage::default();
+        stage.queue.push(Statement::Heal(None), None);
         let other = Some(Notice { text: "Saved.".into(), offer: None });
         let mut notices = [warn_of_unrecorded(&stage), other.clone()];
         notices.iter_mut().for_each(|notice| withdraw_warning(&stage, notice));

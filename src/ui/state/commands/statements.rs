@@ -130,6 +130,22 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     }
 }
 
+/// Lets a statement wait for its turn, and brings the other features up to date.
+pub(super) fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) {
+    if let Err(why) = assignment::allows(model, statement) {
+        return refuse(&mut playhead!(model), &mut model.heard, &why);
+    }
+    let was_told = notes::are_told(model) || notes::is_item_without_captions(model);
+    if let Some(fork) = apply::enqueue(model, statement, typed) {
+        record_statement(model, statement, was_told);
+        if !was_told {
+            announce_fork(&mut playhead!(model), &model.screen, statement, &fork);
+        }
+        sync_with_player(model);
+    }
+    autosave::schedule_save(model);
+}
+
 /// Returns an offer to run a refused statement without the rule that refused it, if that rule may be switched off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn offer_to_break_rule(model: &Model, statement: Statement) -> Option<Notice> {

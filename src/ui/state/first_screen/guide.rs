@@ -43,7 +43,7 @@ const MAX_FRAME_DURATION: f64 = 120_000.0;
 
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
 pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
-    let offer = story::write_after(&model.stage.queue, offer);
+    let offer = story::write_after(model.stage.queue.statements(), offer);
     fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
 }
 

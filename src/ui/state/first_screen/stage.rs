@@ -39,7 +39,7 @@ use crate::ui::state::model::lesson::requests::names_client;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::screen::Screen;
-use crate::ui::state::model::stage::{Help, Mistake, Stage, StageMsg};
+use crate::ui::state::model::stage::{Help, Mistake, SkipTarget, Stage, StageMsg};
 use crate::ui::state::time::inside;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::playhead;
@@ -119,9 +119,9 @@ pub(crate) enum Handover {
 /// Handles an action on the stage. Returns what is left to do, if anything.
 pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
     match msg {
-        StageMsg::SkipToAnswers => skip::to_answers(model),
+        StageMsg::SkipToAnswers => skip::start(model, SkipTarget::Answers),
         StageMsg::Submit if model.talk.input.trim().is_empty() && skip::is_offered(model) => {
-            skip::to_answers(model)
+            skip::start(model, SkipTarget::Answers)
         }
         StageMsg::Submit => {
             if !model.talk.input.trim().is_empty() {
@@ -141,12 +141,12 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
             }
         }
         StageMsg::Cancel(statement) => {
-            queue::withdraw_warning(&model.stage, &mut model.notice);
-            model.stage.spellings.take(&statement);
-            queue::cancel(&mut model.stage, &statement);
+            let newest = model.stage.queue.commands().rfind(|waiting| waiting.statement == statement);
+            newest.map(|waiting| waiting.id).into_iter().for_each(|id| commands::cancel(model, id));
         }
-        StageMsg::SendNow(statement) => {
-            commands::send_now(model, &statement);
+        StageMsg::CancelWaiting(id) => commands::cancel(model, id),
+        StageMsg::SendNow(id) => {
+            commands::send_now(model, id);
             guide::resume(&mut playhead!(model), &mut model.screen);
         }
         StageMsg::RunRest => pasting::run_rest(model, run_line),
@@ -156,8 +156,8 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
             model.stage.asks_name = true;
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
-        StageMsg::SkipToDeadline(deadline) => commands::expiry::start_skip(model, deadline),
-        StageMsg::StopSkipToDeadline => commands::expiry::stop_skip(model),
+        StageMsg::SkipToDeadline(deadline) => skip::start(model, SkipTarget::Deadline(deadline)),
+        StageMsg::StopSkip => model.stage.skip = None,
         StageMsg::ReopenAlarm => {
             model.guide.alarm_reopened_at = Some(model.player.executed_statement_count())
         }
@@ -387,6 +387,16 @@ fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
     let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {
         return command::run_command_line(model, text);
     };
+    // Only a line that was typed by itself is questioned. A button and a tutorial mean what they say.
+    let is_typed =
+        model.stage.submitted.as_deref().map(command::without_slash) == Some(text) && typed.is_some();
+    if is_typed
+        && is_free_play(model)
+        && let Some(question) = mistakes::of_missing_equals(text)
+    {
+        model.stage.mistake = Some(question);
+        return false;
+    }
     // A request that is under way may still change the type of a key.
     if !queue::has_open_request(&model.stage, cluster) {
         model.stage.mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
@@ -395,12 +405,10 @@ fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
         return false;
     }
     let mut succeeded = true;
-    if let ([statement], Some(typed)) = (&statements[..], typed) {
-        model.stage.spellings.add(statement.clone(), typed);
-    }
+    let typed = typed.filter(|_| statements.len() == 1);
     for statement in statements {
         let manner = if names_client(text, &statement) { Manner::Exact } else { Manner::Managed };
-        commands::submit(model, statement, manner);
+        commands::submit_typed(model, statement, manner, typed.map(String::from));
         succeeded &= model.heard.refused.is_none();
     }
     guide::resume(&mut playhead!(model), &mut model.screen);

@@ -105,11 +105,6 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         }
     } else {
         add_own_run(&mut stops, model);
-        if model.script.find_script_of(model.player.recording()).is_some() {
-            stops
-                .extras
-                .push(Control::new(phrase!("script.step_through").text(), Msg::Lines(ScriptMsg::Again)));
-        }
     }
     if is_last && let Some(position) = item {
         let has_next = position + 1 < model.lecture.list().len();
@@ -223,7 +218,6 @@ pub(crate) fn of_script(script: &ScriptRunner) -> Stops<Msg> {
     stops.position = Some((script.said, script.lines.len()));
     stops.leave.label = phrase!("script.close").text();
     stops.back = stops.back.only_if(script.said > 0);
-    stops.extras.push(Control::new(phrase!("script.again").text(), Msg::Lines(ScriptMsg::Again)));
     stops.next = Control::new(phrase!("script.next").text(), Msg::Page(Direction::Onward))
         .only_if(script.next().is_some() && !script.goes);
     if let Some((cases, current)) = &script.cases {

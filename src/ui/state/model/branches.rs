@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Recording};
 use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::queue::Queue;
 use crate::ui::state::model::runs::TextHash;
 
 /// A run's branches, with the undo and redo stacks.
@@ -55,6 +56,7 @@ pub struct Branch {
     pub(crate) origin: Origin,
     /// The branch's console.
     pub(crate) console: Rc<ConsoleState>,
+    pub(crate) queue: Queue,
     /// Whether the branch began as a "what if". Until it gets a caption, its parent is what a presentation plays.
     pub(crate) is_what_if: bool,
 }
@@ -127,17 +129,44 @@ impl Branch {
         latest: Time,
     ) -> Branch {
         let (run, origin) = (Rc::new(run), Origin::current());
-        Branch { id, name, left, run, now, latest, origin, console: Rc::default(), is_what_if: false }
+        Branch {
+            id,
+            name,
+            left,
+            run,
+            now,
+            latest,
+            origin,
+            console: Rc::default(),
+            queue: Queue::default(),
+            is_what_if: false,
+        }
     }
 }
 
 pub(crate) fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
-    let UndoStep { run, now, latest, origin, console: talk, .. } = state.clone();
-    Branch { id, name, left, run, now, latest, origin, console: talk, is_what_if: false }
+    let UndoStep { run, now, latest, origin, console: talk, queue, .. } = state.clone();
+    Branch { id, name, left, run, now, latest, origin, console: talk, queue, is_what_if: false }
 }
 
 /// Maximum number of undo steps.
 pub(crate) const MAX_UNDO_STEPS: usize = 100;
+
+/// Makes one line, paste or press one undo step, however many statements it leads to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum StepScope {
+    /// Each action is a step of its own.
+    #[default]
+    Off,
+    /// The next action begins the step.
+    Empty,
+    /// The step has only the latest action, and goes if that is refused.
+    Begun,
+    /// Further actions join the step.
+    Filled,
+    /// The page runs what an earlier step has left in the queue. That begins neither a step nor a branch.
+    Releasing,
+}
 
 /// An undo step: a snapshot of the run.
 #[derive(Clone, Debug)]
@@ -152,6 +181,7 @@ pub(crate) struct UndoStep {
     /// The playhead after the action, where the opposite step (redo or undo) returns to.
     pub playhead_after: Option<Moment>,
     pub console: Rc<ConsoleState>,
+    pub queue: Queue,
     pub run_name: String,
     pub text_hash: Option<TextHash>,
     pub no_ending_after: Option<TextHash>,

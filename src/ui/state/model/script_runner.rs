@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::recording::{Moment, Recording};
+use crate::recording::Moment;
 use crate::script::{Line, Session};
 use crate::sim::statement::Setup;
 
@@ -13,7 +13,7 @@ pub struct ScriptRunner {
     pub setup: Setup,
     /// The statements to run, each with its line number in the file.
     pub lines: Rc<[(usize, String)]>,
-    /// Number of lines run so far.
+    /// Number of lines run so far. Only a new run lowers it, so no run has a line twice.
     pub said: usize,
     /// Whether the remaining lines are running.
     pub goes: bool,
@@ -35,14 +35,12 @@ pub(crate) struct ScriptProgress {
     pub unfinished: Option<Box<Line>>,
     /// Whether the script runs only until that line has ended.
     pub stops_after_line: bool,
-    /// The number of lines that the transcript has already.
-    pub printed: usize,
     /// The number of each line that has failed, and why.
     pub failures: Vec<(usize, String)>,
     /// Whether the run opens as a story after the last line, if it has captions.
     pub opens_story: bool,
-    /// The script behind the open story, and what it has recorded; `None` if the story isn't from a script.
-    pub behind_story: Option<(Rc<ScriptRunner>, Recording)>,
+    /// The script that has ended in the open story; `None` if the story isn't from a script.
+    pub behind_story: Option<Rc<ScriptRunner>>,
     /// The latest file that didn't open, as the visitor has corrected it so far.
     pub draft: Option<ScriptDraft>,
 }
@@ -60,15 +58,6 @@ pub(crate) struct ScriptPosition {
     /// The player's edition.
     pub edition: u32,
     pub moment: Moment,
-    /// The number of recorded statements before it.
-    pub statements: usize,
-}
-
-impl ScriptProgress {
-    /// Returns the script behind the open story; `None` if there is none, or if the story was edited.
-    pub fn find_script_of(&self, story: &Recording) -> Option<&Rc<ScriptRunner>> {
-        self.behind_story.as_ref().filter(|(_, recorded)| recorded == story).map(|(script, _)| script)
-    }
 }
 
 /// The runs of a file that holds several.
@@ -82,7 +71,7 @@ pub struct Cases {
 /// A user action on the open script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScriptMsg {
-    /// Restarts before the first line.
+    /// Starts the script afresh, as a new run. The earlier run stays saved.
     Again,
     /// Runs the next line.
     Next,

@@ -7,8 +7,6 @@ use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
-use crate::store::shown;
-use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::activity::HistoryEntry;
 use crate::ui::state::model::compare_runs::WhatIfMsg;
@@ -19,25 +17,19 @@ use crate::ui::state::model::layout::{Section, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lesson::MarksMsg;
 use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::model::queue::Queue;
 use crate::ui::state::model::screen::{LanguageChoice, TextSize};
-use crate::ui::state::model::spellings::Spellings;
 use crate::ui::state::model::storage::StorageMsg;
-use crate::words::language::phrase;
 
 /// What the stage remembers besides the run. The console keeps the commands that have run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Stage {
-    /// The commands that wait for a leader or for another change, oldest first. They aren't in the run yet.
-    pub queue: Vec<Statement>,
-    /// Where in the past the latest waiting command was entered; `None` if it was entered in the present. From there on,
-    /// a command that is due starts a new branch.
-    pub branches_after: Option<Position>,
+    /// The queue of the open branch.
+    pub queue: Queue,
     /// When each request that names its client was entered, by client and sequence number.
     pub named_requests: BTreeMap<(ClientId, u64), Time>,
-    /// The servers to switch off once their removal is saved.
-    pub leaving: Vec<ServerId>,
     /// The end of a run that was opened from storage or a link; `None` once it plays on from there. A recording doesn't
-    /// store `leaving`, so that is then restored from the removals that were under way.
+    /// store which servers to switch off, so those are then found from the removals that were under way.
     pub reopened_at: Option<Time>,
     /// Whether the field asks for a name, which then needs no quotes.
     pub asks_name: bool,
@@ -47,32 +39,42 @@ pub(crate) struct Stage {
     pub submitted: Option<String>,
     /// How often the visitor has entered a line.
     pub submissions: usize,
-    pub spellings: Spellings,
     /// The open help, if there is one.
     pub help: Option<Help>,
     /// The leader that was chosen while there are two; `None` for the one that can save.
     pub target: Option<ServerId>,
     /// The state of the tool *Edit the logs*; `None` until it is opened.
     pub log_editor: Option<Rc<LogEditor>>,
-    /// The deadline to which time is skipping; `None` unless such a skip is under way.
-    pub skipped_deadline: Option<Time>,
+    /// The skip that goes on in the next frame; `None` if none is under way.
+    pub skip: Option<Skip>,
+}
+
+/// A skip that takes several frames.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Skip {
+    pub target: SkipTarget,
+    pub began_at: Time,
+    /// Where the latest frame has left the playhead. If anything else moves it, the skip ends.
+    pub reached: Time,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SkipTarget {
+    /// The answers to the visitor's requests.
+    Answers,
+    /// A key's deadline, which is at this time.
+    Deadline(Time),
 }
 
 impl Stage {
     /// Returns whether the stage has nothing left to run.
     pub fn is_idle(&self) -> bool {
-        self.queue.is_empty() && self.leaving.is_empty() && self.reopened_at.is_none()
-    }
-
-    /// Says that the waiting commands are dropped; `None` if none waits.
-    pub fn describe_dropping(&self) -> Option<String> {
-        let first = shown::line(&self.queue.first()?.to_string());
-        Some(phrase!("result.dropped", n = self.queue.len(), command = first).to_string())
+        self.queue.is_empty() && self.queue.leaving.is_empty() && self.reopened_at.is_none()
     }
 
     /// Returns the servers that wait to be added, in order.
     pub fn waiting_servers(&self) -> impl Iterator<Item = ServerId> {
-        self.queue.iter().filter_map(|statement| match statement {
+        self.queue.statements().filter_map(|statement| match statement {
             Statement::Add { server, .. } => Some(*server),
             _ => None,
         })
@@ -147,11 +149,14 @@ pub enum StageMsg {
     ReopenAlarm,
     /// Adds the next server.
     AddServer,
-    /// Takes a command out of the queue.
+    /// Takes a command out of the queue. Of several equal ones, it takes the newest.
     Cancel(Statement),
-    /// Runs a waiting command without waiting any longer.
+    /// Takes the command with this id out of the queue.
     #[doc(hidden)] // internal
-    SendNow(Statement),
+    CancelWaiting(usize),
+    /// Runs the waiting command with this id without waiting any longer.
+    #[doc(hidden)] // internal
+    SendNow(usize),
     /// Runs the lines that are offered in place of a refused paste.
     #[doc(hidden)] // internal
     RunRest,
@@ -211,7 +216,7 @@ pub enum StageMsg {
     #[doc(hidden)] // internal
     SkipToDeadline(Time),
     #[doc(hidden)] // internal
-    StopSkipToDeadline,
+    StopSkip,
     /// Shows the logs that a phone has folded in a lesson, until the step ends.
     #[doc(hidden)] // internal
     UnfoldLogs,

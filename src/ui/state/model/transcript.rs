@@ -34,6 +34,8 @@ pub(crate) struct Outline {
     pub past_lines: usize,
     pub waiting_commands: usize,
     pub won_elections: usize,
+    /// The event in which keys last expired; `None` if none has.
+    pub latest_expiry: Option<EventId>,
     pub has_paper_words: bool,
     pub is_story: bool,
 }
@@ -58,8 +60,14 @@ pub(crate) enum ItemKey {
     Line(usize),
     /// The elections before the line with this number.
     Elections(usize),
-    /// The command at this position in the queue.
+    /// The keys that expired before the line with this number.
+    Expiries(usize),
+    /// The waiting command with this id.
     Waiting(usize),
+    /// The count of the waiting commands that aren't listed.
+    Unlisted,
+    /// The count of the lines of a paste, by the id of its last waiting command.
+    Paste(usize),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -86,8 +94,6 @@ pub(crate) struct Answer {
     pub detail: String,
     /// Why a pending command is stuck; empty if nothing is known to be in its way.
     pub obstacle: String,
-    /// The time that the key of a `TTL` has left now; empty for any other command.
-    pub time_left: String,
     /// The rows of a table, with the headings first; empty unless the answer is one.
     pub table: Vec<Vec<String>>,
     /// How long the command took, such as `52 ms`; empty unless it has succeeded and time has passed.

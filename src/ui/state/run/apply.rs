@@ -6,10 +6,11 @@ use crate::sim::event::{EventId, Trigger};
 use crate::sim::real::RealEvent;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::{StepScope, UndoStep};
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::last_statement::{LastStatement, last_event_id};
 use crate::ui::state::run::autosave;
-use crate::ui::state::run::{branches, notes};
+use crate::ui::state::run::{branches, expiry, notes};
 use crate::ui::state::time::notes::{are_told, find_story_to_keep, is_item_without_captions};
 use crate::ui::state::time::playhead::Playhead;
 
@@ -44,17 +45,9 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
     {
         return Err("only real servers write `real` lines".into());
     }
-    let is_note = matches!(statement, Statement::Note(_));
-    let has_script = model.stepping.is_some();
-    // A story stays as it was prepared, even at its end, unless the visitor is recording it.
-    let leaves_story = are_told(model) && !model.guide.extends_demo
-        || model.screen.present && is_item_without_captions(model);
-    let forks = !is_note
-        && ((was_real || leaves_story) && !has_script
-            || model.now < model.latest
-            || has_simultaneous_statement_ahead(model));
-    let story = forks.then(|| find_story_to_keep(model)).flatten();
+    let departure = Departure::of(model, statement);
     branches::push_step(model);
+    expiry::switch_on_for(model, statement);
     let before = last_event_id(&model.player);
     let done = match statement {
         Statement::Note(text) => notes::insert(&mut model.playhead(), text),
@@ -66,15 +59,65 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
         autosave::schedule_save(model);
         return Err(why.to_string());
     }
-    let fork = forks.then(|| Fork { name: branches::fork(model, statement), was_real });
-    if let Some(story) = story {
-        model.branches.mark_what_if(story);
-    }
-    if forks {
-        model.latest = model.now;
-    }
+    let fork = departure.map(|departure| departure.fork(model, statement));
     branches::record_playhead(model);
     Ok(RunChange { before, fork })
+}
+
+/// Lets a statement wait at the playhead. Where running it would begin a branch, so does this, because waiting commands only
+/// continue their own branch. Returns the branch that was left, if any.
+pub(crate) fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) -> Option<Fork> {
+    let departure = Departure::of(model, statement);
+    branches::push_step(model);
+    let fork = departure.map(|departure| {
+        model.player.end_here();
+        model.notice = None;
+        departure.fork(model, statement)
+    });
+    model.stage.queue.push(statement.clone(), typed);
+    branches::record_playhead(model);
+    fork
+}
+
+/// Returns whether an action at the playhead begins a new branch.
+pub(crate) fn begins_branch(model: &Model) -> bool {
+    // A story stays as it was prepared, even at its end, unless the visitor is recording it.
+    let leaves_story = || {
+        are_told(model) && !model.guide.extends_demo
+            || model.screen.present && is_item_without_captions(model)
+    };
+    model.step_scope != StepScope::Releasing
+        && (model.stepping.is_none() && (model.player.checked().cluster.is_replay() || leaves_story())
+            || model.now < model.latest
+            || has_simultaneous_statement_ahead(model))
+}
+
+/// The branch that a statement is about to leave.
+struct Departure {
+    state: UndoStep,
+    was_real: bool,
+    /// The branch of which the new one is a "what if"; `None` if the new one is the run from now on.
+    story: Option<u32>,
+}
+
+impl Departure {
+    /// Returns `None` if the statement continues the open branch.
+    fn of(model: &Model, statement: &Statement) -> Option<Departure> {
+        (!matches!(statement, Statement::Note(_)) && begins_branch(model)).then(|| Departure {
+            state: UndoStep::of(model),
+            was_real: model.player.checked().cluster.is_replay(),
+            story: find_story_to_keep(model),
+        })
+    }
+
+    fn fork(self, model: &mut Model, statement: &Statement) -> Fork {
+        let name = branches::fork_from(model, &self.state, statement);
+        if let Some(story) = self.story {
+            model.branches.mark_what_if(story);
+        }
+        model.latest = model.now;
+        Fork { name, was_real: self.was_real }
+    }
 }
 
 /// Returns whether the next event is a statement with the same timestamp as the playhead.

@@ -71,6 +71,7 @@ pub(crate) fn has_changes(model: &Model) -> bool {
 
 pub(crate) fn has_own_statements(model: &Model) -> bool {
     model.player.recording().acts.len() > usize::from(model.guide.has_only_auto_write)
+        || !model.stage.queue.is_empty()
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.

@@ -10,16 +10,16 @@ use std::rc::Rc;
 
 pub use crate::ui::state::run::branches::undo::{discard_step, push_step, record_playhead, replace_run};
 
-use crate::raft::Time;
+use crate::facts;
+use crate::raft::{ServerId, Time};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::OtherRun;
 use crate::ui::state::model::console::line::LineContent;
-use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::queue::Queue;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::undo::{load_state, redo, undo};
-use crate::ui::state::run::notes;
 
 pub use crate::ui::state::model::branches::{Branch, BranchMsg, Branches};
 use crate::ui::state::model::branches::{UndoStep, branch, unique_name};
@@ -27,8 +27,6 @@ use crate::words::language::{phrase, translate};
 
 /// Applies a user action to the branches.
 pub fn change(model: &mut Model, fork: BranchMsg) {
-    let leaves_version = matches!(fork, BranchMsg::Undo | BranchMsg::Redo | BranchMsg::Open(_));
-    let left = (leaves_version && !model.stage.queue.is_empty()).then(|| model.player.recording().clone());
     match fork {
         BranchMsg::Undo => undo(model),
         BranchMsg::Redo => redo(model),
@@ -36,25 +34,26 @@ pub fn change(model: &mut Model, fork: BranchMsg) {
         BranchMsg::Name(id, name) => replace_all(model, with_name(&model.branches, id, name.trim())),
         BranchMsg::Delete(id) => replace_all(model, without(&model.branches, id)),
     }
-    // A waiting command was meant for the version of the run that was left.
-    if left.is_some_and(|left| !notes::are_only_difference(&left, model.player.recording())) {
-        model.notice = model.stage.describe_dropping().map(|text| Notice { text, offer: None });
-        model.stage.queue.clear();
-        model.stage.spellings = Default::default();
-    }
 }
 
 /// Starts a new branch because `statement` changed the past. The old branch keeps the state in the latest
 /// undo step. Returns the old branch's name.
 pub fn fork(model: &mut Model, statement: &Statement) -> String {
     let Some(before) = model.branches.undo_stack.last().cloned() else { return String::new() };
+    fork_from(model, &before, statement)
+}
+
+/// Like [`fork`], with the state that the old branch keeps. The waiting commands stay with that branch.
+pub(crate) fn fork_from(model: &mut Model, before: &UndoStep, statement: &Statement) -> String {
+    model.stage.queue = Queue::default();
+    model.stage.queue.leaving = list_leaving(model, before);
     if model.branches.all.is_empty() {
-        let trunk = branch(&before, 0, "Main".into(), None);
+        let trunk = branch(before, 0, "Main".into(), None);
         model.branches.all = Rc::new(vec![trunk]);
         model.branches.open = 0;
     }
     let open = model.branches.open;
-    save_branch(&mut model.branches, &before, open);
+    save_branch(&mut model.branches, before, open);
     if let Some(left) = model.branches.get_mut(open) {
         Rc::make_mut(&mut left.console).remove_last_statement(model.now);
     }
@@ -62,10 +61,21 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
     let old = model.branches.name().to_string();
     let id = find_free_id(model);
     let name = unique_name(model.branches.all.iter(), &statement.to_string());
-    let new = branch(&before, id, name, Some((from, model.now)));
+    let new = branch(before, id, name, Some((from, model.now)));
     Rc::make_mut(&mut model.branches.all).push(new);
     model.branches.open = id;
     old
+}
+
+/// Returns the servers whose removal is under way at the playhead, and that the branch `before` switches off afterwards.
+fn list_leaving(model: &Model, before: &UndoStep) -> Vec<ServerId> {
+    let cluster = &model.player.checked().cluster;
+    let is_under_way = |id: ServerId| facts::latest_removal(cluster, id).is_some_and(|it| it.state.is_open());
+    let is_switched_off = |id: ServerId| {
+        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= model.now);
+        before.queue.leaving.contains(&id) || later.any(|act| act.statement == Statement::Kill(id))
+    };
+    cluster.machines.keys().copied().filter(|id| is_under_way(*id) && is_switched_off(*id)).collect()
 }
 
 /// Returns the id for a new branch. A deleted branch's id stays taken while an item of the lecture names it.
@@ -86,10 +96,11 @@ fn find_free_id(model: &Model) -> u32 {
 
 /// Stores `state` in the branch that is being closed.
 fn save_branch(branches: &mut Branches, state: &UndoStep, open: u32) {
-    let UndoStep { run, now, latest, origin, console: talk, .. } = state.clone();
+    let UndoStep { run, now, latest, origin, console: talk, queue, .. } = state.clone();
     if let Some(branch) = branches.get_mut(open) {
         (branch.run, branch.now, branch.latest, branch.console) = (run, now, latest, talk);
         branch.origin = origin;
+        branch.queue = queue;
     }
 }
 
@@ -100,11 +111,11 @@ fn open(model: &mut Model, id: u32) {
     let old = model.branches.open;
     save_branch(&mut model.branches, &before, old);
     model.branches.open = id;
-    let Branch { run, now, latest, origin, console: talk, name, .. } = wanted;
+    let Branch { run, now, latest, origin, console: talk, queue, name, .. } = wanted;
     let all = model.branches.all.clone();
     load_state(
         model,
-        &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, ..before },
+        &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, queue, ..before },
     );
     model.playhead().print(LineContent::Remark(format!("{name} is open.")));
 }

@@ -190,7 +190,6 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
     let modified = [&own, &run].map(broken_rules_label);
     let mut players = [model.player.clone(), model.player.clone()];
     for (player, run) in players.iter_mut().zip([own, run]) {
-        player.expire_keys_after(None);
         if *player.recording() != run {
             player.switch_recording(run).map_err(|why| why.to_string())?;
         }

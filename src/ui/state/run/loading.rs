@@ -15,7 +15,7 @@ use crate::ui::state::model::demo::Demo;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::demo::update_marks;
-use crate::ui::state::run::saved_run::SavedRun;
+use crate::ui::state::run::saved_run::{SavedRun, unsent};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::words::language::{phrase, translate};
 
@@ -24,7 +24,21 @@ const MAX_ECHOED_STATEMENTS: usize = MAX_LINES - 2;
 
 /// Opens a run that was parsed from `text`, which says what version made it.
 pub(crate) fn open_saved_run(model: &mut Model, kept: SavedRun, text: &str) -> Result<(), String> {
+    reopen_saved_run(model, kept, text, None)
+}
+
+/// Like [`open_saved_run`], for a caller that gives the branch `restored` its waiting commands back.
+pub(crate) fn reopen_saved_run(
+    model: &mut Model,
+    kept: SavedRun,
+    text: &str,
+    restored: Option<u32>,
+) -> Result<(), String> {
     open_recording(model, kept, Origin::of_script(text).unwrap_or_else(Origin::current))?;
+    if let Some(text) = unsent::describe(text, restored) {
+        model.playhead().print(LineContent::Remark(text.clone()));
+        model.notice.get_or_insert(Notice { text, offer: None });
+    }
     model.demo = Demo::read(text);
     model.guide.ending_edition = None;
     // The run may be saved before the next message, and only the marks that were found are saved.

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::recording::{Moment, Recording};
+use crate::recording::Moment;
 use crate::sim::event::EventId;
-use crate::sim::statement::{Refused, Statement};
+use crate::sim::statement::Refused;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::branches::BranchMsg;
@@ -52,15 +52,6 @@ pub(crate) fn delete(model: &mut Model, event: EventId) {
     if was_removed {
         branches::record_playhead(model);
     }
-}
-
-/// Returns whether two recordings differ, but only in their notes.
-pub(crate) fn are_only_difference(one: &Recording, other: &Recording) -> bool {
-    let without_notes = |run: &Recording| -> Vec<_> {
-        let acts = run.acts.iter().filter(|act| !matches!(act.statement, Statement::Note(_)));
-        acts.map(|act| (act.at, act.statement.clone())).collect()
-    };
-    one != other && one.setup == other.setup && without_notes(one) == without_notes(other)
 }
 
 /// Leaves a "what if" for the branch with the story, where the user left that branch.

@@ -1,6 +1,7 @@
 //! The format of a saved run: a script, preceded by comments with the playhead, origin and branches.
 
 pub(crate) mod branches;
+pub(crate) mod unsent;
 
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, ReadError, Recording};
@@ -54,7 +55,7 @@ pub fn write(model: &Model) -> String {
         model.playback.stop,
     );
     // The header stays the first line.
-    text.replacen('\n', &format!("\n{}", model.demo.write()), 1)
+    text.replacen('\n', &format!("\n{}{}", model.demo.write(), unsent::write(model)), 1)
 }
 
 /// Serializes a recording up to `end`, with its branches, playhead and speed.
@@ -162,7 +163,7 @@ fn read_comments(text: &str, open: &Recording, now: Moment, end: Time) -> Result
     if let Some(header) = branches::find_skipped(text, &branches) {
         return Err(LoadError::Newer(header.trim_start_matches("# ").into()));
     }
-    let known = [HEADER_PREFIX, "# Core ", MODIFIED_PREFIX, MARK_COMMENT, NO_ENDING_COMMENT];
+    let known = [HEADER_PREFIX, "# Core ", MODIFIED_PREFIX, MARK_COMMENT, NO_ENDING_COMMENT, unsent::PREFIX];
     for line in text.lines().filter(|line| line.starts_with('#')) {
         if !branches::is_about_branch(line) && !known.iter().any(|start| line.starts_with(start)) {
             branches.unknown_comments.extend([line, "\n"]);

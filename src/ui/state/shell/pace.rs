@@ -23,6 +23,7 @@ impl Model {
     /// Returns whether there is work for each frame even while paused.
     fn is_busy(&self) -> bool {
         self.goal.is_some()
+            || self.stage.skip.is_some()
             || self.guide.waiting_press.is_some()
             || self.comparison_shown().is_some_and(|it| it.is_moving())
             || script_runner::is_running(self)

@@ -11,6 +11,7 @@ use crate::ui::state::activities::lesson;
 use crate::ui::state::model::activity::{Activity, Move, PlaceId};
 use crate::ui::state::model::article::Article;
 use crate::ui::state::model::branches::Branches;
+use crate::ui::state::model::branches::StepScope;
 use crate::ui::state::model::caption::CaptionState;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::demo::Demo;
@@ -131,6 +132,7 @@ impl Model {
             stepping: None,
             script: Rc::default(),
             hurries: false,
+            step_scope: StepScope::default(),
             notice: None,
             goal: None,
             hand_moved: false,

@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use crate::facts;
 use crate::figures;
-use crate::raft::Time;
 use crate::recording::Frame;
 use crate::sim::event::EventId;
 use crate::ui::base::clock;
@@ -24,6 +23,7 @@ use crate::ui::state::commands::statements::{self, apply_from_ui, perform};
 use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::HistoryEntry;
+use crate::ui::state::model::branches::StepScope;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::{Sheet, Tool};
 use crate::ui::state::model::live::LiveMsg;
@@ -32,9 +32,9 @@ use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::reads;
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::stage::{Skip, StageMsg};
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::run::{assignment, branches, compare_runs, origins};
+use crate::ui::state::run::{assignment, branches, compare_runs, expiry, origins};
 use crate::ui::state::shell::visit::{address, reload};
 use crate::ui::state::shell::{article, next, typing};
 use crate::ui::state::time::inside;
@@ -66,7 +66,9 @@ pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
     let countdown = countdown_step(model);
     let may_change_address = !is_passive(&msg) || model.guide.waiting_press.is_some();
     let had_commands = model.screen.tool() == Some(Tool::Commands);
+    model.step_scope = StepScope::Empty;
     let mut needs_full_render = change(model, msg, Source::Browser);
+    model.step_scope = StepScope::Off;
     // On a small screen, a field that kept the focus would lie over the ring.
     if had_commands && model.screen.tool().is_none() && model.screen.is_small {
         model.errands.push(SideEffect::LeaveLine);
@@ -173,8 +175,8 @@ fn intercept(model: &mut Model, mut msg: Msg, source: Source) -> ControlFlow<boo
         sync_views(model, None);
         return Break(true);
     }
-    // 8. A script stops before anything else moves its run. For *Pause*, that is all.
-    if changes_time_or_run(&msg) && script_runner::is_running(model) {
+    // 8. A script or a skip stops before anything else moves its run. For *Pause*, that is all.
+    if changes_time_or_run(&msg) && (script_runner::is_running(model) || model.stage.skip.take().is_some()) {
         script_runner::stop(model);
         if matches!(msg, Msg::PlayOrPause) {
             return Break(true);
@@ -249,7 +251,7 @@ struct RenderKey {
     digits: usize,
     /// The tenths of a second since the latest event, while a key counts down. Otherwise zero.
     countdown: u64,
-    skipped_deadline: Option<Time>,
+    skip: Option<Skip>,
     shows_suggestion: bool,
     banner: Option<Banner>,
     lesson: Rc<LessonState>,
@@ -270,7 +272,7 @@ impl RenderKey {
                 true => (model.now - model.frame.cluster.now).0 / 100_000,
                 false => 0,
             },
-            skipped_deadline: model.stage.skipped_deadline,
+            skip: model.stage.skip,
             shows_suggestion: guide::suggestion(model).is_some(),
             banner: Banner::of(model),
             lesson: model.learning.clone(),
@@ -286,7 +288,7 @@ impl PartialEq for RenderKey {
         Rc::ptr_eq(&self.frame, &other.frame)
             && self.shows_suggestion == other.shows_suggestion
             && self.countdown == other.countdown
-            && self.skipped_deadline == other.skipped_deadline
+            && self.skip == other.skip
             && self.banner == other.banner
             && self.decision == other.decision
             && self.comparison == other.comparison
@@ -313,7 +315,9 @@ fn prepare(model: &mut Model, msg: &Msg) {
         history::sync(model, None);
     }
     stage::before_message(&mut model.stage, &model.screen, msg);
-    commands::expiry::sync(model);
+    if let Msg::Step(Direction::Onward) | Msg::Turn(Direction::Onward) | Msg::Page(Direction::Onward) = msg {
+        expiry::switch_on_at_end(model);
+    }
 }
 
 /// Brings all features up to date after a handler. `wall` is the real time that has passed, if the message was a tick.
@@ -327,7 +331,6 @@ fn finish(model: &mut Model, wall: Option<f64>) {
         tracking::sync(model);
     }
     reload::finish(model);
-    commands::expiry::sync(model);
     sync_views(model, wall);
 }
 
@@ -602,8 +605,8 @@ fn tick(model: &mut Model, wall: f64) {
     if model.guide.waiting_press.is_some() {
         return story::waiting_press::repeat(model);
     }
-    if let Some(deadline) = model.stage.skipped_deadline {
-        return commands::expiry::continue_skip(model, deadline);
+    if model.stage.skip.is_some() {
+        return stage::skip::run_slice(model);
     }
     if let Some(goal) = model.goal {
         model.playback.pause(Pause::Waiting);
@@ -619,6 +622,7 @@ fn tick(model: &mut Model, wall: f64) {
         if model.player.checked().cluster.is_replay() && !story::is_under_way(model) {
             return tracking::play_past(model, wall);
         }
+        expiry::switch_on_at_end(model);
         if !lesson::show::advance(model, wall) {
             model.playback.advance(&mut model.player, wall);
         } else if !model.playback.playing {

@@ -194,3 +194,12 @@ fn a_challenge_waits_while_its_settings_are_chosen() {
     assert!(model.frame.cluster.settings.server.checkquorum);
     assert_eq!(model.now, start);
 }
+
+#[test]
+fn no_leader_is_promised_while_a_change_waits_for_the_repair() {
+    let mut model = after(5, "kill S3 S4 S5; run 200ms");
+    assert!(list_repairs(&model)[0].remark.contains("S1 stays"));
+    super::stage::enter(&mut model, "remove S1");
+    let remark = list_repairs(&model).remove(0).remark;
+    assert!(remark.ends_with("writes get through."), "{remark}");
+}

@@ -210,7 +210,7 @@ fn waiting_commands_go_on_after_a_reload() {
     let mut reloaded =
         Model::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
     queue::restore_waiting(&mut reloaded.stage, &stored);
-    assert_eq!(reloaded.stage.queue, model.stage.queue);
+    assert!(reloaded.stage.queue.statements().eq(model.stage.queue.statements()));
     enter(&mut model, "run 1s");
     enter(&mut reloaded, "run 1s");
     assert_eq!((acts(&reloaded), reloaded.stage.queue.len()), (acts(&model), 0));

@@ -1,17 +1,21 @@
-//! Keys expire by themselves at the live end of free play, and nowhere else.
+//! Free play switches `expiry` on, so that keys expire by themselves in every copy of the run.
+
+use proptest::prelude::*;
 
 use super::commands::{copy, paused_cluster};
 use super::stage::enter;
 use super::*;
+use crate::facts::Reply;
 use crate::facts::TimeLeft;
+use crate::host::system_command;
 use crate::raft::Micros;
-use crate::recording::timeline::Category;
+use crate::store::Response;
+use crate::story::data::describe_countdown;
 use crate::story::last_action::is_automatic;
-use crate::ui::state::first_screen::stage::answers;
+use crate::ui::state::first_screen::stage::faults;
+use crate::ui::state::model::compare_runs::CompareMsg;
 use crate::ui::state::model::press::Focus;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::time_left::describe_time_left;
-use crate::ui::state::time::places::SeekTarget;
 use crate::ui::state::tools::runs::RunsMsg;
 use crate::ui::state::tools::screen::message_for_escape;
 
@@ -35,8 +39,14 @@ fn count_holders(model: &Model) -> usize {
     hosts.filter(|host| host.store.get(b"lock").is_some()).count()
 }
 
+/// Returns the times of the entries that S1 has appended to let keys expire.
 fn list_proposals(model: &Model) -> Vec<Time> {
-    model.player.recording().acts.iter().filter(|act| act.statement.is_expiry()).map(|act| act.at).collect()
+    let entries = model.frame.cluster.machines[&ServerId(1)].log().iter().map(|(_, entry)| entry);
+    entries.filter(|entry| system_command(&entry.payload).is_some()).map(|entry| entry.stamp).collect()
+}
+
+fn describe_time_left(cluster: &crate::sim::cluster::Cluster, key: &str) -> Option<String> {
+    Some(describe_countdown(TimeLeft::of_key(cluster, key.as_bytes())?, cluster.now).to_string())
 }
 
 fn open_file(text: String) -> Model {
@@ -61,12 +71,11 @@ fn the_leader_proposes_at_the_deadline_however_time_passes() {
     let (start, deadline) = with_lock("300ms");
     for (nth, pass_time) in ways.into_iter().enumerate() {
         let mut model = copy(&start);
-        model.errands.clear();
         pass_time(&mut model);
         assert_eq!((list_proposals(&model), count_holders(&model)), (vec![deadline], 0), "way {nth}");
         assert_eq!(model.branches.all.len(), start.branches.all.len());
         assert_eq!(model.branches.undo_stack.len(), start.branches.undo_stack.len());
-        assert!(model.errands.contains(&SideEffect::KeepRun), "way {nth}");
+        assert_eq!(statements(&model), ["timeout S1", "set expiry=on", "SET lock me TTL 300ms @S1"]);
     }
 }
 
@@ -81,21 +90,77 @@ fn an_expiry_is_replayed_from_a_saved_run_and_after_undo() {
 }
 
 #[test]
-fn a_script_and_the_past_of_a_recording_get_no_proposal() {
-    let script = open_file("cluster 3\nrun 1s\nSET lock me TTL 100ms\nrun 1s".into());
+fn a_script_and_the_past_of_an_earlier_run_get_no_proposal() {
+    let script = open_file("cluster 3\ntimeout S1\nrun 1s\nSET lock me TTL 100ms\nrun 1s".into());
     assert_eq!((list_proposals(&script), count_holders(&script)), (vec![], 3));
     let mut model = open_file(saved_run::write(&script));
     enter_all(&mut model, &["go 1000 ms", "run 1s"]);
     assert_eq!((list_proposals(&model), count_holders(&model)), (vec![], 3));
-    enter(&mut model, "run 1s");
-    assert_eq!((list_proposals(&model), count_holders(&model)), (vec![Time(2_000_001)], 0));
+    for lines in [&["run 1s"][..], &["go 1500 ms", "run 1s"], &["step 40"]] {
+        let mut model = copy(&model);
+        enter_all(&mut model, lines);
+        assert_eq!((list_proposals(&model), count_holders(&model)), (vec![Time(2_000_000)], 0), "{lines:?}");
+    }
 }
 
 #[test]
-fn a_search_that_finds_nothing_records_nothing() {
-    let (mut model, _) = with_lock("300ms");
-    update(&mut model, Msg::GoTo(SeekTarget::Turn(Direction::Onward, Category::Election)));
-    assert_eq!(list_proposals(&model), []);
+fn a_key_expires_after_a_script_has_ended_unless_the_visitor_forbids_it() {
+    for (line, holders) in [("heal", 0), ("set expiry=off", 3)] {
+        let mut model = open_file("cluster 3\ntimeout S1\nrun 1s\nSET a 1 TTL 9s".into());
+        assert!(!model.frame.cluster.rules.has_expiry());
+        enter_all(&mut model, &[line, "SET lock me TTL 1s", "run 5s"]);
+        assert_eq!(count_holders(&model), holders, "{line}");
+    }
+}
+
+#[test]
+fn an_expiry_names_its_key_and_is_no_fault() {
+    let (mut model, deadline) = with_lock("300ms");
+    let label = |model: &Model| {
+        let cluster = &model.frame.cluster;
+        let (index, entry) = cluster.machines[&ServerId(1)].log().iter().last().unwrap();
+        crate::facts::find_expiring_keys(cluster, index, entry)
+    };
+    enter(&mut model, &format!("at {}us", deadline.0));
+    assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
+    assert!(!model.transcript.to_text().contains("expired"));
+    enter(&mut model, "run 1s");
+    assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
+    let text = model.transcript.to_text();
+    assert!(text.ends_with("# lock has expired.\n") && !text.contains("expiry=on"), "{text}");
+    assert_eq!(faults::list(&model), []);
+    enter(&mut model, "go 300 ms");
+    assert!(!model.transcript.to_text().contains("expired"));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: ProptestConfig::default().cases / 4, ..ProptestConfig::default() })]
+
+    /// The bounds come from the calls' times alone. A key's deadline is its lifetime after some moment of the `SET`.
+    #[test]
+    fn both_sides_of_a_comparison_answer_what_is_left(
+        latencies in [1..25u64, 1..25u64],
+        lifetime in 600..900u64,
+        wait in 150..400u64,
+    ) {
+        let mut model = paused_cluster(3, true);
+        let (set_latency, set) = (format!("set latency={}ms", latencies[0]), format!("SET lock me TTL {lifetime}ms"));
+        let run = format!("run {wait}ms");
+        enter_all(&mut model, &[&set_latency, &set, &run, "TTL lock", "run 900ms", "GET lock", "run 200ms"]);
+        update(&mut model, Msg::Beside(CompareMsg::With(format!("set latency={}..26ms", latencies[1]))));
+        for mut player in model.beside.as_ref().unwrap().players.clone() {
+            player.seek(model.latest);
+            let clients = player.checked().cluster.clients.values();
+            let mut calls = Vec::from_iter(clients.flat_map(|client| client.closed.iter()));
+            calls.sort_by_key(|call| call.invoked_at);
+            let [set, ttl, get] = calls[..] else { panic!("{calls:?}") };
+            let [set_end, ttl_end] = [set, ttl].map(|call| call.end.as_ref().unwrap().at.0);
+            let bounds = set.invoked_at.0 + lifetime * 1_000 - ttl_end..=set_end + lifetime * 1_000 - ttl.invoked_at.0;
+            let Reply::Answered(Response::Lasts(Some(left)), _) = Reply::of(ttl) else { panic!("{ttl:?}") };
+            prop_assert!(bounds.contains(left), "{} is not in {:?}", left, bounds);
+            prop_assert!(matches!(Reply::of(get), Reply::Answered(Response::Nil, _)), "{:?}", get);
+        }
+    }
 }
 
 #[test]
@@ -111,14 +176,16 @@ fn without_a_majority_the_leader_proposes_once_and_nothing_expires() {
 }
 
 #[test]
-fn the_result_of_ttl_stays_while_the_time_beside_it_counts_down() {
-    let (mut model, _) = with_lock("30s");
-    enter_all(&mut model, &["run 2s", "TTL lock", "run 100ms"]);
-    for time_left in ["28 s left", "23 s left"] {
-        let answer = answers::latest(&model).remove(0);
-        assert_eq!([answer.result, answer.detail, answer.time_left], ["30s", "", time_left]);
-        assert!(answer.can_change && answer.offer.is_none());
-        enter(&mut model, "run 5s");
+fn the_answer_of_ttl_is_what_was_left_and_stays() {
+    for read in ["TTL lock", "TTL lock @S2 local"] {
+        let (mut model, _) = with_lock("5s");
+        enter_all(&mut model, &["run 3s", read, "run 100ms"]);
+        for line in ["run 3s", "SET lock bob TTL 600s", "run 200ms", "heal"] {
+            let answer =
+                model.transcript.items.iter().filter_map(|it| it.answer()).find(|it| it.command == read);
+            assert_eq!(answer.unwrap().to_line(), "1.9s left.", "{read} before {line}");
+            enter(&mut model, line);
+        }
     }
 }
 
@@ -144,7 +211,7 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
         let (mut model, deadline) = with_lock("60s");
         enter(&mut model, line);
         update(&mut model, Msg::Stage(StageMsg::SkipToDeadline(deadline)));
-        play_until(&mut model, |model| model.goal.is_none());
+        play_until(&mut model, |model| model.stage.skip.is_none());
         assert_eq!((model.now, list_proposals(&model), count_holders(&model)), (deadline, vec![deadline], 3));
         assert_eq!(model.playback.playing, is_playing);
     }
@@ -154,12 +221,12 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
 fn a_long_skip_can_be_stopped() {
     let (mut skipping, deadline) = with_lock("3600s");
     update(&mut skipping, Msg::Stage(StageMsg::SkipToDeadline(deadline)));
-    assert_eq!(skipping.goal, Some(deadline));
+    assert!(skipping.stage.skip.is_some());
     for stop in [message_for_escape(&skipping, Focus::Text), Msg::PlayOrPause] {
         let mut model = copy(&skipping);
         update(&mut model, stop);
         update(&mut model, Msg::Tick(16_000.0));
-        assert!(model.goal.is_none() && model.now < skipping.now + Micros::millis(100));
+        assert!(model.stage.skip.is_none() && model.now < skipping.now + Micros::millis(100));
     }
 }
 
@@ -172,8 +239,5 @@ fn an_expiry_and_the_kill_after_a_slow_removal_are_not_the_visitors_actions() {
     );
     let acts = model.player.recording().acts.iter();
     let automatic = acts.filter(|act| is_automatic(&model.frame.cluster, act.at, &act.statement, &[]));
-    assert_eq!(
-        Vec::from_iter(automatic.map(|act| act.statement.to_string())),
-        ["real propose S1 ggI", "kill S3"]
-    );
+    assert_eq!(Vec::from_iter(automatic.map(|act| act.statement.to_string())), ["set expiry=on", "kill S3"]);
 }

@@ -160,3 +160,14 @@ fn a_removed_server_that_returns_joins_no_two_sides() {
     assert_eq!(list_sides(&model), [vec![1, 2, 4], vec![3]]);
     assert!(facts::configuration(&model.frame.cluster).unwrap().is_voter(ServerId(4)));
 }
+
+#[test]
+fn a_change_keeps_its_answer_in_a_long_run_that_is_opened_again() {
+    let mut model = super::commands::paused_cluster(3, true);
+    for line in ["add S4", "set heartbeat=5ms", "run 9s", "run 9s"] {
+        super::stage::enter(&mut model, line);
+    }
+    let reopened = super::script_runner::opened(&saved_run::write(&model));
+    assert!(reopened.player.kept_events()[0].at > Time(1_000_000));
+    assert_eq!(super::stage::replies(&reopened)[1], "add S4 → Joined, with a vote.");
+}

@@ -263,18 +263,10 @@ fn every_pasted_change_runs_after_those_that_it_needs() {
 fn a_long_paste_is_batched_and_loses_no_write() {
     let mut model = paused_cluster(3, true);
     paste(&mut model, &["INCR n"; 130]);
-    let undo_steps = model.branches.undo_stack.len();
     enter(&mut model, "run 200ms");
-    assert!(model.stage.queue.len() < 120 && model.branches.undo_stack.len() == undo_steps);
+    assert!(model.stage.queue.len() < 120);
     paste(&mut model, &["run 2s", "expect all holds n=130"]);
     assert_eq!(model.stage.mistake, None);
-}
-
-#[test]
-fn undo_says_that_it_drops_waiting_commands() {
-    let mut model = paused_cluster(3, true);
-    paste(&mut model, &["INCR a", "INCR b", "INCR c", "undo"]);
-    assert_eq!(model.notice.unwrap().text, "2 waiting commands were dropped, beginning with `INCR b`.");
 }
 
 proptest! {

@@ -113,7 +113,7 @@ fn opening_a_script_runs_its_lines() {
     update(&mut model, Msg::Lines(ScriptMsg::Again));
     let next = |model: &Model| model.stepping.as_ref().unwrap().next().cloned();
     assert_eq!((next(&model), model.now), (Some((4, "timeout S1".into())), Time(0)));
-    assert!(model.talk.lines.iter().all(|line| line.later), "{:?}", model.talk.lines);
+    assert_eq!((statements(&model).len(), &*model.runs.name), (0, "story 2"));
     update(&mut model, Msg::Lines(ScriptMsg::Next));
     assert_eq!(next(&model), Some((5, "run 100ms".into())));
     update(&mut model, Msg::Page(crate::ui::base::direction::Direction::Onward));

@@ -67,7 +67,7 @@ fn read_outcome(model: &Model, failures: Option<String>) -> Outcome {
     (player.recording().clone(), model.latest, failures, player.checked().witness.violations().len())
 }
 
-/// Checks a script with one case as a file, stepped through again, and as a link.
+/// Checks a script with one case as a file, started again, and as a link.
 fn check_everywhere(text: &str) -> Outcome {
     let expected = run_in_library(text);
     let mut file = opened(text);
@@ -184,23 +184,51 @@ fn a_new_leader_is_awaited_however_the_old_one_goes() {
 }
 
 #[test]
-fn a_file_with_captions_is_a_story_and_stepping_keeps_its_saved_run() {
+fn a_file_with_captions_is_a_story_and_starting_again_keeps_its_saved_run() {
     let mut model =
         opened("run 400ms\ncaption First we wait\nkill S1\nkill S1\nexpect refused\nrun 1s\nnote \"Done\"\n");
     assert_eq!(model.layout().narrator, Some(Narrator::Notes));
     assert_eq!((notes::slide(&model).text.as_deref(), model.now), (Some("First we wait"), Time(400_000)));
-    let saved = |model: &Model| saved_run::read(&saved_run::write(model)).map(|run| (run.recording, run.end));
-    let whole = saved(&model);
+    let earlier = SideEffect::KeepText { name: model.runs.name.clone(), text: saved_run::write(&model) };
     update(&mut model, Msg::Lines(ScriptMsg::Again));
-    assert_eq!((model.layout().narrator, model.now), (Some(Narrator::Script), Time(0)));
+    assert_eq!((model.layout().narrator, model.latest), (Some(Narrator::Script), Time(0)));
+    assert!(model.errands.contains(&earlier) && model.runs.name == "long 2", "{}", model.runs.name);
     for executed in [0, 1, 2, 2, 2, 2, 3] {
-        assert_eq!(saved(&model), whole);
         update(&mut model, Msg::Page(Direction::Onward));
         assert_eq!(model.player.executed_statement_count(), executed);
         // A reload keeps only the lines and their count.
         model.script = Default::default();
     }
     assert_eq!(model.stepping.as_ref().unwrap().failed, None);
+}
+
+proptest::proptest! {
+    #[test]
+    fn no_branch_records_a_line_twice(moves in proptest::collection::vec((0..7u8, 0..100u64), 4..16)) {
+        let lines = Vec::from_iter((1..=6).map(|n| format!("INCR n{n}\nrun 20ms\n")));
+        let mut model = opened(&format!("timeout S1\n{}", lines.concat()));
+        update(&mut model, Msg::Lines(ScriptMsg::Again));
+        for (kind, percent) in moves {
+            let msg = match kind {
+                0..=2 => Msg::Lines(ScriptMsg::Next),
+                3 => Msg::Seek(Time(model.latest.0 * percent / 100)),
+                4 => Msg::Try(["heal", "run 30ms"][percent as usize % 2].into()),
+                5 => Msg::Fork(crate::ui::state::run::branches::BranchMsg::Open(percent as u32 % 2)),
+                _ => Msg::Lines(ScriptMsg::Stop),
+            };
+            update(&mut model, msg);
+        }
+        update(&mut model, Msg::Lines(ScriptMsg::Rest));
+        let runs = model.branches.all.iter().map(|branch| &*branch.run).chain([model.player.recording()]);
+        let mut recorded = std::collections::BTreeSet::new();
+        for run in runs {
+            let writes = run.acts.iter().map(|act| act.statement.to_string()).filter(|it| it.starts_with("INCR"));
+            let writes = Vec::from_iter(writes);
+            assert!(writes.is_sorted_by(|one, next| one < next), "{writes:?}");
+            recorded.extend(writes);
+        }
+        assert_eq!(recorded.len(), lines.len());
+    }
 }
 
 #[test]
@@ -222,7 +250,7 @@ fn a_script_goes_on_in_the_branch_that_the_visitor_has_begun() {
     update(&mut model, Msg::Lines(ScriptMsg::Rest));
     assert_eq!((statements(&model).join("; "), model.script.failures.len()), ("kill S2; kill S1".into(), 1));
     update(&mut model, Msg::Lines(ScriptMsg::Again));
-    assert_eq!(statements(&model), ["kill S1"]);
+    assert_eq!(statements(&model), [""; 0]);
 }
 
 #[test]

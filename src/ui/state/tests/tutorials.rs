@@ -145,7 +145,7 @@ fn an_answer_that_the_logs_time_has_affected_says_so_and_offers_a_write() {
     let mut model = paused_cluster(3, true);
     paste(
         &mut model,
-        &["SET lock me EX 2", "SET lease me EX 60", "SET name Ada", "set timers=off", "run 3s"],
+        &["set expiry=off", "SET lock me EX 2", "SET lease me EX 60", "SET name Ada", "run 3s"],
     );
     let overdue = "Time is up for lock, but the log's time moves only with a write. [Write, then read again]";
     for (read, answer) in [

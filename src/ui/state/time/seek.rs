@@ -270,8 +270,6 @@ impl Playhead<'_> {
         let (here, last) =
             (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
         let end = here.at.max(*self.latest) + MAX_LOOKAHEAD;
-        // A search that finds nothing must not leave the expiries that it has passed in the recording.
-        let original = player.expires_keys().then(|| player.clone());
         let found = match direction {
             Direction::Back => player
                 .timeline()
@@ -300,10 +298,7 @@ impl Playhead<'_> {
                 player.seek_event(event);
             }
             None => {
-                match original {
-                    Some(original) => *player = original,
-                    None => player.go_to(here),
-                }
+                player.go_to(here);
                 return Err(no_turning_point_message(direction, wanted));
             }
         }
@@ -368,6 +363,12 @@ fn no_turning_point_message(direction: Direction, wanted: Category) -> String {
         Direction::Onward => format!("No {what} comes in the next {} s.", MAX_LOOKAHEAD.0 / 1_000_000),
         Direction::Back => format!("There was no {what} before."),
     }
+}
+
+/// Returns whether nothing is recorded after the playhead, not even in the same microsecond.
+pub(crate) fn is_present(model: &Model) -> bool {
+    let player = &model.player;
+    player.now() >= model.latest && player.executed_statement_count() == player.recording().acts.len()
 }
 
 /// Syncs the model with the player's position.

@@ -239,8 +239,8 @@ pub(crate) fn change_theme(screen: &mut Screen, errands: &mut Vec<SideEffect>) {
 pub(crate) fn message_for_escape(model: &Model, focus: Focus) -> Msg {
     let screen = &model.screen;
     let is_typing = focus == Focus::Text || model.stage.mistake.is_some();
-    if model.stage.skipped_deadline.is_some() {
-        Msg::Stage(StageMsg::StopSkipToDeadline)
+    if model.stage.skip.is_some() {
+        Msg::Stage(StageMsg::StopSkip)
     } else if screen.sheet().is_some() || is_typing || model.has_menu() || screen.parting {
         Msg::Escape
     } else if screen.tool().is_some() && !model.shows_puzzles() {

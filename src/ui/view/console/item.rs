@@ -54,6 +54,9 @@ pub(super) fn element_id(key: ItemKey) -> String {
         ItemKey::Line(number) => format!("line-{number}"),
         ItemKey::Elections(number) => format!("elections-{number}"),
         ItemKey::Waiting(number) => format!("waiting-{number}"),
+        ItemKey::Expiries(number) => format!("expiries-{number}"),
+        ItemKey::Unlisted => "unlisted".into(),
+        ItemKey::Paste(number) => format!("paste-{number}"),
     }
 }
 
@@ -129,10 +132,9 @@ fn fold(text: &str) -> String {
 }
 
 /// Draws what follows an answer's result.
-pub(crate) fn draw_detail(Answer { result, detail, obstacle, time_left, .. }: &Answer) -> Html {
+pub(crate) fn draw_detail(Answer { result, detail, obstacle, .. }: &Answer) -> Html {
     html! {
         <>
-            if !time_left.is_empty() { { " " }{ phrase!("console.time_left", left = time_left).to_string() } }
             if !result.is_empty() && !detail.is_empty() { { gap_after(result) } }
             { sentence(detail) }
             if !obstacle.is_empty() { { gap_after(detail) }{ obstacle } }

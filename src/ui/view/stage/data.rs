@@ -14,7 +14,8 @@ use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::stage::{SkipTarget, StageMsg};
+use crate::ui::state::run::expiry::is_automatic;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
     count_fitting, mark_pointed_key, move_focus_with_arrows, tab_index, use_measure,
@@ -48,10 +49,11 @@ const MAX_BRIEF_LETTERS: usize = 38;
 const MIN_TABLE_HEIGHT: f64 = 60.0;
 
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let has_deadlines = facts::has_deadlines(&model.frame.cluster);
     let expiry = Expiry {
-        now: if facts::has_deadlines(&model.frame.cluster) { model.player.now() } else { Time(0) },
-        can_skip: model.player.expires_keys(),
-        skipped_deadline: model.stage.skipped_deadline,
+        now: if has_deadlines { model.player.now() } else { Time(0) },
+        can_skip: has_deadlines && is_automatic(model),
+        skip: model.stage.skip.map(|skip| skip.target),
     };
     html! { <DataSheet moment={Moment(model.frame.clone())} quiz={model.learning.is_asking()} has_example={guide::begins_with_idle_write(model)} {expiry} send={send.clone()} /> }
 }
@@ -62,7 +64,7 @@ pub(crate) struct Expiry {
     /// The time of the playhead. Zero while no key counts down, so that time alone draws nothing again.
     now: Time,
     can_skip: bool,
-    skipped_deadline: Option<Time>,
+    skip: Option<SkipTarget>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -358,8 +360,8 @@ fn value_button(
 /// Draws the button that skips to a key's deadline, or stops that skip.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn skip_button(key: &[u8], deadline: Time, expiry: &Expiry, send: &Callback<Msg>) -> Html {
-    let (text, name, msg) = if expiry.skipped_deadline == Some(deadline) {
-        (phrase!("data.skip.stop"), None, StageMsg::StopSkipToDeadline)
+    let (text, name, msg) = if expiry.skip == Some(SkipTarget::Deadline(deadline)) {
+        (phrase!("data.skip.stop"), None, StageMsg::StopSkip)
     } else {
         let name = phrase!("data.skip.named", key = shown::whole(key)).to_string();
         (phrase!("data.skip"), Some(name), StageMsg::SkipToDeadline(deadline))

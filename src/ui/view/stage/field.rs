@@ -61,7 +61,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { for EXAMPLES.iter().enumerate().map(example) }
                 { help_button(send) }
             </div>
-            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} {client} send={send.clone()} />
+            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} send={send.clone()} />
             <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>
                 if has_answers { { draw_answers(model, send) } }
                 if let Some(it) = &model.stage.mistake { { mistake(it, send) } }
@@ -141,6 +141,8 @@ struct Props {
     completes: bool,
     /// Whether there is an answer to skip to.
     can_skip: bool,
+    /// The number of commands that a skip still waits for; `None` unless one is under way.
+    skipping: Option<usize>,
     /// The client through which a lesson's task sends commands; `None` outside tasks.
     client: Option<ClientId>,
     send: Callback<Msg>,
@@ -150,13 +152,14 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         (&self.talk.input, &self.talk.offers, self.targets)
             == (&other.talk.input, &other.talk.offers, other.targets)
+            && self.skipping == other.skipping
             && (self.completes, self.can_skip, self.client) == (other.completes, other.can_skip, other.client)
     }
 }
 
 /// Draws the field.
 #[component]
-fn Field(Props { talk, targets, completes, can_skip, client, send }: &Props) -> Html {
+fn Field(Props { talk, targets, completes, can_skip, skipping, client, send }: &Props) -> Html {
     let chosen = talk.offers.chosen;
     let is_listing = chosen.is_some() || talk.offers.of_history || *completes && talk.offers.are_open();
     let edit = send.reform(move |msg| match msg {
@@ -180,20 +183,25 @@ fn Field(Props { talk, targets, completes, can_skip, client, send }: &Props) -> 
             if !talk.input.trim().is_empty() {
                 { button("btn", &phrase!("field.send").to_string(), Msg::Stage(StageMsg::Submit), send) }
             } else if *can_skip {
-                { skip_button(send) }
+                { skip_button(*skipping, send) }
             }
             { line::suggestion_list(if is_listing { talk } else { &no_list }, send) }
         </div>
     }
 }
 
-/// Draws the button that skips to the answers. A press leaves the focus where it is, because the button then goes.
+/// Draws the button that skips to the answers, or stops that skip. A press leaves the focus where it is, because the button
+/// then goes.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn skip_button(send: &Callback<Msg>) -> Html {
+fn skip_button(skipping: Option<usize>, send: &Callback<Msg>) -> Html {
+    let (label, hint, msg) = match skipping {
+        Some(remaining) => (phrase!("console.skip.stop", n = remaining), None, StageMsg::StopSkip),
+        None => (phrase!("console.skip"), Some(phrase!("console.skip.hint").text()), StageMsg::SkipToAnswers),
+    };
     html! {
-        <button class="btn skip-wait" title={phrase!("console.skip.hint").text()} onmousedown={|event: MouseEvent| event.prevent_default()}
-            onclick={send_on_click(Msg::Stage(StageMsg::SkipToAnswers), send)}>
-            { phrase!("console.skip").text() }
+        <button class="btn skip-wait" title={hint} onmousedown={|event: MouseEvent| event.prevent_default()}
+            onclick={send_on_click(Msg::Stage(msg), send)}>
+            { label.to_string() }
         </button>
     }
 }
@@ -236,7 +244,6 @@ fn draw_answer(answer: &Answer, is_main: bool, is_news: bool, send: &Callback<Ms
         .map_or("", |(label, _)| label);
     let letters = count_letters(&answer.command)
         + count_letters(&text)
-        + count_letters(&answer.time_left)
         + answer.send_now.as_ref().map_or(0, |_| count_letters(phrase!("result.send_now").text()))
         + count_letters(offer);
     let is_explained = answer.is_explained && is_main;

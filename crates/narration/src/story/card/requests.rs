@@ -1,7 +1,7 @@
 //! The cards for a write and for a read.
 
 use super::{Card, Line, Situation};
-use crate::facts::{Reply, Trace, WriteState, is_old_leader, running_server};
+use crate::facts::{self, Effect, Reply, Trace, WriteState, is_old_leader, running_server};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::client::Call;
@@ -10,6 +10,7 @@ use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::story::answers::describe_missing_result;
 use crate::story::commands::{name_lost, name_lost_briefly};
+use crate::story::effects::describe_exception;
 use crate::story::news::{describe_old_value, describe_repeat};
 use crate::story::scene::name_servers;
 use crate::story::writes::{describe_outcome, describe_uncopied, recent_writes};
@@ -68,7 +69,7 @@ pub(super) fn card_for_lost_answer(now: &Situation, write: &Trace) -> Option<Car
     let card = Card::new(
         phrase!("card.timed_out"),
         phrase!("card.timed_out.text"),
-        phrase!("story.saved.unheard", what = write.label()),
+        describe_exception(write).unwrap_or_else(|| phrase!("story.saved.unheard", what = write.label())),
     );
     let operation = Operation { at: None, ..Operation::clone(&write.call.operation) };
     Some(card.with_button(
@@ -131,6 +132,11 @@ fn explain_receipts() -> Line {
 }
 
 fn saved_card(now: &Situation, write: &Trace) -> Card {
+    if let Some(status) = describe_exception(write) {
+        let has_failed = write.effect() == Some(Effect::Failed);
+        let text = if has_failed { phrase!("card.failed.text") } else { phrase!("card.condition.text") };
+        return Card::new(phrase!("card.saved"), text, status);
+    }
     let leader = now.scene.working_leader();
     let reached = leader.into_iter().flat_map(|leader| reachable(now, leader));
     let waiting: Vec<ServerId> = reached.filter(|id| !write.is_applied_on(now.cluster, *id)).collect();
@@ -143,9 +149,6 @@ fn saved_card(now: &Situation, write: &Trace) -> Card {
             (phrase!("card.saved"), text)
         }
     });
-    if write.has_failed() {
-        return Card::new(title, phrase!("card.failed.text"), phrase!("card.failed", what = write.label()));
-    }
     // The line stays for a while, so it doesn't name the servers that are about to apply the write.
     let line = if is_apart { Line::Text } else { Line::Answer(phrase!("card.saved.text")) };
     let card = Card::new(title, text, phrase!("story.saved", what = write.label())).with_line(line);
@@ -190,7 +193,9 @@ fn describe_other_side(now: &Situation, write: &Trace) -> Option<(Phrase, Phrase
 
 fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
     let mode = Some(call.read_mode).filter(|_| call.operation.how == ReadMode::AsSet);
+    let took_entry = facts::has_advanced_log_time(call);
     let (title, text) = match mode {
+        _ if took_entry => (phrase!("card.read.log"), phrase!("card.read.time.text")),
         Some(Reads::Index) if now.scene.all_voters().len() == 1 => {
             (phrase!("card.read"), phrase!("card.read.alone"))
         }
@@ -205,7 +210,7 @@ fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
     }
     let status = match Reply::of(call) {
         Reply::Awaited => phrase!("card.read.waits", s = call.asked),
-        Reply::Answered(..) => match mode == Some(Reads::Index) {
+        Reply::Answered(..) => match mode == Some(Reads::Index) && !took_entry {
             true => phrase!("card.read.checked", s = answerer),
             false => phrase!("card.read.answered", s = answerer),
         },

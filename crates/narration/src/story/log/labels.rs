@@ -10,6 +10,7 @@ use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::{Body, Packet};
 use crate::store::{self, Command, shown, text};
+use crate::story::effects::label_expiry;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -63,7 +64,9 @@ pub(crate) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words:
     let Some(entry) = own.get(index) else { return Label::Blank };
     let words = match &entry.payload {
         Payload::Noop => return Label::Flag,
-        Payload::Command(_) => name_command(&entry.payload).or_else(|| words::system_label(&entry.payload)),
+        Payload::Command(_) => name_command(&entry.payload)
+            .or_else(|| label_expiry(cluster, index, entry))
+            .or_else(|| words::system_label(&entry.payload)),
         Payload::Configuration(new) if has_paper_words && new.is_joint() => Some("C_old,new".into()),
         Payload::Configuration(_)
             if has_paper_words && own.configuration_at(index.previous()).1.is_joint() =>

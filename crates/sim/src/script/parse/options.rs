@@ -16,9 +16,38 @@ const MISSING_OPTIONS: [(&str, usize, &[&str], &str); 4] = [
     ("scan", 1, &["count", "type"], "KEYS [prefix]"),
 ];
 
+/// The options of `SET` that one argument follows.
+const SET_OPTIONS_WITH_ARGUMENT: &[&str] =
+    &["ttl", "ex", "px", "exat", "pxat", "ifeq", "ifne", "ifdeq", "ifdne"];
+
 /// Returns whether a word is an option of `SET`, here or in Redis.
-pub fn is_option_of_set(word: &str) -> bool {
+fn is_option_of_set(word: &str) -> bool {
     SET_OPTIONS.iter().chain(MISSING_SET_OPTIONS).any(|option| word.eq_ignore_ascii_case(option))
+}
+
+/// Returns whether the words after the value of a `SET` are meant as options, and not as more of the value: either they are
+/// all options and their arguments, or one option is in capitals. So `SET todo please get milk` has no options.
+#[doc(hidden)] // internal
+pub fn are_options_of_set(words: &[&str]) -> bool {
+    if words.iter().any(|word| is_option_of_set(word) && *word == word.to_uppercase()) {
+        return true;
+    }
+    let mut rest = words.iter().filter(|word| !word.starts_with('@'));
+    while let Some(word) = rest.next() {
+        if !is_option_of_set(word) {
+            return false;
+        }
+        if SET_OPTIONS_WITH_ARGUMENT.iter().any(|option| word.eq_ignore_ascii_case(option)) {
+            rest.next();
+        }
+    }
+    !words.is_empty()
+}
+
+/// Like [`are_options_of_set`], for parsed words. A word in quotes is no option.
+pub(super) fn has_options_of_set(words: &[Word]) -> bool {
+    let texts: Vec<String> = words.iter().map(|word| word.unquoted_text().unwrap_or_default()).collect();
+    are_options_of_set(&Vec::from_iter(texts.iter().map(String::as_str)))
 }
 
 /// Returns the error for a refused command that has an option which the store lacks; `None` if it has no such option.
@@ -28,6 +57,9 @@ pub(super) fn find_missing(words: &[Word]) -> Option<LineError> {
     let (_, arguments, missing, usage) = MISSING_OPTIONS.iter().find(|(command, ..)| name.is(command))?;
     let options = rest.get(*arguments..).filter(|it| !matches!(it, [only] if only.is("get")))?;
     let option = missing.iter().find_map(|it| options.iter().find(|word| word.is(it)))?;
+    if name.is("set") && !has_options_of_set(options) {
+        return None;
+    }
     let message = format!("the store has no option {} here: `{usage}`", option.name());
     Some(LineError { cause: Cause::MissingOption { usage }, ..option.error(message) })
 }

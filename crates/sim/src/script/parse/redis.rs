@@ -2,7 +2,7 @@
 //!
 //! This only happens after our own syntax has failed. For an unsupported command, the error names the closest one.
 
-use super::options::is_option_of_set;
+use super::options::has_options_of_set;
 use crate::script::error::Span;
 use crate::script::line_error::LineError;
 use crate::script::measures;
@@ -181,7 +181,7 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
                 rest = &more[end..];
             }
             None if only.is_none() && (option.is("nx") || option.is("xx")) => only = Some(option),
-            None if !options.iter().filter_map(Word::unquoted_text).any(|it| is_option_of_set(&it)) => {
+            None if !has_options_of_set(options) => {
                 let words = std::iter::once(value).chain(options).map(Word::value);
                 let whole = text::quoted(&words.collect::<Vec<_>>().join(&b' '));
                 return Some(Err(option.error(format!(

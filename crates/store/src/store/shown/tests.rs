@@ -114,3 +114,10 @@ fn a_text_is_broken_at_spaces_and_between_chinese_letters_and_loses_nothing() {
     assert_eq!(within("abcdefg", 3), ["abc", "def", "g"]);
     assert_eq!(within("ab", 0), ["a", "b"]);
 }
+
+#[test]
+fn a_time_to_live_is_rounded_up() {
+    let printed = [1, 460_000, 999_001, 2_184_274, 9_950_000, 3_599_970_000];
+    let printed = printed.map(|micros| response(&Response::Lasts(Some(micros))));
+    assert_eq!(printed, ["1ms", "460ms", "1s", "2.2s", "10s", "3600s"]);
+}

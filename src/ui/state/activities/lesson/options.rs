@@ -17,7 +17,7 @@ fn is_option(setting: Setting) -> bool {
     match setting {
         Prevote(_) | Stickiness(_) | Checkquorum(_) | Reads(_) | Sessions(_) | SessionTimeout(_)
         | Membership(_) | Changes(_) | EarlySend(_) | Noop(_) | SnapshotEvery(_) | MaxBatch(_)
-        | MaxInflight(_) | MaxUncommitted(_) | BackUp(_) | QuickRetry(_) => true,
+        | MaxInflight(_) | MaxUncommitted(_) | BackUp(_) | QuickRetry(_) | Expiry(_) => true,
         ElectionTimeout(..) | Heartbeat(_) | Latency(..) | Loss(_) | Duplicate(_) | Fsync(..)
         | ClockDrift(_) | Timers(_) | SnapshotChunk(_) | ClientTimeout(_) | Revisions(_) => false,
     }

@@ -6,8 +6,8 @@ use crate::story::advice::Proposals;
 use crate::story::card::SAFETY_TIPS;
 use crate::story::{self, Diagnosis, Reason, harm};
 use crate::ui::state::activities::live::orders;
-use crate::ui::state::commands::can_manage;
 use crate::ui::state::commands::statements::are_allowed;
+use crate::ui::state::commands::{can_manage, queue};
 use crate::ui::state::first_screen::guide::advise;
 use crate::ui::state::first_screen::guide::alarm::Alarm;
 use crate::ui::state::model::Model;
@@ -66,7 +66,8 @@ pub(crate) fn propose_repairs(model: &Model, diagnosis: &Diagnosis) -> Proposals
     Proposals::of(&model.frame.cluster, diagnosis, &|statements| {
         are_allowed(model, statements) && !statements.iter().any(is_refused)
     })
-    .with_leaving(&model.stage.leaving)
+    .with_leaving(&model.stage.queue.leaving)
+    .with_waiting_change(model.stage.queue.statements().any(queue::is_change))
 }
 
 /// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.

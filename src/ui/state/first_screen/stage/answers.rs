@@ -5,6 +5,7 @@ use crate::facts::{
 };
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
+use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::{Command, Kind, Response, shown};
 use crate::story::Scene;
@@ -17,8 +18,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::console::answer::{describe_watch, list_changes};
 use crate::ui::state::model::console::issued::IssuedCommand;
 use crate::ui::state::model::console::line::{Line, LineContent};
+use crate::ui::state::model::queue::Waiting;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::time_left::describe_time_left;
 use crate::ui::state::time::notes;
 use crate::why;
 use crate::words;
@@ -36,8 +37,8 @@ const ANY_WRITE: &str = "INCR writes";
 /// Returns the answers to the newest commands, newest first, beginning with those that still wait in the queue.
 pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let mut answers = Vec::new();
-    for statement in model.stage.queue.iter().rev().take(MAX_ANSWERS) {
-        answers.push(of_waiting(model, statement));
+    for waiting in model.stage.queue.commands().rev().take(MAX_ANSWERS) {
+        answers.push(of_waiting(model, waiting));
     }
     let commands = model.talk.issued_commands();
     for (nth, command) in commands.iter().enumerate().rev() {
@@ -71,7 +72,8 @@ pub(crate) fn under_field(model: &Model) -> Vec<(Answer, bool)> {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_for_class(model: &Model) -> Vec<Answer> {
     let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
-    let waiting = model.stage.queue.iter().rev().map(|it| (is_request(Some(it)), of_waiting(model, it)));
+    let waiting =
+        model.stage.queue.commands().rev().map(|it| (is_request(Some(&it.statement)), of_waiting(model, it)));
     let commands = model.talk.issued_commands();
     let cluster = &model.frame.cluster;
     let issued = commands.iter().enumerate().rev();
@@ -106,17 +108,16 @@ pub(super) fn is_by_page(cluster: &Cluster, command: &IssuedCommand, earlier: &[
 
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn of_waiting(model: &Model, statement: &Statement) -> Answer {
+pub(crate) fn of_waiting(model: &Model, Waiting { id, statement, typed, .. }: &Waiting) -> Answer {
     let cluster = &model.frame.cluster;
     let scene = Scene::of(cluster);
     let detail = waiting::describe(&model.stage, cluster, statement);
-    let typed = model.stage.spellings.get(statement);
     Answer {
-        command: typed.map_or_else(|| print_statement(statement), shown::line),
+        command: typed.as_deref().map_or_else(|| print_statement(statement), shown::line),
         is_typed: typed.is_some(),
         is_stuck: scene.working_leader().is_none(),
-        offer: Some((phrase!("result.cancel").to_string(), StageMsg::Cancel(statement.clone()))),
-        send_now: matches!(statement, Statement::Ask { .. }).then(|| StageMsg::SendNow(statement.clone())),
+        offer: Some((phrase!("result.cancel").to_string(), StageMsg::CancelWaiting(*id))),
+        send_now: matches!(statement, Statement::Ask { .. }).then_some(StageMsg::SendNow(*id)),
         ..pending(detail)
     }
 }
@@ -360,17 +361,8 @@ fn of_read_or_write(cluster: &Cluster, client: ClientId, call: &Call) -> Answer 
     answer
 }
 
-/// Adds the countdown to an answer of `TTL`, and offers a write if a read has found a key that waits for nothing else.
+/// Offers a write if a read has found a key that waits for nothing else.
 fn add_expiry(answer: &mut Answer, cluster: &Cluster, call: &Call) {
-    if let (Command::Ttl { key }, Reply::Answered(Response::Lasts(Some(_)), _)) =
-        (&call.operation.command, Reply::of(call))
-        && let Some(time_left) = describe_time_left(cluster, &String::from_utf8_lossy(key))
-    {
-        answer.time_left = time_left;
-        // The countdown replaces the remark about the log's time.
-        answer.detail = answers::describe_peculiarity(call).map(|it| it.to_string()).unwrap_or_default();
-        answer.can_change = true;
-    }
     let Some(LogTimeLag::Overdue(key)) = LogTimeLag::of(cluster, call) else { return };
     answer.is_explained = true;
     answer.can_change = true;
@@ -406,6 +398,10 @@ fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
     }
     let goal = ChangeGoal::of(statement)?;
     let request = match cluster.is_replay() {
+        // The event of a reopened run's early statement may no longer be in memory.
+        false if event == EventId(0) => {
+            facts::recent_changes(cluster).find(|it| it.asked_at == command.line.at && it.goal == goal)
+        }
         false => facts::change_in(cluster, event),
         // The journals of real servers show the request some events later.
         true => facts::recent_changes(cluster).filter(|it| it.event >= event && it.goal == goal).last(),

@@ -1,63 +1,123 @@
-//! Skips to the answers of the visitor's own requests and changes of members.
+//! Skips to the answers of the visitor's own requests and changes of members, or to a key's deadline.
+//!
+//! A skip runs in slices, one for each frame, so that the page can show its progress and the visitor can stop it.
 
-use crate::facts::{self, Reply};
+use crate::facts::{self, Reply, Trace, WriteState};
 use crate::raft::Time;
-use crate::sim::client::Call;
+use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::ui::state::commands;
 use crate::ui::state::commands::order::own_clients;
 use crate::ui::state::first_screen::stage::{answers, is_free_play};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::last_statement::MAX_STATEMENT_EVENTS;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::stage::{Skip, SkipTarget};
+use crate::ui::state::run::expiry;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::words::language::phrase;
 use crate::words::{join_sentences, span};
 
+/// A slice ends after this many events, or after this many real milliseconds.
+const MAX_SLICE_EVENTS: usize = 4_000;
+const MAX_SLICE_MILLIS: f64 = 80.0;
+/// The number of a client's latest calls among which a write is looked for that can still take effect.
+const MAX_SEARCHED_CALLS: usize = 16;
+
 /// Returns whether there is an answer to skip to. Real servers and stories keep their own pace.
 pub(crate) fn is_offered(model: &Model) -> bool {
-    model.transcript.items.iter().any(|item| item.answer().is_some_and(|answer| answer.is_pending))
+    !model.guide.has_only_auto_write
+        && is_waiting(model)
         && is_free_play(model)
         && !notes::are_told(model)
         && !model.frame.cluster.is_replay()
-        && is_waiting(model)
 }
 
-/// Lets time pass until nothing waits for an answer, or until no answer has come for a client's timeout. Playback stays
-/// paused or playing, as it was.
+/// Returns the number of commands that a skip to the answers still waits for; `None` unless such a skip is under way.
+pub(crate) fn count_remaining(model: &Model) -> Option<usize> {
+    model.stage.skip.filter(|skip| skip.target == SkipTarget::Answers)?;
+    let open = own_clients(&model.frame.cluster).filter(|client| client.open.is_some()).count();
+    Some((model.stage.queue.len() + open).max(1))
+}
+
+/// Begins a skip. Playback stays paused or playing, as it was.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn to_answers(model: &mut Model) {
-    if !is_offered(model) {
-        return;
-    }
+pub(super) fn start(model: &mut Model, target: SkipTarget) {
     model.playhead().finish_seek();
-    let start = model.player.now();
-    let timeout = model.frame.cluster.settings.client_timeout;
-    let mut is_overdue = false;
-    for _ in 0..MAX_STATEMENT_EVENTS {
-        if !is_waiting(model) {
+    let now = model.player.now();
+    let has_way_to_go = match target {
+        SkipTarget::Answers => is_offered(model),
+        SkipTarget::Deadline(deadline) => deadline > now,
+    };
+    if has_way_to_go {
+        model.stage.skip = Some(Skip { target, began_at: now, reached: now });
+        run_slice(model);
+    }
+}
+
+/// Does one frame's part of the skip that is under way.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn run_slice(model: &mut Model) {
+    let Some(skip) = model.stage.skip.take().filter(|skip| skip.reached == model.player.now()) else {
+        return;
+    };
+    expiry::switch_on_at_end(model);
+    let until = (model.stopwatch)() + MAX_SLICE_MILLIS;
+    let mut has_ended = false;
+    for _ in 0..MAX_SLICE_EVENTS {
+        has_ended = !advance(model, skip);
+        if has_ended || (model.stopwatch)() >= until {
             break;
         }
-        let deadline = start.max(find_latest_answer(&model.player.checked().cluster)) + timeout;
-        is_overdue = model.player.next_at().is_none_or(|at| at > deadline);
-        if is_overdue {
-            break;
-        }
-        model.player.step();
-        commands::release_during_jump(model);
     }
     model.telling.allow_replacement();
     sync_with_player(model);
-    report_missing_answer(model, start, is_overdue);
+    match skip.target {
+        _ if !has_ended => model.stage.skip = Some(Skip { reached: model.player.now(), ..skip }),
+        SkipTarget::Answers => report_missing_answer(model, skip.began_at),
+        // The visitor now sees the entry being replicated.
+        SkipTarget::Deadline(_) => model.playback.resume(),
+    }
 }
 
+/// Plays the next event of a skip, and returns false if the skip has ended instead. A skip to the answers ends when nothing
+/// waits for one, or when none has come for a client's timeout.
+fn advance(model: &mut Model, skip: Skip) -> bool {
+    let cluster = &model.player.checked().cluster;
+    let end = match skip.target {
+        SkipTarget::Answers if !is_waiting(model) => return false,
+        SkipTarget::Answers => {
+            skip.began_at.max(find_latest_answer(cluster)) + cluster.settings.client_timeout
+        }
+        SkipTarget::Deadline(deadline) => deadline,
+    };
+    let has_advanced = commands::advance_towards(model, end);
+    if has_advanced {
+        commands::release_during_jump(model);
+    } else if skip.target != SkipTarget::Answers {
+        model.player.run_to(end);
+    }
+    has_advanced
+}
+
+/// Returns whether a command of the visitor's can still take effect, or still lacks its answer.
 fn is_waiting(model: &Model) -> bool {
     let cluster = &model.player.checked().cluster;
     !model.stage.queue.is_empty()
         || own_clients(cluster).any(|client| client.open.is_some())
         || facts::recent_changes(cluster).any(|change| change.state.is_open())
+        || own_clients(cluster).any(|client| find_undecided_write(cluster, client).is_some())
+}
+
+/// Returns a write that can still be saved, although its client has stopped waiting.
+fn find_undecided_write<'a>(cluster: &Cluster, client: &'a Client) -> Option<&'a Call> {
+    let mut latest = client.closed.iter().rev().take(MAX_SEARCHED_CALLS).map(|call| &**call);
+    latest.find(|call| {
+        call.is_unknown()
+            && call.fate.is_none()
+            && Trace::of(cluster, client.id, call).state == WriteState::Pending
+    })
 }
 
 /// Returns when a request or a change last got its answer; zero if none has.
@@ -73,18 +133,20 @@ fn has_timed_out(call: &Call) -> bool {
 }
 
 /// Says why the skip that began at `start` has ended without an answer, if it has.
-fn report_missing_answer(model: &mut Model, start: Time, is_overdue: bool) {
+fn report_missing_answer(model: &mut Model, start: Time) {
     let cluster = &model.frame.cluster;
     let is_unanswered =
-        |call: &&Call| call.end.as_ref().map_or(is_overdue, |end| end.at > start && has_timed_out(call));
-    let unanswered =
-        own_clients(cluster).find_map(|client| Some((client.id, client.latest().filter(is_unanswered)?)));
-    let cause = match (unanswered, model.stage.queue.first()) {
+        |call: &&Call| call.end.as_ref().is_none_or(|end| end.at > start && has_timed_out(call));
+    let unanswered = own_clients(cluster).find_map(|client| {
+        let call = client.latest().filter(is_unanswered).or_else(|| find_undecided_write(cluster, client))?;
+        Some((client.id, call))
+    });
+    let cause = match (unanswered, model.stage.queue.commands().next()) {
         (Some((client, call)), _) => {
             answers::describe_obstacle(cluster, client, call).map(|it| it.to_string())
         }
-        (None, _) if !is_overdue => return,
-        (None, Some(statement)) => Some(answers::of_waiting(model, statement).detail),
+        (None, _) if !is_waiting(model) => return,
+        (None, Some(waiting)) => Some(answers::of_waiting(model, waiting).detail),
         (None, None) => answers::latest(model).into_iter().find(|it| it.is_pending).map(|it| it.detail),
     };
     let held =

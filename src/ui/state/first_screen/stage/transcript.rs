@@ -7,6 +7,7 @@ mod news;
 
 use std::rc::Rc;
 
+use crate::facts;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::transcript::{Item, Outline};
 use crate::ui::state::time::notes;
@@ -26,6 +27,7 @@ fn update(model: &mut Model, is_tick: bool) {
         past_lines: model.talk.lines.iter().filter(|line| !line.later).count(),
         waiting_commands: model.stage.queue.len(),
         won_elections: items::count_elections(model),
+        latest_expiry: facts::recent_expiries(&model.frame.cluster).next_back().map(|expiry| expiry.event),
         has_paper_words: has_paper_words(),
         is_story: notes::are_told(model),
     };

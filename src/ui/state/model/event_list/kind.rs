@@ -48,7 +48,9 @@ impl Kind {
     pub(crate) fn covers(self, event: &Event) -> bool {
         match self {
             Kind::TurningPoints => words::weight(event) == Weight::Turning,
-            Kind::ByHand => matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry()),
+            Kind::ByHand => {
+                matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry() && !it.switches_expiry_on())
+            }
             Kind::Notes => note_of(event).is_some(),
             Kind::Faults if is_fault(&event.trigger) => true,
             _ => event.news.iter().any(|detail| kind_of(detail) == Some(self)),

@@ -1,5 +1,5 @@
 //! Undo and redo for statements, notes, branches and replaced runs. Each step is a snapshot of the whole run,
-//! including its branches and the playhead. When no step is left, Undo returns to the place before the run was opened.
+//! including its branches, its waiting commands and the playhead. When no step is left, Undo returns to the place before the run was opened.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
 use crate::ui::state::time::seek::sync_with_player;
 
-use crate::ui::state::model::branches::{MAX_UNDO_STEPS, UndoStep};
+use crate::ui::state::model::branches::{MAX_UNDO_STEPS, StepScope, UndoStep};
 use crate::ui::state::model::live::Tracking;
 
 impl UndoStep {
@@ -25,6 +25,7 @@ impl UndoStep {
             origin: model.player.origin(),
             playhead_after: None,
             console: model.talk.clone(),
+            queue: model.stage.queue.clone(),
             run_name: model.runs.name.clone(),
             text_hash: model.runs.seen.get(),
             no_ending_after: model.demo.no_ending_after,
@@ -35,6 +36,11 @@ impl UndoStep {
 
 /// Discards the latest undo step, because its action failed.
 pub fn discard_step(model: &mut Model) {
+    match model.step_scope {
+        StepScope::Off => {}
+        StepScope::Begun => model.step_scope = StepScope::Empty,
+        StepScope::Empty | StepScope::Filled | StepScope::Releasing => return,
+    }
     if !model.hurries
         && let Some(step) = model.branches.undo_stack.pop()
     {
@@ -45,14 +51,32 @@ pub fn discard_step(model: &mut Model) {
 /// Records where the latest action left the playhead, so that redo can return there.
 pub fn record_playhead(model: &mut Model) {
     let here = model.moment();
-    if let Some(before) = model.branches.undo_stack.last_mut().filter(|_| !model.hurries) {
+    let is_own = !model.hurries && model.step_scope != StepScope::Releasing;
+    if let Some(before) = model.branches.undo_stack.last_mut().filter(|_| is_own) {
         before.playhead_after = Some(here);
     }
 }
 
-/// Pushes an undo step. Call this before an action that can be undone.
+/// Lets the next action begin an undo step, although the message that is being applied may have one already.
+pub(crate) fn end_step(model: &mut Model) {
+    if matches!(model.step_scope, StepScope::Begun | StepScope::Filled) {
+        model.step_scope = StepScope::Empty;
+    }
+}
+
+/// Notes that an action comes, and returns whether it begins an undo step.
+fn begins_step(scope: &mut StepScope) -> bool {
+    *scope = match *scope {
+        StepScope::Empty => StepScope::Begun,
+        StepScope::Begun => StepScope::Filled,
+        StepScope::Off | StepScope::Filled | StepScope::Releasing => *scope,
+    };
+    matches!(scope, StepScope::Off | StepScope::Begun)
+}
+
+/// Pushes an undo step, unless the message that is being applied has one. Call this before an action that can be undone.
 pub fn push_step(model: &mut Model) {
-    if model.hurries {
+    if model.hurries || !begins_step(&mut model.step_scope) {
         model.branches.is_step_again = false;
         return;
     }
@@ -81,8 +105,10 @@ pub fn replace_run<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Re
         return begin(model);
     }
     let (before, mut done) = (UndoStep::of(model), model.branches.undo_stack.clone());
+    let mut scope = model.step_scope;
     let begun = begin(model)?;
-    done.push(before);
+    done.extend(begins_step(&mut scope).then_some(before));
+    model.step_scope = if scope == StepScope::Begun { StepScope::Filled } else { scope };
     done.append(&mut model.branches.undo_stack);
     model.branches.undo_stack = done;
     trim_undo_stack(&mut model.branches);
@@ -123,6 +149,7 @@ fn inverse_step(state: &UndoStep, now: UndoStep) -> UndoStep {
 }
 
 fn restore(model: &mut Model, state: UndoStep) {
+    end_step(model);
     model.branches.is_step_again = state.is_step && model.learning.at.away;
     // A step's "what if" keeps its name, by which it is deleted now, and saved again after Redo.
     if state.run_name != model.runs.name && !model.branches.is_step_again {
@@ -146,6 +173,7 @@ pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
     }
     let input = (model.talk.input.clone(), model.talk.history.clone());
     model.talk = state.console.clone();
+    model.stage.queue = state.queue.clone();
     (Rc::make_mut(&mut model.talk).input, Rc::make_mut(&mut model.talk).history) = input;
     if let Err(refused) = model.player.switch_recording((*state.run).clone()) {
         return model.playhead().print(LineContent::Remark(refused.to_string()));

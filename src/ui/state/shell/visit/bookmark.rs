@@ -195,7 +195,9 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
 
 fn open_run(model: &mut Model, bookmark: &Bookmark) {
     let Some(text) = named_run::find_text(model, bookmark) else { return };
-    if !saved_run::read(&text).is_ok_and(|run| loading::open_saved_run(model, run, &text).is_ok()) {
+    let restored = bookmark.playhead.as_ref().map(|it| it.branch).filter(|_| !bookmark.waiting.is_empty());
+    if !saved_run::read(&text).is_ok_and(|run| loading::reopen_saved_run(model, run, &text, restored).is_ok())
+    {
         // The stored text is damaged, so the fresh cluster stays.
         model.visit.here.activity = Activity::FreePlay;
         model.runs.name = model.runs.new_name();

@@ -57,6 +57,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         stepping: _,
         script: _,
         hurries: _,
+        step_scope: _,
         notice: _,
         goal: _,
         told_of_origin: _,

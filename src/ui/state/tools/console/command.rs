@@ -22,7 +22,7 @@ use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::{Mistake, StageMsg};
-use crate::ui::state::run::{assignment, branches, starting_logs};
+use crate::ui::state::run::{assignment, branches, expiry, starting_logs};
 use crate::ui::state::run::{autosave, saved_run};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::console::mistakes;
@@ -137,7 +137,6 @@ pub(super) fn expects_refusal(text: &str) -> bool {
 }
 
 fn execute(model: &mut Model, line: Line) {
-    commands::expiry::sync(model);
     lesson::consequence::finish_delivery(&mut model.playhead());
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
@@ -189,6 +188,7 @@ fn go_to(model: &mut Model, time: Time) {
 
 fn step(model: &mut Model, events: u64) {
     model.playhead().pause_to_look();
+    expiry::switch_on_at_end(model);
     let mut left = events.min(MAX_STATEMENT_EVENTS);
     while left > 0 && model.player.step() {
         commands::release_during_jump(model);
@@ -198,6 +198,7 @@ fn step(model: &mut Model, events: u64) {
 }
 
 fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
+    expiry::switch_on_at_end(model);
     let end = model.now + within;
     let mut left = MAX_STATEMENT_EVENTS;
     let mut found = model.heard.check(&model.player, condition);
@@ -273,7 +274,7 @@ fn start_new_run(model: &mut Model, setup: Setup) -> bool {
         && autosave::has_own_statements(model)
         && autosave::needs_saving(model);
     let earlier_run = is_worth_keeping.then(|| saved_run::write(model));
-    let dropped = model.stage.describe_dropping();
+    let dropped = model.stage.queue.describe_dropping();
     if let Err(refused) = branches::replace_run(model, |model| model.begin(setup)) {
         print_line(model, LineContent::Refused(refused.to_string()));
         return false;

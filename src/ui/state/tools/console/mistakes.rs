@@ -90,6 +90,20 @@ pub(crate) fn of_restart(cluster: &Cluster, line: &str) -> Option<Mistake> {
     Some(Mistake::new(Some(script::spell_restart(cluster, line)?), phrase!("mistake.restart").to_string()))
 }
 
+/// Asks whether `set prevote on` means the setting or a key; `None` unless the line is `set`, a setting's name, and one of
+/// that setting's values.
+pub(crate) fn of_missing_equals(line: &str) -> Option<Mistake> {
+    let [verb, name, value] = line.split_whitespace().collect::<Vec<_>>()[..] else { return None };
+    let info = SettingInfo::named(name).filter(|_| verb.eq_ignore_ascii_case("set"))?;
+    let setting = script::parse_line(&format!("set {}={value}", info.name)).ok()??;
+    let Line::Act(Statement::Ask { .. }) = script::parse_line(line).ok()?? else { return None };
+    let reason = phrase!("mistake.setting_or_key", name = info.name).to_string();
+    let alternative = Some(format!("SET {name} {value}"));
+    // A value in quotes is never a keyword.
+    let is_quoted = !value.starts_with(|letter: char| letter.is_ascii_alphanumeric());
+    (!is_quoted).then(|| Mistake { alternative, ..Mistake::new(Some(setting.to_string()), reason) })
+}
+
 /// Returns the command that reads a whole value of this type.
 pub(crate) fn read_of(kind: Kind, key: &[u8]) -> Command {
     let key = key.to_vec();
@@ -150,7 +164,8 @@ fn unquoted(arguments: &str) -> Option<Correction> {
 
 /// Returns whether an option or a server follows the first word of a value. It is then meant as such.
 fn has_option(value: &str) -> bool {
-    value.split_whitespace().skip(1).any(|word| word.starts_with('@') || script::is_option_of_set(word))
+    let rest: Vec<&str> = value.split_whitespace().skip(1).collect();
+    rest.iter().any(|word| word.starts_with('@')) || script::are_options_of_set(&rest)
 }
 
 fn write(key: &str, value: &str) -> String {
@@ -220,6 +235,9 @@ mod tests {
             ("set x=1", Some("SET x 1")),
             ("set los=1", Some("SET los 1")),
             ("SET name Sam Lee", Some("SET name \"Sam Lee\"")),
+            ("SET todo please get milk", Some("SET todo \"please get milk\"")),
+            ("SET todo call my ex", Some("SET todo \"call my ex\"")),
+            ("set k v ex 10 keepttl", None),
             ("HSET pet kind=cat", Some("HSET pet kind:cat")),
             ("GTE name", Some("GET name")),
             ("gte name", Some("GET name")),

@@ -14,6 +14,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::stage::{Mistake, PlannedLine};
+use crate::ui::state::run::branches::undo;
 use crate::ui::state::tools::console::command::{self, expects_refusal, page_commands, print_line};
 use crate::ui::state::tools::console::mistakes;
 use crate::ui::state::tools::console::pasting::plan::Plan;
@@ -80,7 +81,7 @@ pub(crate) fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, 
     command::parse(cluster, text).or_else(|error| {
         let lines = parse_lines_with_cause(text)?;
         let mut names = command::known_names(cluster);
-        for change in model.stage.queue.iter().filter(|it| queue::is_change(it)) {
+        for change in model.stage.queue.statements().filter(|it| queue::is_change(it)) {
             names.learn(&Line::Act(change.clone()));
         }
         for line in &lines {
@@ -156,7 +157,14 @@ fn keep(model: &mut Model, text: String, mistake: Mistake) {
 /// back on the command line. `answers` is the number of lines that were skipped as a transcript's answers.
 fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usize, run_line: LineRunner) {
     let before = model.clone();
+    // A paste is one undo step, unless its own `undo` needs a step for each line.
+    let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
+    let mut last_ids = Vec::new();
     for (index, line) in lines.iter().enumerate() {
+        if has_undo {
+            undo::end_step(model);
+        }
+        let first_id = model.stage.queue.next_id();
         Rc::make_mut(&mut model.talk).add_to_history(&line.text);
         if let Some(note) = &line.note {
             print_note(model, &line.text, note);
@@ -167,6 +175,10 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
         if unknown_name.is_none()
             && (run_line(model, &line.text) || is_expected && model.heard.refused.is_some())
         {
+            // After another branch or run was opened, the ids begin again.
+            let next_id = model.stage.queue.next_id();
+            last_ids.truncate(last_ids.partition_point(|id| *id < next_id));
+            last_ids.extend((first_id..next_id).next_back());
             continue;
         }
         let mistake = unknown_name.or_else(|| model.stage.mistake.take());
@@ -179,7 +191,7 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
         let offers = Vec::from_iter(offer);
         return refuse(model, text, Problem { number: line.number, reason, offers, ..Problem::default() });
     }
-    if lines.len() != 1 {
+    if lines.len() != 1 && !model.stage.queue.add_paste(lines.len(), &last_ids) {
         print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
     }
     if answers > 0 {

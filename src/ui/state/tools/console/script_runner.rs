@@ -11,16 +11,15 @@ use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
-use crate::ui::state::model::script_runner::{ScriptPosition, ScriptProgress};
 use crate::ui::state::model::search::with_separators;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
-use crate::ui::state::run::branches;
+use crate::ui::state::run::branches::{self, undo};
+use crate::ui::state::run::saved_run;
 use crate::ui::state::time::notes;
-use crate::ui::state::time::seek::{BEGINNING, sync_with_player};
+use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::script_link::describe_wrong_lines;
 use crate::words::language::phrase;
 
@@ -40,7 +39,7 @@ const UNBATCHED_LINES: usize = 100;
 /// Applies a user action to the open script.
 pub fn update(model: &mut Model, lines: ScriptMsg) {
     if lines == ScriptMsg::Again && model.stepping.is_none() {
-        model.stepping = model.script.find_script_of(model.player.recording()).cloned();
+        model.stepping = model.script.behind_story.clone();
     }
     let Some(stepping) = model.stepping.clone() else { return };
     match lines {
@@ -50,7 +49,7 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
             model.script = Rc::default();
         }
         ScriptMsg::Stop => stop(model),
-        ScriptMsg::Again => rewind(model, &stepping),
+        ScriptMsg::Again => start_again(model, &stepping),
         ScriptMsg::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
@@ -73,27 +72,24 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
     }
 }
 
-/// Goes back before the script's first line. The run stays whole, and the lines then only move the playhead through it.
+/// Saves the open run, and begins another one before the script's first line.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn rewind(model: &mut Model, script: &ScriptRunner) {
+fn start_again(model: &mut Model, script: &ScriptRunner) {
     stop(model);
-    model.end_story();
-    // The script was recorded in the first branch, and the visitor's changes have begun the others.
-    if let Some(first) = model.branches.all.first().map(|branch| branch.id) {
-        branches::change(model, BranchMsg::Open(first));
+    let earlier_run = autosave::needs_saving(model).then(|| saved_run::write(model));
+    if !autosave::may_leave(&mut model.runs)
+        || branches::replace_run(model, |model| model.begin(script.setup.clone())).is_err()
+    {
+        return;
+    }
+    if let Some(text) = earlier_run {
+        autosave::save_closed_run(model, &text);
+        model.runs.seen = Rc::default();
+        model.runs.name = model.runs.unique_name(&model.runs.name);
     }
     model.playback.pause(Pause::Waiting);
-    model.playhead().seek_towards(BEGINNING);
-    sync_with_player(model);
     let is_in_set_up = |number: usize| script.lines.first().is_none_or(|(first, _)| number < *first);
     let failed = script.failed.clone().filter(|(number, _)| is_in_set_up(*number));
-    model.script = Rc::new(ScriptProgress {
-        lines: Some(script.lines.clone()),
-        position: Some(ScriptPosition { edition: model.player.edition(), moment: BEGINNING, statements: 0 }),
-        printed: model.script.printed,
-        failures: Vec::from_iter(failed.clone()),
-        ..ScriptProgress::default()
-    });
     model.stepping = Some(Rc::new(ScriptRunner { said: 0, goes: false, failed, ..script.clone() }));
 }
 
@@ -140,9 +136,7 @@ pub(crate) fn open_story_at_end(model: &mut Model) {
     let progress = Rc::make_mut(&mut model.script);
     progress.opens_story = !has_ended;
     if has_story {
-        progress.behind_story =
-            model.stepping.take().map(|script| (script, model.player.recording().clone()));
-        progress.printed = 0;
+        progress.behind_story = model.stepping.take();
         notes::open_at_first(model);
         model.notice = describe_wrong_lines(&model.script.failures).map(|text| Notice { text, offer: None });
     }
@@ -210,6 +204,7 @@ pub fn run_batch(model: &mut Model) {
     {
         let left = model.stepping.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
         model.hurries = left > UNBATCHED_LINES;
+        undo::end_step(model);
         if !line::run_next(model) || model.script.stops_after_line && model.script.unfinished.is_none() {
             stop(model);
         }

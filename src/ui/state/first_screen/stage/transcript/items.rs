@@ -1,12 +1,14 @@
-//! Lists the transcript's items: the console's lines, the elections between them, and the commands that still wait.
+//! Lists the transcript's items: the console's lines, the elections and expiries between them, and the commands that still wait.
 
 use std::collections::BTreeSet;
 
+use crate::facts::{self, Expiry};
 use crate::raft::{ServerId, Time};
 use crate::recording::timeline::Timeline;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::store::shown;
+use crate::story::effects;
 use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::issued::IssuedCommand;
@@ -26,7 +28,6 @@ type Position = (Time, EventId);
 /// Returns all items, oldest first.
 pub(super) fn list(model: &Model) -> Vec<Item> {
     let talk = &model.talk;
-    let timeline = model.player.timeline();
     let playhead = (model.now, last_event_id(&model.player));
     let is_story = notes::are_told(model);
     let hidden = list_hidden_lines(model);
@@ -38,17 +39,33 @@ pub(super) fn list(model: &Model) -> Vec<Item> {
         let Some(item) = item.filter(|item| !(item.is_later && is_story)) else { continue };
         if !item.is_undone {
             let position = playhead.min((line.at, line.event));
-            items.extend(reached.and_then(|from| describe_elections(timeline, from, position, number)));
+            items.extend(
+                reached.into_iter().flat_map(|from| describe_interval(model, from, position, number)),
+            );
             reached = reached.max(Some(position));
         }
         items.push(item);
     }
-    items.extend(reached.and_then(|from| describe_elections(timeline, from, playhead, talk.total_lines())));
-    items.extend((0..MAX_WAITING_ITEMS).map_while(|nth| find_command(model, ItemKey::Waiting(nth))));
-    let unlisted = model.stage.queue.len().saturating_sub(MAX_WAITING_ITEMS);
+    items.extend(
+        reached.into_iter().flat_map(|from| describe_interval(model, from, playhead, talk.total_lines())),
+    );
+    items.extend(list_waiting(model));
+    items
+}
+
+/// Returns the items of the waiting commands. The count of a paste's lines comes after them all.
+fn list_waiting(model: &Model) -> Vec<Item> {
+    let queue = &model.stage.queue;
+    let listed = queue.commands().take(MAX_WAITING_ITEMS);
+    let mut items: Vec<Item> = listed.filter_map(|it| find_command(model, ItemKey::Waiting(it.id))).collect();
+    let unlisted = queue.len() - items.len();
     if unlisted > 0 {
         let sentence = phrase!("console.waiting", n = unlisted).to_string();
-        items.push(new_item(ItemKey::Waiting(MAX_WAITING_ITEMS), Content::Sentence(sentence)));
+        items.push(new_item(ItemKey::Unlisted, Content::Sentence(sentence)));
+    }
+    for paste in queue.pastes() {
+        let sentence = phrase!("console.ran.waiting", ran = paste.ran, waiting = paste.waiting).to_string();
+        items.push(new_item(ItemKey::Paste(paste.id), Content::Sentence(sentence)));
     }
     items
 }
@@ -72,11 +89,11 @@ fn list_hidden_lines(model: &Model) -> BTreeSet<usize> {
 pub(super) fn find_command(model: &Model, key: ItemKey) -> Option<Item> {
     match key {
         ItemKey::Line(number) => Some(of_command(model, &model.talk.find_command(number)?)),
-        ItemKey::Waiting(nth) => {
-            let answer = answers::of_waiting(model, model.stage.queue.get(nth)?);
+        ItemKey::Waiting(id) => {
+            let answer = answers::of_waiting(model, model.stage.queue.get(id)?);
             Some(new_item(key, Content::Command(Box::new(answer))))
         }
-        ItemKey::Elections(_) => None,
+        ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
     }
 }
 
@@ -154,6 +171,26 @@ pub(super) fn count_elections(model: &Model) -> usize {
     let last = last_event_id(&model.player);
     let lanes = model.player.timeline().lanes.values();
     lanes.map(|lane| lane.crowns.partition_point(|(event, _)| *event <= last)).sum()
+}
+
+/// Returns the items for what happened by itself after `from` and up to `to`, in the order of their events.
+fn describe_interval(model: &Model, from: Position, to: Position, next_line: usize) -> Vec<Item> {
+    let elections = describe_elections(model.player.timeline(), from, to, next_line);
+    let mut items =
+        Vec::from_iter(elections.into_iter().chain(describe_expiries(model, from, to, next_line)));
+    items.sort_by_key(
+        |item| if let Some(SeekTarget::Event(event)) = item.moment { Some(event) } else { None },
+    );
+    items
+}
+
+/// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
+fn describe_expiries(model: &Model, from: Position, to: Position, next_line: usize) -> Option<Item> {
+    let later = facts::recent_expiries(&model.frame.cluster).skip_while(|it| (it.at, it.event) <= from);
+    let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, it.event) <= to).collect();
+    let moment = Some(SeekTarget::Event(expiries.last()?.event));
+    let sentence = effects::describe_expiries(&expiries).to_string();
+    Some(Item { moment, ..new_item(ItemKey::Expiries(next_line), Content::Sentence(sentence)) })
 }
 
 /// Returns one item for all elections that were won after `from` and up to `to`; `None` if none was.

@@ -99,7 +99,7 @@ impl Plan {
             Ok(Some(Line::Act(statement))) => Some(statement),
             _ => None,
         });
-        for statement in model.stage.queue.iter().cloned().chain(earlier) {
+        for statement in model.stage.queue.statements().cloned().chain(earlier) {
             if let Statement::Ask { operation, .. } = statement {
                 add_written(&operation.command);
             }

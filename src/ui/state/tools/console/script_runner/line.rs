@@ -1,7 +1,7 @@
 //! Runs one line of the open script.
 //!
 //! A [`Session`] decides what the line does and whether it fails, as for a link and on the command line. The player then
-//! goes to where the session is. It records the line's statement, unless the recording has that from an earlier pass.
+//! goes to where the session is, and records the line's statement.
 
 use std::rc::Rc;
 
@@ -28,14 +28,15 @@ pub(super) fn run_next(model: &mut Model) -> bool {
     }
     let index = script.said.saturating_sub(usize::from(model.script.unfinished.is_some()));
     let Some((number, text)) = script.lines.get(index) else { return false };
-    model.stepping = Some(Rc::new(ScriptRunner { said: index + 1, ..(*script).clone() }));
+    // Until the line has run, the run is the script's, even if this is its last line.
+    model.stepping = Some(Rc::new(ScriptRunner { said: index, ..(*script).clone() }));
     model.playback.pause(Pause::Waiting);
     let is_refusal_expected = || script.lines.get(index + 1).is_some_and(|(_, next)| expects_refusal(next));
     let failure = match script::parse_line(text) {
         Ok(Some(line)) if !line.is_set_up() && !matches!(line, Line::Help(_) | Line::Case(_)) => {
-            run(model, index, text, Ok(line), is_refusal_expected())
+            run(model, text, Ok(line), is_refusal_expected())
         }
-        Err(error) if is_refusal_expected() => run(model, index, text, Err(error), true),
+        Err(error) if is_refusal_expected() => run(model, text, Err(error), true),
         // No file has such a line, but a program may give the runner anything that can be typed.
         Ok(_) | Err(_) => {
             Rc::make_mut(&mut model.script).position = None;
@@ -43,6 +44,7 @@ pub(super) fn run_next(model: &mut Model) -> bool {
             has_failed.then(|| model.talk.latest_error().unwrap_or_default().to_string())
         }
     };
+    model.stepping.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
     if let (Some(why), Some(script)) = (failure, &mut model.stepping) {
         Rc::make_mut(script).failed.get_or_insert_with(|| (*number, why.clone()));
         Rc::make_mut(&mut model.script).failures.push((*number, why));
@@ -70,36 +72,26 @@ fn check_names(session: &Session, text: &str, line: Result<Line, Error>) -> Resu
     line.and_then(|line| session.names().check(&line, text).map(|()| line))
 }
 
-/// Runs the line with this index, and returns why it fails; `None` if it doesn't, or hasn't ended yet.
+/// Runs a line, and returns why it fails; `None` if it doesn't, or hasn't ended yet.
 fn run(
     model: &mut Model,
-    index: usize,
     text: &str,
     line: Result<Line, Error>,
     is_refusal_expected: bool,
 ) -> Option<String> {
     let progress = Rc::make_mut(&mut model.script);
-    let mut statements = return_to_script(&mut model.player, progress);
+    return_to_script(&mut model.player, progress);
+    let mut statements = model.player.executed_statement_count();
     model.heard = LastStatement { asker: progress.session.asker, ..LastStatement::since(&model.player) };
     let mut acts = Vec::new();
     let result = advance_session(progress, text, line, &mut acts);
-    let mut end = position_of(&progress.session);
-    let mut new_act = acts.pop();
-    if let Some(act) = &new_act
-        && let Some((position, recorded)) = find_recorded(&model.player, statements, act)
-    {
-        // A caption that the visitor has added counts as an event, which the session lacks.
-        end.after = end.after.map(|after| after + recorded.nth.saturating_sub(act.nth));
-        statements = position + 1;
-        new_act = None;
-    }
-    let is_printed = result.is_some() && (index >= progress.printed || new_act.is_some());
-    progress.printed = progress.printed.max(index + usize::from(is_printed));
+    let end = position_of(&progress.session);
+    let new_act = acts.pop();
     let mut failure =
         result.clone().and_then(|it| progress.session.find_failure(text, it, is_refusal_expected));
 
     go_to(model, new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }));
-    if let Some(result) = result.filter(|_| is_printed) {
+    if let Some(result) = result {
         statements = if new_act.is_some() { model.player.executed_statement_count() + 1 } else { statements };
         print_and_record(model, text, result, new_act);
         // An assignment's locks may refuse what the session has done.
@@ -110,8 +102,9 @@ fn run(
     let progress = Rc::make_mut(&mut model.script);
     let (at, after) = player.time_and_event_count();
     let moment = Moment { at, after: Some(after) };
-    progress.position = Some(ScriptPosition { edition: player.edition(), moment, statements });
-    // If the player has met statements of the visitor, the script goes on with the cluster that those have left.
+    progress.position = Some(ScriptPosition { edition: player.edition(), moment });
+    // A `run` may have passed statements that the visitor recorded earlier. The session lacks those, so it must copy the
+    // player's cluster before the next line.
     if moment != position_of(&progress.session) || player.executed_statement_count() > statements {
         progress.session.watched = None;
     }
@@ -119,14 +112,13 @@ fn run(
 }
 
 /// Brings the player and the session to where the next line runs: after the previous line, or at the playhead if the
-/// visitor has changed the run since. Returns the number of recorded statements before that.
-fn return_to_script(player: &mut Player, progress: &mut ScriptProgress) -> usize {
+/// visitor has changed the run since.
+fn return_to_script(player: &mut Player, progress: &mut ScriptProgress) {
     let position = progress.position.filter(|position| position.edition == player.edition());
     position.iter().for_each(|position| player.go_to(position.moment));
     if position.is_none() || !progress.session.has_begun() {
         progress.session.watched = Some(player.checked().clone());
     }
-    position.map_or(player.executed_statement_count(), |position| position.statements)
 }
 
 /// Runs a line in the session for one frame. Returns `None` if the line needs more.
@@ -153,15 +145,6 @@ fn advance_session(
 
 fn position_of(session: &Session) -> Moment {
     Moment { at: session.now(), after: Some(session.scene().cluster.events_now()) }
-}
-
-/// Looks for a statement in the recording, from the statement number `first` on. Returns it with its number.
-fn find_recorded<'a>(player: &'a Player, first: usize, act: &Timed) -> Option<(usize, &'a Timed)> {
-    let acts = &player.recording().acts;
-    let later = (first..acts.len()).map(|position| (position, &acts[position]));
-    later
-        .take_while(|(_, it)| it.at <= act.at)
-        .find(|(_, it)| it.at == act.at && it.statement == act.statement)
 }
 
 fn go_to(model: &mut Model, moment: Moment) {

@@ -1,0 +1,91 @@
+//! Lets a leader append the entry with which keys expire, and remembers which keys have expired.
+//!
+//! Keys expire in log time, which stands still while nobody writes. With `expiry=on`, a leader therefore has one more
+//! timer, as a real server has.
+
+use super::cluster::Cluster;
+use super::event::{EventId, Trigger};
+use super::machine::Machine;
+use super::settings::Setting;
+use super::statement::Statement;
+use crate::host::{EXPIRY_INTERVAL, system_command};
+use crate::raft::server::Role;
+use crate::raft::{Index, ServerId, Time};
+use crate::store::Bytes;
+use crate::store::system::SystemCommand;
+
+/// The number of the latest expiries that are remembered.
+const MAX_KEPT_EXPIRIES: usize = 512;
+/// The number of keys that one expiry names.
+pub const MAX_NAMED_KEYS: usize = 3;
+
+/// The keys that expired at one entry, when a store first applied that entry.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Expiry {
+    pub index: Index,
+    pub at: Time,
+    pub event: EventId,
+    /// The first few keys.
+    pub keys: Vec<Bytes>,
+    /// The number of all keys.
+    pub count: usize,
+}
+
+impl Statement {
+    /// Returns whether this is `set expiry=on` and nothing else, which the page records by itself.
+    #[doc(hidden)] // internal
+    pub fn switches_expiry_on(&self) -> bool {
+        matches!(self, Statement::Set(settings) if settings[..] == [Setting::Expiry(true)])
+    }
+}
+
+impl Cluster {
+    /// Returns the time and the leader of the next proposal, unless an event changes them first.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn next_expiry(&self) -> Option<(Time, ServerId)> {
+        self.machines.iter().filter_map(|(id, machine)| Some((find_proposal_time(machine)?, *id))).min()
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn propose_expiry(&mut self, leader: ServerId) {
+        self.begin_event();
+        self.with_host(leader, |host, call| host.propose(&SystemCommand::Expire.encode(), call));
+        self.end_event(None, Trigger::Timer(leader));
+    }
+
+    /// Remembers the keys that have expired in a store, unless another store has applied that entry before.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn observe_expiry(&mut self, index: Index, keys: &[Bytes]) {
+        if index <= self.highest_applied {
+            return;
+        }
+        let named = keys.iter().take(MAX_NAMED_KEYS).cloned().collect();
+        self.expiries.push(Expiry {
+            index,
+            at: self.now,
+            event: self.current.id,
+            keys: named,
+            count: keys.len(),
+        });
+        if self.expiries.len() > MAX_KEPT_EXPIRIES {
+            self.expiries.pop_front();
+        }
+    }
+}
+
+/// Returns the simulation time at which a server proposes the entry for its next deadline; `None` unless it leads, has a
+/// deadline, and takes entries.
+fn find_proposal_time(machine: &Machine) -> Option<Time> {
+    let host = machine.host.as_ref().filter(|_| machine.is_responsive())?;
+    let deadline = host.next_expiry()?;
+    let server = &host.server;
+    let is_handing_over = matches!(&server.role, Role::Leader(leader) if leader.transfer.is_some());
+    let uncommitted = server.log.last_index().0.saturating_sub(server.commit_index.0);
+    if is_handing_over || uncommitted >= server.options.max_uncommitted {
+        return None;
+    }
+    let last = server.log.get(server.log.last_index());
+    let previous = last.filter(|entry| system_command(&entry.payload) == Some(SystemCommand::Expire));
+    let allowed = previous.map_or(Time(0), |entry| entry.stamp + EXPIRY_INTERVAL);
+    Some(machine.clock.simulation_time(deadline.max(allowed)))
+}
