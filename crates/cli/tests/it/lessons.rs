@@ -371,11 +371,12 @@ fn at_least_twenty_questions_can_be_answered_by_pointing_or_typing() {
 fn codes_are_judged_by_the_edition_for_which_they_were_made() {
     let (course, _) = Course::read(&files(), &lists());
     assert!(course.earlier_editions.len() >= 2);
-    let codes = fs::read_to_string(folder().join("../tests/specimens/codes.txt")).unwrap();
+    let read = |file: &str| fs::read_to_string(folder().join("../tests/specimens").join(file)).unwrap();
+    let codes = read("codes.txt") + &read("616182f5/codes.txt");
     for edition in &course.earlier_editions {
         let id = &edition.challenge.id;
-        let code = codes.lines().find(|line| line.starts_with(&format!("{id}."))).unwrap();
-        let code = Code::read(code).unwrap();
+        let mut codes = codes.lines().filter_map(|line| Code::read(line).ok());
+        let code = codes.find(|code| code.is_for(&edition.challenge)).expect(id);
         assert_eq!(course.challenge_of(&code), Ok(&edition.challenge));
         assert!(code.confirm(&edition.challenge).is_ok(), "{id}");
         let today = course.challenges.iter().find(|sheet| sheet.challenge.id == *id).unwrap();

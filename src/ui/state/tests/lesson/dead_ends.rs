@@ -92,8 +92,8 @@ fn the_next_challenge_leads_through_all_of_them() {
 }
 
 #[test]
-fn a_task_that_asks_for_a_read_takes_any_read_and_no_write() {
-    for (line, is_reached) in [("GET x", true), ("STRLEN x", true), ("INCR x", false)] {
+fn a_task_that_asks_for_a_read_takes_no_write_and_no_other_key() {
+    for (line, is_reached) in [("GET x", true), ("GET y", false), ("INCR x", false)] {
         let model = play(Link::lesson("13-reads", Some("through-the-log")), &[line]);
         assert_eq!(model.learning.at.reached.is_some(), is_reached, "{line}");
     }
