@@ -55,7 +55,7 @@ mod watches;
 pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState};
 pub use crate::sim::committed::CommittedEntry;
 pub use crate::sim::effect::{Effect, NoChange};
-pub use crate::sim::expiry::{Expiry, MAX_NAMED_KEYS};
+pub use crate::sim::expired::{Expiry, MAX_NAMED_KEYS};
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Repeat};
 #[doc(hidden)] // internal

@@ -25,7 +25,8 @@ pub mod cluster;
 pub mod committed;
 mod delivery;
 pub(crate) mod effect;
-pub(crate) mod expiry;
+pub(crate) mod expired;
+mod expiry;
 pub mod fate;
 mod leader;
 #[doc(hidden)] // internal

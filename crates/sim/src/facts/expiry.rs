@@ -6,7 +6,7 @@ use crate::raft::log::Entry;
 use crate::raft::{Index, Micros, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::expiry::Expiry;
+use crate::sim::expired::Expiry;
 use crate::sim::machine::Machine;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{Operation, ReadMode};

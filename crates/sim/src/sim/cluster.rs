@@ -11,7 +11,7 @@ use super::changes::ChangeRequest;
 use super::client::Client;
 use super::committed::Committed;
 use super::event::{Event, EventDetail, EventId, Loss, Trigger};
-use super::expiry::Expiry;
+use super::expired::Expiry;
 use super::fate::is_session_expired;
 use super::leaders::{self, ElectedLeader};
 use super::load::Generator;

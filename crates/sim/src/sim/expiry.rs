@@ -4,7 +4,8 @@
 //! timer, as a real server has.
 
 use super::cluster::Cluster;
-use super::event::{EventId, Trigger};
+use super::event::Trigger;
+use super::expired::{Expiry, MAX_NAMED_KEYS};
 use super::machine::Machine;
 use super::settings::Setting;
 use super::statement::Statement;
@@ -16,20 +17,6 @@ use crate::store::system::SystemCommand;
 
 /// The number of the latest expiries that are remembered.
 const MAX_KEPT_EXPIRIES: usize = 512;
-/// The number of keys that one expiry names.
-pub const MAX_NAMED_KEYS: usize = 3;
-
-/// The keys that expired at one entry, when a store first applied that entry.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Expiry {
-    pub index: Index,
-    pub at: Time,
-    pub event: EventId,
-    /// The first few keys.
-    pub keys: Vec<Bytes>,
-    /// The number of all keys.
-    pub count: usize,
-}
 
 impl Statement {
     /// Returns whether this is `set expiry=on` and nothing else, which the page records by itself.
@@ -63,7 +50,7 @@ impl Cluster {
         self.expiries.push(Expiry {
             index,
             at: self.now,
-            event: self.current.id,
+            event: self.current.id.0,
             keys: named,
             count: keys.len(),
         });

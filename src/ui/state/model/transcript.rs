@@ -35,7 +35,7 @@ pub(crate) struct Outline {
     pub waiting_commands: usize,
     pub won_elections: usize,
     /// The event in which keys last expired; `None` if none has.
-    pub latest_expiry: Option<EventId>,
+    pub latest_expiry: Option<u64>,
     pub has_paper_words: bool,
     pub is_story: bool,
 }

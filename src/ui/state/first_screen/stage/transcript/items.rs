@@ -186,9 +186,10 @@ fn describe_interval(model: &Model, from: Position, to: Position, next_line: usi
 
 /// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
 fn describe_expiries(model: &Model, from: Position, to: Position, next_line: usize) -> Option<Item> {
-    let later = facts::recent_expiries(&model.frame.cluster).skip_while(|it| (it.at, it.event) <= from);
-    let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, it.event) <= to).collect();
-    let moment = Some(SeekTarget::Event(expiries.last()?.event));
+    let later =
+        facts::recent_expiries(&model.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
+    let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
+    let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
     let sentence = effects::describe_expiries(&expiries).to_string();
     Some(Item { moment, ..new_item(ItemKey::Expiries(next_line), Content::Sentence(sentence)) })
 }
