@@ -6,6 +6,7 @@
 
 mod ambiguity;
 pub mod context;
+mod etcdctl;
 pub mod greetings;
 mod programs;
 mod readings;
@@ -21,6 +22,7 @@ use super::line_error::LineError;
 use super::parse::{ask, parse_line};
 use super::synonyms;
 use super::text::{self, Word};
+use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::store::Bytes;
 use crate::store::text::cut;
@@ -72,9 +74,30 @@ pub struct Problem {
     pub deleted_prefix: Option<Bytes>,
     /// Whether it is unclear where the line ends, so that the lines after it can't be trusted.
     pub has_no_end: bool,
+    /// The server that the offer needs. Until [`Problem::name_server`] is called, the offer has `S1` in its place.
+    pub wanted_server: Option<WantedServer>,
+}
+
+/// A server that only the page can choose, because only the page knows the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WantedServer {
+    /// A member that can answer a read.
+    Answering,
+    /// A server that doesn't exist yet.
+    New,
 }
 
 impl Problem {
+    /// Puts this server into the offer, if that needs one.
+    pub fn name_server(&mut self, server: ServerId) {
+        if self.wanted_server.take().is_some()
+            && let Some(offer) = self.offers.first_mut()
+            && let Some(start) = offer.rfind("S1")
+        {
+            offer.replace_range(start..start + "S1".len(), &server.to_string());
+        }
+    }
+
     fn new(reason: Phrase) -> Problem {
         Problem { number: 1, reason: reason.to_string(), ..Problem::default() }
     }
@@ -94,6 +117,13 @@ impl Problem {
     fn in_line(self, number: usize) -> Problem {
         Problem { number, ..self }
     }
+}
+
+/// Returns a row with another command after the row's prompt.
+pub fn replace_command(row: &str, command: &str) -> String {
+    let (has_prompt, old) = transcript::unwrap(row);
+    let prompt = row.rfind(old).filter(|_| has_prompt).map_or("", |start| &row[..start]);
+    format!("{prompt}{command}")
 }
 
 /// Reads a whole text, and fails with its first problem.

@@ -165,3 +165,33 @@ fn an_answer_that_the_logs_time_has_affected_says_so_and_offers_a_write() {
     paste(&mut model, &["MULTI TTL lease; GET name EXEC", "run 100ms"]);
     assert!(replies(&model)[0].contains("Less is really left"), "{:?}", replies(&model));
 }
+
+#[test]
+fn one_press_runs_a_paste_with_the_suggestion_for_each_wrong_line() {
+    for (text, requests) in [
+        ("SET hits 1 => OK\nINCR hits => 2\nINCR hits => 3", &["SET hits 1", "INCR hits", "INCR hits"][..]),
+        ("GTE app\netcdctl put app 1\netcdctl get app --prefix", &["GET app", "SET app 1", "KEYS app"]),
+        ("> MULTI\nOK\n> INCR n // one\nQUEUED\n> EXEC", &["MULTI INCR n EXEC"]),
+    ] {
+        let mut model = paused_cluster(3, true);
+        paste(&mut model, &[text]);
+        assert_eq!(run_rest(&mut model), "Run it with the suggestions");
+        assert_eq!(list_requests(&mut model), requests);
+    }
+}
+
+#[test]
+fn an_offer_names_a_server_that_fits_the_cluster() {
+    let mut model = paused_cluster(3, true);
+    paste(&mut model, &["SET S1 1", "run 200ms"]);
+    for (fault, line, offer) in [
+        ("heal", "etcdctl get S1 --consistency=s", "GET S1 @S2 local"),
+        ("pause S2", "etcdctl get S1 --consistency=s", "GET S1 @S3 local"),
+        ("kill S3", "etcdctl get S1 --consistency=s", "GET S1 @S1 local"),
+        ("heal", "etcdctl member add infra3 --peer-urls=http://10.0.1.13:2380", "add S4"),
+    ] {
+        enter(&mut model, fault);
+        enter(&mut model, line);
+        assert_eq!(model.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+    }
+}

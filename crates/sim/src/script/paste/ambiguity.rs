@@ -3,8 +3,8 @@
 //! Quotes always settle the question, so every value can still be written.
 
 use super::{
-    PastedLine, Problem, end_of, first_word, greetings, is_store_command, readings, remarks, request_words,
-    shorten, source, split_at_column,
+    PastedLine, Problem, end_of, etcdctl, first_word, greetings, is_store_command, readings, remarks,
+    request_words, shorten, source, split_at_column,
 };
 use crate::script::text::{self, Word};
 use crate::script::{Line, parse_lines};
@@ -84,10 +84,12 @@ pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
     if first_word(line).eq_ignore_ascii_case("select") && greetings::answer(line).is_none() {
         return Err(Problem::new(phrase!("paste.select")));
     }
+    etcdctl::check_cluster_command(line)?;
+    check_config(line)?;
     let words = request_words(line);
     let Some((name, arguments)) = words.split_first() else { return Ok(()) };
     remarks::check(line, &words)?;
-    if let Some(prefix) = find_deleted_prefix(line, name, arguments) {
+    if let Some(prefix) = find_deleted_prefix(line, &words) {
         return Err(Problem { deleted_prefix: Some(prefix), ..Problem::new(phrase!("paste.flush")) });
     }
     // The parser refuses a second value for these, and the page then offers to put both in quotes.
@@ -96,7 +98,7 @@ pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
         let typed = source(line, word);
         let is_last = nth + 1 == arguments.len();
         if is_option(typed) {
-            return Err(refuse_option(line, &words, typed));
+            return Err(etcdctl::refuse_options(line, &words, typed));
         }
         if SIGNS.contains(&typed) && !is_last || typed.starts_with("<<") {
             return Err(Problem::new(phrase!("paste.sign", word = shorten(typed))));
@@ -120,20 +122,25 @@ pub(super) fn check_unless_deletion(line: &str, is_for_redis: bool) -> Result<()
 }
 
 /// Returns the prefix of the keys that `FLUSHDB`, `FLUSHALL` or `del --prefix` deletes; `None` for any other command.
-fn find_deleted_prefix(line: &str, name: &Word, arguments: &[Word]) -> Option<Bytes> {
-    if name.is("flushdb") || name.is("flushall") {
-        return arguments.iter().all(|it| it.is("async") || it.is("sync")).then(Bytes::new);
+fn find_deleted_prefix(line: &str, words: &[Word]) -> Option<Bytes> {
+    if words[0].is("flushdb") || words[0].is("flushall") {
+        return words[1..].iter().all(|it| it.is("async") || it.is("sync")).then(Bytes::new);
     }
-    let is_prefix = |word: &Word| {
-        let typed = source(line, word);
-        is_option(typed) && ["prefix", "prefix=true"].contains(&typed.trim_start_matches(['-', '–', '—']))
-    };
-    let key = match arguments {
-        _ if !name.is("del") && !name.is("rm") => return None,
-        [option, key] | [key, option] if is_prefix(option) => key,
-        _ => return None,
-    };
-    (!is_option(source(line, key))).then(|| key.value())
+    etcdctl::find_deleted_prefix(line, words)
+}
+
+/// Refuses Redis's `CONFIG SET`, and points to our settings. Any other line passes.
+pub(super) fn check_config(line: &str) -> Result<(), Problem> {
+    match line.split_whitespace().collect::<Vec<_>>()[..] {
+        [config, set, ref rest @ ..]
+            if config.eq_ignore_ascii_case("config") && set.eq_ignore_ascii_case("set") =>
+        {
+            let offer = format!("set {}", rest.join("="));
+            let problem = Problem::new(phrase!("paste.config"));
+            Err(if rest.len() == 2 { problem.offering(offer) } else { problem })
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Prints a value so that [`check`] takes it for one.
@@ -144,59 +151,9 @@ pub(super) fn print_value(value: &[u8]) -> String {
 }
 
 /// Returns whether a word looks like `--prefix`. Blogs often turn the two hyphens into a dash.
-fn is_option(typed: &str) -> bool {
+pub(super) fn is_option(typed: &str) -> bool {
     let name = typed.strip_prefix("--").or_else(|| typed.strip_prefix(['–', '—']));
     name.is_some_and(|name| name.starts_with(|it: char| it.is_ascii_alphabetic()))
-}
-
-/// Refuses a line with an option, and offers the store's own way to do what etcdctl's options would.
-fn refuse_option(line: &str, words: &[Word], option: &str) -> Problem {
-    let word = shorten(option);
-    let problem = Problem::new(phrase!("paste.option.other_way", word = &word));
-    let problem = match translate_options(line, words) {
-        Some(translation) => problem.offering(translation),
-        None => problem,
-    };
-    if problem.offers.is_empty() { Problem::new(phrase!("paste.option", word = word)) } else { problem }
-}
-
-/// Translates a `get` or `watch` with etcdctl's options; `None` if the store can't do what they ask.
-fn translate_options(line: &str, words: &[Word]) -> Option<String> {
-    let mut keys = Vec::new();
-    let mut has_prefix = false;
-    let mut server = "";
-    let mut revision: u64 = 0;
-    let mut arguments = words[1..].iter().map(|word| source(line, word));
-    while let Some(typed) = arguments.next() {
-        if !is_option(typed) {
-            keys.push(typed);
-            continue;
-        }
-        let option = typed.trim_start_matches(['-', '–', '—']);
-        let (name, value) = option.split_once('=').map_or((option, None), |(name, it)| (name, Some(it)));
-        match name {
-            "prefix" => has_prefix = true,
-            "keys-only" => {}
-            "rev" => revision = value.or_else(|| arguments.next())?.parse().ok()?,
-            // A serializable read is answered by any one server, from its own data.
-            "consistency" if value.or_else(|| arguments.next())? == "s" => server = " @S2 local",
-            "consistency" => {}
-            _ => return None,
-        }
-    }
-    let [key] = keys[..] else { return None };
-    let is_watch = words[0].is("watch");
-    let name = match (is_watch, has_prefix) {
-        (true, true) => "WATCH PREFIX",
-        (true, false) => "WATCH",
-        (false, _) if !words[0].is("get") => return None,
-        (false, true) => "KEYS",
-        (false, false) => "GET",
-    };
-    // For etcd, revision 0 is the latest. Its watches begin with a revision, and ours after it.
-    let revision =
-        if revision == 0 { String::new() } else { format!(" @{}", revision - u64::from(is_watch)) };
-    Some(format!("{name} {key}{server}{revision}"))
 }
 
 /// Returns whether a word would be stored with its outer quotes, because they close early: `"{"a":1}"`.

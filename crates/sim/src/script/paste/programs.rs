@@ -140,6 +140,7 @@ fn check_command(program: &str, command: &str) -> Result<(), Problem> {
     let words = text::words(command).unwrap_or_default();
     let Some(name) = words.first().filter(|_| greetings::answer(command).is_none()) else { return Ok(()) };
     if program != ETCDCTL {
+        ambiguity::check_config(command)?;
         let unknown = || Problem::new(phrase!("mistake.unknown", word = shorten(first_word(command))));
         return (is_store_command(name) || name.is("select")).then_some(()).ok_or_else(unknown);
     }
@@ -150,7 +151,9 @@ fn check_command(program: &str, command: &str) -> Result<(), Problem> {
     match is_one_of(&["get", "del", "rm", "watch"]) {
         true if words.len() > 2 => Err(Problem::new(phrase!("paste.range"))),
         false if !is_one_of(&["put", "set"]) => {
-            let missing = phrase!("paste.etcdctl.missing", word = shorten(first_word(command)));
+            let length = if is_one_of(&["member", "endpoint"]) { 2 } else { 1 };
+            let lacking = Vec::from_iter(command.split_whitespace().take(length)).join(" ");
+            let missing = phrase!("paste.etcdctl.missing", word = shorten(&lacking));
             let reason = join_sentences([missing.to_string(), phrase!("paste.etcdctl").to_string()]);
             Err(Problem { reason, ..Problem::default() })
         }

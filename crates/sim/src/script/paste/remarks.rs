@@ -45,6 +45,8 @@ pub(super) fn check(line: &str, words: &[Word]) -> Result<(), Problem> {
         }
         let problem = refuse(&typed[start..]).offering(without.into());
         return Err(match words {
+            // No value ends in an arrow and the answer to its own command.
+            [.., last] if last.is("ok") && typed.ends_with(['>', '→']) => problem,
             [name, _, value, .., last] if name.is("set") => problem.offering(quote(line, value, last)),
             _ if is_last => problem.offering(quote(line, word, word)),
             _ => problem,

@@ -13,7 +13,7 @@ use crate::ui::state::commands::queue;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::msg::SideEffect;
-use crate::ui::state::model::stage::{Mistake, PlannedLine};
+use crate::ui::state::model::stage::{Mistake, PlannedLine, RunnableLines};
 use crate::ui::state::run::branches::undo;
 use crate::ui::state::tools::console::command::{self, expects_refusal, page_commands, print_line};
 use crate::ui::state::tools::console::mistakes;
@@ -114,8 +114,26 @@ fn refuse(model: &mut Model, text: &str, problem: Problem) {
 
 /// Refuses a text because of all its wrong lines, and offers what can be run of it.
 fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
-    let reason = describe_problems(text, &plan.problems);
-    keep(model, text.into(), Mistake { rest: plan.into_offer(), ..Mistake::new(None, reason) });
+    let mut reason = describe_problems(text, &plan.problems);
+    let has_only_deletions = plan.problems.iter().all(|problem| problem.deleted_prefix.is_some());
+    let rest = match plan.with_suggestions(model, text).filter(|_| !has_only_deletions) {
+        Some(lines) => {
+            reason = join_sentences([reason].into_iter().chain(list_suggestions(&plan.problems)));
+            Some((
+                phrase!("paste.run_with_suggestions").to_string(),
+                Rc::new(RunnableLines { lines, kept_from: None }),
+            ))
+        }
+        None => plan.into_offer(),
+    };
+    keep(model, text.into(), Mistake { rest, ..Mistake::new(None, reason) });
+}
+
+/// Lists the suggestion for each wrong line; `None` if there is only one, which its cause has named.
+fn list_suggestions(problems: &[Problem]) -> Option<String> {
+    let quote = |offer: &String| format!("`{}`", cut(&offer.replace('`', ""), MAX_LINE_LETTERS));
+    let lines = Slot::list(problems.iter().flat_map(|problem| &problem.offers).map(quote));
+    (problems.len() > 1).then(|| phrase!("paste.suggestions", lines = lines).to_string())
 }
 
 /// Names the wrong lines of a text, and says what is wrong with the first, and with each that a `DEL` could replace.

@@ -1,11 +1,16 @@
 //! Decides what becomes of each line of a paste before any is run: it is run, answered by the page, or wrong.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use crate::facts;
+use crate::raft::ServerId;
 use crate::script::Line;
 use crate::script::parse::{parse_line, parse_lines_with_cause};
-use crate::script::paste::{MAX_PROBLEMS, Paste, PastedLine, Problem, context, greetings};
+use crate::script::paste::{
+    self, MAX_PROBLEMS, Paste, PastedLine, Problem, WantedServer, context, greetings,
+};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::{Bytes, Command};
@@ -44,7 +49,16 @@ impl Plan {
             }
         }
         let is_complete = problems.len() < MAX_PROBLEMS;
+        let mut unused = model.stage.unused_server(&model.frame.cluster);
         for mut problem in problems {
+            match problem.wanted_server {
+                Some(WantedServer::Answering) => problem.name_server(choose_reader(&model.frame.cluster)),
+                Some(WantedServer::New) => {
+                    problem.name_server(unused);
+                    unused.0 += 1;
+                }
+                None => {}
+            }
             let prefix = problem.deleted_prefix.as_ref().filter(|_| is_complete);
             match prefix.and_then(|prefix| plan.list_keys(model, prefix, &problem)) {
                 Some(keys) if keys.is_empty() => {
@@ -107,6 +121,35 @@ impl Plan {
         Some(keys.into_iter().collect())
     }
 
+    /// Returns all lines, with the page's suggestion in place of each wrong one; `None` unless each has exactly one.
+    pub fn with_suggestions(&self, model: &Model, text: &str) -> Option<Vec<PlannedLine>> {
+        let has_one = |problem: &Problem| problem.offers.len() == 1 && !problem.has_no_end;
+        if self.problems.len() >= MAX_PROBLEMS || !self.problems.iter().all(has_one) {
+            return None;
+        }
+        if self.kept_from.is_none() && self.problems.iter().all(|problem| problem.transaction_start.is_none())
+        {
+            let suggested = self.problems.iter().map(|Problem { number, part, offers, .. }| PlannedLine {
+                number: *number,
+                part: *part,
+                text: offers[0].clone(),
+                note: None,
+            });
+            let mut lines = Vec::from_iter(self.lines.iter().cloned().chain(suggested));
+            lines.sort_by_key(|line| (line.number, line.part));
+            return Some(lines);
+        }
+        // Other lines get their meaning from the wrong ones, so the corrected text must be read again.
+        let mut rows: Vec<String> = text.lines().map(String::from).collect();
+        for problem in &self.problems {
+            let row = rows.get_mut(problem.number - 1).filter(|row| !row.contains(';'))?;
+            *row = paste::replace_command(row, &problem.offers[0]);
+        }
+        let corrected = rows.join("\n");
+        let plan = Plan::of(model, &corrected, paste::read_all(&corrected));
+        plan.problems.is_empty().then_some(plan.lines)
+    }
+
     /// Returns the label and the lines of the button that runs what can be run; `None` if that is nothing, or if the text
     /// wasn't read to its end.
     pub fn into_offer(self) -> Option<(String, Rc<RunnableLines>)> {
@@ -137,6 +180,15 @@ impl Plan {
             .any(|line| line.note.is_none())
             .then(|| (label.to_string(), Rc::new(RunnableLines { lines, kept_from })))
     }
+}
+
+/// Returns a member that can answer a local read. Of those that have applied the most, it prefers a follower.
+fn choose_reader(cluster: &Cluster) -> ServerId {
+    let is_able = |id: ServerId| cluster.machines[&id].is_responsive() && !facts::is_removed(cluster, id);
+    let hosts =
+        cluster.machines.values().flat_map(|machine| &machine.host).filter(|it| is_able(it.server.id));
+    let best = hosts.min_by_key(|host| (Reverse(host.store.applied()), host.server.is_leader()));
+    best.map_or(ServerId(1), |host| host.server.id)
 }
 
 pub(super) fn is_greeting(line: &PastedLine) -> bool {
