@@ -32,7 +32,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
         (Shelf::Figure2(marked), _) => return figure_2::view(marked, learning, send),
         (Shelf::Lectures, _) => {
-            return html! { <div class="shelf">{ list::view(list::plans, learning, send) }{ lecture::view(phrase!("lecture.own"), model, send) }</div> };
+            return html! { <div class="shelf">{ lecture::ways_in(model, send) }{ list::view(list::plans, learning, send) }{ lecture::view(phrase!("lecture.own"), model, send) }</div> };
         }
         (Shelf::Practice, _) => practice::view(learning, send),
         (Shelf::Runs, _) => html! {

@@ -45,7 +45,7 @@ pub(super) fn draw(runs: &Runs, pending: &Pending, send: &Callback<Msg>) -> Html
 /// Renders the button that opens a file, with the File System Access API if the browser has it.
 ///
 /// The field has no `accept`, because iOS would grey out the files whose extension it doesn't know.
-fn import_button(send: &Callback<Msg>) -> Html {
+pub(super) fn import_button(send: &Callback<Msg>) -> Html {
     let ask = send.clone();
     let asked = Callback::from(move |event: MouseEvent| {
         if picker::is_supported() {

@@ -4,7 +4,7 @@
 //! waits there, and a second press arrives at once. A lesson plays its steps with the same kind of stretch.
 //!
 //! An action during a story, or in a lesson's step without a task, begins a *"what if"*. Its stops are the automatic ones,
-//! and after the last of them *Next* returns to the stop at which the visitor acted.
+//! and after the last of them *Next* returns to the stop at which the visitor acted. While presenting, one press says so first.
 
 pub(crate) mod failure;
 pub(crate) mod waiting_press;
@@ -24,6 +24,7 @@ use crate::ui::state::run::demo;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::{Playhead, playhead};
+use crate::words::language::phrase;
 
 /// Plays to the next stop, or returns to the previous one. At either end, it goes on with the lecture.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -48,6 +49,9 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
             Direction::Back => found.is_none_or(|(at, _)| at <= left_at),
             Direction::Onward => found.is_none() || only_repeats(model),
         };
+        if returns && direction == Direction::Onward && announce_return(model) {
+            return;
+        }
         return if returns { resume(model) } else { model.navigator().go_to_outcome(direction, outcome) };
     }
     let is_at_end = match direction {
@@ -67,6 +71,21 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
     if !(is_at_end && model.lecture.pass_on(direction)) {
         model.navigator().go_to_outcome(direction, outcome);
     }
+}
+
+/// Tells a presenter that the next press leaves the "what if". Returns false if that has been said at this moment.
+fn announce_return(model: &mut Model) -> bool {
+    let here = Some((model.player.edition(), model.player.time_and_event_count()));
+    if !model.screen.present || std::mem::replace(&mut model.guide.announced_return, here) == here {
+        return false;
+    }
+    // A pause that counts as chosen would show its own hint in place of the remark.
+    model.playback.pause(Pause::Waiting);
+    model.playback.forget_choice();
+    let sentence =
+        if model.lecture.is_on() { phrase!("stops.returns.lecture") } else { phrase!("stops.returns") };
+    model.telling.remark(model.now, sentence.to_string());
+    true
 }
 
 /// Returns whether the cluster never settles, as without a majority, and has shown that for long enough.

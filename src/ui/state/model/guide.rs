@@ -32,6 +32,8 @@ pub(crate) struct Guide {
     pub upcoming_sentence: Option<String>,
     /// The press whose automatic stop is still being searched for, if any.
     pub waiting_press: Option<WaitingPress>,
+    /// The player's edition and position at which the page has said that *Next* leaves the "what if".
+    pub announced_return: Option<(u32, Position)>,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
     pub statement_event: Option<EventId>,
     /// When one of those buttons was last pressed.

@@ -127,6 +127,8 @@ pub enum LectureMsg {
     Replace,
     /// Presents the visitor's lecture from this position.
     Present(usize),
+    /// Presents the lecture that was given last, from the item at which it was left.
+    Resume,
     /// Opens the item at this position of the lecture that is being given, as if reached in this direction.
     Jump(usize, Direction),
     /// Goes to a caption of the open comparison, counted from 1, or to its beginning for 0.

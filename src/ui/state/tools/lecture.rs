@@ -58,6 +58,7 @@ pub(crate) fn update(model: &mut Model, msg: LectureMsg) {
             store_received_runs(model, false);
         }
         LectureMsg::Present(position) => playing::present(model, position),
+        LectureMsg::Resume => playing::resume(model),
         LectureMsg::Jump(position, direction) => playing::jump(model, position, direction),
         LectureMsg::GoToComparedStop(number) => playing::go_to_compared_stop(model, number),
         LectureMsg::Finish => playing::finish(model),

@@ -15,8 +15,9 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::storage::SavedWork;
 use crate::ui::state::time::notes;
-use crate::ui::state::tools::lecture::{items, link};
+use crate::ui::state::tools::lecture::{items, link, playing};
 use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::runs::import_button;
 use crate::words::language::{Phrase, phrase, translate};
 
 pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
@@ -59,13 +60,34 @@ pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// Draws the buttons that resume the lecture that was left, and that open a lecture's file.
+pub(super) fn ways_in(model: &Model, send: &Callback<Msg>) -> Html {
+    let resume = playing::find_latest(model).map(|(cursor, position, all)| match cursor.plan {
+        Some(minutes) => {
+            phrase!("lecture.resume.plan", minutes = u32::from(minutes), n = position + 1, all = all)
+        }
+        None => phrase!("lecture.resume", n = position + 1, all = all),
+    });
+    html! {
+        <div class="runs"><div class="row">
+            if let Some(label) = resume { { button("btn", &label.to_string(), LectureMsg::Resume.wrap(), send) } }
+            { import_button(send) }
+        </div></div>
+    }
+}
+
 /// Draws a button for each saved run that isn't in the lecture.
 fn offer_runs(model: &Model, send: &Callback<Msg>) -> Html {
     let listed: BTreeSet<&str> =
         model.lecture.items.iter().filter(|item| item.change.is_empty()).filter_map(Item::run_name).collect();
     let add = |name: &str| {
         let label = phrase!("playlist.add", name = translate(name)).to_string();
-        let msg = if name == model.runs.name {
+        // The saved run of a built-in story is only a copy that keeps the visitor's "what if".
+        let is_copy = model.activity().is_built_in_story() && !model.visit.is_claimed(name);
+        let original = items::find_shown(model).filter(|_| name == model.runs.name && is_copy);
+        let msg = if let Some(item) = original {
+            LectureMsg::Add(item)
+        } else if name == model.runs.name {
             LectureMsg::AddOpenRun
         } else {
             LectureMsg::Add(Item::of_run(name))

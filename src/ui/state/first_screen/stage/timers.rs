@@ -1,4 +1,4 @@
-//! Starts the timers in a presented "what if" that has no working leader. Without them, nobody would ever be elected.
+//! Starts the timers in a presented "what if" in which nobody would ever be elected without them.
 
 use super::comparison;
 use crate::recording::Player;
@@ -11,6 +11,9 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::time::playback::Pause;
 use crate::words::language::phrase;
+
+/// The number of events within which the messages under way must elect a leader.
+const MAX_FORESEEN_EVENTS: usize = 5_000;
 
 /// Starts the timers if the open "what if" needs them, says so, and waits for the next press. Returns whether it did.
 pub(crate) fn start_if_needed(model: &mut Model) -> bool {
@@ -40,9 +43,21 @@ pub(crate) fn start_if_needed(model: &mut Model) -> bool {
     has_started
 }
 
-/// Returns whether the timers are off, no leader works, and the run has no later action that might change that.
+/// Returns whether the timers are off, and neither a later action nor the messages under way give the run a working leader.
 fn is_stuck(player: &Player) -> bool {
     let cluster = &player.checked().cluster;
     let is_at_end = player.executed_statement_count() == player.recording().acts.len();
-    is_at_end && !cluster.settings.timers && Scene::of(cluster).working_leader().is_none()
+    if !is_at_end || cluster.settings.timers {
+        return false;
+    }
+    let mut copy = cluster.clone();
+    for _ in 0..MAX_FORESEEN_EVENTS {
+        if Scene::of(&copy).working_leader().is_some() {
+            return false;
+        }
+        if !copy.step() {
+            break;
+        }
+    }
+    true
 }

@@ -324,3 +324,32 @@ fn every_situation_can_be_added_and_is_known_by_its_address() {
     edit_lecture(&mut tab, LectureMsg::Present(1));
     assert_presents(&tab, 1);
 }
+
+#[test]
+fn the_lecture_that_was_left_is_resumed_even_after_a_reload() {
+    let mut tab = Tab::open("#plan=45");
+    edit_lecture(&mut tab, LectureMsg::Jump(14, Onward));
+    tab.click_link("#situation=figure-7");
+    tab.reload();
+    edit_lecture(&mut tab, LectureMsg::Resume);
+    assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(45), Some(14)));
+    assert!(tab.model.screen.present && tab.address().contains("two-and-three"), "{}", tab.address());
+}
+
+#[test]
+fn the_clicker_lets_an_election_finish_and_says_when_it_will_return() {
+    let mut tab = Tab::open("#situation=figure-7");
+    tab.send(Msg::Still(true));
+    tab.send(Msg::Present);
+    type_line(&mut tab, "timeout S2");
+    let mut said = String::new();
+    for _ in 0..MAX_PRESSES_IN_ITEM {
+        if find_way_back(&tab.model).is_none() {
+            break;
+        }
+        assert!(!tab.model.frame.cluster.settings.timers);
+        said.clone_from(&tab.model.telling.told.text);
+        tab.send(Msg::Page(Onward));
+    }
+    assert!(find_way_back(&tab.model).is_none() && said.contains("The next press returns"), "{said}");
+}

@@ -50,6 +50,21 @@ pub(super) fn present(model: &mut Model, position: usize) {
     }
 }
 
+/// Returns the item at which the latest lecture was left, with its position and the number of all items. Returns `None` if
+/// that lecture has changed, or hasn't got beyond its first item.
+pub(crate) fn find_latest(model: &Model) -> Option<(&Cursor, usize, usize)> {
+    let cursor = model.lecture.cursor.as_ref().or_else(|| model.visit.list_lectures().next())?;
+    let list = cursor.plan.map_or_else(|| model.lecture.items.clone(), plan::list_items);
+    Some((cursor, cursor.item.find_in(&list).filter(|position| *position > 0)?, list.len()))
+}
+
+pub(super) fn resume(model: &mut Model) {
+    if let Some((left, ..)) = find_latest(model) {
+        let cursor = Cursor::new(left.plan, left.item.clone());
+        open(model, Arrival { cursor, direction: Direction::Onward, is_start: true });
+    }
+}
+
 /// Opens the item at this position, or else the next one that can be opened.
 pub(super) fn jump(model: &mut Model, position: usize, direction: Direction) {
     let item = model.lecture.list().iter().skip(position).find(|item| can_open(model, item)).cloned();
