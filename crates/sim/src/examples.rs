@@ -21,7 +21,7 @@ pub const EXAMPLES: &[Example] = &[
     },
     Example {
         title: "Figure 7",
-        text: "S1 is about to lead. The logs of S2 to S7, the paper’s (a) to (f), differ from its own in every possible way. All boxes are dashed, because no server knows yet which entries are committed.",
+        text: "S1 is about to lead. S2 to S7 have the paper’s logs (a) to (f). All boxes are dashed: no server knows yet what is committed.",
         script: include_str!("examples/figure-7.raft"),
     },
     Example {

@@ -57,20 +57,17 @@ pub enum ExpectedAnswer {
 
 /// Whether a command is read-only.
 pub fn reads_only(command: &Command) -> bool {
-    if let Command::Multi { commands } = command {
-        return commands.iter().all(reads_only);
+    use Command::*;
+    match command {
+        Multi { commands } => commands.iter().all(reads_only),
+        Get { .. } | StrLen { .. } | Exists { .. } | Type { .. } | Keys { .. } | Ttl { .. } => true,
+        HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. } => true,
+        SHas { .. } | SMembers { .. } | SCard { .. } => true,
+        History { .. } | Watch { .. } | Unwatch => true,
+        Set { .. } | SetIf { .. } | Cas { .. } | Incr { .. } | Append { .. } => false,
+        Del { .. } | GetDel { .. } | Expire { .. } | Persist { .. } => false,
+        HSet { .. } | HDel { .. } | SSet { .. } | SDel { .. } => false,
     }
-    if matches!(command, Command::Watch { .. } | Command::Unwatch) {
-        return true;
-    }
-    use Command::{
-        Exists, Get, HGet, HGetAll, HKeys, HLen, History, Keys, SCard, SHas, SMembers, StrLen, Ttl, Type,
-    };
-    matches!(
-        command,
-        History { .. } | Get { .. } | StrLen { .. } | Exists { .. } | Type { .. } | Keys { .. } | Ttl { .. }
-    ) || matches!(command, HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. })
-        || matches!(command, SHas { .. } | SMembers { .. } | SCard { .. })
 }
 
 impl Model for StoreModel {

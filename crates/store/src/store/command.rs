@@ -100,18 +100,17 @@ impl Command {
 
     /// Whether the command never changes a store.
     pub fn reads_only(&self) -> bool {
-        if let Command::Multi { commands } = self {
-            return commands.iter().all(Command::reads_only);
+        use Command::*;
+        match self {
+            Multi { commands } => commands.iter().all(Command::reads_only),
+            Get { .. } | StrLen { .. } | Exists { .. } | Type { .. } | Keys { .. } | Ttl { .. } => true,
+            HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. } => true,
+            SHas { .. } | SMembers { .. } | SCard { .. } => true,
+            History { .. } | Watch { .. } | Unwatch => true,
+            Set { .. } | SetIf { .. } | Cas { .. } | Incr { .. } | Append { .. } => false,
+            Del { .. } | GetDel { .. } | Expire { .. } | Persist { .. } => false,
+            HSet { .. } | HDel { .. } | SSet { .. } | SDel { .. } => false,
         }
-        use Command::{Exists, Get, History, Keys, StrLen, Ttl, Type, Unwatch, Watch};
-        use Command::{HGet, HGetAll, HKeys, HLen, SCard, SHas, SMembers};
-        let plain = matches!(
-            self,
-            Get { .. } | StrLen { .. } | Exists { .. } | Type { .. } | Keys { .. } | Ttl { .. }
-        );
-        let reads_hash = matches!(self, HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. });
-        let reads_revisions = matches!(self, History { .. } | Watch { .. } | Unwatch);
-        plain || reads_hash || reads_revisions || matches!(self, SHas { .. } | SMembers { .. } | SCard { .. })
     }
 
     /// Returns the keys that the command names. Prefixes, as in `KEYS`, don't count.

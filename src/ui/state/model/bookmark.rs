@@ -142,7 +142,8 @@ pub(crate) struct PuzzleBookmark {
 }
 
 impl Bookmark {
-    /// Drops the sentences that the page has worded. The place then shows its headline.
+    /// Removes the stored sentences, which are in the language of the moment at which the bookmark was written. When the
+    /// place opens again, the page writes a new headline in their place.
     pub fn forget_sentences(&mut self) {
         if let Some(view) = &mut self.view {
             view.sentence = None;

@@ -134,7 +134,10 @@ pub(crate) enum Help {
     Topic(String),
 }
 
-/// An action at the stage's field, its seat or its menus.
+/// Any message that the page has gained since [`Msg`](super::msg::Msg) was frozen, which can't get new variants.
+///
+/// The first ones come from the command field, the action buttons and the menus. The others carry whole features, such as the
+/// storage, lectures, marks and the browser's history. `update` in `first_screen/stage.rs` passes each to its handler.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum StageMsg {

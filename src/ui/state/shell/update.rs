@@ -134,7 +134,8 @@ fn change(model: &mut Model, msg: Msg, source: Source) -> bool {
     before.is_none_or(|before| before != RenderKey::of(model))
 }
 
-/// Lists all that may take or replace a message, in order. A step that takes it breaks with the result of [`change`].
+/// Offers a message to everything that may handle or replace it before its own handler, in order. Returns `Continue` with the
+/// message that is left to dispatch, or `Break` with whether the page must be rendered in full.
 ///
 /// Only [`find_page_turn`] comes earlier, because the page must measure its text for that.
 fn intercept(model: &mut Model, mut msg: Msg, source: Source) -> ControlFlow<bool, Msg> {

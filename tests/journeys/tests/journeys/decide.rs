@@ -72,7 +72,7 @@ fn a_refusal_asks_for_next_index_and_figure_2_leads_back_to_its_rule() {
         page.click_button("Refuse").await;
         page.click_element("[data-value='9']").await;
         page.wait_for_text("✓ currentTerm becomes 9.").await;
-        // Only the last term of the own log makes the difference. The twin also has another vote and lastLogIndex.
+        // The twin differs in three values, but only the last term in the voter's log changes the answer. So only it is marked.
         page.click_button("Compare its twin").await;
         wait_for_selector(&page, "[data-case=\"102\"] .own td.deciding").await;
         assert_eq!((page.count(".deciding").await, page.count(".case-values > span").await), (1, 1));
