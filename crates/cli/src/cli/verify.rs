@@ -10,7 +10,7 @@ use super::lesson::read;
 use super::output::Output;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::marks::{Marks, choose_columns};
+use crate::lesson::marks::{Column, Concern, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{self, Author, Class, Submission, group_identical, read_class};
 use crate::lesson::verdict::{Confirmed, verify_code};
 use crate::script::error::escaped;
@@ -33,6 +33,10 @@ pub struct Verify {
     /// The columns of the marks: a homework's link, or challenges with commas between them.
     #[arg(long, value_name = "LINK", requires = "marks")]
     homework: Option<String>,
+    /// A column that identifies a student in the marks: its title, or its number in a table without a heading. Can be repeated.
+    /// By default, these are the names, addresses and student numbers.
+    #[arg(long, value_name = "COLUMN", requires = "marks")]
+    student_column: Vec<String>,
 }
 
 /// Verifies all codes, one line each.
@@ -79,7 +83,8 @@ pub fn verify(arguments: &Verify) -> ExitCode {
         verdicts.push(verdict);
     }
     report_identical(&codes);
-    if let Err(why) = save_marks(arguments, &course, &codes, &authors, &verdicts) {
+    let concerns = report_concerns(&course, &codes, &verdicts);
+    if let Err(why) = save_marks(arguments, &course, &codes, &authors, &verdicts, &concerns) {
         eprintln!("{why}");
         return ExitCode::from(2);
     }
@@ -97,6 +102,7 @@ fn save_marks(
     codes: &[Submission],
     authors: &[Author],
     verdicts: &[Result<Confirmed, VerifyError>],
+    concerns: &[Option<Concern>],
 ) -> Result<(), String> {
     let Some(path) = &arguments.marks else { return Ok(()) };
     let name = path.display().to_string();
@@ -110,19 +116,65 @@ fn save_marks(
     }
     let editions: Vec<_> = course.editions().collect();
     let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), codes)?;
-    let csv = Marks::new(&columns, codes, authors, verdicts).to_csv();
-    std::fs::write(path, csv).map_err(|error| format!("{} cannot be written: {error}", escaped(&name)))
+    let mut roster = Roster::new(&editions, codes, authors);
+    if !arguments.student_column.is_empty()
+        && let Err(unknown) = roster.tick(&arguments.student_column)
+    {
+        let known = list_titles(roster.list_columns().iter());
+        return Err(format!(
+            "--student-column: no column “{}” has any text; the columns are: {known}",
+            escaped(unknown)
+        ));
+    }
+    let marks = Marks::new(&columns, &roster, codes, authors, verdicts, concerns);
+    std::fs::write(path, marks.to_csv())
+        .map_err(|error| format!("{} cannot be written: {error}", escaped(&name)))?;
+    let ticked = list_titles(roster.list_columns().iter().filter(|column| column.is_ticked));
+    eprintln!(
+        "note: {} The columns that identify a student (--student-column): {ticked}",
+        marks.describe_size()
+    );
+    Ok(())
+}
+
+fn list_titles<'a>(columns: impl Iterator<Item = &'a Column>) -> String {
+    let titles: Vec<String> = columns.map(|column| format!("“{}”", escaped(&column.title))).collect();
+    if titles.is_empty() { "none".into() } else { titles.join(", ") }
+}
+
+/// Points out the valid codes that today's challenges wouldn't accept, on the standard error. Returns one item for each code.
+fn report_concerns(
+    course: &Course,
+    codes: &[Submission],
+    verdicts: &[Result<Confirmed, VerifyError>],
+) -> Vec<Option<Concern>> {
+    let mut concerns = Vec::new();
+    for (position, (submission, verdict)) in codes.iter().zip(verdicts).enumerate() {
+        let editions = course.challenges.iter().map(|sheet| (&sheet.challenge, &sheet.task.means));
+        let concern =
+            verdict.as_ref().ok().and_then(|confirmed| Concern::find(editions, &submission.code, confirmed));
+        if let Some(concern) = &concern {
+            let text = concern.describe(submission.challenge()).to_string();
+            eprintln!("note: {} {}", escaped(&text), name_code(codes, position));
+        }
+        concerns.push(concern);
+    }
+    concerns
+}
+
+/// Returns a code's label or else its number, in brackets.
+fn name_code(codes: &[Submission], position: usize) -> String {
+    match codes[position].label.as_str() {
+        "" => format!("[code {}]", position + 1),
+        label => format!("[{}]", escaped(label)),
+    }
 }
 
 /// Points out identical codes on the standard error, so that the standard output has exactly one line for each code.
 fn report_identical(codes: &[Submission]) {
-    let name = |position: &usize| match codes[*position].label.as_str() {
-        "" => format!("[code {}]", position + 1),
-        label => format!("[{}]", escaped(label)),
-    };
     let groups = group_identical(codes);
     for group in &groups {
-        let names: Vec<String> = group.iter().map(name).collect();
+        let names: Vec<String> = group.iter().map(|position| name_code(codes, *position)).collect();
         eprintln!("note: identical codes for {}: {}", escaped(codes[group[0]].challenge()), names.join(" "));
     }
     if !groups.is_empty() {

@@ -108,13 +108,14 @@ fn a_code_whose_row_is_unclear_is_credited_to_nobody() {
     assert_eq!(output.status.code(), Some(3));
 }
 
-/// Returns the lines of the list of marks, after checking that saving it changes no other output.
+/// Returns the lines of the list of marks, after checking that saving it changes no verdict.
 fn list_marks(homework: &str, table: &str) -> Vec<String> {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("marks.csv");
     let output =
         raftarium(&["verify", "-", "--marks", path.to_str().unwrap(), "--homework", homework], table);
-    assert_eq!(output, raftarium(&["verify", "-"], table));
+    let plain = raftarium(&["verify", "-"], table);
+    assert_eq!((output.stdout, output.status), (plain.stdout, plain.status));
     let text = std::fs::read_to_string(path).unwrap();
     text.strip_prefix('\u{feff}').unwrap().split_terminator("\r\n").map(String::from).collect()
 }
@@ -127,16 +128,56 @@ fn the_marks_have_a_row_for_each_student_and_say_what_to_check() {
         Tue,Íñigo,i@x.es,{cut}\nTue,,,{CODE}\nWed,,,{CODE}\n"
     );
     let expected = [
-        "Name,Elect S3,Solved,Still missing,To check",
-        "Íñigo,1,1,,Counted as one student: Íñigo Mon and Íñigo Tue. 1 code was refused.",
-        "王芳 a@x.cn,1,1,,",
-        "王芳 b@x.cn,0,0,Elect S3,",
-        "Code 5,1,1,,No name was found.",
-        "Code 6,1,1,,No name was found.",
+        "Name,Elect S3,Solved,Still missing,To check,Time,Name (2),Email",
+        "Íñigo,1,1,,1 code was refused.,Mon · Tue,Íñigo,i@x.es",
+        "王芳 a@x.cn,1,1,,May be the same student as 王芳 b@x.cn.,Mon,王芳,a@x.cn",
+        "王芳 b@x.cn,0,0,Elect S3,May be the same student as 王芳 a@x.cn.,Mon,王芳,b@x.cn",
+        "Code 5,1,1,,No name was found.,Tue,,",
+        "Code 6,1,1,,No name was found.,Wed,,",
     ];
     assert_eq!(list_marks("", &table), expected);
     let doubtful = list_marks("", &format!("Name,Answer,Code\n\"Lee, Ann\",\"1,2\nBo,3\",{CODE}\n"));
-    assert_eq!(doubtful[1], "\"Lee, Ann\",1,1,,This row's lines could also be rows of different students.");
+    assert!(
+        doubtful[1]
+            .starts_with("\"Lee, Ann\",1,1,,This row's lines could also be rows of different students.,")
+    );
+}
+
+#[test]
+fn a_flag_says_which_columns_identify_a_student() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let table = format!("Name,Room,Code\nLi,A,{CODE}\nLi,B,{CODE}\n");
+    let note = |flags: &[&str]| {
+        let output =
+            raftarium(&[&["verify", "-", "--marks", file.path().to_str().unwrap()], flags].concat(), &table);
+        let notes = String::from_utf8(output.stderr).unwrap();
+        (output.status.code(), notes.lines().last().unwrap().to_owned())
+    };
+    let columns = "The columns that identify a student (--student-column):";
+    assert_eq!(note(&[]), (Some(0), format!("note: 2 rows gave 1 student. {columns} “Name”")));
+    let both = note(&["--student-column", "name", "--student-column", "Room"]);
+    assert_eq!(both, (Some(0), format!("note: 2 rows gave 2 students. {columns} “Name”, “Room”")));
+    let (status, error) = note(&["--student-column", "Email"]);
+    assert!(status == Some(2) && error.ends_with("the columns are: “Name”, “Room”"), "{error}");
+}
+
+#[test]
+fn a_valid_code_that_breaks_a_limit_of_the_task_is_pointed_out() {
+    let folder = tempfile::tempdir().unwrap();
+    let text = include_str!("../../../../lessons/challenges/elect-s3.md");
+    std::fs::create_dir(folder.path().join("challenges")).unwrap();
+    std::fs::write(
+        folder.path().join("challenges/elect-s3.md"),
+        text.replace("without: ", "without: timeout, "),
+    )
+    .unwrap();
+    let line = format!("Ann {CODE}");
+    let output = raftarium(&["verify", &line, "--lessons", folder.path().to_str().unwrap()], "");
+    let note =
+        "note: A code for “elect-s3” uses “timeout S3”, which today's challenge doesn't allow. [Ann]\n";
+    assert_eq!(String::from_utf8(output.stderr).unwrap(), note);
+    let usual = raftarium(&["verify", &line], "");
+    assert_eq!((output.stdout, output.status, Vec::new()), (usual.stdout, usual.status, usual.stderr));
 }
 
 #[test]

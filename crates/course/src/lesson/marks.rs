@@ -1,7 +1,15 @@
 //! Turns a class's verdicts into a list of marks, with a row for each student and a column for each challenge.
 
+mod captions;
+mod concern;
+mod defaults;
+mod roster;
+mod spelling;
+#[cfg(test)]
+mod tests;
+
 use std::borrow::Borrow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::Challenge;
 use super::code::VerifyError;
@@ -9,7 +17,11 @@ use super::pasted::{Author, Submission};
 use super::verdict::Confirmed;
 use crate::script::error::escaped;
 use crate::words::join_sentences;
-use crate::words::language::{Slot, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
+pub use concern::Concern;
+use roster::Student;
+pub use roster::{Column, Roster};
+use spelling::{fold, to_half_width};
 
 /// Without this at the start of a file, Excel doesn't read the file as UTF-8.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
@@ -20,17 +32,25 @@ pub struct Marks {
     pub titles: Vec<String>,
     /// The students, in the order of their first rows. Each code without a name has a row of its own.
     pub rows: Vec<Row>,
+    /// The columns of the pasted tables. The ticked ones identify a student.
+    pub pasted_columns: Vec<Column>,
+    /// The number of pasted rows.
+    pub pasted_rows: usize,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub name: String,
+    /// The positions of the student's codes among all submissions.
+    pub submissions: Vec<usize>,
     /// One mark for each challenge.
     pub marks: Vec<Mark>,
     /// The titles of the challenges that aren't solved; empty for a code without a name.
     pub missing: String,
     /// What the teacher should check; empty if there is nothing.
     pub remarks: String,
+    /// The student's text in each of the pasted columns.
+    pub cells: Vec<String>,
 }
 
 /// A student's result in one challenge. Better results sort first, and the best one counts.
@@ -75,44 +95,58 @@ pub fn choose_columns<'a>(
 
 /// A submission with its author and its verdict.
 struct Judged<'a> {
-    position: usize,
     submission: &'a Submission,
     author: &'a Author,
     mark: Mark,
+    /// What to check about a valid code.
+    concern: Option<Phrase>,
 }
 
 impl Marks {
-    /// Makes the list. `authors` and `verdicts` have one item for each submission.
+    /// Makes the list. `authors`, `verdicts` and `concerns` have one item for each submission.
     pub fn new(
         columns: &[&Challenge],
+        roster: &Roster,
         submissions: &[Submission],
         authors: &[Author],
         verdicts: &[impl Borrow<Result<Confirmed, VerifyError>>],
+        concerns: &[Option<Concern>],
     ) -> Marks {
-        let mut students: Vec<Vec<Judged>> = Vec::new();
-        let mut row_of_name: BTreeMap<&str, usize> = BTreeMap::new();
-        for (position, ((submission, author), verdict)) in
-            submissions.iter().zip(authors).zip(verdicts).enumerate()
-        {
-            let mark = match verdict.borrow() {
-                Ok(confirmed) => Mark::Solved { actions: confirmed.grade.actions, submission: position },
+        let judge = |position: usize| {
+            let submission = &submissions[position];
+            let mut concern = None;
+            let mark = match verdicts[position].borrow() {
+                Ok(Confirmed { challenge, grade }) => {
+                    let today = columns.iter().copied().find(|it| it.id == challenge.id).unwrap_or(challenge);
+                    concern = concerns[position].as_ref().map(|concern| concern.describe(&today.title));
+                    Mark::Solved { actions: grade.actions, submission: position }
+                }
                 Err(VerifyError::OtherVersion(_)) => Mark::Undecided,
                 Err(VerifyError::Failed(_)) if submission.code.is_empty() => Mark::Missing,
                 Err(VerifyError::Failed(_)) => Mark::Refused,
             };
-            let judged = Judged { position, submission, author, mark };
-            match row_of_name.get(author.name.as_str()) {
-                Some(row) if !author.name.is_empty() => students[*row].push(judged),
-                Some(_) | None => {
-                    row_of_name.insert(&author.name, students.len());
-                    students.push(vec![judged]);
-                }
-            }
+            Judged { submission, author: &authors[position], mark, concern }
+        };
+        let students = roster.list_students();
+        let mut rows = Vec::new();
+        for (student, similar) in students.iter().zip(roster.find_similar(&students)) {
+            let codes: Vec<Judged> = student.submissions.iter().copied().map(judge).collect();
+            let similar: Vec<&str> = similar.iter().map(|other| students[*other].name.as_str()).collect();
+            let mut remarks = describe_identity(roster, student, &codes, &similar);
+            remarks.extend(describe_codes(&codes));
+            rows.push(Row::new(columns, roster, student, &codes, join_sentences(remarks)));
         }
         Marks {
             titles: columns.iter().map(|challenge| challenge.title.clone()).collect(),
-            rows: students.iter().map(|codes| Row::new(columns, codes)).collect(),
+            rows,
+            pasted_columns: roster.columns.clone(),
+            pasted_rows: roster.entries.len(),
         }
+    }
+
+    /// Says how many rows gave how many students.
+    pub fn describe_size(&self) -> Phrase {
+        phrase!("codes.students", rows = self.pasted_rows, n = self.rows.len())
     }
 
     /// Returns the titles of all columns. The last one is for remarks.
@@ -127,14 +161,27 @@ impl Marks {
         headings
     }
 
-    /// Returns the list as a CSV file. A mark is 1 or 0, so that a spreadsheet can weigh it, or `?` if it is undecided.
+    /// Returns the list as a CSV file. A mark is 1 or 0, so that a spreadsheet can weigh it, or `?` if it is undecided. The
+    /// pasted columns follow, except for one that only repeats the names.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn to_csv(&self) -> String {
         let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(Vec::new());
         let mut write = |cells: Vec<&str>| {
-            writer.write_record(cells.into_iter().map(escape_formula)).expect("all rows are equally wide");
+            // A dash or a negative number is harmless, except at the start of a line, which may be read as one cell.
+            let cells =
+                cells.into_iter().enumerate().map(|(at, cell)| match at > 0 && is_dash_or_number(cell) {
+                    true => cell.into(),
+                    false => escape_formulas(cell),
+                });
+            writer.write_record(cells).expect("all rows are equally wide");
         };
-        write(self.list_headings());
+        let adds_text = |at: &usize| self.rows.iter().any(|row| !row.repeats_name(*at));
+        let carried: Vec<usize> = (0..self.pasted_columns.len()).filter(adds_text).collect();
+        let mut headings: Vec<String> = self.list_headings().into_iter().map(String::from).collect();
+        for title in carried.iter().map(|at| &self.pasted_columns[*at].title) {
+            headings.push(if headings.contains(title) { format!("{title} (2)") } else { title.clone() });
+        }
+        write(headings.iter().map(String::as_str).collect());
         for row in &self.rows {
             let solved = row.count_solved().to_string();
             let mut cells = vec![row.name.as_str()];
@@ -144,6 +191,7 @@ impl Marks {
                 Mark::Refused | Mark::Missing => "0",
             }));
             cells.extend([solved.as_str(), row.missing.as_str(), row.remarks.as_str()]);
+            cells.extend(carried.iter().map(|at| row.cells[*at].as_str()));
             write(cells);
         }
         writer.flush().expect("writing to memory can't fail");
@@ -152,25 +200,39 @@ impl Marks {
 }
 
 impl Row {
-    /// Makes the row of one student's submissions, of which there is at least one.
-    fn new(columns: &[&Challenge], codes: &[Judged]) -> Row {
-        let Judged { position, author, .. } = codes[0];
+    fn new(
+        columns: &[&Challenge],
+        roster: &Roster,
+        student: &Student,
+        codes: &[Judged],
+        remarks: String,
+    ) -> Row {
         let mut marks = Vec::new();
         let mut missing = Vec::new();
         for challenge in columns {
             let attempts = codes.iter().filter(|code| code.submission.challenge() == challenge.id);
-            let best = attempts.map(|code| code.mark).min().unwrap_or(Mark::Missing);
-            if !matches!(best, Mark::Solved { .. }) && !author.name.is_empty() {
+            let best =
+                attempts.min_by_key(|code| (!code.is_fine(), code.mark)).map_or(Mark::Missing, |it| it.mark);
+            if !matches!(best, Mark::Solved { .. }) && !student.name.is_empty() {
                 missing.push(challenge.title.as_str());
             }
             marks.push(best);
         }
+        // The codes of a row without a name are listed one by one, and only the first of them gets the row's cells.
+        let has_cells = student.submissions[0] == student.entries[0].submissions.start;
+        let read = |column| if has_cells { student.read_column(column) } else { String::new() };
         Row {
-            name: name_or_number(&author.name, position),
+            name: name_or_number(&student.name, student.submissions[0]),
+            submissions: student.submissions.clone(),
             marks,
             missing: missing.join(" · "),
-            remarks: list_remarks(codes),
+            remarks,
+            cells: (0..roster.columns.len()).map(read).collect(),
         }
+    }
+
+    fn repeats_name(&self, column: usize) -> bool {
+        self.cells[column].is_empty() || fold(&self.cells[column]) == fold(&self.name)
     }
 
     pub fn count_solved(&self) -> usize {
@@ -183,27 +245,74 @@ pub fn name_or_number(name: &str, position: usize) -> String {
     if name.is_empty() { phrase!("codes.unnamed", n = position + 1).to_string() } else { name.into() }
 }
 
-fn list_remarks(codes: &[Judged]) -> String {
+impl Judged<'_> {
+    fn is_fine(&self) -> bool {
+        matches!(self.mark, Mark::Solved { .. }) && self.concern.is_none()
+    }
+}
+
+/// Returns the remarks on who a student is. `similar` are the names of those who may be the same person.
+fn describe_identity(roster: &Roster, student: &Student, codes: &[Judged], similar: &[&str]) -> Vec<Phrase> {
     let mut remarks = Vec::new();
-    if codes[0].author.name.is_empty() {
+    if student.name.is_empty() {
         remarks.push(phrase!("codes.remark.unnamed"));
     }
     if codes.iter().any(|code| code.author.is_doubtful) {
         remarks.push(phrase!("codes.remark.doubtful"));
     }
-    // The rows could be those of namesakes.
-    let labels: BTreeSet<&str> = codes.iter().map(|code| code.submission.label.as_str()).collect();
-    if labels.len() > 1 {
-        remarks.push(phrase!("codes.remark.joined", rows = Slot::list(labels)));
+    let mut rows = student.list_contradictions();
+    // A table's rows that share only a name could be those of namesakes.
+    if rows.is_empty() && !roster.is_certain(student) {
+        let mut seen = BTreeSet::new();
+        let in_tables = codes.iter().filter(|code| code.author.record.fields.is_some());
+        rows.extend(in_tables.map(|code| code.submission.label.clone()).filter(|it| seen.insert(fold(it))));
     }
+    if rows.len() > 1 {
+        remarks.push(phrase!("codes.remark.joined", rows = Slot::list(rows)));
+    }
+    if !similar.is_empty() {
+        remarks.push(phrase!("codes.remark.similar", names = Slot::list(similar)));
+    }
+    remarks
+}
+
+/// Returns the remarks on a student's codes.
+fn describe_codes(codes: &[Judged]) -> Vec<Phrase> {
+    let mut remarks = Vec::new();
     let refused = codes.iter().filter(|code| code.mark == Mark::Refused).count();
     if refused > 0 {
         remarks.push(phrase!("codes.remark.refused", n = refused));
     }
-    join_sentences(remarks)
+    let solved: BTreeSet<&str> =
+        codes.iter().filter(|it| it.is_fine()).map(|it| it.submission.challenge()).collect();
+    let mut seen = BTreeSet::new();
+    for code in codes {
+        if let Some(concern) = code.concern.as_ref().filter(|concern| seen.insert(concern.to_string())) {
+            remarks.push(concern.clone());
+            if solved.contains(code.submission.challenge()) {
+                remarks.push(phrase!("codes.remark.other_code"));
+            }
+        }
+    }
+    remarks
 }
 
-/// Puts an apostrophe before a text that a spreadsheet would run as a formula.
-fn escape_formula(text: &str) -> String {
-    if text.trim_start().starts_with(['=', '+', '-', '@']) { format!("'{text}") } else { text.into() }
+fn is_dash_or_number(text: &str) -> bool {
+    text.strip_prefix('-').is_some_and(|rest| rest.chars().all(|it| it.is_ascii_digit() || it == '.'))
+}
+
+/// Puts an apostrophe before each sign that would begin a formula. A spreadsheet that splits at another delimiter than ours
+/// ignores our quotes, so a cell may begin after any delimiter or line break in the text.
+fn escape_formulas(text: &str) -> String {
+    let mut escaped = String::new();
+    let mut may_begin_cell = true;
+    for letter in text.chars() {
+        if may_begin_cell && "=+-@".contains(to_half_width(letter)) {
+            escaped.push('\'');
+        }
+        escaped.push(letter);
+        may_begin_cell =
+            ",;\t\n\r".contains(letter) || may_begin_cell && (letter.is_whitespace() || letter == '"');
+    }
+    escaped
 }

@@ -9,6 +9,8 @@ mod labels;
 mod quotes;
 #[cfg(test)]
 mod random_tables;
+mod records;
+mod roles;
 mod rows;
 mod table;
 #[cfg(test)]
@@ -17,8 +19,12 @@ mod valid;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+use std::sync::Arc;
 
 use super::code::{Code, MAX_CODE_BYTES};
+pub(super) use labels::MAX_SHORT_CELL_CHARS;
+pub(super) use records::{Field, MAX_COLUMNS, Record};
+pub(super) use roles::{Role, is_chinese};
 use table::{DELIMITERS, Tables};
 
 /// Minimum number of characters after the dot in a code.
@@ -31,6 +37,8 @@ const MAX_PIECES: usize = 1_000;
 const MAX_WORD_CHARS: usize = 40;
 /// Each code of a row has a copy of the label, so this limit keeps the memory linear.
 const MAX_LABEL_CHARS: usize = 300;
+/// A skipped line with more words is a sentence, and not the name for the codes under it.
+const MAX_NAME_LINE_WORDS: usize = 7;
 
 /// A code in a pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,8 +62,8 @@ impl Submission {
 #[doc(hidden)] // internal
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Author {
-    /// The part of the label that all rows of one student share; empty if the code has no name.
-    pub name: String,
+    /// The submission's row, which all codes of that row share.
+    pub(super) record: Arc<Record>,
     /// Whether the submission's record could also be read as several rows.
     pub is_doubtful: bool,
 }
@@ -100,9 +108,10 @@ pub fn submissions(text: &str) -> Vec<Submission> {
 #[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn read_class(text: &str) -> Class {
-    let text = clean(text);
+    let cell_text = clean_cells(text);
+    let tables = Tables::read(&cell_text.lines().collect::<Vec<_>>());
+    let text = cell_text.replace('\\', "");
     let lines: Vec<&str> = text.lines().collect();
-    let tables = Tables::read(&lines);
     let mut student_at = vec![None; lines.len()];
     for student in tables.students.iter().filter(|student| student.has_cells) {
         student_at[student.lines.clone()].fill(Some(student));
@@ -142,20 +151,43 @@ pub fn read_class(text: &str) -> Class {
         (record.start + 1, shorten(&lines[record.clone()].join(" ↵ ").replace('\t', " "), record.start))
     };
     let doubtful_lines: BTreeSet<usize> = tables.doubtful.iter().cloned().flatten().collect();
-    let find_author = |(line, Submission { label, .. }): &(usize, Submission)| Author {
-        name: match student_at[*line] {
-            Some(student) if !label.is_empty() => shorten(&student.name, student.lines.start),
-            Some(_) | None => label.clone(),
-        },
-        is_doubtful: doubtful_lines.contains(line),
-    };
+    let mut authors: Vec<Author> = Vec::new();
+    let mut previous = None;
+    for (line, Submission { label, code }) in &found {
+        let student = student_at[*line].filter(|_| !tables.unclear.contains(line));
+        let start = student.map_or(*line, |student| student.lines.start);
+        let record = match authors.last() {
+            Some(author) if previous == Some(start) => author.record.clone(),
+            Some(_) | None => {
+                let record = match student {
+                    Some(student) => student.record.clone(),
+                    // Such a row has only a name, which may be that of the codes under it.
+                    None if code.is_empty() => Record::of_name(lines[*line].trim().into()),
+                    None => Record::of_name(label.clone()),
+                };
+                let mut between = previous.unwrap_or(0).min(start)..start;
+                let above = between.rfind(|line| !is_reported[*line] && has_text(lines[*line]));
+                let above = above.map(|line| read_name_line(lines[line]));
+                Arc::new(Record { above: above.or_else(|| previous.is_none().then(String::new)), ..record })
+            }
+        };
+        previous = Some(start);
+        authors.push(Author { record, is_doubtful: doubtful_lines.contains(line) });
+    }
     Class {
-        authors: found.iter().map(find_author).collect(),
+        authors,
         submissions: found.into_iter().map(|(_, submission)| submission).collect(),
         skipped: skipped.map(quote).collect(),
         unclear,
         doubtful: tables.doubtful.iter().map(quote_record).collect(),
     }
+}
+
+/// Returns the words of a line that may be a name; otherwise an empty text.
+fn read_name_line(line: &str) -> String {
+    let words: Vec<&str> = split_words(line).collect();
+    let is_name = words.len() <= MAX_NAME_LINE_WORDS && !rows::is_part_of_mail(line);
+    if is_name { join_label(words) } else { String::new() }
 }
 
 /// Returns whether a line has more than empty cells, a table's rule or a mail's quotation marks.
@@ -175,9 +207,24 @@ fn is_own_row(line: &str, above: &str) -> bool {
 }
 
 fn clean(text: &str) -> String {
-    // Mail programs and chats insert invisible break points, and Markdown escapes `_` and `-`.
-    let text = text.replace(['\u{200b}', '\u{ad}', '\u{feff}', '\\'], "").replace("%20", " ");
-    text.replace("\r\n", "\n").replace('\r', "\n")
+    clean_cells(text).replace('\\', "")
+}
+
+/// Removes the invisible break points that mail programs and chats insert, and the backslashes with which Markdown escapes
+/// `_` and `-`. A backslash inside a word, as in a Windows login, stays unless that word is a code.
+fn clean_cells(text: &str) -> String {
+    let text = text.replace(['\u{200b}', '\u{ad}', '\u{feff}'], "").replace("%20", " ");
+    let mut cleaned = String::new();
+    for word in text.split_inclusive(is_separator) {
+        let is_code = word.contains('\\') && rows::has_code(&word.replace('\\', ""));
+        for (nth, piece) in word.split('\\').enumerate() {
+            if nth > 0 && !is_code && piece.starts_with(char::is_alphanumeric) {
+                cleaned.push('\\');
+            }
+            cleaned += piece;
+        }
+    }
+    cleaned.replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// Returns the lines that have codes, with the labels that they have in a mail or a plain list.
@@ -225,9 +272,12 @@ pub fn group_identical(submissions: &[Submission]) -> Vec<Vec<usize>> {
     by_code.into_values().collect()
 }
 
-fn split_words(line: &str) -> impl Iterator<Item = &str> {
-    line.split(|c: char| c.is_whitespace() || ",;:|=&\"<>()[]，；：".contains(c))
-        .filter(|word| !word.is_empty())
+pub(super) fn split_words(line: &str) -> impl Iterator<Item = &str> {
+    line.split(is_separator).filter(|word| !word.is_empty())
+}
+
+fn is_separator(c: char) -> bool {
+    c.is_whitespace() || ",;:|=&\"<>()[]，；：".contains(c)
 }
 
 fn join_label(mut words: Vec<&str>) -> String {
@@ -238,7 +288,7 @@ fn join_label(mut words: Vec<&str>) -> String {
 }
 
 /// Replaces the middle of a very long label by the number of its line, so that it still differs from all others.
-fn shorten(label: &str, line: usize) -> String {
+pub(super) fn shorten(label: &str, line: usize) -> String {
     let head = label.char_indices().nth(MAX_LABEL_CHARS / 2);
     let tail = label.char_indices().nth_back(MAX_LABEL_CHARS / 2 - 1);
     match head.zip(tail) {

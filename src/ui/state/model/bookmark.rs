@@ -60,6 +60,9 @@ pub(crate) struct Bookmark {
     pub result_codes: Option<String>,
     /// The homework by which those codes are marked.
     pub marked_homework: String,
+    /// The columns that identify a student among those codes; `None` for the usual ones.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub student_columns: Option<Vec<String>>,
     pub shows_result_codes: bool,
     /// The playhead in the past of real servers, with a hash of their recording's set-up; `None` at their present.
     pub real_past: Option<(Position, TextHash)>,

@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::decide::Bank;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
-use crate::lesson::marks::Marks;
+use crate::lesson::marks::{Concern, Marks};
 use crate::lesson::pasted::{Author, Submission};
 use crate::lesson::verdict::Confirmed;
 use crate::raft::ServerId;
@@ -139,6 +139,8 @@ pub(crate) struct Results {
     pub text: String,
     /// The homework's link or its challenges, as they were typed.
     pub homework: String,
+    /// The ids of the columns that the teacher has ticked to identify a student; `None` for the usual ones.
+    pub student_columns: Option<Vec<String>>,
     pub submissions: Vec<Submission>,
     pub authors: Vec<Author>,
     /// The lines that got no verdict, each with its number.
@@ -149,6 +151,8 @@ pub(crate) struct Results {
     pub doubtful: Vec<(usize, String)>,
     /// The verdicts so far, in the order of `submissions`.
     pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
+    /// For each verdict, why today's challenge wouldn't accept a valid code.
+    pub concerns: Vec<Option<Concern>>,
     /// The marks, or what is wrong with `homework`; `None` until there are codes, and all of them are judged.
     pub marks: Option<Result<Marks, String>>,
     /// The position of the submission whose solution was opened last.
@@ -161,6 +165,8 @@ pub(crate) struct Results {
 #[non_exhaustive]
 pub enum MarksMsg {
     SetHomework(String),
+    /// Ticks or unticks the column with this id among those that identify a student.
+    ToggleColumn(String),
     /// Plays the submission at this position.
     OpenSolution(usize),
     Save,

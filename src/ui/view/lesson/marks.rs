@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::lesson::marks::{Mark, Marks, Row};
+use crate::lesson::marks::{Column, Mark, Marks, Row};
 use crate::ui::state::model::lesson::{MarksMsg, Results};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
@@ -39,6 +39,13 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
                 <span>{ phrase!("codes.marks.help").text() }</span>
                 { button("btn", phrase!("codes.marks.save").text(), wrap(MarksMsg::Save), send) }
             </div>
+            if marks.pasted_columns.len() > 1 || marks.pasted_columns.iter().any(|column| !column.is_ticked) {
+                <fieldset class="student-columns">
+                    <legend>{ phrase!("codes.students.columns").text() }</legend>
+                    { for marks.pasted_columns.iter().map(|column| draw_checkbox(column, send)) }
+                </fieldset>
+            }
+            <p class="class-size" aria-live="polite">{ marks.describe_size().to_string() }</p>
             <div class="mark-list" role="region" aria-label={phrase!("codes.marks").text()} tabindex="0">
                 <table>
                     <thead><tr>{ for headings }</tr></thead>
@@ -46,6 +53,15 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
                 </table>
             </div>
         </>
+    }
+}
+
+fn draw_checkbox(column: &Column, send: &Callback<Msg>) -> Html {
+    let Column { id, title, example, is_ticked } = column;
+    let text = if example.is_empty() { title.clone() } else { format!("{title} ({example})") };
+    let onclick = send_on_click(wrap(MarksMsg::ToggleColumn(id.clone())), send);
+    html! {
+        <label key={id.as_str()} title={text.clone()}><input type="checkbox" checked={*is_ticked} {onclick} /><span>{ text }</span></label>
     }
 }
 

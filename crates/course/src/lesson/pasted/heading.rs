@@ -46,11 +46,12 @@ const WORDS: [(Column, &str); 8] = [
     ),
 ];
 /// Titles of a column of names that can also be a value in a student's row.
-const ROLES: &str = "student students participant pupil learner who estudiante alumno alumna 学生";
+pub(super) const ROLES: &str = "student students participant pupil learner who estudiante alumno alumna 学生";
 
-/// The kinds of a table's columns.
+/// The kinds and titles of a table's columns.
 pub(super) struct Heading {
     pub columns: Vec<Column>,
+    pub titles: Vec<String>,
     /// Whether it has enough known titles to be a heading wherever it is. Otherwise it must be above the first code.
     pub is_certain: bool,
 }
@@ -67,7 +68,7 @@ impl Heading {
         let is_heading =
             asks_for_name || columns[first] != Column::Unknown || columns.contains(&Column::Code);
         let is_certain = columns.iter().filter(|column| **column != Column::Unknown).count() > 1;
-        is_heading.then_some(Heading { columns, is_certain })
+        is_heading.then(|| Heading { columns, titles: cells.to_vec(), is_certain })
     }
 }
 
@@ -78,8 +79,8 @@ fn classify(title: &str) -> Column {
     let words = title.trim_start_matches(char::is_numeric).split(|letter: char| !letter.is_alphanumeric());
     let mut column = Column::Unknown;
     for word in words.filter(|word| !word.is_empty()) {
-        match WORDS.iter().find(|(_, words)| is_among(word, words)) {
-            Some((kind, _)) => column = column.max(*kind),
+        match look_up(word) {
+            Some(kind) => column = column.max(kind),
             None if column >= Column::Code && word.chars().all(char::is_numeric) => {}
             None => return Column::Unknown,
         }
@@ -87,6 +88,10 @@ fn classify(title: &str) -> Column {
     column
 }
 
-fn is_among(word: &str, words: &str) -> bool {
+pub(super) fn look_up(word: &str) -> Option<Column> {
+    WORDS.iter().find(|(_, words)| is_among(word, words)).map(|(kind, _)| *kind)
+}
+
+pub(super) fn is_among(word: &str, words: &str) -> bool {
     words.contains(word) && words.split(' ').any(|known| known == word)
 }

@@ -68,9 +68,7 @@ impl Row {
     }
 
     pub fn is_part_of_mail(&self) -> bool {
-        let text = self.cells[0].to_lowercase();
-        let first = text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_empty());
-        MAIL_WORDS.split(' ').any(|word| Some(word) == first) || text.ends_with(" regards")
+        is_part_of_mail(&self.cells[0])
     }
 
     /// Returns whether the row is only a few capitalised words.
@@ -82,6 +80,13 @@ impl Row {
         };
         text.split_whitespace().count() <= MAX_NAME_WORDS && text.split_whitespace().all(is_name)
     }
+}
+
+/// Returns whether a text is a mail's subject, greeting or farewell.
+pub(super) fn is_part_of_mail(text: &str) -> bool {
+    let text = text.to_lowercase();
+    let first = text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_empty());
+    MAIL_WORDS.split(' ').any(|word| Some(word) == first) || text.ends_with(" regards")
 }
 
 /// Returns whether a text has a code, which may be damaged.

@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use super::heading::{Column, Heading};
 use super::labels;
+use super::records::{self, Record};
 use super::rows::{self, Row};
 use super::valid;
 
@@ -30,8 +31,7 @@ pub(super) struct Tables {
 pub(super) struct Student {
     pub lines: Range<usize>,
     pub label: String,
-    /// The part of the label that all rows of this student share.
-    pub name: String,
+    pub record: Record,
     /// Whether the row has cells. Its codes then get its label, even an empty one.
     pub has_cells: bool,
 }
@@ -77,7 +77,7 @@ impl Tables {
                 }
             }
         }
-        self.add_students(&students);
+        self.add_students(&students, matches!(delimiter, ':' | '：'));
     }
 
     fn mark_lines(&mut self, rows: &[Row]) {
@@ -91,10 +91,27 @@ impl Tables {
         self.unclear.extend(rows.iter().filter(|row| row.is_unclear).flat_map(|row| row.lines.clone()));
     }
 
-    fn add_students(&mut self, rows: &[(&Row, Option<&Heading>)]) {
-        let labels = labels::choose(rows).into_iter().zip(labels::name_students(rows));
-        for ((row, _), (label, name)) in rows.iter().zip(labels) {
-            self.students.push(Student { lines: row.lines.clone(), label, name, has_cells: row.has_cells() });
+    fn add_students(&mut self, rows: &[(&Row, Option<&Heading>)], is_list: bool) {
+        let mut records = Vec::new();
+        for table in
+            rows.chunk_by(|(_, one), (_, other)| one.map(std::ptr::from_ref) == other.map(std::ptr::from_ref))
+        {
+            let (_, heading) = table[0];
+            // In a typed list, `Name: Ann` only looks like a heading.
+            let heading = heading.filter(|heading| heading.is_certain || !is_list);
+            records.extend(records::read(
+                &Vec::from_iter(table.iter().map(|(row, _)| *row)),
+                heading,
+                is_list,
+            ));
+        }
+        for (((row, _), label), record) in rows.iter().zip(labels::choose(rows)).zip(records) {
+            self.students.push(Student {
+                lines: row.lines.clone(),
+                label,
+                record,
+                has_cells: row.has_cells(),
+            });
         }
     }
 }

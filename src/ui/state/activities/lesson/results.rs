@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::lesson::data::ALL_CHALLENGES;
-use crate::lesson::marks::{Marks, choose_columns};
+use crate::lesson::marks::{Concern, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{Author, Class, Submission, read_class};
 use crate::lesson::verdict::verify_code;
 use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
@@ -28,14 +28,17 @@ pub(crate) fn show(model: &mut Model, text: Option<String>) {
     }
     model.screen.open_library(Shelf::Teaching);
     if text.is_some() || model.learning.results.is_none() {
-        let homework = model.learning.results.as_ref().map(|results| results.homework.clone());
-        read(model, text.unwrap_or_default(), homework.unwrap_or_default());
+        let results = model.learning.results.as_deref();
+        let homework = results.map(|results| results.homework.clone());
+        let columns =
+            results.and_then(|results| results.student_columns.clone()).filter(|ids| !ids.is_empty());
+        read(model, text.unwrap_or_default(), homework.unwrap_or_default(), columns);
     }
 }
 
 /// Fills the table with the codes in a text, which have yet to be judged.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn read(model: &mut Model, text: String, homework: String) {
+pub(crate) fn read(model: &mut Model, text: String, homework: String, student_columns: Option<Vec<String>>) {
     let Class { mut submissions, mut authors, skipped, unclear, doubtful } = read_class(&text);
     // As on the command line, a text without a code counts as one, so that it is refused with a reason.
     if submissions.is_empty() && !text.trim().is_empty() {
@@ -45,6 +48,7 @@ pub(crate) fn read(model: &mut Model, text: String, homework: String) {
     state_mut(model).results = Some(Rc::new(Results {
         text,
         homework,
+        student_columns,
         submissions,
         authors,
         skipped,
@@ -73,15 +77,28 @@ pub(crate) fn judge_next(learning: &mut Rc<LessonState>) {
     let (Some(results), LoadState::Here(sheets)) = (&mut learning.results, &learning.editions) else {
         return;
     };
-    let Results { homework, submissions, authors, verdicts, marks, .. } = Rc::make_mut(results);
+    let Results { homework, student_columns, submissions, authors, verdicts, concerns, marks, .. } =
+        Rc::make_mut(results);
     let editions: Vec<_> = sheets.iter().map(|sheet| &sheet.challenge).collect();
     let batch = submissions.len().div_ceil(MAX_BATCHES).max(MIN_CODES_PER_BATCH);
     for next in submissions.iter().skip(verdicts.len()).take(batch) {
-        verdicts.push(Rc::new(verify_code(editions.iter().copied(), &next.code)));
+        let verdict = verify_code(editions.iter().copied(), &next.code);
+        let with_means = sheets.iter().map(|sheet| (&sheet.challenge, &sheet.task.means));
+        concerns.push(
+            verdict.as_ref().ok().and_then(|confirmed| Concern::find(with_means, &next.code, confirmed)),
+        );
+        verdicts.push(Rc::new(verdict));
     }
     if verdicts.len() == submissions.len() && !submissions.is_empty() {
         let columns = choose_columns(&editions, homework, submissions);
-        *marks = Some(columns.map(|columns| Marks::new(&columns, submissions, authors, verdicts)));
+        let mut roster = Roster::new(&editions, submissions, authors);
+        if let Some(ids) = student_columns {
+            // A choice that was made for a table with other columns leaves the usual ticks.
+            let _ = roster.tick(ids);
+        }
+        *marks = Some(
+            columns.map(|columns| Marks::new(&columns, &roster, submissions, authors, verdicts, concerns)),
+        );
     }
 }
 
@@ -92,6 +109,14 @@ pub(crate) fn update(model: &mut Model, msg: MarksMsg) {
         MarksMsg::SetHomework(homework) => {
             let results = Rc::make_mut(results);
             results.homework = homework;
+            results.opened = None;
+            judge_next(&mut model.learning);
+        }
+        MarksMsg::ToggleColumn(id) => {
+            let results = Rc::make_mut(results);
+            let Some(Ok(marks)) = &results.marks else { return };
+            let ticked = marks.pasted_columns.iter().filter(|column| column.is_ticked != (column.id == id));
+            results.student_columns = Some(ticked.map(|column| column.id.clone()).collect());
             results.opened = None;
             judge_next(&mut model.learning);
         }

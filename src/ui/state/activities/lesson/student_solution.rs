@@ -2,7 +2,6 @@
 
 use crate::lesson::Stage;
 use crate::lesson::code::Code;
-use crate::lesson::marks::name_or_number;
 use crate::lesson::verdict::Confirmed;
 use crate::recording::{Player, Recording, Timed};
 use crate::script::print_span;
@@ -17,13 +16,15 @@ use crate::words::language::{Phrase, phrase};
 /// Opens the submission at this position, if it is confirmed.
 pub(super) fn open(model: &mut Model, results: &Results, position: usize) {
     let Some(Ok(confirmed)) = results.verdicts.get(position).map(|verdict| &**verdict) else { return };
+    let Some(Ok(marks)) = &results.marks else { return };
+    let Some(student) = marks.rows.iter().find(|row| row.submissions.contains(&position)) else { return };
     let Ok(code) = Code::read(&results.submissions[position].code) else { return };
     let Ok(player) = Player::open(record_with_captions(confirmed, &code)) else { return };
     if model.go(Move::Open(Activity::Story(Story::Solution))) {
         model.load_run(player);
         model.playhead().restore(BEGINNING, code.end.0);
-        let student = name_or_number(&results.authors[position].name, position);
-        model.runs.name = model.runs.unique_name(&format!("{student} · {}", confirmed.challenge.title));
+        model.runs.name =
+            model.runs.unique_name(&format!("{} · {}", student.name, confirmed.challenge.title));
         notes::open_at_first(model);
     }
 }

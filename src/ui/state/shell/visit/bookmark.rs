@@ -76,6 +76,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         comparison: model.comparison_shown().map(compare_runs::bookmark::write),
         result_codes: results.map(|results| results.text.clone()),
         marked_homework: results.map(|results| results.homework.clone()).unwrap_or_default(),
+        student_columns: results.and_then(|results| results.student_columns.clone()),
         shows_result_codes: model.screen.shelf() == Some(Shelf::Teaching),
         real_past: is_in_real_past.then(|| (model.player.time_and_event_count(), hash_setup(&model.player))),
         view: Some(write_view(model)),
@@ -173,7 +174,12 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
         model.visit.here.pending = bookmark.real_past.map(|_| bookmark.clone());
     }
     if let Some(codes) = bookmark.result_codes.clone() {
-        lesson::results::read(model, codes, bookmark.marked_homework.clone());
+        lesson::results::read(
+            model,
+            codes,
+            bookmark.marked_homework.clone(),
+            bookmark.student_columns.clone(),
+        );
     }
     if bookmark.shows_result_codes && model.learning.results.is_some() && activity != Activity::Course {
         lesson::results::show(model, None);

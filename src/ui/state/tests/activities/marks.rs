@@ -1,9 +1,12 @@
 //! A teacher goes from the list of marks to a student's solution, and back.
 
+use std::rc::Rc;
+
 use super::*;
+use crate::lesson::Passage;
 use crate::lesson::code::Code;
 use crate::ui::state::model::layout::Shelf;
-use crate::ui::state::model::lesson::{LessonMsg, MarksMsg};
+use crate::ui::state::model::lesson::{LessonMsg, LoadState, MarksMsg};
 use crate::ui::state::time::notes;
 
 const CODES: &str = include_str!("../../../../../tests/specimens/codes.txt");
@@ -52,6 +55,40 @@ fn the_marks_are_still_there_after_a_solution() {
             assert!(tab.model.learning.progress.solution("elect-s3").is_none());
         }
     }
+}
+
+#[test]
+fn the_ticked_columns_survive_a_reload_and_further_rows() {
+    let code = CODES.lines().next().unwrap();
+    let table = format!("Name,Room,Code\nLi,A,{code}\nLi,B,{code}");
+    let count_students = |tab: &mut Tab| {
+        send(tab, MarksMsg::Save);
+        tab.download.lines().count() - 1
+    };
+    let mut tab = paste(&table);
+    assert_eq!(count_students(&mut tab), 1);
+    send(&mut tab, MarksMsg::ToggleColumn("room".into()));
+    tab.reload();
+    assert_eq!(count_students(&mut tab), 2);
+    tab.send(Msg::Learn(LessonMsg::ShowResults(Some(format!("{table}\nLi,C,{code}")))));
+    assert_eq!(count_students(&mut tab), 3);
+    tab.send(Msg::Learn(LessonMsg::ShowResults(Some(format!("Alumno,Código\nLi,{code}\nli,{code}")))));
+    assert_eq!(count_students(&mut tab), 1, "another table gets its usual ticks");
+}
+
+#[test]
+fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
+    let code = CODES.lines().find(|line| line.starts_with("elect-s3.")).unwrap();
+    let mut tab = paste(&format!("Ann {code}"));
+    send(&mut tab, MarksMsg::Save);
+    assert!(tab.download.ends_with("\nAnn,1,1,,\r\n"), "{}", tab.download);
+    let LoadState::Here(sheets) = &mut Rc::make_mut(&mut tab.model.learning).editions else { panic!() };
+    let mut today = sheets.iter().find(|sheet| sheet.challenge.id == "elect-s3").unwrap().clone();
+    today.challenge.goals = vec![Passage::from("leader S2".to_owned()).try_into().unwrap()];
+    Rc::make_mut(sheets).insert(0, today);
+    tab.send(Msg::Learn(LessonMsg::ShowResults(Some(format!("Bo {code}")))));
+    send(&mut tab, MarksMsg::Save);
+    assert!(tab.download.contains("\nBo,1,1,,\"A code for “Elect S3” solves an earlier"), "{}", tab.download);
 }
 
 #[test]

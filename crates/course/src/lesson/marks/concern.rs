@@ -1,0 +1,85 @@
+//! Finds what a teacher should know about a valid result code: today's challenge wouldn't accept its actions.
+//!
+//! A code stays valid when its challenge gets a new goal or a stricter `do` block, so that nobody loses a mark they earned.
+
+use crate::lesson::attempt::MAX_WAIT;
+use crate::lesson::code::Code;
+use crate::lesson::verdict::Confirmed;
+use crate::lesson::{Challenge, Means, Stage};
+use crate::raft::{Micros, Time};
+use crate::recording::Timed;
+use crate::words::language::{Phrase, phrase};
+
+/// How often the goal is checked while time passes.
+const CHECK_INTERVAL: Micros = Micros::millis(2);
+
+/// Why today's challenge wouldn't accept a valid code's actions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Concern {
+    /// The code is for an earlier edition, and its actions miss today's goal.
+    MissedGoal,
+    /// The code has this statement, which today's challenge forbids.
+    BrokenLimit(String),
+}
+
+impl Concern {
+    /// Compares a confirmed code with today's edition of its challenge, which is the first of `editions` with its name.
+    pub fn find<'a>(
+        mut editions: impl Iterator<Item = (&'a Challenge, &'a Means)>,
+        code: &str,
+        confirmed: &Confirmed,
+    ) -> Option<Concern> {
+        let code = Code::read(code).ok()?;
+        let (today, means) = editions.find(|(challenge, _)| challenge.id == code.challenge)?;
+        for Timed { statement, .. } in &code.acts {
+            if means.check_allowed(statement).and_then(|()| today.check_allowed(statement)).is_err() {
+                return Some(Concern::BrokenLimit(statement.to_string()));
+            }
+        }
+        (!code.is_for(today) && !reaches_goal(today, &code, confirmed.grade.took))
+            .then_some(Concern::MissedGoal)
+    }
+
+    pub fn describe(&self, title: &str) -> Phrase {
+        let title = title.to_owned();
+        match self {
+            Concern::MissedGoal => phrase!("codes.remark.goal", title = title),
+            Concern::BrokenLimit(line) => phrase!("codes.remark.limit", title = title, line = line.clone()),
+        }
+    }
+}
+
+/// Returns whether the actions of a code for another edition reach a challenge's goal at any moment. The code ends where its
+/// own goal was reached, so time runs on for a while, as it would on the page.
+fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
+    if challenge.grade(&code.acts, code.end).is_ok() {
+        return true;
+    }
+    let mut stage = Stage::default();
+    stage.play(&challenge.start);
+    let (begin, _) = stage.now();
+    let own_begin = code.end.0.0.saturating_sub(took.0);
+    let shift = |at: Time| begin + Micros(at.0.saturating_sub(own_begin));
+    for act in &code.acts {
+        if wait_for_goal(challenge, &mut stage, shift(act.at)) {
+            return true;
+        }
+        // After another start, the action's exact moment may not exist. A refused action changes nothing.
+        let _ = stage.advance_to(shift(act.at), act.nth);
+        let (at, nth) = stage.now();
+        let _ = stage.act(&Timed { at, nth, statement: act.statement.clone() });
+    }
+    wait_for_goal(challenge, &mut stage, shift(code.end.0) + MAX_WAIT)
+}
+
+/// Lets time pass until shortly before `end`. Returns whether the goal holds on the way.
+fn wait_for_goal(challenge: &Challenge, stage: &mut Stage, end: Time) -> bool {
+    let (mut now, _) = stage.now();
+    while challenge.check_goals(stage).is_err() {
+        now = now + CHECK_INTERVAL;
+        if now >= end || stage.advance_to(now, 0).is_err() {
+            return false;
+        }
+    }
+    true
+}

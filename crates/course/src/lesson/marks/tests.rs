@@ -1,0 +1,294 @@
+//! Tests who counts as one student, and what the teacher is asked to check.
+
+use rand_core::{Rng, SeedableRng};
+use rand_pcg::Pcg32;
+
+use super::*;
+use crate::lesson::code::Code;
+use crate::lesson::pasted::read_class;
+use crate::lesson::verdict::verify_code;
+use crate::lesson::{Goal, Grade, Means, Passage, Stage};
+use crate::raft::Micros;
+
+const START: &str = "set timers=off fsync=0ms";
+
+fn challenge(id: &str, title: &str, goal: &str) -> Challenge {
+    Challenge {
+        id: id.into(),
+        title: title.into(),
+        level: 1,
+        par: 1,
+        most: None,
+        within: None,
+        only: None,
+        without: Vec::new(),
+        start: START.to_owned().into(),
+        goals: vec![Goal::try_from(Passage::from(goal.to_owned())).unwrap()],
+    }
+}
+
+/// Returns the marks of some texts, in which `#A` and `#B` stand for valid codes of two challenges.
+fn mark(texts: &[&str], ticked: Option<&[String]>) -> Marks {
+    let challenges =
+        [challenge("elect-s3", "Elect S3", "leader"), challenge("hand-over", "Pass it on", "leader")];
+    let editions: Vec<&Challenge> = challenges.iter().collect();
+    let mut submissions = Vec::new();
+    let mut authors = Vec::new();
+    for text in texts {
+        let class = read_class(
+            &text.replace("#A", "elect-s3.AWXFPk5xAlTrNDA").replace("#B", "hand-over.AWXFPk5xAlTrNDA"),
+        );
+        submissions.extend(class.submissions);
+        authors.extend(class.authors);
+    }
+    let judge = |submission: &Submission| match challenges.iter().find(|it| it.id == submission.challenge()) {
+        Some(challenge) => {
+            Ok(Confirmed { challenge: challenge.clone(), grade: Grade { actions: 1, took: Micros(0) } })
+        }
+        None => Err(VerifyError::Failed(String::new())),
+    };
+    let verdicts: Vec<_> = submissions.iter().map(judge).collect();
+    let mut roster = Roster::new(&editions, &submissions, &authors);
+    if let Some(ticked) = ticked {
+        roster.tick(ticked).unwrap();
+    }
+    Marks::new(&editions, &roster, &submissions, &authors, &verdicts, &vec![None; verdicts.len()])
+}
+
+/// Returns each student's name and solved challenges, with a `?` if another student may be the same person.
+fn summarize(marks: &Marks) -> String {
+    let describe = |row: &Row| {
+        let solved = row.marks.iter().zip(['A', 'B']).filter(|(mark, _)| matches!(mark, Mark::Solved { .. }));
+        let doubt = if row.remarks.contains("May be the same") { "?" } else { "" };
+        format!("{}={}{doubt}", row.name, String::from_iter(solved.map(|(_, letter)| letter)))
+    };
+    marks.rows.iter().map(describe).collect::<Vec<_>>().join(" / ")
+}
+
+fn check(cases: &[(&str, &str)]) {
+    let found = Vec::from_iter(cases.iter().map(|(text, _)| summarize(&mark(&[text], None))));
+    let wrong = Vec::from_iter(cases.iter().zip(found).filter(|((_, expected), found)| expected != found));
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_exports_of_forms_and_course_sites_give_one_row_for_each_student() {
+    // In the rows, the letters stand for a running number, a time, an address, a given name, a surname, and so on.
+    let exports = [
+        ("Timestamp,Email Address,Score,Your full name,Result code", "T,E,S,G F,C"),
+        ("Marca temporal,Nombre,Primer apellido,Código de estudiante,Código", "T,G,F,N,C"),
+        ("时间戳记,你的姓名,请输入学号,请粘贴成绩码", "T,G F,N,C"),
+        ("ID,Start time,Completion time,Email,Name,Name2,Result code", "R,T,T,anonymous,,G F,C"),
+        ("ID,Start time,Completion time,Email,Name,Your name,Result code", "R,T,T,anonymous,,G F,C"),
+        ("ID,Start time,Completion time,Email,Name,Who sends this?,Result code", "R,T,T,anonymous,,G F,C"),
+        ("ID,Start time,Completion time,Email,Name,Name2,Result code", "R,T,T,E,G F,S,C"),
+        (
+            "Id,Hora de inicio,Hora de finalización,Correo electrónico,Nombre,Nombre2,Código",
+            "R,T,T,anónimo,,G F,C",
+        ),
+        ("ID,开始时间,完成时间,电子邮件,名称,姓名,成绩码", "R,T,T,匿名,,G F,C"),
+        ("序号,提交答卷时间,来源,1、您的姓名：,2、成绩码", "R,T,S,G F,C"),
+        ("ID,Name,Student number,Code", "R,G F,N,C"),
+        (
+            "First name,Last name,ID number,Email address,State,Started on,Grade/10.00,Response 1",
+            "G,F,N,E,S,T,S,C",
+        ),
+        ("Nombre,Apellido(s),Número de ID,Dirección de correo,Comenzado el,Respuesta 1", "G,F,,E,T,C"),
+        ("User full name,Groups,Email address,Date,Your code", "G F,S,E,T,C"),
+        ("name,id,sis_id,section,section_id,submitted,attempt,4711: Paste it,score", "G F,N,N,S,S,T,S,C,S"),
+        ("Name,Challenge name,Email,Code", "G F,S,office@x.org,C"),
+        ("", "R,T,G F,C"),
+    ];
+    for (titles, layout) in exports {
+        for delimiter in [",", ";", "\t"] {
+            let mut text = format!("{titles}\n");
+            let rows = [
+                ("Ann", "Lee", 501, "#A"),
+                ("Ann", "Roe", 502, "#B"),
+                ("ann", " LEE", 501, "#B"),
+                ("Bo", "Li", 503, ""),
+            ];
+            for (nth, (given, family, number, code)) in rows.into_iter().enumerate() {
+                let fill = |letter: char| match letter {
+                    'R' => (nth + 2).to_string(),
+                    'T' => format!("1/4/27 10:0{nth}:00"),
+                    'E' => format!("{given}{number}@x.org"),
+                    'G' => given.into(),
+                    'F' => family.into(),
+                    'N' => number.to_string(),
+                    'S' => format!("v{nth}"),
+                    'C' => code.into(),
+                    other => other.into(),
+                };
+                text.extend(layout.chars().map(fill));
+                text.push('\n');
+            }
+            let marks = mark(&[&text.replace(',', delimiter)], None);
+            assert_eq!(summarize(&marks), "Ann Lee=AB / Ann Roe=B / Bo Li=", "{text}");
+            assert_eq!(marks.describe_size().to_string(), "4 rows gave 3 students.");
+        }
+    }
+}
+
+#[test]
+fn namesakes_stay_apart_and_rows_that_may_be_one_student_are_pointed_out() {
+    check(&[
+        ("ID,Name,Code\n501,Li,#A\n502,Li,#B", "Li 501=A? / Li 502=B?"),
+        ("Name,Group,Code\nLi,Red,#A\nLi,Blue,#B\nBo,Red,#A", "Li Red=A? / Li Blue=B? / Bo=A"),
+        ("Name,Email,Student ID,Code\nLi,a@x,7,#A\nLi,b@x,8,#B", "Li a@x=A / Li b@x=B"),
+        ("Name,Email,Student ID,Code\nLi,a@x,7,#A\nLi,A@x,,#B", "Li=AB"),
+        ("Name,Email,Code\nAnn Lee,a@x,#A\nA. Lee,a@x,#B", "Ann Lee=A? / A. Lee=B?"),
+        ("Name,Email,Code\nAnn,a@x,#A\nAnn,,#B", "Ann a@x=A? / Ann=B?"),
+        ("Name,Code\nJosé García,#A\n\"Garcia, Jose\",#B", "José García=A? / Garcia, Jose=B?"),
+        ("姓名,学号,成绩码\n王芳,501,#A\n王 芳,５０１,#B", "王芳=AB"),
+        ("Name,Code\nLi Nan,#A\nLin An,#B\nLi Na,#B", "Li Nan=A / Lin An=B / Li Na=B"),
+        ("Team,Member,Code\nRed,Ann,#A\nRed,Bo,#B", "Ann=A / Bo=B"),
+        ("Wug,Email,Code\nAnn Lee,a@x,#A\nBo Li,a@x,#A\nCy Roe,a@x,#B", "Ann Lee=A / Bo Li=A / Cy Roe=B"),
+        ("Wug,Email,Code\nhard,a@x,#A\nfun,a@x,#A\neasy,a@x,#B", "a@x=AB"),
+        ("hard,Ann Lee,#A\nfun,Ann Lee,#B", "hard Ann Lee=A? / fun Ann Lee=B?"),
+        ("ID,Code\n1,#A\n2,#B", "1=A / 2=B"),
+        ("Name,Code\nLee, Ann,#A\n\"Lee, Ann\",#B", "Lee Ann=AB"),
+        ("Ann,#A,hard\nAnn,#B,easy", "Ann hard=A? / Ann easy=B?"),
+        ("Ann,elect-s3,#A\nAnn,hand-over,#B", "Ann=AB"),
+    ]);
+}
+
+#[test]
+fn a_typed_list_may_say_which_challenge_a_code_is_for() {
+    check(&[
+        ("Ann\nElect S3: #A\nPass it on: #B\n\nBo\nElect S3: #A", "Ann=AB / Bo=A"),
+        ("Ann:\nelect-s3: #A\nhand-over: sorry\nBo:\n- Elect S3: #A\nHand over: #B", "Ann=A / Bo=AB"),
+        ("Ann\nElect S3\n#A\nPass it on\n#B\nBo\nElect S3\n#A", "Ann=AB / Bo=A"),
+        ("Ana\nReto 1: #A\nReto 2: #B\nLuis\nReto 2: #B", "Ana=AB / Luis=B"),
+        ("Ana\nReto 1: #A\nLuis\nReto 1: no pude\nReto 2: #B", "Ana=A / Luis=B"),
+        ("王芳\n选举：#A\n交接：#B\n李明\n选举：#A\n交接：#B", "王芳=AB / 李明=AB"),
+        ("Ann, Elect S3: #A\nann - Pass it on: #B", "Ann=AB"),
+        ("Elect S3:\nAnn: #A\nBo: #A\nPass it on:\nAnn: #B", "Ann=AB / Bo=A"),
+        ("Homework 2\n501: #A\n502: #A\n501: #B", "501=AB / 502=A"),
+        ("1. Ann Lee #A\n2. ann  lee #B", "Ann Lee=AB"),
+        ("Name: Ann Lee\nCode: #A\n\nName: Bo\nCode: #B", "Ann Lee=A / Bo=B"),
+        ("Ann a@x #A\nAnn #B\nAnnie a@x #B", "Ann a@x=A? / Ann=B? / Annie a@x=B?"),
+        ("Hello,\nElect S3: #A", "Code 1=A"),
+    ]);
+}
+
+#[test]
+fn several_files_are_compared_in_what_they_have_in_common() {
+    let files = ["First name,Last name,Email,Code\nAnn,Lee,a@x,#A", "ann lee: #B", "Elect S3: #A"];
+    assert_eq!(summarize(&mark(&files, None)), "Ann Lee=AB / Code 3=A");
+    let files = ["Name,Email,Code\nLi,a@x,#A", "Nombre,Correo,Código\nLi,b@x,#A\nLi,a@x,#B"];
+    assert_eq!(summarize(&mark(&files, None)), "Li a@x=AB? / Li b@x=A?");
+}
+
+#[test]
+fn rows_that_the_teacher_joins_are_pointed_out_if_they_disagree() {
+    let marks = mark(&["Name,Email,Code\nAnn Lee,a@x,#A\nAnnie,a@x,#B"], Some(&["EMAIL".into()]));
+    assert_eq!(summarize(&marks), "Ann Lee a@x=AB");
+    assert_eq!(marks.rows[0].remarks, "Counted as one student: Ann Lee a@x and Annie a@x.");
+}
+
+#[test]
+fn with_its_true_columns_ticked_a_generated_class_gets_its_true_marks() {
+    for seed in 0..150 {
+        let mut random = Pcg32::seed_from_u64(seed);
+        let mut below = |limit: usize| random.next_u32() as usize % limit;
+        let known = ["Nombre", "Apellido", "Student number", "ID", "Comment", "Code"];
+        let titles = [known, ["Wug", "Blick", "Dax", "Fep", "Zorp", "Code"]][below(2)];
+        let mut order = [0, 1, 2, 3, 4, 5];
+        (1..order.len()).for_each(|at| order.swap(at, below(at + 1)));
+        let mut writer = csv::WriterBuilder::new().delimiter(b",;\t"[below(3)]).from_writer(Vec::new());
+        writer.write_record(order.map(|column| titles[column])).unwrap();
+        // Each student has a number, and one of very few names.
+        let names = Vec::from_iter(
+            (0..6).map(|_| (["Ann Marie", "José", "芳"][below(3)], ["Lee", "Núñez"][below(2)])),
+        );
+        let mut expected: Vec<(usize, [bool; 2])> = Vec::new();
+        for row in 1..=2 + below(14) {
+            let student = below(names.len());
+            let challenge = below(2);
+            let mut retype = |text: &str| match below(4) {
+                0 => text.to_uppercase(),
+                1 => format!("{} ", text.replace(' ', "  ")),
+                _ => text.into(),
+            };
+            let cells = [
+                retype(names[student].0),
+                retype(names[student].1),
+                retype(&format!("s{}", 500 + student)),
+                row.to_string(),
+                ["fun", "hard, but fun", "one\ntwo", ""][below(4)].into(),
+                ["#A", "#B"][challenge].into(),
+            ];
+            writer.write_record(order.map(|column| &cells[column])).unwrap();
+            if !expected.iter().any(|(other, _)| *other == student) {
+                expected.push((student, [false; 2]));
+            }
+            expected.iter_mut().find(|(other, _)| *other == student).unwrap().1[challenge] = true;
+        }
+        let text = String::from_utf8(writer.into_inner().unwrap()).unwrap();
+        let ticked = Vec::from_iter(titles[..3].iter().map(|title| title.to_string()));
+        let mut lists = vec![mark(&[&text], Some(&ticked))];
+        lists.extend((titles == known).then(|| mark(&[&text], None)));
+        for marks in lists {
+            let number = marks.pasted_columns.iter().position(|column| column.title == titles[2]).unwrap();
+            let read = |row: &Row| {
+                let student = row.cells[number][1..].parse::<usize>().unwrap() - 500;
+                (student, [0, 1].map(|at| row.marks[at] != Mark::Missing))
+            };
+            assert_eq!(Vec::from_iter(marks.rows.iter().map(read)), expected, "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_pasted_columns_follow_the_marks() {
+    let text = "Name,Login,Room,Phone,Code\nAnn,UNI\\ann,-,+34 1,#A\nann,UNI\\ann,-,2-3,#B\nBo,b\\_o,-1,,";
+    let expected = "\u{feff}Name,Elect S3,Pass it on,Solved,Still missing,To check,Login,Room,Phone\r\n\
+        Ann,1,1,2,,,UNI\\ann,-,'+34 1 · 2-3\r\nBo,0,0,0,Elect S3 · Pass it on,,b_o,-1,\r\n";
+    assert_eq!(mark(&[text], None).to_csv(), expected);
+}
+
+#[test]
+fn no_delimiter_makes_a_formula() {
+    for formula in ["=1+1", "+A1", "-A1", "@A1", "＝1"] {
+        for before in ["", "Ann;", "Ann, ", "Ann\t", "Ann\n", "Ann;\"\""] {
+            let cell = format!("\"{before}{formula};\"");
+            let csv =
+                mark(&[&format!("Name,{cell},Code\n{cell},x{formula},#A\nBo,{cell},#B")], None).to_csv();
+            let mut cells = csv.split([',', ';', '\t', '\n']).map(|cell| cell.trim_start_matches([' ', '"']));
+            assert!(!cells.any(|cell| cell.starts_with(formula)), "{csv}");
+            assert!(csv.contains(&format!("'{formula}")) && csv.contains(&format!("x{formula}")), "{csv}");
+        }
+    }
+}
+
+/// Plays a script in an earlier edition, and returns the concern about its code.
+fn find_concern(earlier: &Challenge, script: &str, today: &Challenge, means: &Means) -> Option<Concern> {
+    let mut stage = Stage::default();
+    stage.play(&earlier.start);
+    let set_up = stage.acts().len();
+    assert_eq!(stage.play(&script.to_owned().into()), []);
+    let code = Code::new(earlier, &stage.acts()[set_up..], stage.now()).print();
+    let confirmed = verify_code([today, earlier].into_iter(), &code).unwrap();
+    Concern::find([(today, means), (earlier, &Means::default())].into_iter(), &code, &confirmed)
+}
+
+#[test]
+fn a_valid_code_is_pointed_out_if_todays_challenge_would_not_accept_its_actions() {
+    let earlier = challenge("elect", "Elect", "S2 term=1");
+    let mut today = challenge("elect", "Elect", "leader S2");
+    let any = Means::default();
+    assert_eq!(find_concern(&earlier, "timeout S1\nrun 1s", &today, &any), Some(Concern::MissedGoal));
+    assert_eq!(find_concern(&earlier, "timeout S2", &today, &any), None, "S2 wins after the code's end");
+    assert_eq!(
+        find_concern(&earlier, "timeout S2\nrun 1s\nkill S2\nstart S2", &today, &any),
+        None,
+        "S2 had won"
+    );
+    let no_crash = Means { only: Vec::new(), without: vec!["kill".into()] };
+    let broken = Some(Concern::BrokenLimit("kill S1".into()));
+    assert_eq!(find_concern(&today, "kill S1\ntimeout S2\nrun 1s", &today, &no_crash), broken);
+    assert_eq!(find_concern(&today, "timeout S2\nrun 1s", &today, &no_crash), None);
+    today.start.text += "\nrun 3s\nkill S3";
+    assert_eq!(find_concern(&earlier, "timeout S2", &today, &any), None, "the start has changed");
+}
