@@ -30,6 +30,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::logs::captions::Edges;
 use crate::ui::view::logs::cursor::{Cursor, Place};
 use crate::ui::view::stage::{count_fitting, use_measure};
+use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The width of a table that isn't measured, in characters, and that of a character, in pixels.
@@ -44,8 +45,12 @@ const CAPTION_HEIGHT: usize = 75;
 const WALL_HEIGHT: usize = 40;
 /// From this width on, in characters, the list of entries is beside the table, and not under it.
 const MIN_LETTERS_FOR_SIDE_LIST: usize = 84;
-/// The width of a table that has the list beside it, in percent. `styles/logs.css` has the same value.
-const TABLE_PERCENT: usize = 54;
+/// The greatest width of a table that has the list beside it, in percent.
+const MAX_TABLE_PERCENT: usize = 54;
+/// The width to which a short table gives way for long commands, in characters. Its captions still fit.
+const MIN_TABLE_LETTERS: usize = 42;
+/// The width that a line of the list needs besides its command and its remark, in characters.
+const LINE_MARGIN_LETTERS: usize = 12;
 /// The space between such a table and its list, in characters.
 const LIST_GAP_LETTERS: usize = 2;
 
@@ -148,8 +153,12 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool, run: &str) -> Html
         let lines = lines::count_rows_under(&table, free_height, height, place.is_some());
         (lines, lines, letters)
     };
-    use_effect_with((node.clone(), height, lines_under), |(node, height, lines)| {
-        for (name, value) in [("--rows", format!("calc({height} / 100)")), ("--lines", lines.to_string())] {
+    let percent = (100 * table_letters).div_ceil(letters.max(1));
+    use_effect_with((node.clone(), height, lines_under, percent), |(node, height, lines, percent)| {
+        let rows = format!("calc({height} / 100)");
+        for (name, value) in
+            [("--rows", rows), ("--lines", lines.to_string()), ("--table", format!("{percent}%"))]
+        {
             AnimatedStyle::of(node, name).into_iter().for_each(|style| style.set(value.clone()));
         }
     });
@@ -189,8 +198,23 @@ fn fit_table(cluster: &Cluster, room: Room) -> (LogTable, usize) {
     if room.letters < MIN_LETTERS_FOR_SIDE_LIST || !lines::has_any(&table) {
         return (table, room.letters);
     }
-    let letters = room.letters * TABLE_PERCENT / 100;
-    (LogTable::of(cluster, Room { letters, ..room }), letters)
+    let letters = room.letters * MAX_TABLE_PERCENT / 100;
+    let table = LogTable::of(cluster, Room { letters, ..room });
+    let longest =
+        table.lines.iter().map(|line| count_letters(&line.words) + count_letters(&line.remark)).max();
+    let wanted = longest.unwrap_or(0) + LINE_MARGIN_LETTERS + LIST_GAP_LETTERS;
+    let narrow = room.letters.saturating_sub(wanted).max(MIN_TABLE_LETTERS);
+    if narrow >= letters {
+        return (table, letters);
+    }
+    // The list gets the room that the table leaves empty. The table keeps all that it shows, and so needs a few steps back.
+    for letters in (narrow..letters).step_by(4) {
+        let narrower = LogTable::of(cluster, Room { letters, ..room });
+        if narrower.columns == table.columns && narrower.margins == table.margins {
+            return (narrower, letters);
+        }
+    }
+    (table, letters)
 }
 
 /// Returns the number of columns with nextIndex and matchIndex. Without a leader they are left empty.

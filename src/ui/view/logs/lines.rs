@@ -52,6 +52,7 @@ pub(super) fn draw(table: &LogTable, rows: usize, letters: usize, chosen: Option
             line.changes_members.then_some("of-members"),
         );
         let is_chosen = chosen.is_some_and(|place| line.is_at(place));
+        let beside = if nth == 0 && !has_omission_row { omission.as_str() } else { "" };
         html! {
             // The pointer marks the element itself, so another entry must get another element.
             <li key={format!("{nth} {}", line.index)} data-line-of={line.index.to_string()} data-about={line.command.as_ref().map(|it| key_name(it.key()))}
@@ -59,10 +60,10 @@ pub(super) fn draw(table: &LogTable, rows: usize, letters: usize, chosen: Option
                 <span>{ line.name() }</span>
                 <i {class}>{ &line.face.term }</i>
                 <p>
-                    if line.command.is_some() { <code>{ &line.words }</code> } else { <em>{ &line.words }</em> }
+                    if line.command.is_some() { <code>{ line.break_at_spaces(letters, beside) }</code> } else { <em>{ &line.words }</em> }
                     if !line.remark.is_empty() { { " " }<b>{ &line.remark }</b> }
                 </p>
-                if nth == 0 && !has_omission_row && !omission.is_empty() { <small>{ &omission }</small> }
+                if !beside.is_empty() { <small>{ beside }</small> }
             </li>
         }
     };

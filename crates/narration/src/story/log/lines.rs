@@ -81,6 +81,16 @@ impl EntryLine {
         (rows * width).saturating_sub(measure(&self.remark).div_ceil(100)).max(MIN_WORDS_LETTERS)
     }
 
+    /// Returns its words with a line break at the end of each row of `letters`, which also has the text `beside`. Where
+    /// whole words would take a further row, there is no break, and the words fill their rows.
+    #[doc(hidden)] // internal
+    pub fn break_at_spaces(&self, letters: usize, beside: &str) -> String {
+        let width = self.measure_room(1, letters, beside);
+        let rows = shown::wrap(&self.words, &|row| count_letters(row) <= width);
+        let fits_in_fewer = count_letters(&self.words) <= self.measure_room(rows.len() - 1, letters, beside);
+        if fits_in_fewer { self.words.clone() } else { rows.join("\n") }
+    }
+
     /// Returns the number of rows of `letters` that it takes whole, but at most `most`. Only a command takes several.
     fn count_rows(&self, letters: usize, most: usize) -> usize {
         let length = if self.command.is_some() { count_letters(&self.words) } else { 0 };

@@ -260,3 +260,12 @@ fn a_given_entry_has_no_flag_where_leaders_write_no_empty_entry() {
         assert!(matches!(cell, LogCell::Entry { face, .. } if face.label == label), "{cell:?}");
     }
 }
+
+#[test]
+fn a_long_command_breaks_at_a_space_unless_that_takes_a_further_row() {
+    let table = lay_out(&write(9, "SET user:42:email alice@example.com"), room(LAPTOP, false));
+    let line = table.lines.iter().find(|line| line.index == Index(2)).unwrap();
+    assert_eq!(line.break_at_spaces(60, ""), "user:42:email = alice@example.com");
+    assert_eq!(line.break_at_spaces(36, ""), "user:42:email =\nalice@example.com");
+    assert_eq!(line.break_at_spaces(24, ""), "user:42:email = alice@example.com");
+}
