@@ -176,7 +176,7 @@ fn missing_and_extra_arguments() {
 
 #[test]
 fn errors_in_store_commands_show_the_usage() {
-    check("SET x", "6: `SET` needs a value: `SET key value [TTL duration]`", "     ^");
+    check("SET x", "6: `SET` needs a value: `SET key value [TTL duration] [NX|XX]`", "     ^");
     check("c2: HSET h k", "12: k has no `:`: `HSET key field:value …`", "           ^");
     check(
         "EXPIRE x 0ms",
@@ -202,7 +202,7 @@ fn errors_in_store_commands_show_the_usage() {
     );
     check(
         "SET x 1 TTL -5ms",
-        "13: expected a duration such as 500ms, from 1us to 3600s, found -5ms: `SET key value [TTL duration]`",
+        "13: expected a duration such as 500ms, from 1us to 3600s, found -5ms: `SET key value [TTL duration] [NX|XX]`",
         "            ^^^^",
     );
     check("WATCH", "6: `WATCH` needs a key: `WATCH key | PREFIX prefix`", "     ^");

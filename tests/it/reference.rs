@@ -55,10 +55,12 @@ fn code(text: &str) -> String {
     format!("`{}`", text.replace('|', "\\|"))
 }
 
+const HEAD_WITH_EXAMPLES: &str = "| form | meaning | examples |\n|---|---|---|";
+
 fn table(name: &str) -> String {
     let rows = rows(name);
     let has_examples = rows.iter().any(|row| !row[2].is_empty());
-    let head = if has_examples { "| | | |\n|---|---|---|" } else { "| | |\n|---|---|" };
+    let head = if has_examples { HEAD_WITH_EXAMPLES } else { "| form | meaning |\n|---|---|" };
     let line = |[usage, summary, examples]: &[String; 3]| {
         let last = if has_examples { format!(" {examples} |") } else { String::new() };
         format!("| {} | {} |{last}", code(usage), summary.replace('|', "\\|"))
@@ -143,7 +145,7 @@ fn the_first_example_prints_what_the_text_says() {
 
 #[test]
 fn every_table_example_parses() {
-    let text = PAGES.map(read).concat();
+    let text = PAGES.map(read).concat().replace(HEAD_WITH_EXAMPLES, "");
     let rows = text.lines().filter(|line| line.starts_with("| ") && line.matches(" | ").count() == 2);
     let mut count = 0;
     for row in rows {

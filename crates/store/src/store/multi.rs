@@ -166,7 +166,7 @@ mod tests {
             6,
             "expected a whole number of 64 bits, found z: `INCR key [n]`",
         );
-        check("MULTI SET x EXEC", 3, "`SET` needs a value: `SET key value [TTL duration]`");
+        check("MULTI SET x EXEC", 3, "`SET` needs a value: `SET key value [TTL duration] [NX|XX]`");
         check("MULTI GET x; HISTORY x EXEC", 3, "`HISTORY` is not allowed in a `MULTI`");
         let many = format!("MULTI {} EXEC", vec!["GET x"; MAX_COMMANDS + 1].join("; "));
         check(&many, 1, "`MULTI` takes 1 to 100 commands, found 101");

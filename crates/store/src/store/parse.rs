@@ -322,11 +322,15 @@ mod tests {
             let error = Command::parse(&random::words(line)).unwrap_err();
             assert_eq!((error.word, error.message.as_str()), (word, message), "{line}");
         };
-        check("SET", 1, "`SET` needs a key: `SET key value [TTL duration]`");
-        check("set x", 2, "`SET` needs a value: `SET key value [TTL duration]`");
-        check("SET x 1 2", 3, "`SET` ends with its value or a TTL, found 2: `SET key value [TTL duration]`");
-        check("SET x 1 TTL", 4, "`SET` needs a duration: `SET key value [TTL duration]`");
-        check("SET x 1 TTL 5ms 6", 5, "`SET` ends with its duration: `SET key value [TTL duration]`");
+        check("SET", 1, "`SET` needs a key: `SET key value [TTL duration] [NX|XX]`");
+        check("set x", 2, "`SET` needs a value: `SET key value [TTL duration] [NX|XX]`");
+        check(
+            "SET x 1 2",
+            3,
+            "`SET` ends with its value or a TTL, found 2: `SET key value [TTL duration] [NX|XX]`",
+        );
+        check("SET x 1 TTL", 4, "`SET` needs a duration: `SET key value [TTL duration] [NX|XX]`");
+        check("SET x 1 TTL 5ms 6", 5, "`SET` ends with its duration: `SET key value [TTL duration] [NX|XX]`");
         check("GET x y z", 2, "`GET` ends with its key: `GET key`");
         check("DEL", 1, "`DEL` needs a key: `DEL key …`");
         check("DEL x \"\" y", 2, "a key may not be empty: `DEL key …`");

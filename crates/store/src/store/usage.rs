@@ -30,7 +30,7 @@ impl Usage {
 pub const USAGES: &[Usage] = &[
     Usage {
         name: "SET",
-        usage: "SET key value [TTL duration]",
+        usage: "SET key value [TTL duration] [NX|XX]",
         summary: "Sets a key to a value. With a TTL, the key expires after that much log time. With NX at the end it is \
                   only set if it is new, with XX only if it exists; otherwise the answer is nil.",
         answer: "OK",
