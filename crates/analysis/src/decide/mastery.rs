@@ -146,9 +146,10 @@ impl Mastery {
         mix_ups
     }
 
-    /// Returns the skill of the most frequent mix-up, or else of the topic that was asked least; `None` if all are known.
+    /// Returns the skill of the most frequent recent mistake, or else of the topic that was asked least; `None` if all
+    /// are known.
     pub fn weakest_skill(&self) -> Option<Skill> {
-        let mixed_up = self.diagnose(&Topic::ALL).first().map(|it| it.topic);
+        let mixed_up = self.list_mix_ups(&Topic::ALL).first().map(|it| it.topic);
         let unknown = Topic::ALL.into_iter().filter(|topic| !self.of(*topic).is_known());
         mixed_up.or(unknown.min_by_key(|topic| self.of(*topic).answers)).map(Topic::skill)
     }

@@ -313,6 +313,13 @@ fn twenty_cases_name_the_two_best_known_bugs_of_labs() {
 }
 
 #[test]
+fn a_single_mistake_is_practised_before_a_topic_that_was_never_asked() {
+    let mut mastery = Mastery::default();
+    mastery.0.entry(Topic::Conflict).or_default().add(true, false);
+    assert_eq!(mastery.weakest_skill(), Some(Skill::Keep));
+}
+
+#[test]
 fn the_most_frequent_recent_mix_up_leads() {
     let mut mastery = Mastery::default();
     let mut miss = |topic: Topic, answer, times| {

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::difference::Deciding;
 use crate::decide::{Decision, Knowledge, LEARNER, SENDER, Skill, Standing};
-use crate::raft::{Index, Message, Term};
+use crate::raft::{Index, Message, ServerId, Term};
 use crate::story::inside::logs::LineKind;
 use crate::ui::base::term::hue;
 use crate::ui::state::model::decide::Replayed;
@@ -16,6 +16,9 @@ const VOTE_FIELDS: &[&str] = &["lastLogIndex", "lastLogTerm"];
 const BALLOT_FIELDS: &[&str] = &["voteGranted"];
 const ENTRIES_FIELDS: &[&str] = &["prevLogIndex", "prevLogTerm", "leaderCommit"];
 const REPLY_FIELDS: &[&str] = &["success"];
+
+/// The name of the other followers' matchIndex, which explains a commit. It is empty, because they follow the sender's.
+const OTHER_MATCHES: &str = "";
 
 /// A variable of Figure 2, by its name and its value.
 type Value = (&'static str, String);
@@ -41,15 +44,23 @@ pub(super) fn view(shown: &Replayed, is_revealed: bool, asked: Option<&Replayed>
     let marks_request = deciding.state && other.is_none_or(|it| describe_request(&it.message) != request);
     let is_deciding_state = |name: &str| {
         deciding.state
-            && ![phrase!("decide.state.commit").text(), phrase!("decide.state.next").text()].contains(&name)
+            && ![phrase!("decide.state.commit").text(), phrase!("decide.state.next").text(), OTHER_MATCHES]
+                .contains(&name)
     };
+    // A twin leaves out the variables that differ without deciding, because they would look like the reason.
+    let mut state = list_state(decision, case.topic.skill());
+    state.retain(|value @ (name, _)| {
+        other_state.as_ref().is_none_or(|it| it.contains(value))
+            || is_deciding_state(name)
+            || *name == OTHER_MATCHES
+    });
     let you = phrase!("decide.you", s = LEARNER, role = name_role(&own.standing));
     let servers = phrase!("count.servers", n = own.servers);
     html! {
         <div class="case-cards">
             <div class={classes!("case-card", "own", hue(own.term))}>
                 <p class="case-title"><b>{ you.to_string() }</b>{ " " }<span class="aside">{ servers.to_string() }</span>{ " " }{ term(own.term, marks_own_term) }</p>
-                { values(list_state(decision, case.topic.skill()), other_state, &is_deciding_state) }
+                { values(state, other_state, &is_deciding_state) }
                 { aligned_logs::view_marking(&logs.only(&[LineKind::Before, LineKind::After]), &deciding.own) }
                 <p class="out-of-sight">{ describe_log(own).to_string() }</p>
                 if let Some(change) = describe_change(shown).filter(|_| is_revealed) { <p class="aside">{ change.to_string() }</p> }
@@ -89,11 +100,9 @@ fn term(term: Term, decides: bool) -> Html {
     html! { <span class={classes!("case-term", hue(term), decides.then_some("deciding"))}>{ phrase!("label.term", term = term).to_string() }</span> }
 }
 
-/// Draws the values, and marks those that decide. A twin marks only what differs from the `asked` case's values, and
-/// leaves out what differs without deciding, because that would look like the reason.
-fn values(mut values: Vec<Value>, asked: Option<Vec<Value>>, decides: &dyn Fn(&str) -> bool) -> Html {
+/// Draws the values, and marks those that decide. A twin marks only what differs from the `asked` case's values.
+fn values(values: Vec<Value>, asked: Option<Vec<Value>>, decides: &dyn Fn(&str) -> bool) -> Html {
     let is_same = |value: &Value| asked.as_ref().is_some_and(|asked| asked.contains(value));
-    values.retain(|value| asked.is_none() || is_same(value) || decides(value.0));
     let draw = |both @ (name, value): &Value| {
         let class = (decides(name) && !is_same(both)).then_some("deciding");
         html! { <span {class}>{ name.to_string() }{ " " }<b>{ value }</b>{ " " }</span> }
@@ -129,19 +138,23 @@ fn list_state(decision: &Decision, skill: Skill) -> Vec<Value> {
             )]
         }
         (Skill::Lead, Standing::Follower | Standing::Leader(_)) => Vec::new(),
-        (Skill::Reply, Standing::Leader(_)) => {
+        (Skill::Reply, Standing::Leader(all)) => {
             let of_sender = |index: Index| format!("{SENDER}:\u{a0}{index}");
             let matched = (phrase!("decide.state.matched").text(), of_sender(own.match_index(SENDER)));
             let next =
                 decision.next_index_before.map(|it| (phrase!("decide.state.next").text(), of_sender(it)));
-            [matched].into_iter().chain(next).collect()
+            let others = list_matches(all.iter().filter(|(id, _)| *id != SENDER));
+            [matched, (OTHER_MATCHES, others)].into_iter().chain(next).collect()
         }
         (Skill::Commit, Standing::Leader(matched)) => {
-            let each: Vec<String> = matched.iter().map(|(id, index)| format!("{id}:\u{a0}{index}")).collect();
-            vec![commit, (phrase!("decide.state.matched").text(), each.join(", "))]
+            vec![commit, (phrase!("decide.state.matched").text(), list_matches(matched.iter()))]
         }
         (Skill::Accept | Skill::Keep | Skill::Commit | Skill::Reply, _) => vec![commit],
     }
+}
+
+fn list_matches<'a>(matches: impl Iterator<Item = &'a (ServerId, Index)>) -> String {
+    Vec::from_iter(matches.map(|(id, index)| format!("{id}:\u{a0}{index}"))).join(", ")
 }
 
 /// Describes the state afterwards, where the logs don't show what the question was about.
@@ -179,5 +192,19 @@ fn describe_message(message: &Message) -> (Phrase, &'static [&'static str]) {
         }
         // A case has no message that Figure 2 lacks.
         _ => (phrase!("decide.message.entries", s = s), ENTRIES_FIELDS),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::state::tests::decide::show_case;
+
+    #[test]
+    fn a_reply_is_shown_with_the_match_index_of_every_follower() {
+        let shown = show_case(928);
+        let state = list_state(&shown.decision, shown.case.topic.skill());
+        let is_shown = |id: &ServerId| state.iter().any(|(_, value)| value.contains(&id.to_string()));
+        assert_eq!((1..=5).map(ServerId).filter(|id| *id != LEARNER).filter(is_shown).count(), 4);
     }
 }

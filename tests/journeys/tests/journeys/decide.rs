@@ -75,7 +75,7 @@ fn a_refusal_asks_for_next_index_and_figure_2_leads_back_to_its_rule() {
         // The twin differs in three values, but only the last term in the voter's log changes the answer. So only it is marked.
         page.click_button("Compare its twin").await;
         wait_for_selector(&page, "[data-case=\"102\"] .own td.deciding").await;
-        assert_eq!((page.count(".deciding").await, page.count(".case-values > span").await), (1, 1));
+        assert_eq!((page.count(".deciding").await, page.count(".case-values > span").await), (1, 2));
     });
 }
 
