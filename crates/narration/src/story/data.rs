@@ -452,7 +452,7 @@ fn lines_of(
             }
             0 => record.is_none().then(|| phrase!("data.deleted")),
             _ if Some(store.applied()) == newest => Some(phrase!("data.other")),
-            _ => Some(phrase!("data.old")),
+            _ => (!sight.is_quiz).then(|| phrase!("data.old")),
         };
         let wait = holders.is_empty().then(|| phrase!("data.only_saved"));
         let kind = record.and_then(|record| kind(&record.value));

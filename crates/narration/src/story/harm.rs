@@ -188,6 +188,7 @@ fn describe(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Phras
         }
         // The check's own sentence begins with the server, and says in plain words what it forgot.
         (Invariant::Monotonic, ..) => Some(phrase!("harm.forgot", how = translate(&violation.text))),
+        (Invariant::WellFormed, ..) => Some(phrase!("harm.malformed", how = translate(&violation.text))),
         (Invariant::TrueRefusals, &[s], _) => Some(phrase!("harm.refused", s = s)),
         (Invariant::Linearizability, ..) => {
             Some(describe_answer(cluster, violation, events).unwrap_or_else(|| phrase!("harm.answer")))

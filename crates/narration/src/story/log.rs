@@ -484,7 +484,9 @@ impl<'a> Builder<'a> {
             return ((phrase!("log.unsaved").to_string(), subject), Vec::new());
         };
         if !counts_receipts_for(server, term) {
-            return ((phrase!("log.older_term").to_string(), subject), Vec::new());
+            let is_held_back = CountRow::has_majority(machine, server, index);
+            let waiting = if is_held_back { phrase!("log.older_term") } else { phrase!("log.unsaved") };
+            return ((waiting.to_string(), subject), Vec::new());
         }
         let mut receipts = list_receipts(machine, server, index);
         receipts.retain(|id| server.configuration().is_voter(*id));

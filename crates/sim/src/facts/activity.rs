@@ -18,6 +18,11 @@ pub enum Activity {
         message: Message,
         on_disk: Option<(Term, Option<ServerId>)>,
     },
+    /// The server's vote isn't on its disk yet, and no message waits for it. The fields are what a crash would bring back.
+    HasUnsavedVote {
+        term: Term,
+        vote: Option<ServerId>,
+    },
     HasFullDisk,
     /// The disk reports writes as done, and loses them in a crash.
     HasLyingDisk,
@@ -80,7 +85,7 @@ fn list(cluster: &Cluster, now: Time, is_still: bool) -> Vec<(ServerId, Activity
         let server = &host.server;
         let transfer = leadership(cluster, *id).and_then(|leader| leader.transfer);
         let own = [
-            find_waiting_message(machine, is_still),
+            find_waiting_message(machine, is_still).or_else(|| find_unsaved_vote(machine, server)),
             (machine.disk.fault == Some(DiskFault::Full)).then_some(Activity::HasFullDisk),
             (machine.disk.fault == Some(DiskFault::Forgets)).then_some(Activity::HasLyingDisk),
             transfer.map(|it| Activity::HandsOver { to: it.to }),
@@ -102,6 +107,13 @@ fn find_waiting_message(machine: &Machine, is_still: bool) -> Option<Activity> {
     let on_disk = (machine.disk.durable.current_term, machine.disk.durable.voted_for);
     let differs = on_disk != (host.server.current_term, host.server.voted_for);
     Some(Activity::AwaitsDisk { message, on_disk: differs.then_some(on_disk) })
+}
+
+fn find_unsaved_vote(machine: &Machine, server: &Server) -> Option<Activity> {
+    let term = machine.disk.durable.current_term;
+    let vote = machine.disk.durable.voted_for;
+    let is_unsaved = server.voted_for.is_some() && (term, vote) != (server.current_term, server.voted_for);
+    (is_unsaved && has_slow_write(machine)).then_some(Activity::HasUnsavedVote { term, vote })
 }
 
 fn find_snapshot(cluster: &Cluster, server: &Server) -> Option<Activity> {

@@ -164,13 +164,14 @@ fn weight_of_note(note: &Note) -> u8 {
         Note::VoteCounted { .. } | Note::VoteIgnored { .. } => 74,
         Note::RequestRefused { .. } => 72,
         Note::Accepted { stored, .. } if *stored > 0 => 69,
-        Note::Committed { .. } | Note::CommitCapped { .. } => 68,
+        // A server that returns learns the new term and an old commit index from the same heartbeat.
+        Note::TermAdopted { .. } => 68,
+        Note::Committed { .. } | Note::CommitCapped { .. } => 67,
         Note::Appended { .. } | Note::TermBegun { .. } => 64,
         Note::SnapshotNeeded { .. } | Note::BackedUp { .. } | Note::CatchUpRound { .. } => 62,
         Note::Matched { .. } | Note::StaleIgnored { .. } => 60,
         Note::ReadWaits { .. } => 58,
         Note::Follows { .. } => 56,
-        Note::TermAdopted { .. } => 54,
         Note::OwnEntriesKept { .. } => 52,
         // A late AppendEntries: it carries entries, but the follower's log already goes beyond the last of them.
         Note::Accepted { prev, last, end, .. } if prev < last && last < end => 46,

@@ -76,6 +76,9 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
         Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm } => {
             phrase!("commit.held_back.term", s = s, index = *index, term = *term)
         }
+        Note::CommitHeldBack { index, why: Rule::RemovedLeaderDoesNotCount, .. } => {
+            phrase!("commit.held_back.removed", s = s, index = *index)
+        }
         Note::CommitHeldBack { index, why, .. } => {
             phrase!("commit.held_back", s = s, index = *index, rule = *why)
         }

@@ -120,6 +120,12 @@ impl CountRow {
         Majority::count(configuration, &|id| got.contains(&id)).turnouts().into_iter().map(row).collect()
     }
 
+    /// Returns whether a leader knows that a majority has the entry at `index`.
+    pub(crate) fn has_majority(machine: &Machine, leader: &Server, index: Index) -> bool {
+        let rows = CountRow::list(leader.configuration(), &list_receipts(machine, leader, index));
+        rows.iter().all(|row| row.got.len() >= row.needed())
+    }
+
     pub fn needed(&self) -> usize {
         majority(self.voters.len())
     }
@@ -270,7 +276,7 @@ fn have_entries_arrived(events: &[Event]) -> bool {
 
 /// Returns the count of the election or commit for which a leader has just got a majority. Otherwise returns the count
 /// of the oldest uncommitted entry whose receipts the leader counts, or `OlderEntries` if it counts those of no
-/// uncommitted entry.
+/// uncommitted entry, although a majority has the first.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_for_leader(
     cluster: &Cluster,
@@ -311,7 +317,7 @@ fn count_for_leader(
             let is_fleeting = notes_of(server.id, latest(events, MIN_STALL)).any(is_appended);
             Some(Count { is_fleeting, ..receipts(index, server.configuration(), &[]) })
         }
-        (None, None) => (server.commit_index < server.log.last_index())
+        (None, None) => CountRow::has_majority(machine, server, Index(server.commit_index.0 + 1))
             .then(|| new_count(server, Subject::OlderEntries, Vec::new())),
     }
 }

@@ -154,3 +154,12 @@ fn a_majority_is_shown_until_the_next_action_while_the_clock_is_off() {
         assert_eq!(tally(3, &format!("{ELECTED}\n{action}")), (vec![], vec![]), "{action}");
     }
 }
+
+#[test]
+fn an_entry_of_an_earlier_term_waits_for_a_newer_one_only_once_a_majority_has_it() {
+    let lines = format!(
+        "set noop=off\n{ELECTED}\nSET x 1\ndeliver c1 -> S1\ndeliver S1 -> S2\nkill S1\nhold AppendEntries\ntimeout S2\n\
+         settle\nbeat S2"
+    );
+    assert_eq!(tally(3, &lines).1, [""; 0]);
+}

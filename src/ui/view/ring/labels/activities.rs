@@ -14,6 +14,12 @@ pub(crate) fn describe(activity: &Activity) -> (Phrase, Phrase) {
     let only = |words: Phrase| (words.clone(), words);
     match *activity {
         Activity::AwaitsDisk { .. } => (phrase!("activity.disk"), phrase!("activity.disk.short")),
+        Activity::HasUnsavedVote { term, vote: Some(s) } => {
+            only(phrase!("activity.disk.has", term = term, s = s))
+        }
+        Activity::HasUnsavedVote { term, vote: None } => {
+            only(phrase!("activity.disk.has.no_vote", term = term))
+        }
         Activity::HasFullDisk => only(phrase!("activity.disk.full")),
         Activity::HasLyingDisk => (phrase!("activity.disk.lies"), phrase!("activity.disk.lies.short")),
         Activity::HoldsLease(Countdown::Renewed) => only(phrase!("activity.lease")),
@@ -84,6 +90,7 @@ fn gauge(server: ServerId, activity: &Activity) -> Option<Gauge> {
         Activity::RefusesVotes(Countdown::Renewed)
         | Activity::AwaitsDisk { .. }
         | Activity::HasFullDisk
+        | Activity::HasUnsavedVote { .. }
         | Activity::HasLyingDisk
         | Activity::HandsOver { .. } => return None,
     };
