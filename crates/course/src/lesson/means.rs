@@ -92,6 +92,16 @@ pub fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
     writes.next().filter(|_| writes.next().is_none())
 }
 
+/// Returns whether a task shows *Write*, *Crash* and *Split*, which it does if its solution uses one of them.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+#[doc(hidden)] // internal
+pub fn needs_action_buttons(solution: &str) -> bool {
+    parse_lines(solution).any(|line| match line {
+        Line::Act(Statement::Ask { operation, .. }) => matches!(operation.command, Command::Set { .. }),
+        other => matches!(other, Line::Act(Statement::Kill(_) | Statement::Partition(_))),
+    })
+}
+
 /// Makes the Write button send the task's write, and returns its command; `None` if the offer stays as it is. In a
 /// challenge, who sends it where is left to the learner.
 #[doc(hidden)] // internal

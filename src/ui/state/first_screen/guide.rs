@@ -14,6 +14,7 @@ use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
+use crate::ui::state::activities::lesson::sync::refuses_any;
 use crate::ui::state::activities::live;
 use crate::ui::state::commands::keep_watching;
 use crate::ui::state::commands::statements::apply_from_ui;
@@ -44,7 +45,12 @@ const MAX_FRAME_DURATION: f64 = 120_000.0;
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
 pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
     let offer = story::write_after(model.stage.queue.statements(), offer);
-    fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
+    let mut offer =
+        fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target));
+    if refuses_any(model, &offer.statements) {
+        offer.statements.clear();
+    }
+    offer
 }
 
 /// Resumes playback after an action on the stage, so that the user can watch the result. If the user chose to pause,

@@ -19,7 +19,9 @@ use crate::lesson::code::VerifyError;
 use crate::lesson::marks::{Concern, Marks};
 use crate::lesson::pasted::{Author, Submission};
 use crate::lesson::verdict::Confirmed;
+use crate::lesson::view::View;
 use crate::raft::ServerId;
+use crate::sim::statement::Statement;
 use crate::ui::state::model::decide::PracticeMsg;
 use crate::ui::state::model::lesson::data::{Definitions, Index, Lesson, Part, Sheet, Task};
 use crate::ui::state::model::lesson::link::Link;
@@ -233,6 +235,34 @@ impl LessonState {
             solution,
             challenge: self.sheet.as_ref().map(|sheet| &sheet.challenge),
         })
+    }
+
+    /// Checks that the open task or challenge allows a statement. The task's own limits end once its goal is reached.
+    pub(crate) fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
+        if let Some(sheet) = &self.sheet {
+            sheet.challenge.check_allowed(statement)?;
+        }
+        let task = self.task().filter(|_| self.at.reached.is_none());
+        task.map_or(Ok(()), |task| task.means.check_allowed(statement))
+    }
+
+    /// Returns the view that the open step or challenge has chosen; `None` if neither is loaded.
+    pub(crate) fn chosen_view(&self) -> Option<View> {
+        if let Some(sheet) = &self.sheet {
+            // The view of the step around a challenge is for the explanation, once the goal is reached.
+            let solved_step = self.step().filter(|_| self.at.reached.is_some());
+            let view = solved_step.and_then(|step| View::of(&step.show));
+            return Some(view.or_else(|| View::of(&sheet.challenge.start.text)).unwrap_or_default());
+        }
+        let mut steps = self.lesson.as_ref()?.steps.iter().take(self.at.step + 1).rev();
+        Some(steps.find_map(|step| View::of(&step.show)).unwrap_or_default())
+    }
+
+    /// Returns the server whose close-up explains the step's question or challenge. That close-up opens only on request,
+    /// because it would rearrange the page in the middle of the step.
+    pub(crate) fn offered_close_up(&self) -> Option<ServerId> {
+        let Some(View::Inside(server)) = self.chosen_view() else { return None };
+        matches!(self.step()?.part, Part::Ask(_) | Part::Challenge(_)).then_some(server)
     }
 
     /// Returns the challenge to try after the open one, in the order of the lessons: the next that isn't solved, or

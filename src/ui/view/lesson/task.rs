@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::lesson::describe::describe;
-use crate::lesson::means::{parse_lines, strip_expectations};
+use crate::lesson::means::{needs_action_buttons, parse_lines, strip_expectations};
 use crate::lesson::{Challenge, Grade};
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, print_span};
@@ -14,7 +14,7 @@ use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::lesson::data::Task;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{SolutionState, StepState};
-use crate::ui::state::model::lesson::requests::{delivery_statements, task_write};
+use crate::ui::state::model::lesson::requests::delivery_statements;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::lesson::controls::{TaskControls, statement_button};
@@ -27,8 +27,6 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
     let Props { learning, send, .. } = props;
     let at = &learning.at;
     let challenge = learning.sheet.as_ref().map(|sheet| &sheet.challenge);
-    // A phone has room for one row, so the three buttons come first only if the task needs them.
-    let needs_write = task_write(learning).is_some();
     html! {
         <>
             <div class="asked">
@@ -36,12 +34,10 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
                 if challenge.is_some() { <b class="goal-label">{ phrase!("task.goal").text() }</b> }
                 { prose(&task.html) }
             </div>
-            if needs_write { { action_buttons.clone() } }
+            if needs_action_buttons(&task.solution) { { action_buttons.clone() } }
             <TaskControls controls={at.outlook.controls.clone()} send={send.clone()}>{ run_buttons(task, props) }</TaskControls>
             if let Some(dial) = &task.dial {
                 <Slider dial={dial.clone()} settings={at.outlook.settings.clone()} send={send.clone()} />
-            } else if !needs_write {
-                { action_buttons.clone() }
             }
             <p class="row">
                 if !props.locks.has(Lock::Console) {

@@ -10,6 +10,7 @@ use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::document;
+use crate::ui::state::activities::lesson::sync::refuses_script;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::answers::{self, Answer};
 use crate::ui::state::first_screen::stage::skip;
@@ -52,14 +53,16 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
         example(label, command, tab_index(nth), send)
     };
+    let mut examples = Vec::from_iter(&EXAMPLES);
+    examples.retain(|(_, command)| !refuses_script(model, &command.replace(['[', ']'], "")));
     // A class must still see the answers while the lecturer corrects a mistake.
     let has_answers = model.stage.mistake.is_none() || model.screen.present && !model.screen.is_small;
     html! {
         <div class={classes!("command", explains_examples(model).then_some("is-unused"))}>
             <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
                 onkeydown={move_focus_with_arrows(".command > .chips button")}>
-                { for EXAMPLES.iter().enumerate().map(example) }
-                { help_button(send) }
+                { for examples.iter().copied().enumerate().map(example) }
+                { help_button(tab_index(examples.len()), send) }
             </div>
             <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} send={send.clone()} />
             <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>
@@ -76,8 +79,8 @@ fn keep_focus(event: MouseEvent) {
     event.prevent_default();
 }
 
-fn help_button(send: &Callback<Msg>) -> Html {
-    html! { <button tabindex="-1" onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button> }
+fn help_button(tabindex: &'static str, send: &Callback<Msg>) -> Html {
+    html! { <button {tabindex} onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button> }
 }
 
 /// Returns whether the transcript begins with explained examples: in free play, until a command has been typed.
@@ -102,7 +105,7 @@ pub(crate) fn explain_examples(send: &Callback<Msg>) -> Html {
             onkeydown={move_focus_with_arrows(".examples button")}>
             <p>{ phrase!("field.try.intro").text() }</p>
             { for EXAMPLES.iter().enumerate().map(explain) }
-            { help_button(send) }<span>{ phrase!("field.try.help").text() }</span>
+            { help_button("-1", send) }<span>{ phrase!("field.try.help").text() }</span>
         </div>
     }
 }

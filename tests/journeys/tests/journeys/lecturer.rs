@@ -51,7 +51,7 @@ fn an_assignment_locks_settings_and_solutions() {
         page.navigate(&format!("{address}#challenge=elect-s3&locks=settings,hints,solutions")).await;
         wait_until_shown(&page, "Elect S3").await;
         page.wait_for("what is not locked", async |page| {
-            (page.count(".exercise .acts").await == 1).then_some(())
+            (page.count(".exercise .task-controls").await == 1).then_some(())
         })
         .await;
         let script = "return [...document.querySelectorAll('.exercise button')].map(b => b.innerText).join()";

@@ -6,7 +6,7 @@ use std::fmt::{self, Display, Formatter};
 use super::each_task;
 use crate::lesson::attempt::{Assignment, Attempt};
 use crate::lesson::course::Course;
-use crate::lesson::means::{address, fit_write, parse_lines};
+use crate::lesson::means::{address, fit_write, needs_action_buttons, parse_lines};
 use crate::lesson::read::Task;
 use crate::lesson::{Challenge, Fault, Stage};
 use crate::raft::Micros;
@@ -65,7 +65,9 @@ impl Attempts {
         let mut all = orders(&lines);
         let typed: Vec<Move> = lines.iter().map(as_typed).collect();
         all.extend((!all.contains(&typed)).then_some(typed));
-        all.extend(presses);
+        if needs_action_buttons(assignment.solution) {
+            all.extend(presses);
+        }
         // In a challenge without a clock, the page lets no time pass between two actions.
         let may_watch = challenge.is_none() || start.checked.cluster.settings.timers;
         let mut problem = None;

@@ -3,9 +3,11 @@
 use std::rc::Rc;
 
 use crate::lesson::code::Code;
+use crate::lesson::means::parse_lines;
 use crate::lesson::{Goal, Grade};
 use crate::raft::Micros;
 use crate::recording::{Player, Timed};
+use crate::script::Line;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::opening::{adopt_run, mark_stop};
@@ -60,6 +62,10 @@ fn sync_staged_step(
         let at = &mut Rc::make_mut(learning).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
+    let has_more_notes = !learning.at.shown && has_note_ahead(playhead.player);
+    if learning.at.has_more_notes != has_more_notes {
+        Rc::make_mut(learning).at.has_more_notes = has_more_notes;
+    }
     if is_over {
         judge_answer(playhead, learning, screen.present);
         check_goal(playhead, learning, screen);
@@ -103,6 +109,11 @@ fn latest_note(playhead: &Playhead) -> Option<String> {
     notes.first().filter(|_| notes.len() > stretch.noted).map(|note| (*note).into())
 }
 
+fn has_note_ahead(player: &Player) -> bool {
+    let mut ahead = player.recording().acts.from(player.executed_statement_count());
+    ahead.any(|act| matches!(act.statement, Statement::Note(_)))
+}
+
 /// Returns the actions since the step began.
 fn actions(player: &Player, first: usize) -> impl Iterator<Item = &Timed> {
     player.recording().acts.from(first).filter(|act| !matches!(act.statement, Statement::Note(_)))
@@ -111,6 +122,16 @@ fn actions(player: &Player, first: usize) -> impl Iterator<Item = &Timed> {
 /// Returns how many actions were taken since the step began.
 pub(crate) fn count_actions(player: &Player, learning: &LessonState) -> usize {
     actions(player, learning.at.setup_statement_count).count()
+}
+
+/// Returns whether the learner has done something else than the step's solution, so that no other step continues their run.
+pub(super) fn has_left_script(player: &Player, learning: &LessonState) -> bool {
+    let Some(task) = learning.task().filter(|_| learning.at.actions > 0 && !learning.at.away) else {
+        return learning.at.away;
+    };
+    let is_action = |line: &Line| matches!(line, Line::Act(it) if !matches!(it, Statement::Note(_)));
+    let own = actions(player, learning.at.setup_statement_count).map(|act| Line::Act(act.statement.clone()));
+    !own.eq(parse_lines(&task.solution).filter(is_action))
 }
 
 /// Records which choices came true, once the reveal has ended. A presented answer is the class's, so it isn't graded.
@@ -227,11 +248,18 @@ pub(crate) fn check_allowed(model: &Model, statement: &Statement) -> Result<(), 
     if !model.learning.is_staged() || !is_for_task(model, statement) {
         return Ok(());
     }
-    if let Some(sheet) = &model.learning.sheet {
-        sheet.challenge.allows(statement)?;
-    }
-    let task = model.learning.task().filter(|_| model.learning.at.reached.is_none());
-    task.map_or(Ok(()), |task| task.means.check_allowed(statement))
+    model.learning.check_allowed(statement)
+}
+
+/// Returns whether the open task or challenge would refuse any of these statements, so that the page mustn't offer them.
+pub(crate) fn refuses_any(model: &Model, statements: &[Statement]) -> bool {
+    statements.iter().any(|statement| check_allowed(model, statement).is_err())
+}
+
+/// Like [`refuses_any`], for the statements of a script.
+pub(crate) fn refuses_script(model: &Model, script: &str) -> bool {
+    let is_refused = |line| matches!(line, Line::Act(statement) if check_allowed(model, &statement).is_err());
+    model.learning.task().is_some() && parse_lines(script).any(is_refused)
 }
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.

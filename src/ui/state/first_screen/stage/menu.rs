@@ -8,6 +8,7 @@ use crate::sim::packet::Packet;
 use crate::sim::statement::{ClientId, Ends, Party, Statement};
 use crate::story::describe_outsider;
 use crate::ui::base::selection::Selection;
+use crate::ui::state::activities::lesson::sync::refuses_script;
 use crate::ui::state::first_screen::stage::network::{self, Choice};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
@@ -41,10 +42,11 @@ pub(crate) struct MenuItem {
 /// Returns the open menu, if there is one.
 pub(crate) fn open(model: &Model) -> Option<Menu> {
     let subject = model.selection.filter(|_| model.has_menu())?;
-    if let Selection::Client(id) = subject {
-        return of_client(model, id);
-    }
-    let mut menu = of_part(&model.frame.cluster, subject)?;
+    let mut menu = match subject {
+        Selection::Client(id) => of_client(model, id)?,
+        _ => of_part(&model.frame.cluster, subject)?,
+    };
+    menu.items.retain(|item| !matches!(&item.action, StageMsg::Run(lines) if refuses_script(model, lines)));
     if let Selection::Server(_) = subject {
         add_page_actions(&mut menu.items, model);
     }

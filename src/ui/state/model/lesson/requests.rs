@@ -1,6 +1,5 @@
 //! The client requests in a step's script, so that the picture and the Write button match the step's text.
 
-use crate::lesson::attempt::Assignment;
 use crate::lesson::means::{self, parse_lines};
 use crate::raft::ServerId;
 use crate::script::Line;
@@ -63,25 +62,13 @@ pub(crate) fn task_write(learning: &LessonState) -> Option<(ClientId, Command)> 
     means::only_write(solution(learning)?).map(|(client, operation)| (client, operation.command))
 }
 
-/// Makes the Write button send the open task's write, and disables a button that the task forbids.
+/// Makes the Write button send the open task's write.
 pub(crate) fn fit_to_task(learning: &LessonState, mut offer: Offer) -> Offer {
     let is_challenge = learning.sheet.is_some();
     if let Some(command) = solution(learning).and_then(|it| means::fit_write(&mut offer, it, is_challenge)) {
         offer.title = phrase!("lesson.write", what = command_label(&command)).to_string();
     }
-    if let Some(assignment) =
-        learning.assignment().filter(|_| learning.is_staged() && learning.at.reached.is_none())
-    {
-        disable_if_forbidden(&mut offer, assignment);
-    }
     offer
-}
-
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn disable_if_forbidden(offer: &mut Offer, assignment: Assignment) {
-    if offer.statements.iter().any(|statement| assignment.check_allowed(statement).is_err()) {
-        offer.statements.clear();
-    }
 }
 
 /// Gives a typed command to the client that the open task speaks of, unless the line names one.

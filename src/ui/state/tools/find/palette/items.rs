@@ -10,6 +10,7 @@ use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
 use crate::ui::base::paper_rules;
 use crate::ui::base::selection::Selection;
+use crate::ui::state::activities::lesson::sync::refuses_any;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::keys::{ACTIONS, Action, Group, label};
@@ -54,6 +55,11 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(templates());
     items.extend(help());
     items.extend(glossary::all(model));
+    items.retain(|item| match &item.does {
+        Msg::Say(statement) => !refuses_any(model, std::slice::from_ref(statement)),
+        Msg::Remedy(statements) => !refuses_any(model, statements),
+        _ => true,
+    });
     items
 }
 
