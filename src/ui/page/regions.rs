@@ -21,6 +21,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::time::notes;
 use crate::ui::view::action_buttons::{self, ActionButtons, Seat};
+use crate::ui::view::button::OpenTask;
 use crate::ui::view::caption::Caption;
 use crate::ui::view::header::is_modified;
 use crate::ui::view::logs::{self, LogsForPurpose};
@@ -200,7 +201,9 @@ impl App {
                 { regions.story.action_buttons.clone() }
                 { regions.story.guide.clone() }
                 { regions.logs.clone() }
-                <div class="sidebar">{ regions.data.clone() }{ regions.tool.clone() }{ regions.command.clone() }</div>
+                <ContextProvider<OpenTask> context={OpenTask::of(&self.model)}>
+                    <div class="sidebar">{ regions.data.clone() }{ regions.tool.clone() }{ regions.command.clone() }</div>
+                </ContextProvider<OpenTask>>
             </main>
         }
     }
@@ -225,7 +228,7 @@ impl App {
             filling: stage::filling_servers(model),
             readings: model.learning.link.as_ref().map(|_| view::lesson::readings::list(model).into()),
         };
-        let (options, options_class) =
+        let (options, options_style) =
             model.learning.link.as_ref().and_then(|_| view::lesson::options::view(model)).unzip();
         html! {
                     <>
@@ -236,7 +239,7 @@ impl App {
                             }
                             { story.status.clone() }
                         </section>
-                        <div class={classes!("cluster", options_class)} oncontextmenu={menu::expand_on_right_click(send)}>
+                        <div class={classes!("cluster", options.is_some().then_some("has-options"))} style={options_style} oncontextmenu={menu::expand_on_right_click(send)}>
                             if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}

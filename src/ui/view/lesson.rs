@@ -28,6 +28,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::raft::ServerId;
 use crate::recording::link::locks::Locks;
 use crate::script::{Line, parse_line};
 use crate::ui::browser::document;
@@ -37,9 +38,11 @@ use crate::ui::state::activities::lesson::{LessonState, loading, show, steps};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
@@ -170,11 +173,22 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
                 { aside::view(learning, send) }
                 if let Some(remark) = at.remark.as_ref().filter(|_| !at.away && !is_told) { <p class="remark">{ scenario_text(remark) }</p> }
                 { feedback }
+                if let Some(server) = learning.offered_close_up().filter(|_| is_told) { { close_up_button(server, send) } }
                 if learning.has_ended_plan() { { plan_summary() } }
                 if learning.lesson.is_some() { { puzzles::invitation(learning) } }
             </div>
         </div></>
     }
+}
+
+/// Draws the button that opens *Inside*, which then shows the step's server.
+fn close_up_button(server: ServerId, send: &Callback<Msg>) -> Html {
+    let send = send.clone();
+    let onclick = move |_| {
+        send.emit(Msg::Select(None));
+        send.emit(Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+    };
+    html! { <p class="row"><button class="btn quiet" {onclick}>{ phrase!("lesson.look_inside", s = server).to_string() }</button></p> }
 }
 
 fn text_of_step(learning: &LessonState) -> Html {

@@ -59,27 +59,23 @@ fn follow_lesson(
     selection: &mut Option<Selection>,
     learning: &LessonState,
 ) {
-    let view = match (&learning.link, &learning.sheet, &learning.lesson) {
-        (None, ..) => None,
-        (_, Some(sheet), _) => {
-            // The view of the step around a challenge is for the explanation, once the goal is reached.
-            let solved_step = learning.step().filter(|_| learning.at.reached.is_some());
-            let view = solved_step.and_then(|step| View::of(&step.show));
-            Some(view.or_else(|| View::of(&sheet.challenge.start.text)).unwrap_or_default())
-        }
-        (_, _, Some(lesson)) => {
-            let mut steps = lesson.steps.iter().take(learning.at.step + 1).rev();
-            Some(steps.find_map(|step| View::of(&step.show)).unwrap_or_default())
-        }
+    let mut view = learning.link.as_ref().and_then(|_| learning.chosen_view());
+    if learning.link.is_some() && view.is_none() {
         // The lesson is still loading.
-        (Some(_), None, None) => return,
-    };
-    // Until the answer, the close-up would show an earlier decision, or give the answer away.
-    let view =
-        view.map(|it| if matches!(it, View::Inside(_)) && learning.is_asking() { View::Ring } else { it });
+        return;
+    }
+    // Until the answer, the close-up would show an earlier decision, or give the answer away. After the answer, the learner
+    // opens it. A presenter may have only a clicker, so a slide opens it by itself.
+    let is_optional = learning.offered_close_up().is_some() && !screen.present;
+    let is_closed = is_optional && screen.tool() != Some(Tool::Inside);
+    if matches!(view, Some(View::Inside(_))) && (learning.is_asking() || is_closed) {
+        view = Some(View::Ring);
+    }
     let before = std::mem::replace(&mut screen.lesson_view, view);
     if before != view {
         match (before, view) {
+            // The learner has opened the tool to see something else.
+            (_, Some(View::Inside(_))) if is_optional && selection.is_some() => {}
             (_, Some(View::Inside(server))) => inside::show_server(screen, inside, selection, server),
             (Some(View::Inside(_)), _) => screen.close_if_open(Tool::Inside),
             (None | Some(View::Ring | View::History), _) => {}

@@ -1,4 +1,4 @@
-//! The line under the picture that names the options which a step assumes.
+//! The line under the picture that marks a new run, and names the options and rules which a step assumes.
 
 use yew::prelude::*;
 
@@ -7,30 +7,152 @@ use crate::raft::options::{BackUp, Changes};
 use crate::sim::settings::Setting;
 use crate::ui::state::activities::lesson::options;
 use crate::ui::state::model::Model;
-use crate::words::language::phrase;
+use crate::words::language::{name_rule, phrase};
 
-const MAX_OPTIONS_IN_A_LINE: usize = 2;
+/// The number of Latin letters that fit into one row on a phone.
+const MAX_ROW_LETTERS: usize = 58;
 
-/// Draws the line, and returns it with the class that makes room for it; `None` if there is nothing to name.
+/// A piece of the line, which is never broken across rows.
+enum Piece {
+    Label(String),
+    Words(String),
+    /// A setting as it is typed.
+    Code(String),
+}
+
+impl Piece {
+    fn text(&self) -> &str {
+        let (Piece::Label(text) | Piece::Words(text) | Piece::Code(text)) = self;
+        text
+    }
+}
+
+/// Draws the line, and returns it with the style that makes room for it; `None` if there is nothing to say.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(model: &Model) -> Option<(Html, &'static str)> {
-    // The lessons name the other options as they are typed.
-    let name = |option: Setting| match option {
-        Setting::Noop(true) => Html::from(phrase!("lesson.options.noop").text()),
-        Setting::Noop(false) => Html::from(phrase!("lesson.options.no_noop").text()),
-        Setting::BackUp(BackUp::Entry) => Html::from(phrase!("lesson.options.by_entry").text()),
-        Setting::BackUp(BackUp::Term) => Html::from(phrase!("lesson.options.by_term").text()),
-        Setting::Changes(Changes::Book) => Html::from(phrase!("lesson.options.no_guards").text()),
-        Setting::MaxInflight(n) => Html::from(phrase!("lesson.options.in_flight", n = n).to_string()),
-        Setting::SessionTimeout(Micros(0)) => Html::from(phrase!("lesson.options.sessions_stay").text()),
-        other => html! { <code>{ other.to_string() }</code> },
+pub(crate) fn view(model: &Model) -> Option<(Html, String)> {
+    let pieces = list_pieces(model);
+    if pieces.is_empty() {
+        return None;
+    }
+    let style = format!("--option-rows: {}", count_rows(&pieces));
+    let draw = |piece| match piece {
+        Piece::Label(text) => html! { <span>{ text }</span> },
+        Piece::Words(text) => html! { <b>{ text }</b> },
+        Piece::Code(text) => html! { <b><code>{ text }</code></b> },
     };
-    let options = options::list(&model.learning, &model.frame.cluster);
-    let is_loaded = model.learning.step().is_some() || model.learning.sheet.is_some();
-    (is_loaded && !options.is_empty()).then(|| {
-        let class = if options.len() > MAX_OPTIONS_IN_A_LINE { "has-options has-many-options" } else { "has-options" };
-        let names = options.into_iter().map(name);
-        let line = html! { <p class="assumed"><span>{ phrase!("lesson.options").text() }</span>{ for names.map(|it| html! { <b>{ it }</b> }) }</p> };
-        (line, class)
-    })
+    Some((html! { <p class="assumed">{ for pieces.into_iter().map(draw) }</p> }, style))
+}
+
+fn list_pieces(model: &Model) -> Vec<Piece> {
+    let learning = &model.learning;
+    if learning.step().is_none() && learning.sheet.is_none() {
+        return Vec::new();
+    }
+    let mut pieces = Vec::new();
+    for (rule, is_on) in options::list_rules(learning, &model.frame.cluster) {
+        let words = match is_on {
+            true => phrase!("lesson.options.rule_on", rule = name_rule(rule)),
+            false => phrase!("lesson.options.rule_off", rule = name_rule(rule)),
+        };
+        pieces.push(Piece::Words(words.to_string()));
+    }
+    pieces.extend(options::list(learning, &model.frame.cluster).into_iter().map(name_option));
+    let opening = match (learning.at.begins_new_run, pieces.is_empty()) {
+        (true, true) => Piece::Words(phrase!("lesson.options.new_run").to_string()),
+        (true, false) => Piece::Words(phrase!("lesson.options.in_new_run").to_string()),
+        (false, false) => Piece::Label(phrase!("lesson.options").to_string()),
+        (false, true) => return pieces,
+    };
+    pieces.insert(0, opening);
+    pieces
+}
+
+fn name_option(option: Setting) -> Piece {
+    let words = match option {
+        Setting::Noop(true) => phrase!("lesson.options.noop"),
+        Setting::Noop(false) => phrase!("lesson.options.no_noop"),
+        Setting::BackUp(BackUp::Entry) => phrase!("lesson.options.by_entry"),
+        Setting::BackUp(BackUp::Term) => phrase!("lesson.options.by_term"),
+        Setting::Changes(Changes::Book) => phrase!("lesson.options.no_guards"),
+        Setting::MaxInflight(n) => phrase!("lesson.options.in_flight", n = n),
+        Setting::SessionTimeout(Micros(0)) => phrase!("lesson.options.sessions_stay"),
+        Setting::Timers(true) => phrase!("lesson.options.timers_on"),
+        Setting::Timers(false) => phrase!("lesson.options.timers_off"),
+        // The lessons name the other options as they are typed.
+        other => return Piece::Code(other.to_string()),
+    };
+    Piece::Words(words.to_string())
+}
+
+/// Returns the number of rows that the pieces take on a phone.
+fn count_rows(pieces: &[Piece]) -> usize {
+    let mut rows = 0;
+    let mut free = 0;
+    for piece in pieces {
+        // A Chinese character is as wide as two letters, and so is the gap between two pieces.
+        let letters = piece.text().chars().map(|it| if it >= '\u{2e80}' { 2 } else { 1 }).sum::<usize>() + 2;
+        if letters > free {
+            rows += 1;
+            free = MAX_ROW_LETTERS + 2;
+        }
+        free = free.saturating_sub(letters);
+    }
+    rows
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::state::activities::lesson::LessonMsg;
+    use crate::ui::state::model::lesson::link::Link;
+    use crate::ui::state::model::msg::Msg;
+    use crate::ui::state::shell::update::apply;
+    use crate::ui::state::tests::lesson::open;
+    use crate::ui::state::tools::console::command::run_command_line;
+
+    fn read_line(model: &Model) -> String {
+        Vec::from_iter(list_pieces(model).iter().map(Piece::text)).join(" | ")
+    }
+
+    #[test]
+    fn the_line_names_a_new_run_and_what_has_changed_since_the_step_before() {
+        for (lesson, step, expected) in [
+            ("02-leader-election", "nobody-leads-yet", ""),
+            ("02-leader-election", "make-one-lead", "In this new run: | timers are on again"),
+            ("04-heartbeats", "too-nervous", "In this new run: | election-timeout=30..45ms"),
+            ("04-heartbeats", "question-1", "In this new run: | election-timeout=150..300ms"),
+            ("04-heartbeats", "question-2", "A new run begins."),
+            ("06-committed", "three-of-five", "In this run: | timers are off"),
+            (
+                "11-crash-and-disk",
+                "if-it-speaks-first",
+                "In this new run: | “write the vote to disk” is off | timers are off",
+            ),
+            (
+                "11-crash-and-disk",
+                "why-the-term",
+                "In this new run: | “write the vote to disk” is on again | timers are off",
+            ),
+        ] {
+            assert_eq!(read_line(&open(Link::lesson(lesson, Some(step)))), expected, "{step}");
+        }
+    }
+
+    #[test]
+    fn a_step_that_drops_the_learners_own_way_begins_a_new_run() {
+        for (line, expected) in [("SET x 7", "A new run begins."), ("SET x 1", "")] {
+            let mut model = open(Link::lesson("01-one-server", None));
+            apply(&mut model, Msg::Learn(LessonMsg::Skip));
+            run_command_line(&mut model, line);
+            apply(&mut model, Msg::Learn(LessonMsg::Skip));
+            apply(&mut model, Msg::Learn(LessonMsg::Step(1)));
+            assert_eq!(read_line(&model), expected, "{line}");
+        }
+    }
+
+    #[test]
+    fn a_piece_that_does_not_fit_takes_another_row() {
+        let count = |text: &str| count_rows(&[Piece::Words(text.repeat(20)), Piece::Words(text.repeat(20))]);
+        assert_eq!(["a", "ab", "日"].map(count), [1, 2, 2]);
+    }
 }

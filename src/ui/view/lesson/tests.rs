@@ -44,13 +44,13 @@ fn the_bold_readings_show_the_point_of_their_step() {
 
 #[test]
 fn the_cross_quotes_the_answer_to_every_kind_of_question() {
-    let press = Msg::Select(Some(Selection::Server(ServerId(2))));
+    let press = Msg::Select(Some(Selection::Server(ServerId(1))));
     for (lesson, step, answer, expected) in [
         ("10-figure-8", "d-overwritten", Msg::Learn(LessonMsg::Number("17".into())), Some("17")),
         ("10-figure-8", "d-overwritten", Msg::Learn(LessonMsg::Answer(None)), None),
         ("10-figure-8", "e-how-it-is-done", Msg::Learn(LessonMsg::AnswerPicked), Some("nobody")),
         ("08-repairing-logs", "question-2", Msg::Learn(LessonMsg::Answer(Some(2))), Some("1, 3, 4, 2")),
-        ("02-leader-election", "nobody-leads-yet", press, Some("S2")),
+        ("02-leader-election", "nobody-leads-yet", press, Some("S1")),
     ] {
         let model = play(lesson, step, Some(answer));
         let Part::Ask(question) = &model.learning.step().unwrap().part else { panic!("{step}") };

@@ -10,6 +10,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Part};
 use crate::ui::state::model::lesson::place::AnswerState;
+use crate::words::language::phrase;
 
 /// Returns the question that is open, if it is answered in this way.
 fn open_question(learning: &LessonState, by: AnswerMethod) -> Option<&Ask> {
@@ -31,6 +32,11 @@ pub(crate) fn press_server(model: &mut Model, id: ServerId) -> bool {
     }
     let Some(ask) = open_question(&model.learning, AnswerMethod::Server) else { return false };
     let choice = ask.choice_of_server(id);
+    if choice.is_none() {
+        let playhead = model.playhead();
+        playhead.telling.remark(*playhead.now, phrase!("lesson.no_option", s = id).to_string());
+        return true;
+    }
     state_mut(model).at.pressed_server = Some(id);
     let sequel = predict(&mut model.learning, choice);
     steps::carry_out(model, sequel);

@@ -1,25 +1,30 @@
-//! The options of the protocol that a step assumes: those that are on, and those that the step before had on.
+//! What a step assumes: its unusual options and broken rules, and whatever has changed since the step before.
 
 use std::mem::discriminant;
 
 use crate::lesson::means::parse_lines;
+use crate::lesson::stage::begins_new_run;
+use crate::raft::rules::Rule;
 use crate::script::Line;
 use crate::script::settings::{all, changed_settings};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::stage::{earlier_scripts, reveal_or_solution};
 
-/// Returns whether a setting changes what servers or clients decide, and not just how long things take.
+/// Returns whether a setting changes what servers or clients decide, or when they decide it. The speed of the network and
+/// the disks can be seen in the picture.
 fn is_option(setting: Setting) -> bool {
     use Setting::*;
     match setting {
         Prevote(_) | Stickiness(_) | Checkquorum(_) | Reads(_) | Sessions(_) | SessionTimeout(_)
         | Membership(_) | Changes(_) | EarlySend(_) | Noop(_) | SnapshotEvery(_) | MaxBatch(_)
         | MaxInflight(_) | MaxUncommitted(_) | BackUp(_) | QuickRetry(_) | Expiry(_) => true,
-        ElectionTimeout(..) | Heartbeat(_) | Latency(..) | Loss(_) | Duplicate(_) | Fsync(..)
-        | ClockDrift(_) | Timers(_) | SnapshotChunk(_) | ClientTimeout(_) | Revisions(_) => false,
+        ElectionTimeout(..) | Heartbeat(_) | ClientTimeout(_) | Timers(_) => true,
+        Latency(..) | Loss(_) | Duplicate(_) | Fsync(..) | ClockDrift(_) | SnapshotChunk(_)
+        | Revisions(_) => false,
     }
 }
 
@@ -50,6 +55,45 @@ pub(super) fn list_earlier(learning: &LessonState) -> Vec<Setting> {
     let mut earlier = read_settings(&earlier_scripts(lesson, learning.at.step));
     earlier.retain(|setting| find_alike(&secret, *setting).is_none());
     earlier
+}
+
+/// Returns the rules that were off when the step before ended.
+pub(super) fn list_earlier_broken_rules(learning: &LessonState) -> Vec<Rule> {
+    let Some(lesson) = &learning.lesson else { return Vec::new() };
+    let mut broken = Vec::new();
+    for line in earlier_scripts(lesson, learning.at.step).into_iter().flat_map(parse_lines) {
+        match line {
+            Line::Case(_) => broken.clear(),
+            Line::Act(Statement::Break(rules)) => broken.extend(rules),
+            Line::Act(Statement::Mend(rules)) => broken.retain(|rule| !rules.contains(rule)),
+            _ => {}
+        }
+    }
+    broken
+}
+
+/// Returns whether the open step leaves the run of the step before for a new one.
+pub(super) fn leaves_earlier_run(learning: &LessonState) -> bool {
+    let Some(step) = learning.step().filter(|_| learning.at.step > 0 && !learning.is_review) else {
+        return false;
+    };
+    matches!(step.part, Part::Challenge(_)) || begins_new_run(&step.show)
+}
+
+/// Returns the rules to show with the picture, each with whether it is on: those that are off, and those that were off in
+/// the step before. A lesson for beginners shows none.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn list_rules(learning: &LessonState, cluster: &Cluster) -> Vec<(Rule, bool)> {
+    if learning.is_lesson_for_beginners() {
+        return Vec::new();
+    }
+    let mut rules: Vec<(Rule, bool)> = cluster.rules.broken().map(|rule| (rule, false)).collect();
+    for rule in &learning.at.earlier_broken_rules {
+        if rules.iter().all(|(listed, _)| listed != rule) {
+            rules.push((*rule, true));
+        }
+    }
+    rules
 }
 
 /// Returns the options to show with the picture. A lesson for beginners shows none.

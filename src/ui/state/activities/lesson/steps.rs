@@ -11,6 +11,7 @@ use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
 use crate::ui::state::activities::lesson::opening::{adopt_run, go_on_to, leave, mark_stop, show_list};
 use crate::ui::state::activities::lesson::progress_file::save;
 use crate::ui::state::activities::lesson::show::{self, Stretch};
+use crate::ui::state::activities::lesson::sync::has_left_script;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::activities::lesson::{LessonState, answers, options, state_mut, subject};
 use crate::ui::state::model::Model;
@@ -63,7 +64,7 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
         LessonMsg::Back if is_missing_item => Sequel::PassOn(Direction::Back),
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => return show_list(model),
-        LessonMsg::Next if has_clicker => {
+        LessonMsg::Next if has_clicker || model.learning.is_staged() && model.learning.at.has_more_notes => {
             advance_within_step(&mut playhead!(model), &mut model.learning, model.locks)
                 .unwrap_or_else(|| find_next(model))
         }
@@ -118,7 +119,7 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
     carry_out(model, sequel);
 }
 
-/// Advances within a step for a presenter's clicker: through its notes, to its end, then to the answer or the
+/// Advances within a step: through its notes, and for a presenter's clicker on to its end, then to the answer or the
 /// solution. Returns `None` if nothing is left to show.
 fn advance_within_step(
     playhead: &mut Playhead,
@@ -262,8 +263,9 @@ pub fn open_step(model: &mut Model, step: usize) {
         // The other steps need the servers' original names.
         return go_on_to(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
     }
+    let begins_new_run = has_left_script(&model.player, &model.learning);
     let learning = state_mut(model);
-    (learning.at, learning.sheet) = (StepState { step, ..StepState::default() }, None);
+    (learning.at, learning.sheet) = (StepState { step, begins_new_run, ..StepState::default() }, None);
     (learning.trouble, learning.aside, learning.listed) = (None, None, false);
     let here = &lesson.steps[step];
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
@@ -344,6 +346,8 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     learning.at.shows_logs |= subject::needs_logs(learning, &at_end.checked().cluster);
     learning.at.subject = subject::of_step(learning);
     learning.at.earlier_options = options::list_earlier(learning);
+    learning.at.earlier_broken_rules = options::list_earlier_broken_rules(learning);
+    learning.at.begins_new_run |= options::leaves_earlier_run(learning);
     learning.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
     (learning.at.away, learning.at.shown, learning.at.setup_statement_count, learning.at.reached) =
         (false, false, first, None);

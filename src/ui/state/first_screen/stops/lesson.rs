@@ -29,7 +29,9 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -
         list_homework(&mut stops, learning, position);
     }
     // While presenting, Next shows the rest of the step and its answer. In a "what if", it goes from stop to stop.
-    if learning.at.away || is_presented && (stops.is_unfinished || is_playing) {
+    // A learner gets the step's remaining notes first, but may skip those of an answer.
+    let has_more_notes = learning.at.has_more_notes && !matches!(learning.at.answer, AnswerState::Given(_));
+    if learning.at.away || has_more_notes || is_presented && (stops.is_unfinished || is_playing) {
         stops.next = turn(&phrase!("dock.next"), Direction::Onward);
         stops.is_unfinished = false;
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::lesson::Grade;
+use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Statement};
@@ -16,6 +17,8 @@ pub struct StepState {
     pub shown: bool,
     /// The text of the latest note at which playback paused.
     pub remark: Option<String>,
+    /// Whether the step's playback has a note that wasn't shown yet.
+    pub(crate) has_more_notes: bool,
     pub answer: AnswerState,
     /// The text typed as a numeric answer.
     pub typed: Option<String>,
@@ -34,6 +37,10 @@ pub struct StepState {
     pub(crate) subject: Subject,
     /// The options of the protocol that were on when the step before ended, and may be named as off now.
     pub(crate) earlier_options: Vec<Setting>,
+    /// The rules that were off when the step before ended.
+    pub(crate) earlier_broken_rules: Vec<Rule>,
+    /// Whether the step leaves the run of the step before, or what the learner has made of that run.
+    pub(crate) begins_new_run: bool,
     /// How many hints are shown.
     pub hints: usize,
     pub solution: SolutionState,

@@ -125,13 +125,8 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     let mut model = lesson("nobody-leads-yet");
     learn(&mut model, LessonMsg::Skip);
     press(&mut model, 5);
-    watch(&mut model);
-    assert_eq!(model.learning.at.answer, AnswerState::Told(None, vec![true, false, false]));
-    assert_eq!(
-        step_outcome(&model, "nobody-leads-yet"),
-        Some(StepOutcome::Wrong),
-        "S5 is none of the choices, and wrong"
-    );
+    assert!(model.learning.is_asking());
+    assert_eq!(model.telling.told.text, "S5 isn't one of the options.");
 }
 
 #[test]

@@ -1,6 +1,12 @@
-//! Tests that a task's box has the buttons that its solution needs.
+//! Tests what a step offers: the buttons that its solution needs, and no action that it would refuse.
 
 use super::*;
+use crate::lesson::means::needs_action_buttons;
+use crate::ui::state::first_screen::guide;
+use crate::ui::state::first_screen::stage::menu;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::tools::find::palette;
 
 /// Opens a challenge, and presses buttons of its box, each given by its label and its target.
 fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
@@ -37,4 +43,64 @@ fn challenges_can_be_solved_without_typing() {
             ("Deliver within a group and finish disk writes", "S2 S3"),
         ],
     );
+}
+
+/// Returns the labels in the menu of a server.
+fn list_menu(model: &mut Model, server: u16) -> Vec<String> {
+    update(model, Msg::Select(Some(Selection::Server(ServerId(server)))));
+    menu::open(model).unwrap().items.into_iter().map(|item| item.label).collect()
+}
+
+#[test]
+fn a_task_offers_no_action_that_it_would_refuse() {
+    let mut model = open(Link::lesson("01-one-server", Some("lose-one")));
+    learn(&mut model, LessonMsg::Skip);
+    assert_eq!(list_menu(&mut model, 2), ["Crash", "Time out"]);
+    let cuts_off = |item: &palette::items::Item| item.hint.starts_with("partition S");
+    assert!(!palette::items::all(&model).iter().any(cuts_off));
+    learn(&mut model, LessonMsg::TakeOver);
+    assert!(list_menu(&mut model, 3).contains(&"Cut off".to_string()));
+    assert!(palette::items::all(&model).iter().any(cuts_off));
+}
+
+#[test]
+fn a_solved_challenge_still_disables_the_buttons_that_its_front_matter_forbids() {
+    let mut model = open(Link::challenge("two-leaders"));
+    assert_solution_reaches_goal(&mut model, "two-leaders");
+    let offers = crate::story::offers(&model.frame.cluster).map(|offer| guide::adapt_offer(&model, offer));
+    assert_eq!(offers.map(|offer| offer.statements.is_empty()), [false, true, false]);
+}
+
+#[test]
+fn only_a_task_whose_solution_writes_crashes_or_splits_has_the_action_buttons() {
+    let has_buttons = |id| needs_action_buttons(&open(Link::challenge(id)).learning.task().unwrap().solution);
+    assert_eq!(["unknown-but-happened", "vote-twice", "two-leaders"].map(has_buttons), [true; 3]);
+    assert_eq!(["grow-to-five", "lose-an-uncommitted-write", "do-it-twice"].map(has_buttons), [false; 3]);
+}
+
+#[test]
+fn next_plays_the_remaining_notes_before_it_leaves_the_step() {
+    let mut model = open(Link::lesson("08-repairing-logs", Some("one-entry-back")));
+    let step = model.learning.at.step;
+    let notes = model.learning.step().unwrap().cues.clone().unwrap();
+    let mut seen = Vec::new();
+    while model.learning.at.step == step {
+        play_until(&mut model, |model| !model.playback.playing);
+        seen.extend(model.learning.at.remark.clone());
+        update(&mut model, Msg::Page(Direction::Onward));
+    }
+    assert!(notes.len() > 1);
+    assert_eq!(seen, notes);
+}
+
+#[test]
+fn the_close_up_waits_for_the_learner_after_an_answer() {
+    let mut model = open(Link::lesson("13-reads", None));
+    learn(&mut model, LessonMsg::Answer(None));
+    learn(&mut model, LessonMsg::Skip);
+    assert_eq!((model.screen.tool(), model.learning.offered_close_up()), (None, Some(ServerId(3))));
+    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+    assert_eq!((model.screen.tool(), model.inside.server), (Some(Tool::Inside), Some(ServerId(3))));
+    learn(&mut model, LessonMsg::Step(1));
+    assert_eq!(model.screen.tool(), None, "it would give the next answer away");
 }

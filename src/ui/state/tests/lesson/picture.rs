@@ -162,12 +162,12 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
 fn a_step_chooses_its_view_and_the_learner_can_overrule_it() {
     let mut model = open(Link::lesson("03-split-votes", None));
     assert!(model.shows_history());
-    learn(&mut model, LessonMsg::Next);
+    learn(&mut model, LessonMsg::Step(1));
     assert!(model.shows_history(), "a step without a choice keeps the view");
-    learn(&mut model, LessonMsg::Next);
+    learn(&mut model, LessonMsg::Step(2));
     assert!(!model.shows_history());
     update(&mut model, Msg::Toggle(crate::ui::state::model::panes::Pane::History));
-    learn(&mut model, LessonMsg::Next);
+    learn(&mut model, LessonMsg::Step(3));
     assert!(model.shows_history());
     learn(&mut model, LessonMsg::Leave);
     assert!(!model.shows_history());
@@ -233,4 +233,25 @@ fn without_a_clock_the_next_statement_ends_the_mark_of_a_loss_at_a_fault() {
 fn the_settings_of_a_step_offer_no_new_cluster() {
     let rows = network::rows(&open_step("06-committed", "two-of-five"));
     assert_eq!(rows[0].choices[0].label, "0 %");
+}
+
+#[test]
+fn the_caption_of_a_returning_leader_names_the_term_that_it_adopts() {
+    let mut model = open_step("04-heartbeats", "an-old-leader-returns");
+    enter_line(&mut model, "start S1");
+    watch(&mut model);
+    assert!(model.telling.told.text.starts_with("S1 learns of term 2"), "{}", model.telling.told.text);
+}
+
+#[test]
+fn a_vote_that_was_sent_too_early_is_marked_until_the_disk_has_it() {
+    let mut model = open(Link::challenge("vote-twice"));
+    let mut is_marked_after = |line| {
+        enter_line(&mut model, line);
+        learn(&mut model, LessonMsg::Skip);
+        let unsaved = crate::facts::Activity::HasUnsavedVote { term: crate::raft::Term(1), vote: None };
+        crate::facts::list_activities(&model.frame.cluster, model.now, true).contains(&(ServerId(2), unsaved))
+    };
+    let lines = ["timeout S1", "sync S1", "deliver S1 -> S2", "sync S2", "sync S2"];
+    assert_eq!(lines.map(&mut is_marked_after), [false, false, false, true, false]);
 }

@@ -33,7 +33,7 @@ fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     let mut second = visit(first.learning.progress.write(), 1);
     learn(&mut second, LessonMsg::OpenReview);
     assert!(second.learning.step().unwrap().html.contains("S4 voted for S3"));
-    press(&mut second, 5); // The answer under the original names.
+    press(&mut second, 3); // The first visit's wrong answer, under its new name.
     learn(&mut second, LessonMsg::Again);
     press(&mut second, 2); // Right, but only at the second attempt.
 
