@@ -12,6 +12,7 @@ mod concurrent_clients;
 mod embedding;
 #[path = "../common/fixture.rs"]
 mod fixture;
+mod goals;
 #[path = "../common/invocation.rs"]
 mod invocation;
 mod layering;

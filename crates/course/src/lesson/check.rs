@@ -92,7 +92,8 @@ fn check_challenge(player: &mut LessonChecker, sheet: &Sheet) {
 }
 
 /// Calls `visit` for each task and challenge, with the run as it is when the learner begins.
-fn each_task(course: &Course, mut visit: impl FnMut(&Stage, &Task, Option<&Challenge>)) {
+#[doc(hidden)] // internal
+pub fn each_task(course: &Course, mut visit: impl FnMut(&Stage, &Task, Option<&Challenge>)) {
     for lesson in &course.lessons {
         let mut stage = Stage::default();
         for step in &lesson.steps {

@@ -157,7 +157,8 @@ impl Stage {
 
     /// Returns an attempt that begins here; `None` if the run hasn't begun.
     #[cfg(feature = "texts")]
-    pub(super) fn begin_attempt<'a>(&self, assignment: Assignment<'a>) -> Option<Attempt<'a>> {
+    #[doc(hidden)] // internal
+    pub fn begin_attempt<'a>(&self, assignment: Assignment<'a>) -> Option<Attempt<'a>> {
         Some(Attempt::new(assignment, self.session.watched.clone()?, self.session.asker, 0))
     }
 
