@@ -3,7 +3,7 @@
 //!
 //! | question | answer |
 //! |---|---|
-//! | What has a client heard? | [`Reply`] |
+//! | What has a client heard? | [`Reply`], [`Refusal`] |
 //! | What became of this write? | [`Trace`], with its [`WriteState`] and [`Location`] |
 //! | What did it do to the data? | [`Effect`] |
 //! | What has this watch received? | [`WatchProgress`] |
@@ -57,7 +57,7 @@ pub use crate::sim::committed::CommittedEntry;
 pub use crate::sim::effect::{Effect, NoChange};
 pub use crate::sim::expired::{Expiry, MAX_NAMED_KEYS};
 pub use crate::sim::fate::request_in_entry;
-pub use crate::sim::observed::{Freshness, Repeat};
+pub use crate::sim::observed::{Freshness, Refusal, Repeat};
 #[doc(hidden)] // internal
 pub use regions::{RegionDelay, Regions};
 pub use {

@@ -1,6 +1,6 @@
 //! What a server is in the middle of: waiting for its disk, holding a lease, catching up, or handing over.
 
-use super::leadership;
+use super::{NORMAL_CLOCK_RATE, leadership};
 use crate::raft::message::Message;
 use crate::raft::server::{Effect, Role, Server};
 use crate::raft::{Micros, ServerId, Term, Time};
@@ -49,8 +49,9 @@ pub enum Activity {
 pub enum Countdown {
     /// Heartbeats renew it on time, so a number would only flicker.
     Renewed,
-    /// Both times are the simulation's, even if the server's clock is wrong.
-    Running { left: Micros, whole: Micros },
+    /// `left` and `whole` are the simulation's times. `own` is what is left by the server's clock, or `None` if that clock
+    /// has the normal speed.
+    Running { left: Micros, whole: Micros, own: Option<Micros> },
 }
 
 /// Returns what the servers are in the middle of at `now`. A still picture also shows what is too brief for a moving one.
@@ -150,7 +151,8 @@ fn find_countdown(cluster: &Cluster, machine: &Machine, now: Time, is_still: boo
         if until <= local_now || !is_still && left.0 + renewal >= whole.0 {
             Countdown::Renewed
         } else {
-            Countdown::Running { left, whole }
+            let own = (machine.clock.rate != NORMAL_CLOCK_RATE).then(|| until - local_now);
+            Countdown::Running { left, whole, own }
         }
     };
     if let Role::Leader(leader) = &server.role {

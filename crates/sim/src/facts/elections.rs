@@ -202,6 +202,21 @@ pub fn has_sure_winner(cluster: &Cluster) -> bool {
     })
 }
 
+/// Returns whether another voter would win an election without the vote of `leader`.
+pub fn has_successor(cluster: &Cluster, leader: ServerId) -> bool {
+    let mut others =
+        running_servers(cluster).filter(|it| it.id != leader && it.configuration().is_voter(it.id));
+    others.any(|it| are_majority(it.configuration(), |id| id != leader && would_vote(cluster, id, it)))
+}
+
+/// Returns whether no other server reaches a majority without `leader`, by any running server's configuration.
+pub fn is_indispensable(cluster: &Cluster, leader: ServerId) -> bool {
+    let others = || running_servers(cluster).filter(|it| it.id != leader);
+    !others().any(|hub| {
+        others().any(|it| are_majority(it.configuration(), |id| id != leader && cluster.can_talk(hub.id, id)))
+    })
+}
+
 fn would_vote(cluster: &Cluster, voter: ServerId, candidate: &Server) -> bool {
     let freshness = |log: &Log| (log.last_term(), log.last_index());
     cluster.can_talk(candidate.id, voter)

@@ -186,6 +186,22 @@ pub fn can_elect(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool
         .any(|it| is_among(it.id) && it.configuration().is_voter(it.id) && would_win(cluster, it))
 }
 
+/// Returns whether held messages keep the leader from its majority or, if no leader reaches one, any other server.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn is_held_up(cluster: &Cluster) -> bool {
+    let held = cluster.network.in_flight.values().filter(|flight| flight.held);
+    let links: Vec<_> = held.map(|flight| (flight.packet.from, flight.packet.to)).collect();
+    let is_free = |a: ServerId, b: ServerId| {
+        !links.contains(&(a.into(), b.into())) && !links.contains(&(b.into(), a.into()))
+    };
+    let is_held = |hub: &Server| {
+        are_majority(hub.configuration(), |id| cluster.can_talk(hub.id, id))
+            && !are_majority(hub.configuration(), |id| cluster.can_talk(hub.id, id) && is_free(hub.id, id))
+    };
+    let leader = cluster.leader().filter(|id| super::reaches_majority(cluster, *id));
+    running_servers(cluster).filter(|server| leader.is_none_or(|id| id == server.id)).any(is_held)
+}
+
 /// Returns whether the only doubt is `Doubt::SlowLinks`, and `leader` reaches a majority without using the slow links.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {

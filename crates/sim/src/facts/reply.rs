@@ -1,6 +1,6 @@
 //! What a client has heard about its request. [`Trace`](super::Trace) says what really became of a write.
 
-use super::Freshness;
+use super::{Freshness, Refusal};
 use crate::raft::Micros;
 use crate::sim::client::Call;
 use crate::sim::event::Outcome;
@@ -32,5 +32,13 @@ impl Reply<'_> {
             Outcome::Unknown if call.observed.has_timed_out => Reply::TimedOut(end.at - call.invoked_at),
             Outcome::Unknown => Reply::ServerUnsure,
         }
+    }
+}
+
+impl Refusal {
+    /// Returns what the server said when it turned a call away; `None` for any other call, and if a real server's journal
+    /// doesn't say.
+    pub fn of(call: &Call) -> Option<Refusal> {
+        call.observed.refusal.filter(|_| Reply::of(call) == Reply::NotLeader)
     }
 }

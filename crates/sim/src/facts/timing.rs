@@ -76,6 +76,16 @@ impl Timing {
         2 * self.longest_hop() >= self.timeout.0
     }
 
+    /// Returns the shortest time from a candidate's timeout to the arrival of a vote.
+    pub fn fastest_vote(&self) -> u64 {
+        2 * (self.latency.0 + self.write_time.0)
+    }
+
+    /// Returns whether every candidate's timer runs out before a vote is back.
+    pub fn prevents_elections(&self) -> bool {
+        self.fastest_vote() >= self.timeout.1
+    }
+
     /// Returns whether all timers may run out before the first request for votes arrives, which splits the vote.
     pub fn has_narrow_spread(&self) -> bool {
         self.spread <= self.longest_hop()

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::event::{EventId, Outcome};
 use super::fate::{Fate, is_unknown};
-use super::observed::Observed;
+use super::observed::{Observed, Refusal};
 use super::packet::Answer;
 use super::settings::Reads;
 use super::statement::{ClientId, Operation};
@@ -189,7 +189,14 @@ impl Client {
         match answer {
             Answer::Done(response) => Reaction::Close(Outcome::Answered(response.clone())),
             Answer::Busy => Reaction::Close(Outcome::Busy),
-            Answer::NotLeader(_) if once => Reaction::Close(Outcome::NotLeader),
+            Answer::NotLeader(hint) if once => {
+                call.observed.refusal = Some(match hint {
+                    Some(leader) => Refusal::NamesLeader(*leader),
+                    None if call.observed.was_refused_by_leader => Refusal::HandsOver,
+                    None => Refusal::KnowsNoLeader,
+                });
+                Reaction::Close(Outcome::NotLeader)
+            }
             Answer::LeadershipLost(_) if once => Reaction::Close(Outcome::Unknown),
             Answer::NotLeader(Some(hint)) | Answer::LeadershipLost(Some(hint)) => {
                 // Two servers that name each other as leader would redirect it forever.

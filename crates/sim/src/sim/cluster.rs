@@ -376,6 +376,8 @@ impl Cluster {
                 Action::Answer { client, sequence, answer } => {
                     if matches!(answer, Answer::Done(_)) {
                         self.observe_answer(id, ClientId(client), sequence);
+                    } else if matches!(answer, Answer::NotLeader(_)) {
+                        self.observe_refusal(id, ClientId(client), sequence);
                     }
                     let reply = ClientReply { sequence_num: sequence, answer };
                     self.send(id.into(), ClientId(client).into(), Body::Reply(reply));

@@ -28,6 +28,19 @@ pub(crate) struct Observed {
     pub freshness: Freshness,
     /// What a write did to the data; `None` until a store has applied it.
     pub effect: Option<Effect>,
+    /// Whether the server that last turned the request away was a leader.
+    pub was_refused_by_leader: bool,
+    /// `None` unless the call ended because its server turned it away.
+    pub refusal: Option<Refusal>,
+}
+
+/// What a server has said when it turned a request away.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    NamesLeader(ServerId),
+    KnowsNoLeader,
+    /// It leads, but takes nothing new during a handover.
+    HandsOver,
 }
 
 /// What the stores did with a second entry of one request.
@@ -97,6 +110,15 @@ impl Cluster {
             && call.operation.command.reads_only()
         {
             call.observed.freshness = Freshness::MaybeOld;
+        }
+    }
+
+    /// Notes whether a server that turns a request away is a leader. Its answer doesn't say that.
+    pub(super) fn observe_refusal(&mut self, server: ServerId, id: ClientId, sequence: u64) {
+        let host = self.machines.get(&server).and_then(|machine| machine.host.as_ref());
+        let is_leader = host.is_some_and(|host| host.server.is_leader());
+        if let Some(call) = self.open_call_mut(id, sequence) {
+            call.observed.was_refused_by_leader = is_leader;
         }
     }
 

@@ -110,11 +110,10 @@ fn check_heartbeat(timing: &Timing) -> Option<Concern> {
 
 /// Votes must be back before the candidate's own timer runs out.
 fn check_vote_time(timing: &Timing) -> Option<Concern> {
-    let fastest = 2 * (timing.latency.0 + timing.write_time.0);
-    if fastest >= timing.timeout.1 {
+    if timing.prevents_elections() {
         return serious_concern(phrase!(
             "settings.vote.never",
-            least = format_duration(fastest),
+            least = format_duration(timing.fastest_vote()),
             timeout = format_duration(timing.timeout.1)
         ));
     }
