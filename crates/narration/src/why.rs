@@ -8,7 +8,7 @@ pub mod code;
 pub mod entry;
 
 mod chain;
-mod clients;
+pub(crate) mod clients;
 pub(crate) mod defeats;
 mod difference;
 pub(crate) mod elections;
@@ -32,6 +32,7 @@ use crate::sim::statement::{ClientId, Party};
 use crate::words::{self, Sentence};
 
 pub use chain::find;
+pub(crate) use explanation::explain_outage;
 pub use explanation::{Explanation, RootCause, explain_main_problem};
 pub use ruling::{rules, ruling};
 #[doc(hidden)] // internal

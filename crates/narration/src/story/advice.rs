@@ -1,20 +1,25 @@
 //! Decides which repairs *Why?* offers, and what it says about them.
 //!
 //! A repair is offered only if the visitor may run it, and if it removes the named cause in a trial on a copy of the cluster.
+//! If writes still fail there, the repair is extended to the other faults that stand in the way.
 //! Every forecast comes from that trial. Advice that only prevents further harm says so, and isn't tried.
 
+#[cfg(test)]
+mod tests;
 mod trial;
 
 use super::insight::{Diagnosis, Fault};
-use crate::facts::ChangeGoal;
+use super::scene::Scene;
+use crate::facts::prospects::has_bad_disk;
+use crate::facts::{self, ChangeGoal};
 use crate::raft::ServerId;
 use crate::script::settings;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::why::{RootCause, majority, other_remedy};
+use crate::why::{RootCause, elections, majority, other_remedy, stalls};
 use crate::words::join_sentences;
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
 use trial::{Outcome, Trial};
 
 /// One piece of advice.
@@ -34,6 +39,31 @@ impl Repair {
     pub fn untried(text: &str, statements: Vec<Statement>) -> Repair {
         Repair { text: text.into(), statements, remark: String::new() }
     }
+
+    fn with_remark(&self, sentences: Vec<Phrase>) -> Repair {
+        Repair { remark: join_sentences(sentences), ..self.clone() }
+    }
+
+    /// Returns a repair that also runs the statements of `others`, each of them once.
+    fn combine(&self, others: &[&Repair]) -> Repair {
+        let mut combined = self.clone();
+        for other in others {
+            combined.text = join_sentences([&combined.text, &other.text]);
+            combined
+                .statements
+                .extend(other.statements.iter().filter(|it| !self.statements.contains(it)).cloned());
+        }
+        combined
+    }
+}
+
+/// The result of judging a repair.
+enum Verdict {
+    Helps(Repair),
+    /// The repair removes its cause, but writes still fail.
+    IsNotEnough(Repair),
+    /// The repair isn't offered, for this reason.
+    Fails(Phrase),
 }
 
 /// The repairs for a diagnosis before they are tried. Finding them is cheap, and trying them isn't.
@@ -41,6 +71,8 @@ impl Repair {
 pub struct Proposals {
     fault: Option<Fault>,
     repairs: Vec<Repair>,
+    /// The allowed repairs of all faults, with which one of `repairs` may have to be combined.
+    additions: Vec<Repair>,
     /// Whether a repair was left out, because the visitor may not run it.
     has_forbidden: bool,
     leaving: Vec<ServerId>,
@@ -72,6 +104,7 @@ impl Proposals {
         let mut proposals = Proposals {
             fault: fault.clone(),
             repairs: Vec::new(),
+            additions: Vec::new(),
             has_forbidden: false,
             leaving: Vec::new(),
             has_waiting_change: false,
@@ -82,6 +115,10 @@ impl Proposals {
             } else if !text.is_empty() {
                 proposals.repairs.push(Repair::untried(&text, statements));
             }
+        }
+        if proposals.need_trial() {
+            proposals.additions = list_all_repairs(cluster);
+            proposals.additions.retain(|it| !it.statements.is_empty() && are_allowed(&it.statements));
         }
         proposals
     }
@@ -101,46 +138,86 @@ impl Proposals {
         self.repairs.iter().any(|repair| !repair.statements.is_empty() && !self.only_prevents(repair))
     }
 
-    /// Returns the repairs that pass their trial, or need none. If none is left, returns a remark that says why.
+    /// Returns the repairs that pass their trial, or need none. Those after which writes still fail come last. If none is
+    /// left, returns a remark that says why.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn try_on(&self, cluster: &Cluster) -> Vec<Repair> {
         let mut offered = Vec::new();
+        let mut insufficient = Vec::new();
         let mut excuse = self.has_forbidden.then(|| phrase!("trial.forbidden"));
         for repair in &self.repairs {
             match self.judge(cluster, repair) {
-                Ok(remarks) => offered.push(Repair { remark: join_sentences(remarks), ..repair.clone() }),
-                Err(why) => excuse = Some(why),
+                Verdict::Helps(repair) => offered.push(repair),
+                Verdict::IsNotEnough(repair) => insufficient.push(repair),
+                Verdict::Fails(why) => excuse = Some(why),
             }
         }
+        offered.append(&mut insufficient);
         if offered.is_empty() {
             offered.extend(excuse.map(|why| Repair { remark: why.to_string(), ..Repair::default() }));
         }
         offered
     }
 
-    /// Returns what to say beside a repair, or why it isn't offered.
-    fn judge(&self, cluster: &Cluster, repair: &Repair) -> Result<Vec<Phrase>, Phrase> {
+    /// Tries a repair, if it needs a trial, and adds the remark.
+    fn judge(&self, cluster: &Cluster, repair: &Repair) -> Verdict {
         let Some(fault) = self.fault.as_ref().filter(|_| !repair.statements.is_empty()) else {
-            return Ok(Vec::new());
+            return Verdict::Helps(repair.clone());
         };
         if self.only_prevents(repair) {
-            let is_done = repair.statements.iter().all(|statement| is_in_force(cluster, statement));
-            return if is_done {
-                Err(phrase!("trial.prevented"))
-            } else {
-                Ok(vec![phrase!("trial.prevents")])
+            return match repair.statements.iter().all(|statement| is_in_force(cluster, statement)) {
+                true => Verdict::Fails(phrase!("trial.prevented")),
+                false => Verdict::Helps(repair.with_remark(vec![phrase!("trial.prevents")])),
             };
         }
-        let failure = || {
-            let statements = Vec::from_iter(repair.statements.iter().map(Statement::to_string));
-            phrase!("trial.fails", statements = statements.join("; "))
-        };
-        let trial = Trial::play(cluster, &repair.statements, &self.leaving).ok_or_else(failure)?;
+        let statements = Vec::from_iter(repair.statements.iter().map(Statement::to_string));
+        let failure = Verdict::Fails(phrase!("trial.fails", statements = statements.join("; ")));
+        let Some(trial) = Trial::play(cluster, &repair.statements, &self.leaving) else { return failure };
         if !trial.has_removed(fault) {
-            return Err(if trial.outcome == Outcome::Unknown { phrase!("trial.limit") } else { failure() });
+            return if trial.outcome == Outcome::Unknown {
+                Verdict::Fails(phrase!("trial.limit"))
+            } else {
+                failure
+            };
         }
+        if trial.outcome != Outcome::Stalls {
+            return Verdict::Helps(repair.with_remark(self.describe(cluster, &trial)));
+        }
+        match self.extend(cluster, repair, trial.find_remaining_cause()) {
+            Some(extended) => Verdict::Helps(extended),
+            None => Verdict::IsNotEnough(repair.with_remark(self.describe(cluster, &trial))),
+        }
+    }
+
+    /// Combines a repair with those of other faults, without any that writes can do without. `remaining` is the cause that
+    /// the repair has left. Returns `None` if writes fail even with all of them.
+    fn extend(&self, cluster: &Cluster, repair: &Repair, remaining: Option<String>) -> Option<Repair> {
+        let is_new = |other: &&Repair| other.statements.iter().any(|it| !repair.statements.contains(it));
+        let mut needed: Vec<&Repair> = self.additions.iter().filter(is_new).collect();
+        let works = |additions: &[&Repair]| {
+            let statements = repair.combine(additions).statements;
+            Trial::play(cluster, &statements, &self.leaving).is_some_and(|trial| trial.has_committed())
+        };
+        if needed.is_empty() || !works(&needed) {
+            return None;
+        }
+        for nth in (0..needed.len()).rev() {
+            let left_out = needed.remove(nth);
+            if needed.is_empty() || !works(&needed) {
+                needed.insert(nth, left_out);
+            }
+        }
+        let combined = repair.combine(&needed);
+        let trial = Trial::play(cluster, &combined.statements, &self.leaving)?;
+        let mut remarks = Vec::from_iter(remaining.map(|cause| phrase!("trial.also", cause = cause)));
+        remarks.extend(self.describe(cluster, &trial));
+        Some(combined.with_remark(remarks))
+    }
+
+    /// Says what a trial has shown.
+    fn describe(&self, cluster: &Cluster, trial: &Trial) -> Vec<Phrase> {
         let forecast = match trial.outcome {
-            Outcome::Unknown => return Ok(vec![phrase!("trial.limit")]),
+            Outcome::Unknown => return vec![phrase!("trial.limit")],
             Outcome::Stalls => phrase!("trial.stalls"),
             Outcome::Unsteady => phrase!("trial.unsteady"),
             // Real servers have other delays and random numbers than their copy.
@@ -151,8 +228,9 @@ impl Proposals {
             // The winner isn't named, because the visitor's next action may change it.
             Outcome::Elects => phrase!("trial.elects"),
         };
+        let loss = trial.find_lost_write().map(|what| phrase!("trial.loses", what = what));
         let remaining = trial.find_remaining_cause().map(|cause| phrase!("trial.remains", cause = cause));
-        Ok([forecast].into_iter().chain(remaining).collect())
+        [forecast].into_iter().chain(loss).chain(remaining).collect()
     }
 
     /// Returns whether a repair is for a broken guarantee, whose harm no statement undoes.
@@ -169,6 +247,46 @@ impl Proposals {
             _ => false,
         }
     }
+}
+
+/// Returns a repair for each kind of fault. It has no statements if the cluster has no such fault.
+fn list_all_repairs(cluster: &Cluster) -> Vec<Repair> {
+    let scene = Scene::of(cluster);
+    let repair = |text: Phrase, statements| Repair::untried(&text.to_string(), statements);
+    let for_each = |servers: &[ServerId], statement: fn(ServerId) -> Statement| {
+        Vec::from_iter(servers.iter().copied().map(statement))
+    };
+    let mut disks = Vec::from_iter(cluster.machines.keys().copied());
+    disks.retain(|id| {
+        cluster.machines[id].disk.fault.is_some() || has_bad_disk(cluster, &cluster.machines[id])
+    });
+    let mut repairs = vec![
+        repair(
+            phrase!("helps.heal"),
+            Vec::from_iter(facts::has_cuts(cluster).then_some(Statement::Heal(None))),
+        ),
+        repair(
+            phrase!("helps.disks", servers = Slot::list(&disks)),
+            for_each(&disks, |id| Statement::Disk(id, None)),
+        ),
+        repair(
+            phrase!("helps.start", servers = Slot::list(&scene.startable)),
+            for_each(&scene.startable, Statement::Start),
+        ),
+        repair(
+            phrase!("helps.resume", servers = Slot::list(&scene.paused)),
+            for_each(&scene.paused, Statement::Resume),
+        ),
+        repair(
+            phrase!("helps.release"),
+            Vec::from_iter(cluster.network.holds_any().then_some(Statement::Release(None))),
+        ),
+    ];
+    let timing = elections::explain_settings(cluster).filter(|it| it.root_cause != RootCause::Loss);
+    for explanation in stalls::explain_loss(cluster).into_iter().chain(timing) {
+        repairs.push(Repair::untried(&explanation.advice, explanation.remedy));
+    }
+    repairs
 }
 
 /// Returns whether a statement that prevents harm would change nothing.

@@ -12,6 +12,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
 use crate::store::{Command, Response, shown, text};
+use crate::why::clients::describe_refusal;
 use crate::words::language::{Phrase, phrase};
 use crate::words::span;
 
@@ -189,8 +190,7 @@ pub fn describe_missing_result(call: &Call) -> Phrase {
     match Reply::of(call) {
         Reply::Awaited if call.attempts > 1 => phrase!("result.retries"),
         Reply::Awaited => phrase!("result.none"),
-        Reply::NotLeader => phrase!("result.turned_away", s = call.asked),
-        Reply::Busy => phrase!("result.busy", s = call.asked),
+        Reply::NotLeader | Reply::Busy => describe_refusal(call),
         Reply::TimedOut(Micros(0)) => phrase!("result.timed_out"),
         Reply::TimedOut(time) => phrase!("result.timed_out.after", time = span(time)),
         Reply::ServerUnsure | Reply::Answered(..) => phrase!("result.unsure", s = call.asked),

@@ -8,13 +8,14 @@ use super::news;
 use super::scene::Scene;
 use super::writes;
 use crate::check::Violation;
-use crate::facts::prospects::{Doubt, has_bad_disk};
-use crate::facts::{self, ChangeObstacle, ChangeState};
+use crate::facts::prospects::{Doubt, has_bad_disk, is_held_up};
+use crate::facts::{self, ChangeObstacle, ChangeState, Trace};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
-use crate::sim::statement::{ReadMode, Statement};
+use crate::sim::statement::{ClientId, ReadMode, Statement};
+use crate::why::entry::{Verdict, entry_status};
 use crate::why::{self, Explanation, RootCause, Subject, defeats, elections, stalls};
 use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{caption_phrase, join_sentences};
@@ -123,25 +124,65 @@ pub fn diagnose(cluster: &Cluster, violations: &[Violation], events: &[Event]) -
         });
     }
     let scene = Scene::of(cluster);
-    let waiting = cluster.clients.values().filter(|client| client.open.is_some());
-    let leaders = scene.old_leader.into_iter().chain(scene.stuck_leader());
-    let mut suspects = leaders.map(Subject::Role).chain(waiting.map(|client| Subject::Client(client.id)));
-    let trouble = why::explain_main_problem(cluster, violations, events);
-    if trouble.is_none()
-        && let Some(news) = explain_old_value(cluster, events).or_else(|| explain_old_leader(cluster, &scene))
-    {
-        return Some(news.into());
+    // Held messages stop writes too, and then the elections that they cause prove nothing about any other fault.
+    let is_held_up = violations.is_empty() && is_held_up(cluster);
+    let trouble = match is_held_up {
+        true => why::explain_outage(cluster, events),
+        false => why::explain_main_problem(cluster, violations, events),
+    };
+    if let Some(trouble) = trouble {
+        if !is_held_up {
+            return Some(trouble.into());
+        }
+        let Reason { cause, advice, remedy, .. } = explain_given_doubt(cluster, &scene, Doubt::Held).reason;
+        return Some(trouble.with_fault(cause, advice, remedy).into());
     }
-    let trouble =
-        trouble.or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
-    let trouble = trouble.or_else(|| stalls::explain_loss(cluster)).map(Diagnosis::from);
-    trouble
+    let explain = |subject| Some(Diagnosis::from(why::why(cluster, events, subject)?.explanation?));
+    let mut leaders = scene.old_leader.into_iter().chain(scene.stuck_leader());
+    let waiting = || cluster.clients.values().filter(|client| client.open.is_some()).map(|it| it.id);
+    let is_inherited = |id: &ClientId| {
+        let call = cluster.clients[id].open.as_ref();
+        call.zip(scene.leader)
+            .is_some_and(|(call, leader)| Trace::of(cluster, *id, call).is_copied_to(leader))
+    };
+    let news = explain_old_value(cluster, events).or_else(|| explain_old_leader(cluster, &scene));
+    news.map(Diagnosis::from)
+        .or_else(|| leaders.find_map(|id| explain(Subject::Role(id))))
+        .or_else(|| waiting().filter(is_inherited).find_map(|id| explain(Subject::Client(id))))
+        .or_else(|| explain_older_entry(cluster, events).map(Diagnosis::from))
+        .or_else(|| is_held_up.then(|| explain_given_doubt(cluster, &scene, Doubt::Held)))
+        .or_else(|| waiting().find_map(|id| explain(Subject::Client(id))))
+        .or_else(|| stalls::explain_loss(cluster).map(Diagnosis::from))
         .or_else(|| explain_obstacle(cluster))
         .or_else(|| explain_defeat(cluster, &scene, events).map(Diagnosis::from))
         .or_else(|| explain_repeat(cluster, &scene).map(Diagnosis::from))
         .or_else(|| explain_late_message(events).map(Diagnosis::from))
         .or_else(|| explain_doubt(cluster, &scene))
         .or_else(|| stalls::explain_client_timeout(cluster).map(Diagnosis::from))
+        .or_else(|| explain_refused_votes(cluster, &scene, events).map(Diagnosis::from))
+}
+
+/// Explains why the leader doesn't commit the next entry, if a majority has it, but it is from an older term.
+fn explain_older_entry(cluster: &Cluster, events: &[Event]) -> Option<Reason> {
+    let leader = cluster.leader().filter(|_| cluster.rules.keep(Rule::CommitOwnTerm))?;
+    let index = cluster.committed().last_index().next();
+    entry_status(cluster, leader, index).filter(|status| status.verdict == Verdict::OlderTerm)?;
+    Some(Reason {
+        cause: why::why(cluster, events, Subject::Entry(leader, index))?.sentence,
+        consequence: phrase!("follows.older_entry", leader = leader).to_string(),
+        ..Reason::default()
+    })
+}
+
+/// Explains the votes that were refused a moment ago, and since the user's latest action.
+fn explain_refused_votes(cluster: &Cluster, scene: &Scene, events: &[Event]) -> Option<Reason> {
+    let action = latest_action(events)?.id;
+    let longest = cluster.settings.server.election_timeout.1;
+    let first =
+        events.partition_point(|event| event.id < action || event.at + longest + longest < cluster.now);
+    let (refusals, mut rules) = defeats::describe_refusals(&events[first..])?;
+    rules.extend(scene.working_leader().map(|leader| phrase!("result.leads", s = leader)));
+    Some(Reason { cause: join_sentences(refusals), consequence: join_sentences(rules), ..Reason::default() })
 }
 
 fn without_advice(cause: &Phrase, consequence: &Phrase) -> Reason {
@@ -224,12 +265,15 @@ fn explain_defeat(cluster: &Cluster, scene: &Scene, events: &[Event]) -> Option<
 
 /// Explains why the health line makes no forecast.
 pub(super) fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Diagnosis> {
-    let doubt = Doubt::of(cluster)?;
+    Doubt::of(cluster).map(|doubt| explain_given_doubt(cluster, scene, doubt))
+}
+
+fn explain_given_doubt(cluster: &Cluster, scene: &Scene, doubt: Doubt) -> Diagnosis {
     let (cause, consequence) = describe_doubt(scene, doubt);
     let timing = (doubt == Doubt::Timing).then(|| elections::explain_settings(cluster)).flatten();
     if let Some(timing) = timing {
         // The explanation's own consequence says that no leader lasts, which isn't known here.
-        return Some(Explanation { consequence: consequence.to_string(), ..timing }.into());
+        return Explanation { consequence: consequence.to_string(), ..timing }.into();
     }
     let (advice, remedy) = match doubt {
         Doubt::Held => (Some(phrase!("helps.release")), vec![Statement::Release(None)]),
@@ -243,7 +287,7 @@ pub(super) fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Diagnosi
         }
     };
     let reason = Reason { advice: join_sentences(advice), remedy, ..without_advice(&cause, &consequence) };
-    Some(Diagnosis { reason, fault: Some(Fault::Doubt(doubt)) })
+    Diagnosis { reason, fault: Some(Fault::Doubt(doubt)) }
 }
 
 /// Explains what a removed server does to the others while it runs.

@@ -13,6 +13,7 @@ use crate::sim::packet::{Body, Packet};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::{Command, Contents, decode_command};
 use crate::story::commands::{name_lost, name_lost_briefly};
+use crate::why::clients::describe_refusal;
 use crate::words::language::{Phrase, phrase};
 
 /// Maximum number of recent calls examined per client. It bounds the cost in long runs.
@@ -152,7 +153,7 @@ pub(super) fn describe_outcome(cluster: &Cluster, scene: &Scene, write: &Trace) 
             }
             Some(_) | None => phrase!("story.saved", what = what),
         },
-        WriteState::Refused => phrase!("story.refused", what = what, s = call.asked),
+        WriteState::Refused => phrase!("story.refused.because", what = what, why = describe_refusal(call)),
         WriteState::Lost if write.holders().is_empty() => {
             phrase!("story.gone", what = name_lost(&write.call.operation.command))
         }

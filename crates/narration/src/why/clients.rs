@@ -1,15 +1,17 @@
-//! Explains why a client is still waiting for its answer.
+//! Explains why a client is still waiting for its answer, or was turned away.
 
 use super::elections;
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::majority::{explain_cluster, explain_leader};
-use crate::facts::{Connection, DiskState, ProcessState};
+use crate::facts::{Connection, DiskState, ProcessState, Refusal, Reply, Trace, WriteState};
 use crate::raft::ServerId;
+use crate::raft::rules::Rule;
+use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Ends, Statement};
 use crate::words;
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
 
 /// Explains why a client waits; `None` if it has no open request, or nothing is holding it up.
 pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Option<Explanation> {
@@ -20,7 +22,7 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Opti
         return Some(explanation);
     }
     if let Some((root, cause)) = cause_of_silence(cluster, id, asked) {
-        return Some(explain_silence(cluster, id, root, cause));
+        return Some(explain_silence(cluster, id, call, root, cause));
     }
     let leads = cluster.machines.get(&asked)?.host.as_ref()?.server.is_leader();
     if leads {
@@ -69,26 +71,75 @@ fn cause_of_silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Opt
     })
 }
 
-/// Explains what the client will do about a server that doesn't answer.
-fn explain_silence(cluster: &Cluster, client: ClientId, root: RootCause, cause: Phrase) -> Explanation {
-    let open = cluster.clients.get(&client).and_then(|client| client.open.as_ref());
-    let only_here = open.is_some_and(|call| call.operation.at.is_some());
-    let deadline = cluster.clients.get(&client).and_then(|client| client.deadline);
-    let follows = match deadline.filter(|_| cluster.settings.timers) {
-        Some(deadline) if only_here => {
-            phrase!("follows.gives_up", c = client, at = words::format_rounded_time(deadline.at))
+/// Explains what the client will do about a server that doesn't answer, and what has become of its write.
+fn explain_silence(
+    cluster: &Cluster,
+    client: ClientId,
+    call: &Call,
+    root: RootCause,
+    cause: Phrase,
+) -> Explanation {
+    let write = (!call.operation.command.reads_only()).then(|| Trace::of(cluster, client, call));
+    let is_saved = write.as_ref().is_some_and(|write| write.state == WriteState::Saved);
+    let may_count = is_saved || write.is_some() && cluster.can_commit_request(client, call.sequence);
+    let mut consequence = Vec::from_iter(write.and_then(|write| describe_progress(cluster, &write)));
+    consequence.push(describe_wait(cluster, client, call));
+    let (advice, remedy) = match call.operation.at {
+        Some(_) if is_saved => (vec![phrase!("helps.no_repeat")], Vec::new()),
+        Some(_) if may_count => (vec![phrase!("helps.await_outcome")], Vec::new()),
+        Some(_) => (vec![phrase!("helps.ask_another")], Vec::new()),
+        None => {
+            // A client's own retry has the same request number, which the servers recognise.
+            let is_recognised = cluster.settings.sessions && cluster.rules.keep(Rule::SessionOnce);
+            let mut advice = vec![phrase!("helps.timeout", c = client)];
+            advice.extend((may_count && !is_recognised).then(|| phrase!("helps.may_count_twice")));
+            (advice, vec![Statement::Timeout(client.into())])
         }
-        Some(deadline) => {
-            phrase!("follows.asks_next", c = client, at = words::format_rounded_time(deadline.at))
+    };
+    Sentences { cause: vec![cause], consequence, advice }.explain(root, remedy)
+}
+
+/// Says how far a write has come without the server that was asked; `None` if no other server can complete it.
+fn describe_progress(cluster: &Cluster, write: &Trace) -> Option<Phrase> {
+    let what = write.label();
+    let s = write.call.asked;
+    if write.state == WriteState::Saved {
+        return Some(phrase!("follows.saved.unanswered", what = what, s = s, c = write.client));
+    }
+    let mut others = write.holders();
+    others.retain(|id| *id != s);
+    if others.is_empty() || !cluster.can_commit_request(write.client, write.call.sequence) {
+        return None;
+    }
+    match cluster.leader() {
+        Some(leader) if others.contains(&leader) => {
+            Some(phrase!("follows.inherited", leader = leader, what = what, s = s, c = write.client))
         }
-        None => phrase!("follows.waits", c = client),
-    };
-    let helps = match only_here {
-        true => phrase!("helps.ask_another"),
-        false => phrase!("helps.timeout", c = client),
-    };
-    let remedy = if only_here { Vec::new() } else { vec![Statement::Timeout(client.into())] };
-    Sentences { cause: vec![cause], consequence: vec![follows], advice: vec![helps] }.explain(root, remedy)
+        Some(_) | None => Some(phrase!("follows.copied", what = what, servers = Slot::list(others))),
+    }
+}
+
+/// Says how long a client waits, and what it does then.
+fn describe_wait(cluster: &Cluster, client: ClientId, call: &Call) -> Phrase {
+    let deadline = cluster.clients[&client].deadline.filter(|_| cluster.settings.timers);
+    match (deadline.map(|it| words::format_rounded_time(it.at)), call.operation.at) {
+        (Some(at), Some(_)) => phrase!("follows.gives_up", c = client, at = at),
+        (Some(at), None) => phrase!("follows.asks_next", c = client, at = at),
+        (None, Some(_)) => phrase!("follows.waits.here", c = client, s = call.asked),
+        (None, None) => phrase!("follows.waits", c = client),
+    }
+}
+
+/// Says what the server answered when it refused a call.
+pub(crate) fn describe_refusal(call: &Call) -> Phrase {
+    let s = call.asked;
+    match Refusal::of(call) {
+        Some(Refusal::NamesLeader(leader)) => phrase!("result.turned_away.leader", s = s, leader = leader),
+        Some(Refusal::KnowsNoLeader) => phrase!("result.turned_away.no_leader", s = s),
+        Some(Refusal::HandsOver) => phrase!("result.turned_away.handover", s = s),
+        None if Reply::of(call) == Reply::Busy => phrase!("result.busy", s = s),
+        None => phrase!("result.turned_away", s = s),
+    }
 }
 
 /// Explains a leader that is held up by its own disk.

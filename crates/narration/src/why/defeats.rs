@@ -1,4 +1,4 @@
-//! Explains an election that a candidate didn't win.
+//! Explains an election that a candidate didn't win, and votes that were refused.
 
 use crate::facts::{Election, NextElection, running_server};
 use crate::raft::ServerId;
@@ -6,9 +6,13 @@ use crate::raft::message::Message;
 use crate::raft::note::{Denial, Note};
 use crate::raft::server::Role;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, Trigger};
+use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::statement::Party;
+use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
+
+/// The number of refused votes that are explained together.
+const MAX_EXPLAINED_REFUSALS: usize = 3;
 
 /// Returns the server that received a reply to RequestVote or PreVote in this event; `None` for any other event.
 pub(crate) fn answered_in(event: &Event) -> Option<ServerId> {
@@ -86,4 +90,30 @@ pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Optio
         Election::Open | Election::WonBy(_) | Election::Lost => phrase!("defeat.next"),
     };
     Some(([result].into_iter().chain(reasons).collect(), next))
+}
+
+/// Describes the latest refused votes in these events, and the rules behind them; `None` if no vote was refused.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn describe_refusals(events: &[Event]) -> Option<(Vec<Phrase>, Vec<Phrase>)> {
+    let mut pairs = Vec::new();
+    let mut refusals = Vec::new();
+    let mut rules = Vec::new();
+    for (event, news) in events.iter().rev().flat_map(|event| event.news.iter().map(move |it| (event, it))) {
+        let EventDetail::Server(voter, Note::VoteDenied { to, why, .. }) = news else { continue };
+        if pairs.contains(&(voter, to)) || pairs.len() == MAX_EXPLAINED_REFUSALS {
+            continue;
+        }
+        pairs.push((voter, to));
+        refusals.insert(0, words::explain_refusal((event, news)).in_selected_words());
+        let rule = match why {
+            Denial::AlreadyVoted(_) => phrase!("refusal.one_vote"),
+            Denial::OlderLastTerm { .. } | Denial::ShorterLog { .. } => phrase!("refusal.log"),
+            Denial::StaleTerm => phrase!("refusal.term"),
+            Denial::LeaderNear => phrase!("refusal.leader"),
+        };
+        if !rules.contains(&rule) {
+            rules.insert(0, rule);
+        }
+    }
+    (!refusals.is_empty()).then_some((refusals, rules))
 }

@@ -6,7 +6,7 @@ use super::explanation::{Explanation, RootCause, Sentences};
 use super::stalls;
 use crate::facts::{
     ClockState, NORMAL_CLOCK_RATE, Timing, has_left, is_deaf, is_removed, list_cuts, reaches_majority,
-    running_server, would_win,
+    running_server, running_servers, would_win,
 };
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
@@ -67,7 +67,11 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     // For each cause, the number of elections that it began, and whether one of them deposed a leader.
     let mut found: BTreeMap<MissedLeader, (usize, bool)> = BTreeMap::new();
     let latest_leader = cluster.leader().or_else(|| leader_before(recent));
+    let is_unstable = is_unstable(cluster, recent);
     for (event, server) in begun {
+        if is_unstable && !can_disturb(cluster, server) {
+            continue;
+        }
         // A crash explains a single election, but not repeated ones. A server that has left begins no more.
         let lasts = |missed: &MissedLeader| {
             !matches!(missed.silence, SilenceCause::Crashed | SilenceCause::Paused)
@@ -80,8 +84,10 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
             *deposes |= was_deposed(recent, missed.leader);
         }
     }
+    // Timeouts that are too short hit every server, so they outweigh what hits only one.
+    let repeated = found.into_iter().filter(|(_, (times, _))| *times > 1);
     let commonest =
-        found.into_iter().max_by_key(|(_, (times, _))| *times).filter(|(_, (times, _))| *times > 1);
+        repeated.max_by_key(|(missed, (times, _))| (missed.silence == SilenceCause::TimeoutTooShort, *times));
     match commonest {
         Some((missed, _)) if missed.is_harmless(cluster) => Some(missed.explain(cluster, false)),
         Some((missed, (_, true))) if !was_deposed(recent, missed.leader) => Some(Explanation {
@@ -93,14 +99,50 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     }
 }
 
-/// Like [`explain`], but only if the elections do harm: a leader had to step down, or there is none.
+/// Like [`explain`], but only if the elections do harm.
 pub(super) fn explain_instability(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
+    explain(cluster, events).filter(|_| is_unstable(cluster, recent_events(cluster, events)))
+}
+
+/// Returns whether nobody leads, or a leader had to step down in these events.
+fn is_unstable(cluster: &Cluster, recent: &[Event]) -> bool {
     let steps_down = |(_, note): (ServerId, &Note)| matches!(note, Note::SteppedDown { was: "leader", .. });
-    let does_harm = || {
-        cluster.leader().is_none()
-            || recent_events(cluster, events).iter().flat_map(Event::notes).any(steps_down)
-    };
-    explain(cluster, events).filter(|_| does_harm())
+    cluster.leader().is_none() || recent.iter().flat_map(Event::notes).any(steps_down)
+}
+
+/// Returns whether a server's elections can affect the servers that have a majority. Without a majority of its own, a
+/// server never gets past a pre-vote, and its new terms matter only if one of those servers hears them.
+fn can_disturb(cluster: &Cluster, id: ServerId) -> bool {
+    let is_heard = running_servers(cluster).any(|other| {
+        !cluster.network.is_cut(id.into(), other.id.into()) && reaches_majority(cluster, other.id)
+    });
+    reaches_majority(cluster, id) || is_heard && !cluster.settings.server.prevote
+}
+
+/// Explains that nobody leads, because every vote comes too late; `None` if somebody leads, or may yet win.
+pub(super) fn explain_late_votes(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
+    let timing = Timing::of(cluster);
+    if cluster.leader().is_some() || cluster.is_replay() || !timing.prevents_elections() {
+        return None;
+    }
+    let mut explanation = explain_settings(cluster)?;
+    if timing.write_time.0 > timing.latency.0 {
+        let disks = phrase!("cause.slow_disks", time = span(Micros(timing.write_time.0)));
+        explanation.cause = words::join_sentences([disks.to_string(), explanation.cause]);
+    }
+    if let Some(s) = find_resigned_leader(events) {
+        let resigned = phrase!("follows.resigned", s = s);
+        explanation.consequence = words::join_sentences([resigned.to_string(), explanation.consequence]);
+    }
+    Some(explanation)
+}
+
+/// Returns the last leader, if it stepped down because no majority answered it.
+fn find_resigned_leader(events: &[Event]) -> Option<ServerId> {
+    let ends_or_begins =
+        |note: &Note| matches!(note, Note::Elected { .. } | Note::SteppedDown { was: "leader", .. });
+    let (id, note) = events.iter().rev().flat_map(Event::notes).find(|(_, note)| ends_or_begins(note))?;
+    matches!(note, Note::SteppedDown { why: SteppedDown::NoQuorum, .. }).then_some(id)
 }
 
 /// Explains an event that starts or wins an election, or in which an election's new term makes a leader step down.
@@ -445,12 +487,9 @@ fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>
 /// Blames repeated elections on the settings, if there is a grave warning about them.
 pub(crate) fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
     words::concerns(cluster).iter().find(|concern| concern.grave)?;
-    // A longer timeout doesn't help against lost messages or wrong clocks, so rule those out before suggesting one.
-    if let Some(loss) = stalls::explain_loss(cluster) {
-        return Some(loss);
-    }
     let timing = Timing::of(cluster);
-    let cause = words::describe_timing(&timing)?;
+    let Some(cause) = words::describe_timing(&timing) else { return stalls::explain_loss(cluster) };
+    // A longer timeout doesn't help against a wrong clock, so rule that out before suggesting one.
     let is_wrong = |id: &ServerId| ClockState::of(cluster, &cluster.machines[id]) != ClockState::Normal;
     let are_settings_sound = Timing::of_settings(&cluster.settings, cluster.machines.len(), &[]).is_sound();
     let (root_cause, (help, remedy)) = match timing.most_skewed_clock {

@@ -30,6 +30,19 @@ pub struct Explanation {
     pub remedy: Vec<Statement>,
 }
 
+impl Explanation {
+    /// Adds a second fault and its repair, unless the remedy repairs that fault already.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn with_fault(mut self, cause: String, advice: String, remedy: Vec<Statement>) -> Explanation {
+        if remedy.is_empty() || !remedy.iter().all(|statement| self.remedy.contains(statement)) {
+            self.cause = join_sentences([self.cause, cause]);
+            self.advice = join_sentences([self.advice, advice]);
+            self.remedy.extend(remedy);
+        }
+        self
+    }
+}
+
 /// The root cause of a problem.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RootCause {
@@ -88,13 +101,21 @@ pub fn explain_main_problem(
 ) -> Option<Explanation> {
     let broken =
         violations.first().and_then(|violation| violation::explain(cluster, violations, events, violation));
-    let slow = || clients::explain_disk(cluster, cluster.leader()?);
     broken
-        .or_else(|| explain_total_loss(cluster))
-        .or_else(|| majority::explain_cluster(cluster))
-        .or_else(slow)
+        .or_else(|| explain_outage(cluster, events))
         .or_else(|| stalls::explain_missing_entry(cluster))
         .or_else(|| elections::explain_instability(cluster, events))
+}
+
+/// Explains all faults that each stop writes by themselves; `None` if there is none.
+pub(crate) fn explain_outage(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
+    let outages = [
+        explain_total_loss(cluster),
+        majority::explain_cluster(cluster),
+        cluster.leader().and_then(|leader| clients::explain_disk(cluster, leader)),
+        elections::explain_late_votes(cluster, events),
+    ];
+    outages.into_iter().flatten().reduce(|all, other| all.with_fault(other.cause, other.advice, other.remedy))
 }
 
 /// Returns the settings with which the cluster would cope with its cut links, if `remedy` is to heal them. Returns

@@ -1,10 +1,12 @@
 //! Explains why a server has no majority: cut links, crashes, pauses or stuck disks.
 
+use std::collections::BTreeSet;
+
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
-    Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, can_save_change,
-    has_left, is_removed, list_learners, may_lead, prospects, reaches_majority, running_server,
-    running_servers, would_win,
+    Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, are_majority,
+    can_save_change, has_left, is_removed, list_learners, may_lead, prospects, reaches_majority,
+    running_server, running_servers, would_win,
 };
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
@@ -35,6 +37,59 @@ struct Reachability {
     cannot_reply: Vec<ServerId>,
     /// Voters that the server hears but cannot send to.
     cannot_receive: Vec<ServerId>,
+}
+
+/// A kind of fault that keeps a voter from answering.
+#[derive(Clone, Copy, PartialEq)]
+enum Obstacle {
+    Cut,
+    Down,
+    /// The voter is down, and can never start again.
+    Wiped,
+    Paused,
+    Disk,
+}
+
+impl Obstacle {
+    const ALL: [Obstacle; 5] =
+        [Obstacle::Cut, Obstacle::Down, Obstacle::Wiped, Obstacle::Paused, Obstacle::Disk];
+
+    /// Returns whether this kind of fault keeps `voter` from answering `hub`.
+    fn affects(self, cluster: &Cluster, hub: ServerId, voter: ServerId) -> bool {
+        let Some(machine) = cluster.machines.get(&voter) else { return false };
+        match self {
+            Obstacle::Cut => Connection::between(cluster, hub.into(), voter.into()) != Connection::Open,
+            Obstacle::Down => machine.host.is_none() && !is_lost_for_good(cluster, voter),
+            Obstacle::Wiped => machine.host.is_none() && is_lost_for_good(cluster, voter),
+            Obstacle::Paused => ProcessState::of(machine) == ProcessState::Paused,
+            Obstacle::Disk => DiskState::of(cluster, machine) == DiskState::Stuck,
+        }
+    }
+}
+
+/// Returns the kinds of fault that keep `server` from committing, or everybody if nobody else can either. A kind counts if
+/// it does that alone, or if it is needed in a combination that does.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn find_decisive_obstacles(cluster: &Cluster, server: &Server) -> Vec<Obstacle> {
+    let members = server.configuration();
+    // A set of kinds is a bit mask over `Obstacle::ALL`.
+    let kinds = |set: usize| Obstacle::ALL.into_iter().filter(move |kind| set >> *kind as usize & 1 == 1);
+    let stops = |set: usize, hub: ServerId| {
+        let answers = |voter| !kinds(set).any(|kind| kind.affects(cluster, hub, voter));
+        !are_majority(members, answers) || !answers(hub) && !cluster.settings.server.early_send
+    };
+    let everything = (1 << Obstacle::ALL.len()) - 1;
+    let is_deaf = |id: ServerId| cluster.network.is_cut(server.id.into(), id.into());
+    let mut hubs = Vec::from_iter(members.all_voters());
+    if server.is_leader() && !are_majority(members, is_deaf)
+        || !hubs.iter().all(|hub| stops(everything, *hub))
+    {
+        hubs = vec![server.id];
+    }
+    let stopping: Vec<usize> =
+        (0..=everything).filter(|set| hubs.iter().all(|hub| stops(*set, *hub))).collect();
+    let is_minimal = |set: &&usize| !stopping.iter().any(|other| other != *set && other & *set == *other);
+    kinds(stopping.iter().filter(is_minimal).fold(0, |all, set| all | set)).collect()
 }
 
 impl Reachability {
@@ -83,6 +138,45 @@ impl Reachability {
             group.push(id);
         }
         reach
+    }
+
+    /// Lists the unavailable voters again, under each kind of fault that is to blame, and under no other.
+    fn with_decisive_faults(self, cluster: &Cluster) -> Reachability {
+        let Some(host) = &cluster.machines[&self.server].host else { return self };
+        let decisive = find_decisive_obstacles(cluster, &host.server);
+        if decisive.is_empty() {
+            return self;
+        }
+        let groups = [
+            &self.down,
+            &self.paused,
+            &self.disk_stuck,
+            &self.disconnected,
+            &self.cannot_reply,
+            &self.cannot_receive,
+        ];
+        let unavailable: BTreeSet<ServerId> = groups.into_iter().flatten().copied().collect();
+        let server = self.server;
+        let list = |kinds: &[Obstacle]| {
+            let is_blamed = |id: &ServerId| {
+                kinds.iter().any(|it| decisive.contains(it) && it.affects(cluster, server, *id))
+            };
+            Vec::from_iter(unavailable.iter().copied().filter(is_blamed))
+        };
+        let list_cut = |how: Connection| {
+            let mut cut = list(&[Obstacle::Cut]);
+            cut.retain(|id| Connection::between(cluster, server.into(), (*id).into()) == how);
+            cut
+        };
+        Reachability {
+            down: list(&[Obstacle::Down, Obstacle::Wiped]),
+            paused: list(&[Obstacle::Paused]),
+            disk_stuck: list(&[Obstacle::Disk]),
+            disconnected: list_cut(Connection::Cut),
+            cannot_reply: list_cut(Connection::OnlySends),
+            cannot_receive: list_cut(Connection::OnlyReceives),
+            ..self
+        }
     }
 
     fn has_majority(&self) -> bool {
@@ -275,10 +369,11 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
     } else {
         follows.extend(describe_loyal_servers(cluster, id).filter(|_| newer.is_none()));
     }
-    let (mut advice, mut remedy) = reach.remedy(cluster);
     // Servers that are only cut off or paused may return, and a removal may then succeed.
     let is_beyond_repair = reach.voters - reach.down.len() < majority(reach.voters - 1)
         || reach.available.len() + reach.down.len() == reach.voters;
+    let reach = reach.with_decisive_faults(cluster);
+    let (mut advice, mut remedy) = reach.remedy(cluster);
     if way_out.is_some() {
         follows.push(phrase!("follows.way_out"));
     } else if is_beyond_repair && prospects::is_at_rest(server) && newer.is_none() {
@@ -358,6 +453,7 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     {
         return Some(explanation);
     }
+    let best = best.with_decisive_faults(cluster);
     let (needed, reached) = (majority(best.voters), best.available.len());
     // Say that nobody can commit only if that is certain. A majority may return by itself: a slow disk finishes in the
     // end, and a change of members may be undone.

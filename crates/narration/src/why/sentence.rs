@@ -1,6 +1,7 @@
 //! Describes the current state of a subject in one sentence.
 
 use super::Subject;
+use super::clients::describe_refusal;
 use super::entry::{self, EntryStatus, Verdict};
 use crate::facts::{Connection, Effect, Freshness, Majority, Reply, Trace, WriteState};
 use crate::raft::note::Note;
@@ -172,7 +173,10 @@ fn describe_client(cluster: &Cluster, client: &Client) -> Phrase {
                 }
             }
         }
-        Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
+        Reply::NotLeader | Reply::Busy => {
+            phrase!("is.client.refused.because", c = c, command = command, why = describe_refusal(call))
+        }
+        Reply::TimedOut(_) | Reply::ServerUnsure => {
             phrase!("is.client.refused", c = c, command = command)
         }
     }

@@ -5,13 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::start;
 use crate::check::{Invariant, Violation};
+use crate::facts::find_handled_message;
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
 use crate::raft::{Index, ServerId};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventDetail, Trigger};
+use crate::sim::event::{Event, EventDetail, Loss, Trigger};
+use crate::sim::packet::Packet;
 use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, DiskFault, ReadMode, Statement};
 use crate::words;
@@ -77,6 +79,7 @@ fn explain_read(before: &[Event], client: ClientId, call: &Call) -> Option<Expla
                 at = words::format_rounded_time(elected.at)
             )
         }
+        false if was_cut_off(before, s, newest) => phrase!("follows.read.cut", s = s, leader = newest),
         false => phrase!("follows.read.behind", s = s, leader = newest),
     };
     let (help, remedy) = match by_setting {
@@ -93,6 +96,24 @@ fn latest_election(before: &[Event]) -> Option<(ServerId, &Event)> {
         let elected = |(id, note): (ServerId, &Note)| matches!(note, Note::Elected { .. }).then_some(id);
         event.notes().find_map(elected).map(|id| (id, event))
     })
+}
+
+/// Returns whether the latest message from `leader` to `server` that ended in these events was lost on a cut link.
+fn was_cut_off(before: &[Event], server: ServerId, leader: ServerId) -> bool {
+    let is_meant = |packet: &Packet| packet.from == leader.into() && packet.to == server.into();
+    for event in before.iter().rev() {
+        for news in event.news.iter().rev() {
+            if let EventDetail::Lost(packet, why) = news
+                && is_meant(packet)
+            {
+                return *why == Loss::Cut;
+            }
+        }
+        if find_handled_message(event).is_some_and(is_meant) {
+            return false;
+        }
+    }
+    false
 }
 
 /// Whether a server believes that it is the leader.

@@ -11,8 +11,10 @@ use crate::sim::event::Event;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
 use crate::store::Command;
+use crate::story::commands::name_lost_briefly;
 use crate::story::insight::{Fault, diagnose, explain_doubt};
 use crate::story::scene::Scene;
+use crate::story::writes::recent_writes;
 use crate::why::{RootCause, stop_loss};
 use crate::words::language::phrase;
 
@@ -115,6 +117,26 @@ impl<'a> Trial<'a> {
             ) => false,
         };
         is_removed && self.have_statements_worked()
+    }
+
+    /// Returns whether the copy has committed its write.
+    pub fn has_committed(&self) -> bool {
+        matches!(self.outcome, Outcome::Stays(_) | Outcome::Elects | Outcome::Unsteady)
+    }
+
+    /// Names the latest write that waits in a log of the original, and is lost in the copy; `None` if there is none.
+    pub fn find_lost_write(&self) -> Option<String> {
+        for (client, call) in recent_writes(self.original) {
+            let before = Trace::of(self.original, client, call);
+            let is_waiting = before.state != WriteState::Saved && !before.copies().is_empty();
+            let later = self.copy.clients.get(&client).and_then(|it| it.call(call.sequence));
+            if is_waiting
+                && later.is_some_and(|it| Trace::of(&self.copy, client, it).state == WriteState::Lost)
+            {
+                return Some(name_lost_briefly(&call.operation.command));
+            }
+        }
+        None
     }
 
     /// Returns the cause of the problem that the copy still has; `None` if it has none.
