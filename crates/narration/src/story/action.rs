@@ -1,10 +1,12 @@
 //! Chooses the statements for the buttons under the ring, so that each button makes sense in any state of the
-//! cluster.
+//! cluster. A button's hint promises only what is sure to happen.
 
 use std::collections::BTreeSet;
 
 use super::scene::Scene;
 use super::writes::{latest_value, number_for_x, uncommitted_commands};
+use crate::facts::prospects::{self, Doubt};
+use crate::facts::{self, DiskState};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
@@ -58,9 +60,9 @@ pub fn offer(cluster: &Cluster, action: Action) -> Offer {
 fn build_offer(cluster: &Cluster, scene: &Scene, action: Action) -> Offer {
     let (title, hint, statements) = match action {
         Action::Write => write_button(cluster, scene),
-        Action::Crash => crash_button(scene),
+        Action::Crash => crash_button(cluster, scene),
         Action::Split => split_button(cluster, scene),
-        Action::Start => start_button(scene),
+        Action::Start => start_button(cluster, scene),
         Action::Heal => (phrase!("story.heal"), phrase!("story.heal.hint"), vec![Statement::Heal(None)]),
     };
     Offer { action, title: title.to_string(), hint: hint.to_string(), statements }
@@ -81,7 +83,8 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let hint = match target {
         Some(target) if scene.is_split() => phrase!("story.write.split", s = target),
         Some(_) if scene.voters.len() == 1 => phrase!("story.write.alone"),
-        Some(_) => phrase!("story.write.hint"),
+        Some(target) if will_copy(cluster, target) => phrase!("story.write.hint"),
+        Some(_) => phrase!("story.uncertain"),
         None => phrase!("story.write.waits"),
     };
     // A real server chooses the client, and finds the leader on its side of the network.
@@ -144,14 +147,55 @@ pub fn describe_side(cluster: &Cluster, write: &Offer) -> Option<Phrase> {
     Scene::of(cluster).is_split().then(|| phrase!("story.write.side", s = target))
 }
 
-fn crash_button(scene: &Scene) -> ButtonParts {
+/// Returns whether elections take their course by themselves, and depend only on which servers can talk to each other.
+fn is_predictable(cluster: &Cluster) -> bool {
+    (cluster.settings.timers || cluster.is_replay())
+        && !cluster.rules.are_modified()
+        && Doubt::of(cluster).is_none()
+        && prospects::are_cuts_clean(cluster)
+        && !prospects::has_open_change(cluster)
+        && facts::disturber(cluster).is_none()
+}
+
+/// Returns whether a leader is sure to copy a new write to another server.
+fn will_copy(cluster: &Cluster, leader: ServerId) -> bool {
+    let hears = |id: ServerId| {
+        id != leader && facts::is_member(cluster, id) && !cluster.network.is_cut(leader.into(), id.into())
+    };
+    Doubt::of(cluster).is_none()
+        && facts::running_server(cluster, leader).is_some()
+        && facts::running_servers(cluster).any(|server| hears(server.id))
+}
+
+/// Returns whether the crashed servers are sure to get the leader's entries once they are started.
+fn will_catch_up(cluster: &Cluster, scene: &Scene) -> bool {
+    let has_sound_disk = |id: &ServerId| DiskState::of(cluster, &cluster.machines[id]) == DiskState::Usual;
+    let is_back =
+        |id: ServerId| scene.startable.contains(&id) || facts::running_server(cluster, id).is_some();
+    let has_majority = match facts::configuration(cluster) {
+        Some(members) => facts::are_majority(members, is_back),
+        None => scene.startable.len() >= scene.majority_size(),
+    };
+    // Without its empty entry, a new leader may commit nothing.
+    is_predictable(cluster)
+        && cluster.settings.server.noop
+        && has_majority
+        && !facts::has_cuts(cluster)
+        && scene.startable.iter().all(has_sound_disk)
+}
+
+fn crash_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let title = phrase!("story.crash");
     let Some(leader) = scene.leader else {
         return (title, phrase!("story.crash.nobody"), Vec::new());
     };
-    let unavailable = scene.down.len() + scene.paused.len();
-    let enough = scene.voters.len() - unavailable > scene.majority_size();
-    let hint = if enough { phrase!("story.crash.hint") } else { phrase!("story.crash.stops") };
+    let hint = if facts::is_indispensable(cluster, leader) && !prospects::has_open_change(cluster) {
+        phrase!("story.crash.stops")
+    } else if is_predictable(cluster) && facts::has_successor(cluster, leader) {
+        phrase!("story.crash.hint")
+    } else {
+        phrase!("story.uncertain")
+    };
     (title, hint, vec![Statement::Kill(leader)])
 }
 
@@ -184,13 +228,16 @@ fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     (title, phrase!("story.split.hint"), vec![Statement::Partition(vec![small, large])])
 }
 
-fn start_button(scene: &Scene) -> ButtonParts {
+fn start_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let servers = &scene.startable;
     if servers.is_empty() {
         return (phrase!("story.start.nobody"), phrase!("story.start.nobody.hint"), Vec::new());
     }
     let title = phrase!("story.start", servers = name_or_count(servers));
-    let hint = phrase!("story.start.hint", n = servers.len());
+    let hint = match will_catch_up(cluster, scene) {
+        true => phrase!("story.start.hint", n = servers.len()),
+        false => phrase!("story.uncertain"),
+    };
     (title, hint, servers.iter().map(|id| Statement::Start(*id)).collect())
 }
 

@@ -12,6 +12,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::story::sides::sides;
+use crate::story::{Action, Offer, offer};
 use crate::words::language::{Phrase, phrase};
 
 /// The number of election timeouts within which a write must succeed.
@@ -33,6 +34,13 @@ pub(super) enum Forecast {
     /// The write is saved if it is sent to a leader among these servers.
     SavesAt(Vec<ServerId>),
     StallsAt(Vec<ServerId>),
+    /// The write is saved if this server crashes first.
+    SavesWithout(ServerId),
+    StallsWithout(ServerId),
+    /// These servers get all saved entries once they are started.
+    CatchUp(Vec<ServerId>),
+    /// Another server runs and hears this leader.
+    IsCopiedBy(ServerId),
 }
 
 /// Returns the forecasts of a moment, each with its sentence.
@@ -54,9 +62,29 @@ pub(super) fn list(moment: &Moment) -> Vec<(Forecast, String)> {
             forecasts.push((Forecast::StallsAt(side.servers), sentence));
         }
     }
+    for action in [Action::Write, Action::Crash, Action::Start] {
+        let button = offer(moment.facts.cluster, action);
+        forecasts.extend(read_button(&button).map(|forecast| (forecast, format!("{button:?}"))));
+    }
     forecasts.sort();
     forecasts.dedup_by(|one, other| one.0 == other.0);
     forecasts
+}
+
+fn read_button(button: &Offer) -> Option<Forecast> {
+    let promises = |hint: Phrase| button.hint == hint.to_string();
+    let started = |it: &Statement| if let Statement::Start(id) = it { Some(*id) } else { None };
+    match &button.statements[..] {
+        [Statement::Kill(id)] if promises(phrase!("story.crash.hint")) => Some(Forecast::SavesWithout(*id)),
+        [Statement::Kill(id)] if promises(phrase!("story.crash.stops")) => Some(Forecast::StallsWithout(*id)),
+        [Statement::Ask { operation, .. }] if promises(phrase!("story.write.hint")) => {
+            operation.at.map(Forecast::IsCopiedBy)
+        }
+        all if promises(phrase!("story.start.hint", n = all.len())) => {
+            Some(Forecast::CatchUp(all.iter().filter_map(started).collect()))
+        }
+        _ => None,
+    }
 }
 
 fn read(phrase: &Phrase) -> Option<Forecast> {
@@ -102,6 +130,19 @@ pub(super) fn check(facts: &Facts, forecast: &Forecast, sentence: &str) -> Resul
         Forecast::Stalls { after_crashes } => (false, *after_crashes, &all),
         Forecast::SavesAt(servers) => (true, 0, servers),
         Forecast::StallsAt(servers) => (false, 0, servers),
+        Forecast::SavesWithout(id) | Forecast::StallsWithout(id) => {
+            let is_promised = matches!(forecast, Forecast::SavesWithout(_));
+            let mut copy = facts.cluster.clone();
+            copy.act(&Statement::Kill(*id)).map_err(|why| why.to_string())?;
+            return require_button(facts, is_promised, can_write(copy, &all) == is_promised, sentence);
+        }
+        Forecast::CatchUp(servers) => {
+            return require_button(facts, true, do_catch_up(facts, servers), sentence);
+        }
+        Forecast::IsCopiedBy(leader) => {
+            let is_heard = facts.running.iter().any(|it| it.id != *leader && !facts.is_cut(*leader, it.id));
+            return require_button(facts, true, facts.runs(*leader) && is_heard, sentence);
+        }
     };
     require(!is_promised || !facts.is_left_to_chance(), || format!("a promise against chance: {sentence}"))?;
     let voters: Vec<ServerId> = facts.all_voters().into_iter().filter(|id| facts.runs(*id)).collect();
@@ -115,6 +156,30 @@ pub(super) fn check(facts: &Facts, forecast: &Forecast, sentence: &str) -> Resul
         })?;
     }
     Ok(())
+}
+
+/// Requires that a button's hint has come true, and that chance has no say if it promises progress.
+fn require_button(facts: &Facts, is_progress: bool, is_true: bool, button: &str) -> Result<(), String> {
+    require(is_true && !(is_progress && facts.is_left_to_chance()), || format!("a false hint: {button}"))
+}
+
+/// Starts crashed servers in a copy, and returns whether they apply all that is applied by now.
+fn do_catch_up(facts: &Facts, servers: &[ServerId]) -> bool {
+    let mut copy = facts.cluster.clone();
+    let end = deadline(&copy, MAX_TIMEOUTS);
+    let wanted = copy.highest_applied().0;
+    if servers.iter().any(|id| copy.act(&Statement::Start(*id)).is_err()) {
+        return false;
+    }
+    while copy.now <= end && copy.step() {
+        copy.take_events();
+        let has_caught_up =
+            |id| copy.machines[id].host.as_ref().is_some_and(|it| it.store.applied() >= wanted);
+        if servers.iter().all(has_caught_up) {
+            return true;
+        }
+    }
+    false
 }
 
 /// Returns the time that is `timeouts` maximum election timeouts after the cluster's current time.
