@@ -26,8 +26,7 @@ const MAX_READ_ENTRIES: usize = 64;
 const NAMING_TIPS: [&str; 4] =
     ["card.add.text", "card.heal.elected", "card.heal.stays", "card.why.old_leader"];
 /// The tips that say that no harm can be done. They would contradict a run in which harm was done.
-pub const SAFETY_TIPS: [&str; 4] =
-    ["card.heal.elected", "card.heal.stays", "card.split.text", "card.why.old_leader"];
+pub const SAFETY_TIPS: [&str; 3] = ["card.heal.elected", "card.heal.stays", "card.split.text"];
 
 /// The explanation of an action.
 #[derive(Clone, Debug, PartialEq, Eq)]

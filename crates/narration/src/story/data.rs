@@ -202,6 +202,27 @@ fn recent_writes(log: &Log, saved: &SavedEntries) -> Vec<(Index, Command)> {
     commands.filter(|(_, command)| !command.reads_only()).collect()
 }
 
+/// Describes the stores that are not up to date. `unapplied` has the number of saved writes that each of them hasn't
+/// applied, and `lacking` the number that aren't even in its log, for the servers that lack any.
+fn describe_lag(unapplied: &BTreeMap<ServerId, u64>, lacking: &BTreeMap<ServerId, u64>) -> Phrase {
+    let named = if lacking.is_empty() { unapplied } else { lacking };
+    let most = named.values().copied().max().unwrap_or_default();
+    let n = named.len();
+    let who = name_or_count(&Vec::from_iter(named.keys().copied()));
+    let count = spelled(most);
+    let verdict = match (lacking.is_empty(), named.values().all(|lag| *lag == most)) {
+        (true, true) => phrase!("data.to_apply", who = who, n = n, count = count, writes = most),
+        (true, false) => phrase!("data.to_apply.up_to", who = who, count = count),
+        (false, true) => phrase!("data.behind", who = who, n = n, count = count, writes = most),
+        (false, false) => phrase!("data.behind.up_to", who = who, count = count),
+    };
+    let others: Vec<ServerId> = unapplied.keys().copied().filter(|id| !named.contains_key(id)).collect();
+    match others.len() {
+        0 => verdict,
+        n => phrase!("data.behind.and_unapplied", behind = verdict, who = name_or_count(&others), n = n),
+    }
+}
+
 impl Stores<'_> {
     fn judge(
         &self,
@@ -244,19 +265,15 @@ impl Stores<'_> {
             let own = log_of(&cluster.machines[id]);
             writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(own, *latest))
         };
-        let is_only_unapplied = !behind.keys().any(lacks_write);
-        let most = behind.values().copied().max().unwrap_or_default();
-        let n = behind.len();
-        let who = name_or_count(&Vec::from_iter(behind.keys().copied()));
-        let verdict = match behind.values().all(|lag| *lag == most) {
-            true if is_only_unapplied => {
-                phrase!("data.to_apply", who = who, n = n, count = spelled(most), writes = most)
-            }
-            false if is_only_unapplied => phrase!("data.to_apply.up_to", who = who, count = spelled(most)),
-            true => phrase!("data.behind", who = who, n = n, count = spelled(most), writes = most),
-            false => phrase!("data.behind.up_to", who = who, count = spelled(most)),
+        let count_lacking = |(id, lag): (&ServerId, &u64)| {
+            let applied = cluster.machines[id].host.as_ref().map_or(0, |host| host.store.applied());
+            let own = log_of(&cluster.machines[id]);
+            let held = writes.iter().filter(|(index, _)| index.0 > applied && saved.is_saved_in(own, *index));
+            (*id, lag.saturating_sub(held.count() as u64).max(1))
         };
-        (Agreement::Behind, verdict)
+        let lacking: BTreeMap<ServerId, u64> =
+            behind.iter().filter(|(id, _)| lacks_write(id)).map(count_lacking).collect();
+        (Agreement::Behind, describe_lag(&behind, &lacking))
     }
 
     fn agreement(&self, cluster: &Cluster, down: &[ServerId]) -> Phrase {

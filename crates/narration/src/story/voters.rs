@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use super::log::name_servers;
-use crate::facts::{is_removed, log_of, running_servers};
+use crate::facts::prospects::{has_open_change, is_at_rest};
+use crate::facts::{configuration, is_removed, log_of, running_server, running_servers};
 use crate::raft::ServerId;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail};
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{Sentence, main_news};
 
 /// The number of groups that are shown. Of more, these are the newest.
@@ -22,6 +23,11 @@ pub struct VoterGroup {
     pub servers: Vec<ServerId>,
     /// Its age and members: `Old: S1–3`.
     pub title: String,
+    /// Whether it is one of the two sides of a change that is under way: a joint change, or any if a rule is off.
+    /// Otherwise some servers have only missed a change.
+    pub is_of_change: bool,
+    /// The servers that still go by this group because they are cut off, each with what it has missed.
+    pub left_behind: Vec<(ServerId, Phrase)>,
 }
 
 /// Returns the groups, oldest first; empty if all running servers count the same voters.
@@ -35,11 +41,14 @@ pub fn voter_groups(cluster: &Cluster) -> Vec<VoterGroup> {
     let servers = || running_servers(cluster).filter(takes_part);
     let Some(first) = servers().next().map(Server::configuration) else { return Vec::new() };
     let agrees = |it: &Server| !it.configuration().is_joint() && it.configuration().voters == first.voters;
-    if servers().all(agrees) { Vec::new() } else { list_groups(servers().collect()) }
+    if servers().all(agrees) { Vec::new() } else { list_groups(cluster, servers().collect()) }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn list_groups(mut servers: Vec<&Server>) -> Vec<VoterGroup> {
+fn list_groups(cluster: &Cluster, mut servers: Vec<&Server>) -> Vec<VoterGroup> {
+    let is_joint = configuration(cluster).is_some_and(|members| members.is_joint())
+        || servers.iter().any(|it| it.configuration().is_joint()) && has_open_change(cluster);
+    let is_of_change = is_joint || cluster.rules.are_modified();
     servers.sort_by_key(|it| (it.log.term(it.configuration_index()), it.configuration_index()));
     let mut sets: Vec<&BTreeSet<ServerId>> = Vec::new();
     for voters in servers.iter().flat_map(|server| sets_of(server)) {
@@ -51,9 +60,37 @@ fn list_groups(mut servers: Vec<&Server>) -> Vec<VoterGroup> {
             0 => phrase!("voters.old", servers = name_servers(voters)),
             _ => phrase!("voters.new", servers = name_servers(voters)),
         };
-        VoterGroup { servers: voters.iter().copied().collect(), title: title.to_string() }
+        let believers = servers.iter().filter(|it| it.configuration().voters == **voters);
+        let left_behind =
+            believers.filter_map(|it| Some((it.id, describe_missed_change(cluster, it.id)?))).collect();
+        VoterGroup {
+            servers: voters.iter().copied().collect(),
+            title: title.to_string(),
+            is_of_change,
+            left_behind,
+        }
     };
     sets[sets.len().saturating_sub(MAX_GROUPS)..].iter().enumerate().map(group).collect()
+}
+
+/// Says which change of the voters a server has missed; `None` unless it is cut off from a leader that has committed one.
+fn describe_missed_change(cluster: &Cluster, id: ServerId) -> Option<Phrase> {
+    let leader = running_server(cluster, cluster.leader()?).filter(|it| is_at_rest(it))?;
+    let server = running_server(cluster, id)?;
+    let own = &server.configuration().voters;
+    let current = &leader.configuration().voters;
+    if !cluster.network.is_cut(leader.id.into(), id.into())
+        || own.is_empty()
+        || server.configuration_index() >= leader.configuration_index()
+    {
+        return None;
+    }
+    let added: Vec<&ServerId> = current.difference(own).collect();
+    let removed: Vec<&ServerId> = own.difference(current).collect();
+    if !added.is_empty() {
+        return Some(phrase!("voters.unheard", servers = Slot::list(added)));
+    }
+    (!removed.is_empty()).then(|| phrase!("voters.still_counts", servers = Slot::list(removed)))
 }
 
 /// Describes an event in which a server commits, wins or counts a vote under a joint configuration; `None` for any other.
@@ -124,6 +161,21 @@ mod tests {
             told.extend(describe_joint_event(&cluster, &event).map(|sentence| sentence.text));
         }
         assert_eq!(told, ["S2 has majorities of the old and the new voters: it leads term 2."]);
+    }
+
+    #[test]
+    fn changes_that_a_cut_off_server_has_missed_are_not_under_way() {
+        for membership in ["single", "joint"] {
+            let groups = voter_groups(&cluster(&format!(
+                "set membership={membership}\ntimeout S1\nrun 300ms\npartition S3 | S1 S2\nadd S4\nrun 1s\nadd S5\nrun 1s"
+            )));
+            assert!(groups.iter().all(|group| !group.is_of_change), "{groups:?}");
+            let [(server, missed)] = &groups[0].left_behind[..] else { panic!("{groups:?}") };
+            assert_eq!(format!("{server} {missed}"), "S3 hasn’t heard of S4 and S5");
+        }
+        let joint =
+            cluster("set timers=off membership=joint changes=book\ntimeout S1\nsettle\nreconfigure S2 S3");
+        assert!(voter_groups(&joint)[0].is_of_change);
     }
 
     #[test]

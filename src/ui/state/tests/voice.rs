@@ -74,7 +74,7 @@ fn the_guided_path_answers_a_newcomers_five_questions() {
         "One leader puts all writes in one order.",
         "Why 5 servers? Any 2 can fail, and the other 3 are still a majority.",
         "Only one side can have that many",
-        "That is why an old leader does no harm.",
+        "But it can serve an old value, if it doesn't ask the others.",
         "In a split, only a majority can save.",
     ];
     assert_eq!(before_presses.len(), answers.len(), "{:#?}", reader.read);

@@ -97,10 +97,13 @@ impl Facts<'_> {
             && !scene.servers.iter().any(is_unusual)
     }
 
-    /// Returns whether the old and the new voters each have a majority of their own: in a joint change, or if they differ by
-    /// more than one server.
+    /// Returns whether a change is under way in which the old and the new voters each have a majority of their own: a joint
+    /// change, or one of more than one server.
     pub fn has_two_majorities(&self) -> bool {
         let [old, .., new] = self.groups else { return false };
+        if !new.is_of_change {
+            return false;
+        }
         let differences =
             |one: &[ServerId], other: &[ServerId]| one.iter().filter(|id| !other.contains(id)).count();
         self.tallies.counts.iter().any(|count| count.rows.len() > 1)

@@ -17,7 +17,7 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
             ("Crash the leader", "S1 is down."),
             ("Start S1 again", "Healthy."),
             ("Split the network", "Only the side with"),
-            ("Write x = 2", "an old leader does no harm"),
+            ("Write x = 2", "it can serve an old value"),
             ("Write x = 3", "In a split, only a majority can save."),
             ("Heal the network", "Take the course"),
         ] {
@@ -52,7 +52,7 @@ fn on_a_phone_the_black_buttons_lead_past_the_answers_to_a_newcomers_questions()
             ("One leader puts all writes in one order.", "Start S1 again"),
             ("Why 5 servers? Any 2 can fail", "Split the network"),
             ("Only one side can have that many", "Write x = 2"),
-            ("That is why an old leader does no harm.", "Write x = 3"),
+            ("But it can serve an old value, if it doesn't ask the others.", "Write x = 3"),
             ("In a split, only a majority can save.", "Heal the network"),
             ("x = 2 is gone. It was never saved", "Watch a scenario"),
         ] {

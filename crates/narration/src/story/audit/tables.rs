@@ -121,32 +121,41 @@ fn check_saved_keys(facts: &Facts, data: &Data) -> Result<(), String> {
 fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Store>) -> bool {
     let lag =
         |store: &Store| facts.record.committed_writes.iter().filter(|it| it.0 > store.applied()).count();
-    let lacks_write = |id: &ServerId| {
-        let mut unapplied = facts.record.committed_writes.iter().filter(|it| it.0 > stores[id].applied());
-        unapplied.any(|it| log(facts.cluster, *id).term(*it) != Some(facts.record.committed_terms[it]))
+    let count_lacking = |id: &ServerId| {
+        let unapplied = facts.record.committed_writes.iter().filter(|it| it.0 > stores[id].applied());
+        unapplied
+            .filter(|it| log(facts.cluster, *id).term(**it) != Some(facts.record.committed_terms[*it]))
+            .count()
     };
-    let is_lacking = stores.keys().any(lacks_write);
+    let most_lacking = stores.keys().map(count_lacking).max().filter(|most| *most > 0);
     let behind: Vec<&ServerId> =
         stores.iter().filter(|(_, store)| lag(store) > 0).map(|(id, _)| id).collect();
     let are_equal =
         stores.values().zip(stores.values().skip(1)).all(|(one, other)| one.records().eq(other.records()));
     let has_snapshot = facts.cluster.machines.keys().any(|id| log(facts.cluster, *id).prefix.index.0 > 0);
-    let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
+    let are_named = |text: &str, servers: &[&ServerId]| {
+        let is_named = |id: &ServerId| text.split([' ', ',']).any(|word| word == id.to_string());
+        stores.keys().all(|id| is_named(id) == servers.contains(&id))
+            || text.starts_with(&servers.len().to_string())
+    };
     match (data.agreement, stores.values().map(|store| lag(store)).max()) {
         // A snapshot keeps no trace of a write that changed nothing, so we can't count how many writes a store is behind.
         (agreement, _) if has_snapshot => agreement == Agreement::Behind || are_equal,
         (Agreement::Behind, None) => true,
         (Agreement::Agree, Some(0)) => are_equal,
         (Agreement::Behind, Some(most @ 1..)) => {
+            let most = most_lacking.unwrap_or(most);
             let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
-            let are_named =
-                behind.iter().all(is_named) || data.verdict.starts_with(&behind.len().to_string());
-            let keys = match is_lacking {
-                true => ["data.behind", "data.behind.up_to"],
-                false => ["data.to_apply", "data.to_apply.up_to"],
+            let (first, second) = data.verdict.split_once("; ").unwrap_or((&data.verdict, ""));
+            let (named, others): (Vec<&ServerId>, Vec<&ServerId>) =
+                behind.iter().partition(|id| most_lacking.is_none() || count_lacking(id) > 0);
+            let keys = match most_lacking {
+                Some(_) => ["data.behind", "data.behind.up_to"],
+                None => ["data.to_apply", "data.to_apply.up_to"],
             };
-            are_named
-                && says(&data.verdict, &keys, &[("count", &count), ("n", ANYTHING), ("writes", ANYTHING)])
+            are_named(first, &named)
+                && are_named(second, &others)
+                && says(first, &keys, &[("count", &count), ("n", ANYTHING), ("writes", ANYTHING)])
         }
         (Agreement::Agree | Agreement::Behind | Agreement::Disagree, _) => false,
     }

@@ -1,7 +1,7 @@
 //! The labels that say what a server is in the middle of.
 
 use crate::facts::{Activity, Countdown};
-use crate::raft::ServerId;
+use crate::raft::{Micros, ServerId};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::{Gauge, Line};
 use crate::ui::draw::glyph::message::Form;
@@ -11,6 +11,10 @@ use crate::words::language::{Phrase, phrase};
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe(activity: &Activity) -> (Phrase, Phrase) {
     let millis = |micros: u64| micros.div_ceil(1_000);
+    let add_clock = |label: Phrase, own: Option<Micros>| match own {
+        Some(own) => phrase!("activity.own_clock", label = label, n = millis(own.0)),
+        None => label,
+    };
     let only = |words: Phrase| (words.clone(), words);
     match *activity {
         Activity::AwaitsDisk { .. } => (phrase!("activity.disk"), phrase!("activity.disk.short")),
@@ -23,14 +27,14 @@ pub(crate) fn describe(activity: &Activity) -> (Phrase, Phrase) {
         Activity::HasFullDisk => only(phrase!("activity.disk.full")),
         Activity::HasLyingDisk => (phrase!("activity.disk.lies"), phrase!("activity.disk.lies.short")),
         Activity::HoldsLease(Countdown::Renewed) => only(phrase!("activity.lease")),
-        Activity::HoldsLease(Countdown::Running { left, .. }) => (
-            phrase!("activity.lease.left", n = millis(left.0)),
-            phrase!("activity.lease.short", n = millis(left.0)),
+        Activity::HoldsLease(Countdown::Running { left, own, .. }) => (
+            add_clock(phrase!("activity.lease.left", n = millis(left.0)), own),
+            add_clock(phrase!("activity.lease.short", n = millis(left.0)), own),
         ),
         Activity::RefusesVotes(Countdown::Renewed) => only(phrase!("activity.sticky")),
-        Activity::RefusesVotes(Countdown::Running { left, .. }) => (
-            phrase!("activity.sticky.left", n = millis(left.0)),
-            phrase!("activity.sticky.short", n = millis(left.0)),
+        Activity::RefusesVotes(Countdown::Running { left, own, .. }) => (
+            add_clock(phrase!("activity.sticky.left", n = millis(left.0)), own),
+            add_clock(phrase!("activity.sticky.short", n = millis(left.0)), own),
         ),
         Activity::ReceivesSnapshot { bytes, size: Some(all) } => {
             (phrase!("activity.snapshot", n = bytes, all = all), phrase!("pill.snapshot"))
@@ -83,8 +87,8 @@ pub(super) fn versions(server: ServerId, activity: &Activity) -> Vec<Vec<Line>> 
 fn gauge(server: ServerId, activity: &Activity) -> Option<Gauge> {
     let (part, whole) = match *activity {
         Activity::HoldsLease(Countdown::Renewed) => (1, 1),
-        Activity::HoldsLease(Countdown::Running { left, whole })
-        | Activity::RefusesVotes(Countdown::Running { left, whole }) => (left.0, whole.0),
+        Activity::HoldsLease(Countdown::Running { left, whole, .. })
+        | Activity::RefusesVotes(Countdown::Running { left, whole, .. }) => (left.0, whole.0),
         Activity::ReceivesSnapshot { bytes, size } => (bytes, size?),
         Activity::CatchesUp { entries, all } => (entries, all),
         Activity::RefusesVotes(Countdown::Renewed)
@@ -98,4 +102,24 @@ fn gauge(server: ServerId, activity: &Activity) -> Option<Gauge> {
         percent: part.saturating_mul(100) / whole.max(1),
         lease: matches!(activity, Activity::HoldsLease(_)).then_some(server),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::facts::list_activities;
+    use crate::fixture::cluster;
+
+    #[test]
+    fn a_lease_names_the_servers_clock_only_if_that_is_wrong() {
+        let label = |rate: &str| {
+            let lines = format!("set stickiness=on reads=lease\ntimeout S1\nrun 400ms\nclock S1 {rate}");
+            let cluster = cluster(&lines);
+            describe(&list_activities(&cluster, cluster.now, true)[0].1).0.to_string()
+        };
+        let normal = label("100%");
+        let own = normal.strip_prefix("read lease: ").and_then(|it| it.strip_suffix(" left")).unwrap();
+        let slow = label("10%");
+        assert!(slow.ends_with(&format!("left, {own} by its clock")) && !slow.starts_with(&normal), "{slow}");
+    }
 }

@@ -125,13 +125,14 @@ pub(crate) fn describe_ballot(ballot: &Ballot) -> String {
     format!("{}, {}", ballot.voter, ballot.describe())
 }
 
-/// Says whether a server is among the old voters, the new voters, or both. Returns `None` for a change that adds or
-/// removes a single server without joint consensus, because such a change needs only one majority.
+/// Says which change a server has missed or, during a joint change, whether it is among the old voters, the new voters, or
+/// both. Returns `None` otherwise, because any other change needs only one majority.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
     let [old, .., new] = facts.groups else { return None };
     if !facts.has_two_majorities() {
-        return None;
+        let (_, missed) = facts.groups.iter().flat_map(|group| &group.left_behind).find(|it| it.0 == id)?;
+        return Some((plain(missed), broken(missed)));
     }
     let (long, short) = match (old.servers.contains(&id), new.servers.contains(&id)) {
         (true, true) => (phrase!("tally.voter.both"), phrase!("tally.voter.both.short")),
