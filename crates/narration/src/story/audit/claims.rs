@@ -22,6 +22,7 @@ const GENERAL: &[&str] = &[
     "card.did",
     "card.duplicates.text",
     "card.election",
+    "card.condition.text",
     "card.failed.text",
     "card.heal.vote",
     "card.ignore",
@@ -84,7 +85,9 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
                 is_named(request, what) && about_request(facts, request, &slots) == Some(true)
             }),
             // These are about the latest write, which a read may have followed.
-            _ if ["card.repeat", "card.timed_out"].contains(&phrase.name) => {
+            _ if ["card.repeat", "card.timed_out"].contains(&phrase.name)
+                || phrase.name.starts_with("unchanged.") =>
+            {
                 requests.any(|request| about_request(facts, request, &slots) == Some(true))
             }
             _ => verdict,
@@ -464,14 +467,14 @@ pub(super) fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> 
                 && holders.len() < facts.needed()
                 && slots.names_all("servers", holders.into_iter(), |_| true)
         }
-        "card.failed" => matches!(outcome, Some(Outcome::Answered(Response::Error(_)))),
+        "card.failed" => matches!(request.response, Some(Response::Error(_))),
         "card.lost" | "card.lost.status" | "story.doomed" => facts.is_hopeless(request),
         "card.lost.several" => {
             let lost = facts.record.requests.iter().filter(|other| facts.is_hopeless(other));
             facts.is_hopeless(request) && lost.count() > n
         }
         "story.gone" => facts.is_hopeless(request) && facts.holders(request).is_empty(),
-        "story.refused" => facts.is_hopeless(request) && answerer == Some(s),
+        "story.refused.because" => facts.is_hopeless(request) && answerer == Some(slots.server_within("why")),
         "card.read" => facts.holders(request).is_empty(),
         "card.read.log" => request.reads == Reads::Log,
         "card.read.answered" => is_answered && answerer == Some(s),

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::Invariant;
 use crate::facts::label;
+use crate::host::Answer;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::message::Message;
-use crate::raft::note::{CommittedBy, Note};
+use crate::raft::note::{CommittedBy, Note, Rejection};
 use crate::raft::progress::Leader;
 use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
@@ -20,7 +21,7 @@ use crate::sim::packet::{Body, Packet, Pattern};
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, DiskFault, Ends, Party, Statement};
 use crate::store::wire::client_and_sequence;
-use crate::store::{Bytes, Command, decode_command};
+use crate::store::{Bytes, Command, Response, decode_command};
 use crate::story::commands::{name_lost, name_lost_briefly};
 use crate::words;
 
@@ -101,6 +102,8 @@ pub(super) struct Request {
     pub answered_from: Option<Index>,
     /// Whether any server has ever applied it.
     pub was_applied: bool,
+    /// What a store first made of it; `None` until one has applied it.
+    pub response: Option<Response>,
     /// The servers that have applied it since their last crash.
     pub applied_on: BTreeSet<ServerId>,
     /// The servers that have sent an entry with it.
@@ -109,6 +112,10 @@ pub(super) struct Request {
     pub asked: ServerId,
     /// How it ended, and the server whose answer ended it.
     pub end: Option<(Outcome, Option<ServerId>)>,
+    /// The leader that was named in the answer that ended it; `None` if none was.
+    pub named_leader: Option<ServerId>,
+    /// The servers that have turned it away during a handover.
+    pub refused_in_handover: BTreeSet<ServerId>,
 }
 
 impl Record {
@@ -233,10 +240,13 @@ impl Record {
                 committed_before: self.committed,
                 answered_from: None,
                 was_applied: false,
+                response: None,
                 applied_on: BTreeSet::new(),
                 sent_by: BTreeSet::new(),
                 asked: ServerId(0),
                 end: None,
+                named_leader: None,
+                refused_in_handover: BTreeSet::new(),
             }),
             EventDetail::Asked { client, sequence, server, .. } => {
                 self.find(Some((client.0, *sequence)))
@@ -245,12 +255,17 @@ impl Record {
             }
             EventDetail::Closed { client, sequence, outcome, .. } => {
                 if let Some(request) = self.find(Some((client.0, *sequence))) {
-                    request.end = Some((outcome.clone(), sender(event)));
+                    let answer = find_answer(event);
+                    request.end = Some((outcome.clone(), answer.map(|(sender, _)| sender)));
+                    if let Some((_, Answer::NotLeader(leader))) = answer {
+                        request.named_leader = *leader;
+                    }
                 }
             }
-            EventDetail::Applied { server, payload, .. } => {
+            EventDetail::Applied { server, payload, response, .. } => {
                 if let Some(request) = self.find(request_key(payload)) {
                     request.was_applied = true;
+                    request.response = request.response.take().or_else(|| response.clone());
                     request.applied_on.insert(*server);
                 }
             }
@@ -260,6 +275,10 @@ impl Record {
                     (packet.from, packet.to, &packet.body)
                     && let Some(request) = self.find(Some((client.0, reply.sequence_num)))
                 {
+                    let handover = Note::RequestRefused { why: Rejection::Transferring };
+                    if event.notes().any(|(_, note)| *note == handover) {
+                        request.refused_in_handover.insert(id);
+                    }
                     let applied =
                         Index(cluster.machines[&id].host.as_ref().map_or(0, |host| host.store.applied()));
                     request.answered_from =
@@ -679,9 +698,10 @@ pub(super) fn request_key(payload: &Payload) -> Option<(u32, u64)> {
     if let Payload::Command(bytes) = payload { client_and_sequence(bytes) } else { None }
 }
 
-/// Returns the server whose answer to a client arrived in this event.
-fn sender(event: &Event) -> Option<ServerId> {
+/// Returns the answer to a client that arrived in this event, and its sender.
+fn find_answer(event: &Event) -> Option<(ServerId, &Answer)> {
     let packet =
         if let Trigger::Arrival(packet) = &event.trigger { packet } else { event.handled.as_ref()? };
-    if let (Party::Server(id), Body::Reply(_)) = (packet.from, &packet.body) { Some(id) } else { None }
+    let (Party::Server(id), Body::Reply(reply)) = (packet.from, &packet.body) else { return None };
+    Some((id, &reply.answer))
 }

@@ -10,6 +10,7 @@ use crate::raft::{Index, ServerId};
 use crate::sim::event::Outcome;
 use crate::sim::packet::Packet;
 use crate::sim::statement::{ClientId, Statement};
+use crate::store::Response;
 use crate::story::answers::{Answer, AnswerState};
 use crate::story::clients::RealOutcome;
 
@@ -162,17 +163,30 @@ pub(super) fn about_answer(facts: &Facts, request: &Request, slots: &Slots) -> O
     let is_saved = request.committed_at.is_some();
     let is_answered = matches!(outcome, Some(Outcome::Answered(_)));
     let has_timed_out = request.end == Some((Outcome::Unknown, None));
+    let has_changed_nothing = matches!(
+        request.response,
+        Some(Response::Nil | Response::No | Response::Count(0) | Response::Error(_))
+    );
+    let is_turned_away = request.end == Some((Outcome::NotLeader, Some(slots.server("s"))));
+    let is_handover = request.refused_in_handover.contains(&slots.server("s"));
     let index = Index(slots.number("index") as u64);
     let are_holders = || slots.names_only("servers", |id| facts.copy_on(id, request).is_some());
     Some(match slots.0.name {
         "result.ok" | "result.refused" | "result.no_key" | "result.fields" | "result.members"
-        | "result.deleted" | "answer.done" => is_answered,
+        | "result.deleted" | "result.value" | "result.overwritten" | "result.no_field" | "answer.done" => {
+            is_answered
+        }
+        "story.unchanged" | "result.unchanged" | "result.unheard.after" => is_saved && has_changed_nothing,
+        "unchanged.entry" => has_changed_nothing && request.committed_at == Some(index),
+        "story.undecided" | "result.saved.unapplied" => is_saved && !request.was_applied,
         "result.none" | "result.retries" => outcome.is_none(),
         "result.saved" | "result.unheard" | "fate.applied" => is_saved,
         "result.saved.unanswered" => is_saved && outcome.is_none(),
         "result.not_saved" | "result.gone" => facts.is_hopeless(request),
         "result.not_read" => outcome.is_some() && !is_answered,
-        "result.turned_away" => outcome == Some(&Outcome::NotLeader),
+        "result.turned_away.leader" => is_turned_away && request.named_leader == Some(slots.server("leader")),
+        "result.turned_away.no_leader" => is_turned_away && request.named_leader.is_none() && !is_handover,
+        "result.turned_away.handover" => is_turned_away && is_handover,
         "result.busy" => outcome == Some(&Outcome::Busy),
         "result.timed_out" | "result.timed_out.after" | "card.timed_out" => has_timed_out,
         "result.timed_out.open" => has_timed_out && !is_saved,
