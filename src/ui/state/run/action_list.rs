@@ -3,13 +3,14 @@
 //! The menus, the bar under the ring, the inspector, the palette and the keys all read these lists, so an action has the
 //! same name and the same effect everywhere.
 
-use crate::facts::{ClockState, NORMAL_CLOCK_RATE, is_slow_link};
+use crate::facts::{ClockState, NORMAL_CLOCK_RATE, is_slow_link, running_server};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
+use crate::story::{self, Action};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::msg::UserAction;
 use crate::ui::state::run::rewiring::split_off;
@@ -126,7 +127,21 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
             .enabled_if(!is_up && !machine.disk.wiped)
             .main_if(is_member),
         voting(cluster, id).with_key(UserAction::Promote).enabled_if(is_member).main_if(false),
+        write(cluster, id),
     ]
+}
+
+/// Returns the action that sends the write of the *Write* button to a member that doesn't lead.
+fn write(cluster: &Cluster, id: ServerId) -> ListedAction {
+    let mut statements = story::offer(cluster, Action::Write).statements;
+    if let [Statement::Ask { operation, .. }] = &mut statements[..] {
+        operation.at = Some(id);
+    }
+    let refuses = running_server(cluster, id).is_some_and(|server| !server.is_leader());
+    // A real server finds the leader for its client.
+    ListedAction::new(Symbol::Log, phrase!("menu.write"), statements)
+        .with_hint(phrase!("menu.write.hint"))
+        .enabled_if(refuses && words::is_member(cluster, id) && !cluster.is_replay())
 }
 
 fn power(id: ServerId, is_up: bool, is_member: bool) -> ListedAction {

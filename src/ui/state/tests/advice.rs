@@ -4,12 +4,16 @@ use super::commands::{copy, paused_cluster};
 use super::*;
 use crate::facts::prospects::Doubt;
 use crate::facts::{self, Reply};
+use crate::sim::statement::Ends;
 use crate::story::Diagnosis;
 use crate::story::advice::Repair;
+use crate::ui::base::selection::Selection;
 use crate::ui::state::first_screen::guide::short_answer::{ShortAnswer, propose_repairs};
+use crate::ui::state::first_screen::stage::{answers, menu};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::tools::find::palette;
 use crate::words;
 
 pub(super) fn run_lines(model: &mut Model, lines: &str) {
@@ -76,7 +80,7 @@ fn every_forecast_comes_true_for_pairs_of_faults() {
                 let claims = [
                     ("stays the leader", saves && has_stayed),
                     ("new election", saves && (find_leader(&later) != find_leader(&model))),
-                    ("didn't get through", !saves && remark.contains("What remains")),
+                    ("alone wasn't enough", saves),
                 ];
                 for (count, (words, is_true)) in counts.iter_mut().zip(claims) {
                     assert!(is_true || !remark.contains(words), "{context}");
@@ -202,4 +206,56 @@ fn no_leader_is_promised_while_a_change_waits_for_the_repair() {
     super::stage::enter(&mut model, "remove S1");
     let remark = list_repairs(&model).remove(0).remark;
     assert!(remark.ends_with("writes get through."), "{remark}");
+}
+
+/// Returns the answer under the field to the newest command.
+fn newest_answer(model: &Model) -> answers::Answer {
+    answers::latest(model).remove(0)
+}
+
+#[test]
+fn a_followers_menu_sends_it_a_write_and_the_answer_names_the_leader() {
+    let mut model = after(3, "run 10ms");
+    let find_write = |model: &Model, id| {
+        let menu = menu::of_part(&model.frame.cluster, Selection::Server(ServerId(id)))?;
+        menu.items.into_iter().find(|item| item.label == "Send it a write")
+    };
+    assert_eq!(find_write(&model, 1), None);
+    let write = find_write(&model, 2).unwrap();
+    update(&mut model, Msg::Stage(write.action));
+    run_lines(&mut model, "run 100ms");
+    assert_eq!(newest_answer(&model).detail, "S2 doesn't lead, and says that S1 does.");
+    for query in ["write to a follower", "redirect"] {
+        assert!(palette::best_match(&model, query).is_some_and(|it| it.starts_with("Write to S")), "{query}");
+    }
+}
+
+#[test]
+fn a_read_that_a_cut_off_leader_cannot_confirm_offers_the_read_without_the_check() {
+    for wait in ["50ms", "2s"] {
+        let split = "SET x 1; run 100ms; partition S1 | S2 S3; run 1s; c1: SET x 2 @S1; run 30ms";
+        let mut model = after(3, &format!("{split}; c2: GET x @S1"));
+        assert_eq!(newest_answer(&model).obstacle, "The request hasn't reached S1 yet.");
+        run_lines(&mut model, "run 30ms");
+        assert_eq!(newest_answer(&model).obstacle, "S1 reaches too few servers.");
+        run_lines(&mut model, &format!("run {wait}"));
+        let (label, read) = newest_answer(&model).offer.unwrap();
+        assert_eq!(label, "Read without asking the others");
+        update(&mut model, Msg::Stage(read));
+        run_lines(&mut model, "run 50ms");
+        assert_eq!(newest_answer(&model).result, "1");
+    }
+    assert_eq!(newest_answer(&after(3, "c2: GET x @S1; run 16ms")).offer, None);
+}
+
+#[test]
+fn the_menu_of_a_link_explains_the_vote_that_was_refused_on_it() {
+    let model =
+        after(3, "set timers=off; partition S1 S2 | S3; SET x 1; run 100ms; heal; timeout S3; run 50ms");
+    let explain = |one, other| {
+        let ends = Ends { from: ServerId(one).into(), to: ServerId(other).into(), both: true };
+        menu::explain_refused_votes(&model, ends)
+    };
+    assert!(explain(1, 3).is_some_and(|it| it.contains("log is too short")));
+    assert_eq!(explain(1, 2), None);
 }

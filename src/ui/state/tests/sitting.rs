@@ -178,7 +178,7 @@ fn only_servers_that_have_a_write_are_said_to_have_it_to_apply() {
     let mut page = Page::new();
     page.enter("cut S1 -> S5; SET a 1; run until S1 holds a=1");
     let verdict = |page: &Page| Data::of(&page.model.frame.cluster, false, &Sight::default()).verdict;
-    assert_eq!(verdict(&page), "4 servers are one write behind");
+    assert_eq!(verdict(&page), "S5 is one write behind; 3 servers have yet to apply");
     page.enter("heal; run 300ms; SET a 2; run until S1 holds a=2");
     assert_eq!(verdict(&page), "4 servers have one write to apply");
 }
@@ -225,4 +225,13 @@ fn why_lists_the_earlier_explanations_and_says_nothing_twice() {
         }
         assert!(all.iter().any(|text| text.starts_with("Each server copies a write")), "{all:#?}");
     }
+}
+
+#[test]
+fn a_new_run_has_no_earlier_explanations() {
+    let mut page = Page::new();
+    page.enter("SET a 1; run 20ms");
+    assert!(!page.shown.explanations.is_empty());
+    page.send(Msg::Stage(StageMsg::OpeningScreen));
+    assert!(page.shown.explanations.is_empty(), "{:?}", page.shown.explanations);
 }

@@ -33,12 +33,14 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         return Html::default();
     };
     let cluster = &model.frame.cluster;
-    let flight =
-        if let Selection::Message(id) = menu.subject { cluster.network.in_flight.get(&id) } else { None };
-    let sentence = flight.map(|it| {
-        menu::explain_refusal(model, &it.packet)
-            .unwrap_or_else(|| words::describe_message(&it.packet, name_entries(&it.packet)))
-    });
+    let sentence = match menu.subject {
+        Selection::Message(id) => cluster.network.in_flight.get(&id).map(|it| {
+            menu::explain_refusal(model, &it.packet)
+                .unwrap_or_else(|| words::describe_message(&it.packet, name_entries(&it.packet)))
+        }),
+        Selection::Link(ends) => menu::explain_refused_votes(model, ends),
+        Selection::Server(_) | Selection::Client(_) | Selection::Entry(..) | Selection::Event(_) => None,
+    };
     html! {
         <PressMenu {menu} {sentence} servers={cluster.machines.len()} is_expanded={model.screen.expanded_menu.is_some()} send={send.clone()} />
     }

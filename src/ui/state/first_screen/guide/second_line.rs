@@ -75,8 +75,10 @@ pub(crate) struct ShownLine {
     /// Whether another line waits for this one to be read.
     pub is_overtaken: bool,
     pub invitation: Invitation,
-    /// The latest explanations of this visit, oldest first. The line on the screen is among them.
+    /// The latest explanations of this run, oldest first. The line on the screen is among them.
     pub explanations: Rc<Vec<String>>,
+    /// The name of the run that `explanations` are about.
+    run: String,
     /// The keys of the tips that were shown before this line, or for an earlier action.
     old_tips: Rc<Vec<&'static str>>,
     /// When the line will have been read, by the model's stopwatch.
@@ -91,6 +93,11 @@ impl ShownLine {
     /// Brings the line up to date with the model. `card` is about the user's last action.
     pub fn update(&mut self, model: &Model, narration: &Narration, card: Option<&Card>) {
         let clock = (model.stopwatch)();
+        // A new run may take over the name of one that was never saved.
+        if self.run != model.runs.name || model.player.recording().acts.is_empty() {
+            self.run.clone_from(&model.runs.name);
+            self.explanations = Rc::default();
+        }
         // The recording of real servers doesn't say when a button was pressed.
         let action = card.map(|card| match model.frame.cluster.is_replay() {
             true => (Time(0), model.guide.tried.latest),

@@ -6,15 +6,19 @@ use crate::facts::{
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
+use crate::sim::packet::{Body, Packet};
+use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::{Command, Kind, Response, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
+use crate::story::idle_client;
 use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
 use crate::story::sides::is_gone;
 use crate::ui::state::commands::waiting;
 use crate::ui::state::first_screen::stage::mistakes;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::console::answer::{describe_watch, list_changes};
 use crate::ui::state::model::console::issued::IssuedCommand;
 use crate::ui::state::model::console::line::{Line, LineContent};
@@ -47,7 +51,7 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
             break;
         }
         if !is_by_page(&model.frame.cluster, command, &commands[..nth]) {
-            answers.push(of_command(&model.frame.cluster, command));
+            answers.push(of_command(model, command));
         }
     }
     answers
@@ -81,7 +85,7 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
         .take_while(|(_, command)| !(command.details.is_reopened && notes::are_told(model)))
         .filter(|(nth, command)| nth + 1 == commands.len() || is_request(command.statement))
         .filter(|(nth, command)| !is_by_page(cluster, command, &commands[..*nth]))
-        .map(|(_, command)| (is_request(command.statement), of_command(cluster, command)));
+        .map(|(_, command)| (is_request(command.statement), of_command(model, command)));
     let mut answers = Vec::new();
     let mut requests = 0;
     for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
@@ -136,7 +140,8 @@ fn print_statement(statement: &Statement) -> String {
 
 /// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn of_command(cluster: &Cluster, command: &IssuedCommand) -> Answer {
+pub(super) fn of_command(model: &Model, command: &IssuedCommand) -> Answer {
+    let cluster = &model.frame.cluster;
     let has_run = !command.is_later() && !command.is_undone();
     let mut answer = if has_run { describe_outcome(cluster, command) } else { Answer::default() };
     let typed = command.details.typed.as_deref().or(find_typed_text(command.line));
@@ -147,7 +152,39 @@ pub(super) fn of_command(cluster: &Cluster, command: &IssuedCommand) -> Answer {
         answer.command = text.clone();
         answer.fault = Some(*fault);
     }
+    // In a lesson or a story, the button would give the answer away.
+    if model.activity() == Activity::FreePlay {
+        offer_unchecked_read(&mut answer, cluster);
+    }
     answer
+}
+
+/// Offers the same read without the leader's check, if the leader has too few servers to confirm that it still leads.
+fn offer_unchecked_read(answer: &mut Answer, cluster: &Cluster) {
+    let Some((client, sequence)) = answer.call else { return };
+    let Some(call) = cluster.clients.get(&client).and_then(|it| it.call(sequence)) else { return };
+    let command = &call.operation.command;
+    let is_unconfirmed = command.reads_only()
+        && !matches!(command, Command::Watch { .. } | Command::Unwatch)
+        && call.read_mode != Reads::Local
+        && matches!(Reply::of(call), Reply::Awaited | Reply::TimedOut(_))
+        && asks_lonely_leader(cluster, call)
+        && find_message(cluster, client, call).is_none();
+    if !is_unconfirmed {
+        return;
+    }
+    let read = Operation { at: Some(call.asked), how: ReadMode::Local, ..Operation::clone(&call.operation) };
+    // A line that names its client doesn't wait for the requests that are stuck at this leader.
+    let line = format!("{}: {read}", idle_client(cluster));
+    answer.offer = Some((phrase!("result.read_unchecked").to_string(), StageMsg::Run(line)));
+    answer.can_change = true;
+}
+
+/// Returns whether an ordinary request has gone to a leader that reaches no majority.
+fn asks_lonely_leader(cluster: &Cluster, call: &Call) -> bool {
+    call.operation.how == ReadMode::AsSet
+        && facts::running_server(cluster, call.asked).is_some_and(|server| server.is_leader())
+        && !facts::reaches_majority(cluster, call.asked)
 }
 
 fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
@@ -268,22 +305,32 @@ fn find_reopened_call<'a>(
 pub(super) fn describe_obstacle(cluster: &Cluster, client: ClientId, call: &Call) -> Option<Phrase> {
     let id = call.asked;
     let network = &cluster.network;
-    let Some(server) = cluster.machines.get(&id).and_then(|machine| Some(&machine.host.as_ref()?.server))
-    else {
-        return Some(phrase!("result.why.off", s = id));
-    };
-    if cluster.machines[&id].paused {
+    if cluster.machines.get(&id).is_none_or(|machine| machine.host.is_none()) {
+        Some(phrase!("result.why.off", s = id))
+    } else if cluster.machines[&id].paused {
         Some(phrase!("result.why.paused", s = id))
     } else if network.is_cut(client.into(), id.into()) || network.is_cut(id.into(), client.into()) {
         Some(phrase!("console.stuck.cut", s = id))
-    } else if server.is_leader()
-        && call.operation.how == ReadMode::AsSet
-        && !facts::reaches_majority(cluster, id)
-    {
+    } else if asks_lonely_leader(cluster, call) && find_message(cluster, client, call).is_none() {
         Some(phrase!("console.stuck.majority", s = id))
     } else {
         None
     }
+}
+
+/// Returns a call's request or its answer, if one of them is in flight.
+fn find_message<'a>(cluster: &'a Cluster, client: ClientId, call: &Call) -> Option<&'a Body> {
+    let is_of_call = |packet: &&Packet| {
+        matches!(&packet.body, Body::Request(it) if it.client_id == client && it.sequence_num == call.sequence)
+            || matches!(&packet.body, Body::Reply(it) if packet.to == client.into() && it.sequence_num == call.sequence)
+    };
+    cluster
+        .network
+        .in_flight
+        .values()
+        .map(|flight| &*flight.packet)
+        .find(is_of_call)
+        .map(|packet| &packet.body)
 }
 
 /// Prints an operation as it would be typed. The page chooses the server by itself, except for special reads.
@@ -327,6 +374,11 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
         answer.obstacle =
             describe_obstacle(cluster, client, call).map(|it| it.to_string()).unwrap_or_default();
         answer.is_stuck = !answer.obstacle.is_empty() || call.end.is_some() || call.attempts > 2;
+        // Beside a leader that is cut off, a bare "No answer yet" would seem to blame the cut.
+        let is_undelivered = matches!(find_message(cluster, client, call), Some(Body::Request(_)));
+        if answer.obstacle.is_empty() && is_undelivered && asks_lonely_leader(cluster, call) {
+            answer.obstacle = phrase!("console.stuck.undelivered", s = call.asked).to_string();
+        }
     }
     if let (Command::HGetAll { .. }, Reply::Answered(Response::List(items), _)) =
         (&call.operation.command, Reply::of(call))

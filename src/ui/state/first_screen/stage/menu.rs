@@ -7,6 +7,7 @@ use crate::sim::network::Flight;
 use crate::sim::packet::Packet;
 use crate::sim::statement::{ClientId, Ends, Party, Statement};
 use crate::story::describe_outsider;
+use crate::story::tallies::Tallies;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::activities::lesson::sync::refuses_script;
 use crate::ui::state::first_screen::stage::network::{self, Choice};
@@ -67,6 +68,19 @@ pub(crate) fn of_part(cluster: &Cluster, subject: Selection) -> Option<Menu> {
 pub(crate) fn explain_refusal(model: &Model, packet: &Packet) -> Option<String> {
     let refusal = find_refusal(model.player.events(), packet).filter(|_| !model.learning.is_asking())?;
     Some(words::explain_refusal(refusal).in_selected_words().to_string())
+}
+
+/// Says why the votes that are drawn on a link were refused. Returns `None` if it has none, or if a lesson's question is open.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn explain_refused_votes(model: &Model, Ends { from, to, .. }: Ends) -> Option<String> {
+    let tallies = Tallies::of(&model.frame.cluster, model.player.events());
+    let mut sentences = Vec::new();
+    for ballot in tallies.ballots.iter().filter(|it| it.denial.is_some() && !model.learning.is_asking()) {
+        if [ballot.voter, ballot.candidate].iter().all(|id| [from, to].contains(&(*id).into())) {
+            sentences.push(phrase!("menu.refusal", s = ballot.voter, answer = ballot.describe()));
+        }
+    }
+    (!sentences.is_empty()).then(|| words::join_sentences(sentences))
 }
 
 fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {

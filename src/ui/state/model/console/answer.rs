@@ -136,7 +136,9 @@ pub fn describe_call(call: &Call, replication: Option<&ReplicationState>) -> (St
                 describe_details(replication, &took) + &remark,
             )
         }
-        Reply::NotLeader => ("NOTLEADER".into(), phrase!("reply.not_leader", s = call.asked).to_string()),
+        Reply::NotLeader => {
+            ("NOTLEADER".into(), phrase!("reply.refused", why = describe_missing_result(call)).to_string())
+        }
         Reply::Busy => ("BUSY".into(), phrase!("reply.too_much").text().into()),
         Reply::TimedOut(_) | Reply::ServerUnsure => {
             (phrase!("tag.unknown").to_string(), describe_missing_result(call).to_string())

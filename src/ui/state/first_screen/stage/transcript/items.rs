@@ -103,7 +103,7 @@ fn new_item(key: ItemKey, content: Content) -> Item {
 
 fn of_command(model: &Model, command: &IssuedCommand) -> Item {
     let line = command.line;
-    let mut answer = answers::of_command(&model.frame.cluster, command);
+    let mut answer = answers::of_command(model, command);
     if !answer.is_typed && (!answer.has_failed || answer.server.is_some()) {
         answer.press = command.statement.and_then(describe_press).map(|it| it.to_string());
     }

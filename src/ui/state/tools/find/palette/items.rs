@@ -124,6 +124,7 @@ fn action_name(action: &ListedAction, id: ServerId, who: &str) -> String {
         Statement::Promote { .. } => phrase!("palette.promote", s = id),
         Statement::Demote { .. } => phrase!("palette.demote", s = id),
         Statement::Remove { .. } => phrase!("palette.remove", s = id),
+        Statement::Ask { .. } => phrase!("palette.write", s = id),
         Statement::Wipe(_) => phrase!("palette.wipe", s = id),
         _ => return format!("{id}: {}", action.label),
     };
