@@ -1,4 +1,4 @@
-//! Checks that every text of the stage is in the phrase file, where it can be translated.
+//! Checks that every text of the page is in the phrase file, where it can be translated.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,34 +11,23 @@ use raftarium::script::statements::STATEMENTS;
 use regex::Regex;
 
 use crate::listing::list_folder;
-use crate::sources::source_folder_of;
+use crate::sources::source_folders;
 
 const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english-later.txt");
 
-/// The modules that draw the stage, its bars and the lessons, or choose their words, each with its submodules.
-const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/announcements ui/state/model/caption ui/state/first_screen/guide
-    ui/state/first_screen/stage ui/state/commands/queue ui/state/run/actions ui/state/tools/scenario ui/state/run/zone ui/view/action_buttons ui/view/caption
-    ui/view/guide ui/view/health ui/view/second_line ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why
-    lesson/describe lesson/too_late ui/state/activities/live/banner ui/view/about ui/view/dialogs ui/view/time_bar ui/view/tool ui/view/library ui/view/main_menu ui/view/header
-    ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
-    ui/state/first_screen/stops ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
-    ui/view/notes ui/view/script_runner ui/view/inspector/entry ui/view/inspector/packet ui/view/lesson/results
-    ui/state/activities/lesson/presenter ui/view/decide ui/view/figure_2 ui/view/lesson/practice
-    ui/view/dials ui/view/faults ui/view/rules ui/view/events ui/view/figures ui/view/clients ui/view/reads ui/view/inspector/link
-    ui/view/inspector/annotated ui/state/model/reads ui/state/tools/picture/chart";
+/// The files and folders that may have English texts of their own. A new module is checked unless it is in such a folder.
+const EXCEPTIONS: &str = include_str!("english_in_code.txt");
+
+/// The number of phrases that are found by their English text. Lower it whenever one goes.
+const MAX_MATCHED_MESSAGES: usize = 318;
 
 /// The literals that only look like texts: keys, commands and CSS.
 const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|ReadIndex|blocks 500ms|tick won|line dashed|latency=.*|link S1 .*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
-fn files(path: &Path) -> Vec<PathBuf> {
-    if !path.is_dir() {
-        return vec![path.with_extension("rs")];
-    }
-    let inside = list_folder(path).map(|it| it.with_extension(""));
-    let mut all: Vec<PathBuf> = inside.flat_map(|it| files(&it)).chain([path.with_extension("rs")]).collect();
-    all.sort();
-    all.dedup();
-    all
+/// Lists the Rust files in a folder and its subfolders.
+fn files(folder: &Path) -> Vec<PathBuf> {
+    let all = list_folder(folder).flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] });
+    all.filter(|path| path.extension().is_some_and(|it| it == "rs")).collect()
 }
 
 /// Returns a function that finds the texts for people in a line of code.
@@ -61,22 +50,44 @@ fn text_finder() -> impl Fn(&str) -> Vec<String> {
 }
 
 #[test]
-fn the_code_of_the_stage_has_no_text_of_its_own() {
+fn only_the_listed_modules_have_texts_of_their_own() {
     let find_texts = text_finder();
     assert_eq!(
         find_texts(r#"<b class="a big" title="more">{ f("Crash", "asks {s}", "kill {s}") }"#).len(),
         3
     );
+    let exceptions =
+        Vec::from_iter(EXCEPTIONS.lines().filter(|line| !line.is_empty() && !line.starts_with('#')));
+    let mut unused = BTreeSet::from_iter(&exceptions);
     let mut texts = Vec::new();
-    for path in STAGE.split_whitespace().flat_map(|module| files(&source_folder_of(module).join(module))) {
-        let name = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap().display().to_string();
-        if !name.contains("tests") && !name.contains("audit") {
-            let code = fs::read_to_string(&path).unwrap();
-            let lines = code.lines().take_while(|line| !line.ends_with("mod tests {"));
-            texts.extend(lines.flat_map(&find_texts).map(|text| format!("{name}: {text}")));
+    for path in source_folders().iter().flat_map(|folder| files(folder)) {
+        let name =
+            path.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap().display().to_string().replace('\\', "/");
+        let exception = exceptions.iter().find(|start| name.starts_with(**start));
+        if name.contains("tests")
+            || name.contains("audit")
+            || exception.is_some_and(|it| !unused.contains(it))
+        {
+            continue;
+        }
+        let code = fs::read_to_string(&path).unwrap();
+        let lines = code.lines().take_while(|line| !line.ends_with("mod tests {"));
+        let mut found = lines.flat_map(&find_texts).map(|text| format!("{name}: {text}"));
+        match exception {
+            Some(exception) if found.next().is_some() => _ = unused.remove(exception),
+            Some(_) => {}
+            None => texts.extend(found),
         }
     }
     assert!(texts.is_empty(), "these belong in a phrase file:\n{}", texts.join("\n"));
+    assert!(unused.is_empty(), "these need no exception any more: {unused:?}");
+}
+
+#[test]
+fn the_messages_that_are_matched_by_their_english_only_become_fewer() {
+    let count = ENGLISH.lines().filter(|line| line.starts_with("message.")).count();
+    assert!(count <= MAX_MATCHED_MESSAGES, "return an enum variant instead, and give it a phrase");
+    assert_eq!(count, MAX_MATCHED_MESSAGES, "lower the limit");
 }
 
 #[test]
