@@ -241,3 +241,12 @@ fn an_expiry_and_the_kill_after_a_slow_removal_are_not_the_visitors_actions() {
     let automatic = acts.filter(|act| is_automatic(&model.frame.cluster, act.at, &act.statement, &[]));
     assert_eq!(Vec::from_iter(automatic.map(|act| act.statement.to_string())), ["set expiry=on", "kill S3"]);
 }
+
+#[test]
+fn a_read_names_an_entry_only_if_it_took_one() {
+    let (mut model, _) = with_lock("5s");
+    enter_all(&mut model, &["GET lock", "run 100ms", "TTL lock", "run 100ms"]);
+    let answers = model.transcript.items.iter().filter_map(|it| it.answer());
+    let reads = answers.filter(|it| ["GET lock", "TTL lock"].contains(&it.command.as_str()));
+    assert_eq!(Vec::from_iter(reads.map(|it| it.entry.map(|index| index.0))), [None, Some(3)]);
+}

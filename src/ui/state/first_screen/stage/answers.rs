@@ -364,7 +364,10 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
     };
     answer.call = Some((client, call.sequence));
     answer.server = Some(call.asked);
-    if !call.operation.command.reads_only() {
+    if call.operation.command.reads_only() {
+        // Only a read that went through the log has an entry.
+        answer.entry = call.applied;
+    } else {
         let write = Trace::of(cluster, client, call);
         answer.entry = write.committed_at.or(write.copies().first().map(|(_, index)| *index));
         // A lost write leaves the logs later. Without Raft's guarantees, a saved write can leave them too.
