@@ -25,7 +25,7 @@ macro_rules! documents {
 const DOCUMENTS: &[(&str, &str)] = documents! {
     "README" "accessibility" "cli" "clients" "differences" "exports" "extending" "faults" "first-lesson" "formats" "history" "inside"
     "installing" "judge" "languages" "lessons" "library" "library-design" "library-operations" "library-raftq"
-    "links" "message-logs" "page" "picture" "plans" "practice" "publishing" "puzzles" "recordings" "releases"
+    "links" "message-logs" "page" "page-rules" "picture" "plans" "practice" "publishing" "puzzles" "recordings" "releases"
     "script" "search" "server-design" "server-reference" "servers" "store" "teaching" "translation-files"
     "typing" "upgrading" "your-own-raft"
 };

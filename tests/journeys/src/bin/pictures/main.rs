@@ -57,6 +57,8 @@ fn main() {
         open_fresh_page(&page, &SCREENS[0]).await;
         show_commands(&page).await;
         save_screenshot(&page, "stage").await;
+        label_parts(&page).await;
+        save_screenshot(&page, "parts").await;
 
         open_fresh_page(&page, &SCREENS[0]).await;
         let _: Value = page.eval("location.hash = '#logs'", vec![]).await;
@@ -116,6 +118,22 @@ async fn show_commands(page: &Page) {
     for line in SITTING.lines() {
         page.enter_line(line).await;
     }
+}
+
+/// Frames and numbers the parts of the page, in the order of the list in `docs/page.md`.
+async fn label_parts(page: &Page) {
+    const PARTS: [&str; 8] = [".now", ".ring", ".acts", ".logs", ".data", ".transcript", ".command", ".time"];
+    const DRAW: &str = "arguments[0].forEach((selector, index) => {
+        const { x, y, width, height } = document.querySelector(selector).getBoundingClientRect();
+        const frame = document.body.appendChild(document.createElement('div'));
+        frame.style.cssText = `position: fixed; z-index: 99; box-sizing: border-box; border: 2px solid #c2185b;
+            left: ${x - 4}px; top: ${y + 1}px; width: ${width + 6}px; height: ${height - 1}px`;
+        const number = frame.appendChild(document.createElement('b'));
+        number.textContent = index + 1;
+        number.style.cssText = `position: absolute; left: 60%; top: -15px; width: 28px; border-radius: 50%;
+            font: 700 18px/28px sans-serif; text-align: center; color: white; background: #c2185b`;
+    })";
+    let _: Value = page.eval(DRAW, vec![json!(PARTS)]).await;
 }
 
 /// Shows the whole scenario of Figure 8 in the History.
