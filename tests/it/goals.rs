@@ -46,7 +46,7 @@ const RIGHT_SHORTCUTS: &[(&str, &str, &str)] = &[
 
 /// The tasks that a first press on *Write* can spoil, each with the words of its text that give the order.
 const ORDERED_TASKS: &[(&str, &str)] = &[
-    ("01-one-server: S1 state=crashed last=2", "Crash the leader, S1. Then type"),
+    ("01-one-server: S1 state=crashed last=2", "Crash the leader, S1. Then sell"),
     ("leave-one-behind", "The order matters"),
     ("make-logs-differ", "The order matters"),
     ("outlive-two", "*Then* let a client write"),

@@ -146,7 +146,8 @@ fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html
     };
     html! {
         <div class="case-side">
-            // The question is announced again after its cards, because the focus has read it before them.
+            // A screen reader reads this heading when it gets the focus, which is before the cards. The announcement of the case
+            // repeats the question after the cards, so that it is the last thing that the learner hears.
             <h2 tabindex="-1">{ question.to_string() }</h2>
             if is_presenting { <p class="aside">{ phrase!("decide.hands").text() }</p> }
             <div class="case-buttons choices">{ choice(yes, true, "yes") }{ choice(no, false, "no") }</div>

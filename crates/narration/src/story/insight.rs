@@ -164,7 +164,8 @@ pub fn diagnose(cluster: &Cluster, violations: &[Violation], events: &[Event]) -
 
 /// Explains why the leader doesn't commit the next entry, if a majority has it, but it is from an older term.
 fn explain_older_entry(cluster: &Cluster, events: &[Event]) -> Option<Reason> {
-    let leader = cluster.leader().filter(|_| cluster.rules.keep(Rule::CommitOwnTerm))?;
+    let leader =
+        cluster.leader().filter(|_| cluster.rules.broken().all(|rule| rule != Rule::CommitOwnTerm))?;
     let index = cluster.committed().last_index().next();
     entry_status(cluster, leader, index).filter(|status| status.verdict == Verdict::OlderTerm)?;
     Some(Reason {

@@ -21,7 +21,8 @@ pub(super) struct Tables {
     pub students: Vec<Student>,
     /// The lines whose codes get no name, because quotes leave their row unclear.
     pub unclear: BTreeSet<usize>,
-    /// The lines of the records that are credited, but could also be read as several rows.
+    /// The ranges of lines that were read as one row with a line break in a quoted cell, but might be several rows with stray
+    /// quotes. Their codes count, and the teacher is asked to check them.
     pub doubtful: Vec<Range<usize>>,
     /// The lines of a spreadsheet's rows and headings. Unlike `Ann:` in a typed list, they name no code on a later line.
     pub exported: BTreeSet<usize>,

@@ -55,7 +55,7 @@ fn list_menu(model: &mut Model, server: u16) -> Vec<String> {
 fn a_task_offers_no_action_that_it_would_refuse() {
     let mut model = open(Link::lesson("01-one-server", Some("lose-one")));
     learn(&mut model, LessonMsg::Skip);
-    assert_eq!(list_menu(&mut model, 2), ["Crash", "Time out"]);
+    assert_eq!(list_menu(&mut model, 2), ["Crash", "Time out", "Send it a write"]);
     let cuts_off = |item: &palette::items::Item| item.hint.starts_with("partition S");
     assert!(!palette::items::all(&model).iter().any(cuts_off));
     learn(&mut model, LessonMsg::TakeOver);
