@@ -33,12 +33,12 @@ fn find_buttons(model: &Model, nth: usize) -> [Msg; 2] {
 }
 
 fn last_sentence(model: &Model) -> String {
-    let sentences = model.transcript.items.iter().filter_map(|item| match &item.content {
+    let mut sentences = model.transcript.items.iter().filter_map(|item| match &item.content {
         Content::Sentence(text) => Some(text.clone()),
         Content::Output(line) => Some(line.to_string()),
         Content::Command(_) => None,
     });
-    sentences.last().unwrap()
+    sentences.next_back().unwrap()
 }
 
 /// What each branch must write, and which branch is open.
