@@ -10,13 +10,17 @@ use crate::sim::statement::Statement;
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaitConditions {
     conditions: Vec<Condition>,
+    /// When the waiting began. A seek replays earlier moments too, and those don't count.
+    since: (Time, u32),
     met_at: Option<(Time, u32)>,
 }
 
 impl Player {
     /// Starts waiting for these conditions. An empty list stops waiting.
     pub fn wait_for(&mut self, conditions: Vec<Condition>) {
-        self.wait_conditions = WaitConditions { conditions, met_at: None };
+        let now = self.time_and_event_count();
+        let since = if self.is_waiting() { self.wait_conditions.since.min(now) } else { now };
+        self.wait_conditions = WaitConditions { conditions, since, met_at: None };
         self.check_wait_conditions();
     }
 
@@ -54,8 +58,8 @@ impl Player {
     /// Checks the conditions again, except during a `settle`, which counts as one step.
     pub(super) fn check_wait_conditions(&mut self) {
         let is_done = self.wait_conditions.met_at.is_some() || self.settling.is_some();
-        if self.is_waiting() && !is_done && self.wait_conditions.conditions.iter().all(|one| self.holds(one))
-        {
+        let has_begun = self.is_waiting() && self.time_and_event_count() >= self.wait_conditions.since;
+        if has_begun && !is_done && self.wait_conditions.conditions.iter().all(|one| self.holds(one)) {
             self.wait_conditions.met_at = Some(self.time_and_event_count());
         }
     }
