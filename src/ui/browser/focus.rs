@@ -79,8 +79,9 @@ impl FocusTracker {
     pub fn leave_text_input(&self) {
         let line = document().active_element().filter(is_command_or_note_input);
         let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) else { return };
-        // After typing, a server that was only clicked would get a focus ring, which seems to point at it.
-        let before = self.state.borrow_mut().return_to.take().filter(|it| !it.was_pointed_at);
+        // A focus ring seems to point at a server, to a class and to anyone who has only clicked that server.
+        let before = self.state.borrow_mut().return_to.take();
+        let before = before.filter(|it| !it.was_pointed_at && !presentation::is_on());
         // Neither call fails for an element in the document.
         let _ = match before.and_then(Focused::itself_or_successor) {
             Some(before) => before.focus(),

@@ -78,7 +78,7 @@ fn answer(
     }
 }
 
-/// Draws what the user's last action has done, the cluster's problem, and the earlier explanations.
+/// Draws the cluster's problem, what the user's last action has done, and the earlier explanations.
 pub(crate) fn draw_short_answer(answer: &ShortAnswer, model: &Model, send: &Callback<Msg>) -> Html {
     let paragraph =
         |(nth, text): (usize, &String)| html! { <p>if nth == 0 { <b>{ text }</b> } else { { text } }</p> };
@@ -88,7 +88,7 @@ pub(crate) fn draw_short_answer(answer: &ShortAnswer, model: &Model, send: &Call
     let reason = answer.diagnosis.as_ref().map(|it| draw_problem(&it.reason, repairs::view(model, it, send)));
     html! {
         <>
-            { short_answer(html! { <>{ action }{ for reason }</> }, send) }
+            { short_answer(html! { <>{ for reason }{ action }</> }, send) }
             if !answer.earlier.is_empty() {
                 <section class="why explained">
                     <h3>{ phrase!("why.explained").text() }</h3>

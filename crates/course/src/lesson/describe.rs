@@ -125,7 +125,7 @@ mod tests {
     fn conditions_are_described_in_plain_english() {
         for (text, expected) in [
             ("leader S4", "S4 is the leader"),
-            ("not leader", "there is no leader"),
+            ("not leader", "the newest term has no leader"),
             ("all term>=4", "every running server is in term 4 or higher"),
             ("not all term=4", "it is not true that every running server is in term 4"),
             ("not S2 leader=none", "S2 is led by somebody"),

@@ -35,7 +35,9 @@ impl Means {
         let is_allowed = |text: &String| {
             (self.only.is_empty() || is_among(&self.only, text)) && !is_among(&self.without, text)
         };
-        if texts.iter().all(is_allowed) {
+        // A real server's statement can do what a forbidden one does, under another name.
+        let evades_limits = matches!(statement, Statement::Real(_)) && !self.without.is_empty();
+        if texts.iter().all(is_allowed) && !evades_limits {
             return Ok(());
         }
         Err(format!("this task is to be solved without `{statement}`"))
@@ -116,4 +118,17 @@ pub fn fit_write(offer: &mut Offer, solution: &str, is_challenge: bool) -> Optio
         (*client, operation.at) = (writer, write.at);
     }
     Some(write.command)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_real_servers_statement_is_no_way_round_a_limit() {
+        let Ok(Some(Line::Act(statement))) = parse_line("real propose S1 ggI") else { panic!() };
+        let limited = Means { without: vec!["command".into()], ..Means::default() };
+        assert!(limited.check_allowed(&statement).is_err());
+        assert_eq!(Means::default().check_allowed(&statement), Ok(()));
+    }
 }

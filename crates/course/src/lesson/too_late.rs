@@ -32,6 +32,7 @@ pub(super) fn why_too_late(condition: &Condition, checked: &CheckedCluster) -> O
                 }
                 Some(entry) => Some(phrase!("late.has", s = *id, entry = entry, goal = goal()).to_string()),
                 None => passed_term(cluster, *id, field, must_be("leader"))
+                    .or_else(|| spent_vote(cluster, *id, fields))
                     .map(|fact| phrase!("late.fact", fact = fact, goal = goal()).to_string()),
             })
         }
@@ -64,6 +65,17 @@ fn passed_term(cluster: &Cluster, id: ServerId, claim: &FieldClaim, must_lead: b
     } else {
         None
     }
+}
+
+/// Describes how a server has voted for somebody else in the last term that the claims allow.
+fn spent_vote(cluster: &Cluster, id: ServerId, claims: &[FieldClaim]) -> Option<String> {
+    let find = |field| claims.iter().find(|claim| claim.field == field);
+    let limit = Term(upper_limit(find(ServerField::Term)?)?);
+    let wanted = find(ServerField::Vote).filter(|claim| claim.comparison == Comparison::Is)?;
+    let durable = &cluster.machines.get(&id)?.disk.durable;
+    let other = durable.voted_for.filter(|other| wanted.value != Value::Server(Some(*other)))?;
+    let is_final = durable.current_term == limit && !cluster.rules.are_modified();
+    is_final.then(|| phrase!("late.vote", s = id, other = other, term = limit).to_string())
 }
 
 /// Describes the first committed entry on a server's disk that a claim about its log rules out.

@@ -63,9 +63,17 @@ pub(super) fn label_expiry(cluster: &Cluster, index: Index, entry: &Entry) -> Op
 /// Says which keys have expired. The first few are named, and the others are counted.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_expiries(expiries: &[&Expiry]) -> Phrase {
-    let keys = expiries.iter().flat_map(|expiry| &expiry.keys).take(MAX_NAMED_KEYS);
-    let mut names: Vec<String> = keys.map(|key| shown::key(key, MAX_KEY_LETTERS, &[])).collect();
-    let count: usize = expiries.iter().map(|expiry| expiry.count).sum();
+    let mut keys = Vec::new();
+    let mut count: usize = expiries.iter().map(|expiry| expiry.count).sum();
+    for key in expiries.iter().flat_map(|expiry| &expiry.keys) {
+        // A lock that was taken twice has expired twice, and is named once.
+        if keys.contains(&key) {
+            count -= 1;
+        } else if keys.len() < MAX_NAMED_KEYS {
+            keys.push(key);
+        }
+    }
+    let mut names: Vec<String> = keys.iter().map(|key| shown::key(key, MAX_KEY_LETTERS, &[])).collect();
     if count > names.len() {
         names.push(phrase!("console.expired.others", n = count - names.len()).to_string());
     }

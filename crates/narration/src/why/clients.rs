@@ -90,7 +90,8 @@ fn explain_silence(
         Some(_) => (vec![phrase!("helps.ask_another")], Vec::new()),
         None => {
             // A client's own retry has the same request number, which the servers recognise.
-            let is_recognised = cluster.settings.sessions && cluster.rules.keep(Rule::SessionOnce);
+            let is_recognised =
+                cluster.settings.sessions && cluster.rules.broken().all(|rule| rule != Rule::SessionOnce);
             let mut advice = vec![phrase!("helps.timeout", c = client)];
             advice.extend((may_count && !is_recognised).then(|| phrase!("helps.may_count_twice")));
             (advice, vec![Statement::Timeout(client.into())])

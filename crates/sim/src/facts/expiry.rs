@@ -3,6 +3,7 @@
 use super::{reaches_majority, running_servers};
 use crate::host::system_command;
 use crate::raft::log::Entry;
+use crate::raft::log::Payload;
 use crate::raft::{Index, Micros, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
@@ -81,7 +82,8 @@ pub fn recent_expiries(cluster: &Cluster) -> impl DoubleEndedIterator<Item = &Ex
 /// is applied, those are the keys that are overdue at its time. Returns `None` for other entries, and if no key is known.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_expiring_keys(cluster: &Cluster, index: Index, entry: &Entry) -> Option<(Bytes, usize)> {
-    if system_command(&entry.payload) != Some(SystemCommand::Expire) {
+    // A new leader's empty entry has a time too, so keys that became overdue during the election expire with it.
+    if entry.payload != Payload::Noop && system_command(&entry.payload) != Some(SystemCommand::Expire) {
         return None;
     }
     if index <= cluster.highest_applied() && cluster.committed().term(index) == Some(entry.term) {

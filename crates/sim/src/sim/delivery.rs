@@ -173,7 +173,7 @@ fn serve_with_expiry(host: &mut Host, request: Request, path: ReadPath, call: &m
             host.request(request, ReadPath::Log, call)
         }
         ReadPath::Local if reads_time && request.command.reads_only() && request.as_of.is_none() => {
-            let answer = Answer::Done(host.store.read_ahead(&request.command, now));
+            let answer = Answer::Done(host.store.read_with_clock(&request.command, now));
             call.actions.push(Action::Answer { client: request.client, sequence: request.sequence, answer });
         }
         ReadPath::Leader | ReadPath::Follower | ReadPath::Local | ReadPath::Log => {

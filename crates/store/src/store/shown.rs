@@ -22,7 +22,7 @@ const MAX_FOLDERS: usize = 16;
 /// The number of characters of a value that are read for a command's name.
 const MAX_VALUE_CHARS: usize = 400;
 
-/// Prints a whole key or value. An empty one is `""`.
+/// Prints a whole key or value. An empty one is `""`, and the text nil is `"nil"`, so that neither looks like no value.
 pub fn whole(bytes: &[u8]) -> String {
     isolate(make_visible(bytes))
 }
@@ -249,11 +249,15 @@ fn word(bytes: &[u8]) -> String {
 /// Puts a value in quotes. In the script language, double quotes and backslashes need no escapes within single quotes.
 fn quote(bytes: &[u8]) -> String {
     let mark = if bytes.contains(&b'"') || bytes.contains(&b'\\') { '\'' } else { '"' };
-    if bytes.is_empty() { whole(bytes) } else { format!("{mark}{}{mark}", whole(bytes)) }
+    if looks_absent(bytes) { whole(bytes) } else { format!("{mark}{}{mark}", whole(bytes)) }
+}
+
+fn looks_absent(bytes: &[u8]) -> bool {
+    matches!(bytes, b"" | b"nil")
 }
 
 fn make_visible(bytes: &[u8]) -> String {
-    if bytes.is_empty() {
+    if looks_absent(bytes) {
         return text::quoted(bytes);
     }
     let mut printed = String::with_capacity(bytes.len());

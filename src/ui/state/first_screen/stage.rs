@@ -82,6 +82,11 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
     network::is_offered(model) && model.unmodified_scenario().is_none()
 }
 
+/// Returns whether the page shows the past of the user's own run, and so offers the way back to now.
+pub(crate) fn is_in_own_past(model: &Model) -> bool {
+    model.now < model.latest && way_on(model).is_some_and(|(_, msg)| msg == Msg::Latest)
+}
+
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
 /// `None` otherwise, and where a lesson, a scenario or a script leads the way.
 pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {

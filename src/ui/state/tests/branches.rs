@@ -44,7 +44,7 @@ fn the_old_future_stays_and_can_be_opened() {
     let all = names(&model);
     assert_eq!(all[0], (0, "Main".to_string()));
     assert!(all[1].0 == 1 && all[1].1.starts_with("partition "), "{all:?}");
-    assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("stays as “Main”")));
+    assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("stays as the branch “Main”")));
     fork(&mut model, BranchMsg::Open(0));
     update(&mut model, Msg::Latest);
     assert!(is_down(&model, leader));
@@ -70,7 +70,10 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
     update(&mut model, Msg::Seek(Time(crashed_at.0 - 1_000)));
     update(&mut model, Msg::Do(UserAction::Isolate));
     let notice = model.notice.clone().unwrap();
-    assert!(notice.text.starts_with("You changed the past at ") && notice.text.ends_with("stays as “Main”."));
+    assert!(
+        notice.text.starts_with("You changed the past at ")
+            && notice.text.ends_with("stays as the branch “Main”.")
+    );
     assert_eq!(notice.offer.as_ref().map(|(word, _)| *word), Some("Undo"));
     update(&mut model, notice.offer.unwrap().1);
     assert_eq!((names(&model).len(), model.branches.name()), (0, "Main"));

@@ -250,3 +250,12 @@ fn a_read_names_an_entry_only_if_it_took_one() {
     let reads = answers.filter(|it| ["GET lock", "TTL lock"].contains(&it.command.as_str()));
     assert_eq!(Vec::from_iter(reads.map(|it| it.entry.map(|index| index.0))), [None, Some(3)]);
 }
+
+#[test]
+fn a_lock_that_cannot_expire_exists_for_ttl_as_it_does_for_get() {
+    let (mut model, _) = with_lock("1s");
+    enter_all(&mut model, &["kill S2 S3", "run 2s", "TTL lock @S1 local", "run 100ms"]);
+    let mut answers = model.transcript.items.iter().filter_map(|it| it.answer());
+    let answer = answers.find(|it| it.command.starts_with("TTL")).unwrap().to_line();
+    assert!(answer.starts_with("0ms left."), "{answer}");
+}

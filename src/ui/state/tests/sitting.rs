@@ -235,3 +235,27 @@ fn a_new_run_has_no_earlier_explanations() {
     page.send(Msg::Stage(StageMsg::OpeningScreen));
     assert!(page.shown.explanations.is_empty(), "{:?}", page.shown.explanations);
 }
+
+#[test]
+fn no_explanation_from_the_future_is_listed_in_the_past() {
+    let mut page = Page::new();
+    page.enter("SET a 1; run 20ms");
+    page.enter("run 300ms");
+    let later = page.shown.explanations.to_vec();
+    assert!(!later.is_empty());
+    page.send(Msg::Start);
+    assert!(
+        later.iter().all(|text| !page.shown.explanations.contains(text)),
+        "{:?}",
+        page.shown.explanations
+    );
+}
+
+#[test]
+fn a_write_without_a_leader_is_said_to_wait() {
+    let mut page = Page::new();
+    page.enter("kill S1; kill S2; kill S3; run 1s");
+    super::stage::enter(&mut page.model, "SET x 1");
+    page.send(Msg::PlayOrPause);
+    assert_eq!(page.shown.line.text, "1 command is not sent yet. The page waits until a server leads.");
+}

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::facts;
 use crate::raft::{Micros, Time};
 use crate::recording::timeline::Category;
 use crate::recording::{Moment, Player};
@@ -154,7 +155,13 @@ impl Playhead<'_> {
         self.prepare_seek();
         match outcome {
             Outcome::Unfinished => {}
-            Outcome::Settled => self.telling.remark(*self.now, phrase!("stops.settled").to_string()),
+            Outcome::Settled => {
+                let remark = match facts::has_deadlines(&self.player.checked().cluster) {
+                    true => phrase!("stops.settled.deadline"),
+                    false => phrase!("stops.settled"),
+                };
+                self.telling.remark(*self.now, remark.to_string());
+            }
             Outcome::Found(stop) if moment_of(stop.position) == BEGINNING => self.go_to_start(),
             Outcome::Found(stop) => self.go_to_stop(stop.position, stop.sentence),
         }

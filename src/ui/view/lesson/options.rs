@@ -121,7 +121,7 @@ mod tests {
             ("02-leader-election", "make-one-lead", "In this new run: | timers are on again"),
             ("04-heartbeats", "too-nervous", "In this new run: | election-timeout=30..45ms"),
             ("04-heartbeats", "question-1", "In this new run: | election-timeout=150..300ms"),
-            ("04-heartbeats", "question-2", "A new run begins."),
+            ("04-heartbeats", "question-2", "This is a new run."),
             ("06-committed", "three-of-five", "In this run: | timers are off"),
             (
                 "11-crash-and-disk",
@@ -140,7 +140,7 @@ mod tests {
 
     #[test]
     fn a_step_that_drops_the_learners_own_way_begins_a_new_run() {
-        for (line, expected) in [("SET x 7", "A new run begins."), ("SET x 1", "")] {
+        for (line, expected) in [("SET x 7", "This is a new run."), ("SET x 1", "")] {
             let mut model = open(Link::lesson("01-one-server", None));
             apply(&mut model, Msg::Learn(LessonMsg::Skip));
             run_command_line(&mut model, line);

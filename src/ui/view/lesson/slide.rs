@@ -33,7 +33,7 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
     html! {
         <><div {key} class={classes!("slots", "slide", is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
             <div class="lesson-text slide-title">
-                <h2 tabindex="-1">{ slide::title(learning) }</h2>
+                <h2 tabindex="-1">{ if at.away { phrase!("slide.what_if").text() } else { slide::title(learning) } }</h2>
                 if !at.away {
                     <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Msg::Stage(StageMsg::SwitchProse), send)}>
                         { phrase!("slide.prose").text() }

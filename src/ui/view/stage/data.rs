@@ -159,7 +159,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
                         <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(fit_keys(&data, letters)).enumerate().map(line) }</tbody>
                     </table>
                     if data.lines.is_empty() {
-                        <p>{ describe_emptiness(&data, &prefix) }</p>
+                        <p>{ describe_emptiness(&prefix) }</p>
                     }
                 </div>
             }
@@ -232,7 +232,7 @@ fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let has_unapplied = values.iter().any(|(line, _)| line.holders.is_empty());
     let verdict = match (values.is_empty(), quiz) {
         (_, false) if data.agreement == Agreement::Disagree => &data.verdict,
-        (true, _) => describe_emptiness(data, ""),
+        (true, _) => describe_emptiness(""),
         (false, true) => "",
         (false, false) if has_unapplied => phrase!("data.only_saved").text(),
         (false, false) if values[0].0.countdown.is_some() => &values[0].0.remark,
@@ -249,12 +249,8 @@ fn name_agreement(agreement: Agreement) -> &'static str {
     }
 }
 
-fn describe_emptiness(data: &Data, prefix: &str) -> &'static str {
-    match (prefix.is_empty(), data.agreement) {
-        (false, _) => phrase!("data.not_found").text(),
-        (true, Agreement::Behind) => phrase!("data.unapplied").text(),
-        (true, Agreement::Agree | Agreement::Disagree) => phrase!("data.empty").text(),
-    }
+fn describe_emptiness(prefix: &str) -> &'static str {
+    if prefix.is_empty() { phrase!("data.empty").text() } else { phrase!("data.not_found").text() }
 }
 
 fn verdict(data: &Data, quiz: bool) -> Html {

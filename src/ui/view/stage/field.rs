@@ -13,7 +13,7 @@ use crate::ui::browser::document;
 use crate::ui::state::activities::lesson::sync::refuses_script;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::answers::{self, Answer};
-use crate::ui::state::first_screen::stage::skip;
+use crate::ui::state::first_screen::stage::{self, skip};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::LineContent;
@@ -64,7 +64,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { for examples.iter().copied().enumerate().map(example) }
                 { help_button(tab_index(examples.len()), send) }
             </div>
-            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} send={send.clone()} />
+            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} is_in_past={stage::is_in_own_past(model)} send={send.clone()} />
             <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>
                 if has_answers { { draw_answers(model, send) } }
                 if let Some(it) = &model.stage.mistake { { mistake(it, send) } }
@@ -148,6 +148,8 @@ struct Props {
     skipping: Option<usize>,
     /// The client through which a lesson's task sends commands; `None` outside tasks.
     client: Option<ClientId>,
+    /// Whether a command would begin a branch of the visitor's own run.
+    is_in_past: bool,
     send: Callback<Msg>,
 }
 
@@ -155,14 +157,14 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         (&self.talk.input, &self.talk.offers, self.targets)
             == (&other.talk.input, &other.talk.offers, other.targets)
-            && self.skipping == other.skipping
+            && (self.skipping, self.is_in_past) == (other.skipping, other.is_in_past)
             && (self.completes, self.can_skip, self.client) == (other.completes, other.can_skip, other.client)
     }
 }
 
 /// Draws the field.
 #[component]
-fn Field(Props { talk, targets, completes, can_skip, skipping, client, send }: &Props) -> Html {
+fn Field(Props { talk, targets, completes, can_skip, skipping, client, is_in_past, send }: &Props) -> Html {
     let chosen = talk.offers.chosen;
     let is_listing = chosen.is_some() || talk.offers.of_history || *completes && talk.offers.are_open();
     let edit = send.reform(move |msg| match msg {
@@ -170,8 +172,9 @@ fn Field(Props { talk, targets, completes, can_skip, skipping, client, send }: &
         other => other,
     });
     let props = line::Props { input: talk.input.clone(), offered: is_listing, chosen, send: edit };
-    let (name, placeholder) = (phrase!("field.title").to_string(), phrase!("field.placeholder").to_string());
-    let input = line::use_input(&props, name, placeholder, false);
+    let placeholder =
+        if *is_in_past { phrase!("field.placeholder.past") } else { phrase!("field.placeholder") };
+    let input = line::use_input(&props, phrase!("field.title").to_string(), placeholder.to_string(), false);
     let target = targets.map(|(now, other)| {
         let hint = phrase!("field.target.hint", s = now, other = other).to_string();
         let choose = send_on_click(Msg::Stage(StageMsg::Target(other)), send);

@@ -14,6 +14,7 @@ use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Command, shown};
 use crate::story::commands::fit_command;
+use crate::story::effects::label_expiry;
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
@@ -226,6 +227,11 @@ impl Builder<'_> {
         for variant in &variants {
             let entry = variant.entry;
             let mut line = describe_entry(index, entry.term, &entry.payload, &variant.label, &variant.face);
+            if entry.payload == Payload::Noop
+                && let Some(expiry) = label_expiry(self.cluster, index, entry)
+            {
+                line.words = phrase!("log.line.noop.expiry", expiry = expiry).to_string();
+            }
             for (id, machine) in self.servers.iter().zip(self.machines()) {
                 if log(machine).get(index).is_some_and(|it| variant.is(it)) {
                     line.holders.push(*id);

@@ -269,3 +269,11 @@ fn a_long_command_breaks_at_a_space_unless_that_takes_a_further_row() {
     assert_eq!(line.break_at_spaces(36, ""), "user:42:email =\nalice@example.com");
     assert_eq!(line.break_at_spaces(24, ""), "user:42:email = alice@example.com");
 }
+
+#[test]
+fn a_new_leaders_entry_names_the_key_that_expires_with_it() {
+    let script =
+        "SET lock me TTL 1s\nsettle\nrun 2s\ntimeout S2\nsettle\n".to_owned() + &write(9, "SET y 2 @S2");
+    let lines = spell(&script, 1, Some((ServerId(2), Index(3))));
+    assert_eq!(lines[1], "3 new leader’s entry: lock expires");
+}

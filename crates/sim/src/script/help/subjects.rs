@@ -53,7 +53,7 @@ const SUBJECTS: [Subject; 5] = [
         ],
     },
     Subject {
-        names: &["expiry", "expiration", "ttls", "time to live"],
+        names: &["expiry", "expiration", "ttls", "time to live", "locks", "lock"],
         heading: || phrase!("help.expiry"),
         introduction: || phrase!("help.expiry.intro"),
         examples: &[
@@ -61,6 +61,8 @@ const SUBJECTS: [Subject; 5] = [
             ("TTL code", || phrase!("help.expiry.2")),
             ("EXPIRE code 5s", || phrase!("help.expiry.3")),
             ("PERSIST code", || phrase!("help.expiry.4")),
+            ("SET lock me NX TTL 30s", || phrase!("help.expiry.lock")),
+            ("DEL lock", || phrase!("help.expiry.unlock")),
         ],
     },
     Subject {

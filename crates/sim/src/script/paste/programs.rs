@@ -154,7 +154,10 @@ fn check_command(program: &str, command: &str) -> Result<(), Problem> {
             let length = if is_one_of(&["member", "endpoint"]) { 2 } else { 1 };
             let lacking = Vec::from_iter(command.split_whitespace().take(length)).join(" ");
             let missing = phrase!("paste.etcdctl.missing", word = shorten(&lacking));
-            let reason = join_sentences([missing.to_string(), phrase!("paste.etcdctl").to_string()]);
+            let is_about_locks = is_one_of(&["lock", "lease", "elect"]);
+            let instead =
+                if is_about_locks { phrase!("paste.etcdctl.lock") } else { phrase!("paste.etcdctl") };
+            let reason = join_sentences([missing.to_string(), instead.to_string()]);
             Err(Problem { reason, ..Problem::default() })
         }
         true | false => Ok(()),

@@ -121,3 +121,9 @@ fn a_time_to_live_is_rounded_up() {
     let printed = printed.map(|micros| response(&Response::Lasts(Some(micros))));
     assert_eq!(printed, ["1ms", "460ms", "1s", "2.2s", "10s", "3600s"]);
 }
+
+#[test]
+fn the_text_nil_is_quoted_so_that_it_differs_from_no_value() {
+    assert_eq!(whole(b"nil"), "\"nil\"");
+    assert_eq!(response(&Response::Value(b"nil".to_vec())), "\"nil\"");
+}

@@ -191,10 +191,12 @@ impl Layout {
         // Messages fly through the middle of the ring.
         let corners = self.floors.concat();
         let middle = wall::centre(&corners);
+        let others = Vec::from_iter(corners.iter().copied().filter(|at| !floor.contains(at)));
         let (links, counts) = (self.links(), self.find_places_for_counts());
         let cost = |rect: Rect| {
-            // A verdict that is nearer to another side's server reads as that side's.
-            let stray = distance_to_nearest(rect, floor) - distance_to_nearest(rect, &corners);
+            // A verdict that is about as near to another side's server reads as that side's.
+            let lead = distance_to_nearest(rect, &others) - distance_to_nearest(rect, floor);
+            let stray = (scale.radius - lead).max(0.0);
             let on_links = floor_overlap(rect, floor, scale);
             let is_bad = self.is_behind_wall(rect, centre) || self.is_taken(rect) || crosses(rect, &links);
             f64::from(u8::from(is_bad)) * COLLISION_COST

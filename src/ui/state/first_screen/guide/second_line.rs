@@ -37,6 +37,8 @@ pub(crate) fn choose(
         SecondLine::new(Topic::Pause, phrase!("time.awaits_play").to_string())
     } else if !matches!(model.layout().narrator, None | Some(Narrator::Card | Narrator::Script)) {
         SecondLine::default()
+    } else if let Some(text) = describe_unsent(model) {
+        SecondLine::new(Topic::Trouble, text)
     } else if cluster.rules.are_modified() {
         SecondLine::new(Topic::Trouble, join_sentences([&narration.verdict, &narration.meaning]))
     } else if model.guide.has_only_auto_write && model.player.executed_statement_count() == 1 {
@@ -46,6 +48,13 @@ pub(crate) fn choose(
     } else {
         SecondLine::of(cluster, narration, card, old_tips)
     }
+}
+
+/// Says that requests wait because nobody leads; `None` if none does. The ring has no client for them yet.
+fn describe_unsent(model: &Model) -> Option<String> {
+    let count = model.stage.queue.len();
+    let is_stuck = count > 0 && model.now >= model.latest && model.frame.cluster.leader().is_none();
+    is_stuck.then(|| phrase!("story.unsent", n = count).to_string())
 }
 
 /// Returns the red line without the sentences that the headline has already.
@@ -77,8 +86,8 @@ pub(crate) struct ShownLine {
     pub invitation: Invitation,
     /// The latest explanations of this run, oldest first. The line on the screen is among them.
     pub explanations: Rc<Vec<String>>,
-    /// The name of the run that `explanations` are about.
-    run: String,
+    /// The name of the run and the id of the branch that `explanations` are about.
+    run: (String, u32),
     /// The keys of the tips that were shown before this line, or for an earlier action.
     old_tips: Rc<Vec<&'static str>>,
     /// When the line will have been read, by the model's stopwatch.
@@ -94,8 +103,10 @@ impl ShownLine {
     pub fn update(&mut self, model: &Model, narration: &Narration, card: Option<&Card>) {
         let clock = (model.stopwatch)();
         // A new run may take over the name of one that was never saved.
-        if self.run != model.runs.name || model.player.recording().acts.is_empty() {
-            self.run.clone_from(&model.runs.name);
+        let is_new_run = self.run.0 != model.runs.name || model.player.recording().acts.is_empty();
+        // After a step back in time, an explanation may be about what hasn't happened.
+        if is_new_run || self.run.1 != model.branches.open || model.now < self.playback.0 {
+            self.run = (model.runs.name.clone(), model.branches.open);
             self.explanations = Rc::default();
         }
         // The recording of real servers doesn't say when a button was pressed.

@@ -13,7 +13,7 @@ use crate::ui::state::first_screen::guide::alarm::Alarm;
 use crate::ui::state::model::Model;
 use crate::words::language::phrase;
 
-/// The parts of the answer, from top to bottom.
+/// The parts of the answer.
 #[derive(Debug, Default)]
 pub(crate) struct ShortAnswer {
     /// The sentences about the user's last action, its title first; empty if there was none.

@@ -12,6 +12,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::assignment;
+use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
 
 /// The number of events after a jump of nextIndex during which the replay is offered.
@@ -29,9 +30,11 @@ fn first_jump(model: &Model) -> Option<EventId> {
 }
 
 /// Returns whether to offer the replay, which is when a leader has just moved nextIndex back by several entries (the
-/// optimisation in §5.3). It is never offered in a lesson, which chooses for itself how nextIndex goes back.
+/// optimisation in §5.3). In free play it needs the paper's words, because only those show nextIndex. A lesson chooses
+/// for itself how nextIndex goes back.
 pub(crate) fn is_offered(model: &Model) -> bool {
-    network::is_offered(model)
+    (model.has_paper_words() || notes::are_told(model))
+        && network::is_offered(model)
         && !model.player.recording().is_real()
         && model.frame.cluster.rules.back_up() == BackUp::Term
         && assignment::lock_against(model, &Msg::Stage(StageMsg::RepairByEntry)).is_none()

@@ -98,3 +98,19 @@ fn a_task_that_asks_for_a_read_takes_no_write_and_no_other_key() {
         assert_eq!(model.learning.at.reached.is_some(), is_reached, "{line}");
     }
 }
+
+#[test]
+fn a_vote_for_somebody_else_is_a_dead_end() {
+    let model = play(Link::challenge("split-a-vote"), &["timeout S1", "settle"]);
+    let why = model.learning.at.outlook.dead_end.clone().unwrap();
+    assert!(why.starts_with("S3 has given its only vote of term 1 to S1"), "{why}");
+}
+
+#[test]
+fn a_goal_that_held_before_the_task_began_does_not_count_when_the_run_is_replayed() {
+    let mut model = play(Link::lesson("09-election-restriction", Some("make-somebody-lead")), &[]);
+    enter_line(&mut model, "timeout S3");
+    update(&mut model, Msg::Say(Statement::Settle(Vec::new())));
+    watch(&mut model);
+    assert_eq!((model.frame.cluster.leader(), &model.learning.at.reached), (None, &None));
+}
