@@ -228,7 +228,7 @@ impl App {
             filling: stage::filling_servers(model),
             readings: model.learning.link.as_ref().map(|_| view::lesson::readings::list(model).into()),
         };
-        let (options, options_style) =
+        let (options, options_class) =
             model.learning.link.as_ref().and_then(|_| view::lesson::options::view(model)).unzip();
         html! {
                     <>
@@ -239,7 +239,7 @@ impl App {
                             }
                             { story.status.clone() }
                         </section>
-                        <div class={classes!("cluster", options.is_some().then_some("has-options"))} style={options_style} oncontextmenu={menu::expand_on_right_click(send)}>
+                        <div class={classes!("cluster", options_class)} oncontextmenu={menu::expand_on_right_click(send)}>
                             if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}

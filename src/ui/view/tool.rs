@@ -51,6 +51,8 @@ pub(crate) fn name(tool: Tool) -> &'static str {
 /// Draws the tool. `explanations` are those that the line under the headline has given, oldest first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
+    // A new element begins at its top, so the long answer to *Why?* doesn't inherit the short one's scroll position.
+    let key = if tool == Tool::Why && model.asked.is_some() { "long-answer" } else { tool.id() };
     html! {
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
@@ -58,7 +60,7 @@ pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Ca
                 <Head {tool} picture={model.layout().picture} can_edit_logs={network::is_offered(model)} send={send.clone()} />
             }
             if tool == Tool::Commands && !model.locks.has(Lock::Console) { { console::options(model, send) } }
-            <><div key={tool.id()} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, explanations, send) }</div></>
+            <><div {key} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, explanations, send) }</div></>
         </section>
     }
 }

@@ -273,6 +273,9 @@ fn of_write(cluster: &Cluster, write: &Trace) -> Answer {
             finished(phrase!("result.saved"), Some(describe_missing_result(call)))
         }
         (WriteState::Saved, _) => finished(phrase!("result.saved"), Some(phrase!("result.unheard"))),
+        (WriteState::Lost, Reply::TimedOut(_)) => {
+            failed(phrase!("result.not_saved"), phrase!("result.gone.unheard"))
+        }
         (WriteState::Lost, _) => failed(phrase!("result.not_saved"), phrase!("result.gone")),
         (WriteState::Refused, _) => failed(phrase!("result.not_saved"), describe_missing_result(call)),
     }

@@ -216,10 +216,14 @@ fn describe_lag(unapplied: &BTreeMap<ServerId, u64>, lacking: &BTreeMap<ServerId
         (false, true) => phrase!("data.behind", who = who, n = n, count = count, writes = most),
         (false, false) => phrase!("data.behind.up_to", who = who, count = count),
     };
-    let others: Vec<ServerId> = unapplied.keys().copied().filter(|id| !named.contains_key(id)).collect();
-    match others.len() {
-        0 => verdict,
-        n => phrase!("data.behind.and_unapplied", behind = verdict, who = name_or_count(&others), n = n),
+    // A server that has restarted may lack one write, and must apply all the others again.
+    let others: Vec<ServerId> =
+        unapplied.iter().filter(|(id, lag)| named.get(id) != Some(lag)).map(|(id, _)| *id).collect();
+    let (n, who) = (others.len(), name_or_count(&others));
+    match (others.is_empty(), others.iter().any(|id| named.contains_key(id))) {
+        (true, _) => verdict,
+        (false, true) => phrase!("data.behind.and_more", behind = verdict, who = who, n = n),
+        (false, false) => phrase!("data.behind.and_unapplied", behind = verdict, who = who, n = n),
     }
 }
 

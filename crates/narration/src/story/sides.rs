@@ -87,6 +87,9 @@ fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
     let reason = match count {
         _ if group == VoterSet::Old => phrase!("side.old", n = n, all = all),
         _ if group == VoterSet::New => phrase!("side.new", n = n, all = all),
+        _ if words::configuration(cluster).is_some_and(|it| !it.is_joint() && it.voters.len() != all) => {
+            phrase!("side.known", n = n, all = all)
+        }
         _ if configuration.learners.is_empty()
             && count == servers.iter().filter(|id| !is_gone(cluster, **id)).count() =>
         {
@@ -162,6 +165,12 @@ mod tests {
                      add S5 learner\nsettle\nreconfigure S3 S4 S5\ndeliver S1 -> S4 AppendEntries";
         let sides = verdicts(&format!("{joint}\npartition S1 S2 | S3 S4 S5"));
         assert_eq!(sides, ["S1 Can’t save: 0 of 3 new", "S3 Can’t save: 1 of 3 old"]);
+    }
+
+    #[test]
+    fn a_side_that_has_missed_a_new_member_says_that_it_counts_those_it_knows() {
+        let added = "set timers=off fsync=0ms\npartition S3 | S1 S2\ntimeout S1\nsettle\nadd S4\nsettle\npartition S3 | S1 S2 S4";
+        assert_eq!(verdicts(added), ["S1 Can save: 3 of 4 servers", "S3 Can’t save: 1 of the 3 it knows"]);
     }
 
     #[test]

@@ -437,7 +437,7 @@ fn the_card_speaks_of_each_fault() {
     let cases = [
         ("kill S4", "S4 is down. Four are enough / S1 leads, and can save."),
         ("pause S4", "S4 is paused. Its messages wait / S1 leads, and can save. / [Resume S4]"),
-        ("kill S1", "One leader puts all writes in one order / Nobody leads right now."),
+        ("kill S1", "Without a leader, an election is needed / Nobody leads right now."),
         ("cut S3 - S4", "S3 and S4 can't talk / Both still hear the leader."),
         ("cut S1 -> S4", "S4 can't hear S1 / S4 can't hear S1, the leader."),
         ("cut S4 -> S1", "S1 can't hear S4 / S1, the leader, gets no receipts from S4."),

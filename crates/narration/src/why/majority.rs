@@ -265,7 +265,9 @@ impl Reachability {
     fn find_way_out(&self, cluster: &Cluster, leader: &Server) -> Option<Change> {
         let removals = self.down.iter().map(|id| Change::Remove(*id));
         let promotions = self.learners.iter().map(|id| Change::Promote(*id));
-        removals.chain(promotions).find(|change| can_save_change(cluster, leader, change))
+        // `can_save_change` counts the servers in reach, whatever their disks do.
+        let mut changes = removals.chain(promotions).filter(|_| self.disk_stuck.is_empty());
+        changes.find(|change| can_save_change(cluster, leader, change))
     }
 
     fn root_cause(&self) -> RootCause {
@@ -341,7 +343,13 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         host.is_some_and(|host| host.server.current_term > server.current_term)
     });
     let (needed, voters, reached) = (majority(reach.voters), reach.voters, reach.available.len());
+    let slow_disks =
+        reach.disk_stuck.iter().filter(|id| cluster.machines[id].disk.fault != Some(DiskFault::Full));
+    let is_only_slow = reached + slow_disks.count() >= needed;
     let mut follows = vec![reach.describe_joint().unwrap_or(match reach.learners.is_empty() {
+        _ if is_only_slow => {
+            phrase!("follows.leader.slow", needed = needed, voters = voters, reached = reached)
+        }
         true => phrase!("follows.leader", s = id, needed = needed, voters = voters, reached = reached),
         false => {
             phrase!("follows.leader.learners", s = id, needed = needed, voters = voters, reached = reached)

@@ -99,6 +99,10 @@ pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
         return Some(format!("partition {} | {} …", server.name(), others.join(" ")));
     }
     let words: Vec<String> = rest.iter().map(Word::name).collect();
+    // In `slow disk S3 500ms`, the rest is the statement that was meant.
+    if word.is("slow") && rest.first().is_some_and(|next| next.is("disk")) {
+        return StatementInfo::named("disk").map(|info| info.usage.into());
+    }
     let same = format!("{name} {}", words.join(" "));
     if !TAKE_DIFFERENT_ARGUMENTS.contains(name) && !rest.is_empty() && parse_line(&same).is_ok() {
         return Some(same);

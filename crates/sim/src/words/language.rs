@@ -28,7 +28,6 @@ use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
 const RETIRED_PHRASES: &[&str] = &[
-    "data.unapplied",
     "reply.not_leader",
     "story.refused",
     "script.step_through",

@@ -131,7 +131,7 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "CAS",
         usage: "CAS key expected new",
-        summary: "Sets a key only if it holds the expected value; nil means that the key must not exist.",
+        summary: "Sets a key only if it holds the expected value. Expecting nil means that the key must not exist. It never deletes a key.",
         answer: "yes, or no if it holds something else",
         examples: &["CAS x 1 2", "CAS x nil 1"],
     },

@@ -64,7 +64,7 @@ pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reas
         if is_narrow { verdict.rsplit_once(' ').unwrap_or(("", verdict)) } else { (verdict, "") };
     let shorter = match reason.ends_with(|last: char| last.is_ascii_digit()) {
         true => reason.split_once(' ').map(|(_, entry)| entry),
-        false => reason.rsplit_once(' ').map(|(count, _)| count),
+        false => reason.rfind(|it: char| it.is_ascii_digit()).map(|last| &reason[..=last]),
     };
     let reason = shorter.filter(|_| is_narrow).unwrap_or(reason);
     let (left, last) = if is_narrow { (2.0, 2.15 * large) } else { (x, large) };

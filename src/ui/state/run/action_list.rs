@@ -98,7 +98,9 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
     let is_voter = words::configuration(cluster).is_some_and(|it| it.voters.contains(&id));
     // The action to make this server the leader is also enabled during an election, so that no other button moves into
     // its place. The stage then delays the transfer until there is a leader.
-    let may_lead = machine.is_running() && is_voter && cluster.leader() != Some(id);
+    // A handover to a server that the leader can't reach would only stop the writes for a while.
+    let is_reachable_follower = |leader| leader != id && cluster.can_talk(leader, id);
+    let may_lead = machine.is_running() && is_voter && cluster.leader().is_none_or(is_reachable_follower);
     let lead = [Statement::Transfer { to: id, at: None }];
     let lead = ListedAction::new(Symbol::Leader, phrase!("menu.lead"), lead)
         .with_hint(phrase!("inspector.transfer_leadership"));

@@ -152,7 +152,10 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
         watch(&mut model, seconds_before_healing);
         assert_eq!(replies(&model)[1], "SET x 2 → No answer yet.");
         update(&mut model, Msg::Act(Action::Heal));
-        await_reply(&mut model, "SET x 2 → Not saved. It never will be. [Send again]");
+        await_reply(
+            &mut model,
+            "SET x 2 → Not saved. It never will be. The client only timed out. [Send again]",
+        );
         watch(&mut model, 20);
         enter(&mut model, "GET x");
         await_reply(&mut model, "GET x → 3");
@@ -205,7 +208,10 @@ fn a_removed_leader_is_switched_off_too() {
 fn an_old_failure_gives_its_row_to_newer_answers() {
     let mut model = settled();
     ["SET order/1 paid", "kill leader", "run 2s"].iter().for_each(|line| enter(&mut model, line));
-    assert_eq!(replies(&model)[1], "SET order/1 paid → Not saved. It never will be. [Send again]");
+    assert_eq!(
+        replies(&model)[1],
+        "SET order/1 paid → Not saved. It never will be. The client only timed out. [Send again]"
+    );
     ["GET a", "GET b", "run 100ms"].iter().for_each(|line| enter(&mut model, line));
     assert_eq!(replies(&model), ["GET b → No such key.", "GET a → No such key."]);
     enter(&mut model, "start S1");

@@ -65,8 +65,8 @@ fn follow_lesson(
         return;
     }
     // Until the answer, the close-up would show an earlier decision, or give the answer away. After the answer, the learner
-    // opens it. A presenter may have only a clicker, so a slide opens it by itself.
-    let is_optional = learning.offered_close_up().is_some() && !screen.present;
+    // or the presenter opens it.
+    let is_optional = learning.offered_close_up().is_some();
     let is_closed = is_optional && screen.tool() != Some(Tool::Inside);
     if matches!(view, Some(View::Inside(_))) && (learning.is_asking() || is_closed) {
         view = Some(View::Ring);

@@ -11,6 +11,8 @@ use crate::words::language::{name_rule, phrase};
 
 /// The number of Latin letters that fit into one row on a phone.
 const MAX_ROW_LETTERS: usize = 58;
+/// The number of rows for which `styles/frame.css` can make room.
+const MAX_ROWS: usize = 4;
 
 /// A piece of the line, which is never broken across rows.
 enum Piece {
@@ -27,20 +29,21 @@ impl Piece {
     }
 }
 
-/// Draws the line, and returns it with the style that makes room for it; `None` if there is nothing to say.
+/// Draws the line, and returns it with the classes that make room for it; `None` if there is nothing to say.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(model: &Model) -> Option<(Html, String)> {
     let pieces = list_pieces(model);
     if pieces.is_empty() {
         return None;
     }
-    let style = format!("--option-rows: {}", count_rows(&pieces));
+    // The release page's security policy forbids a `style` attribute.
+    let classes = format!("has-options option-rows-{}", count_rows(&pieces).min(MAX_ROWS));
     let draw = |piece| match piece {
         Piece::Label(text) => html! { <span>{ text }</span> },
         Piece::Words(text) => html! { <b>{ text }</b> },
         Piece::Code(text) => html! { <b><code>{ text }</code></b> },
     };
-    Some((html! { <p class="assumed">{ for pieces.into_iter().map(draw) }</p> }, style))
+    Some((html! { <p class="assumed">{ for pieces.into_iter().map(draw) }</p> }, classes))
 }
 
 fn list_pieces(model: &Model) -> Vec<Piece> {

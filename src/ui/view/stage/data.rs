@@ -159,7 +159,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Prop
                         <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(fit_keys(&data, letters)).enumerate().map(line) }</tbody>
                     </table>
                     if data.lines.is_empty() {
-                        <p>{ describe_emptiness(&prefix) }</p>
+                        <p>{ describe_emptiness(&data, &prefix, *quiz) }</p>
                     }
                 </div>
             }
@@ -201,7 +201,7 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     html! {
         <button class="brief-data" onclick={send_on_click(Msg::Stage(StageMsg::OpenTool(Tool::Data)), send)}>
             <b>{ phrase!("data.title").text() }</b><>{ for values.into_iter().map(value) }</>
-            if omitted > 0 { <small>{ format!("+{omitted}") }</small> }
+            if omitted > 0 { <small>{ format!("+{}", phrase!("data.keys", n = omitted)) }</small> }
             <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
         </button>
     }
@@ -232,7 +232,7 @@ fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let has_unapplied = values.iter().any(|(line, _)| line.holders.is_empty());
     let verdict = match (values.is_empty(), quiz) {
         (_, false) if data.agreement == Agreement::Disagree => &data.verdict,
-        (true, _) => describe_emptiness(""),
+        (true, _) => describe_emptiness(&data, "", quiz),
         (false, true) => "",
         (false, false) if has_unapplied => phrase!("data.only_saved").text(),
         (false, false) if values[0].0.countdown.is_some() => &values[0].0.remark,
@@ -249,8 +249,15 @@ fn name_agreement(agreement: Agreement) -> &'static str {
     }
 }
 
-fn describe_emptiness(prefix: &str) -> &'static str {
-    if prefix.is_empty() { phrase!("data.empty").text() } else { phrase!("data.not_found").text() }
+/// During a question, values that are saved but not applied are hidden. Otherwise they have their lines.
+fn describe_emptiness(data: &Data, prefix: &str, quiz: bool) -> &'static str {
+    if !prefix.is_empty() {
+        phrase!("data.not_found").text()
+    } else if quiz && data.agreement == Agreement::Behind {
+        phrase!("data.unapplied").text()
+    } else {
+        phrase!("data.empty").text()
+    }
 }
 
 fn verdict(data: &Data, quiz: bool) -> Html {

@@ -304,7 +304,7 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),
         (phrase!("help.sets"), &["SSET likes [chess]", "SMEMBERS [likes]"]),
         (phrase!("help.expiry"), &["SET code 42 TTL [2s]", "TTL [code]"]),
-        (phrase!("help.servers"), &[&add, "kill [S1]", "start [S1]", "heal"]),
+        (phrase!("help.servers"), &[&add, "kill [S1]", "start [S1]", "partition [S1 S2 | S3 S4 S5]", "heal"]),
     ];
     let topic = |(title, commands): (_, &[&str])| {
         let buttons =

@@ -186,8 +186,8 @@ impl Holdings<'_> {
                 line.holders.iter().map(|id| text(figure.y((*id).into()), y + 14, value, paint.ink, CENTRED)),
             );
         }
-        let others = if data.key_count > 1 { format!(" +{}", data.key_count - 1) } else { String::new() };
-        let name = fit_key(key, figure.style.margin * 3 / 5 - width_of(&others));
+        let others = if data.key_count > 1 { ", …" } else { "" };
+        let name = fit_key(key, figure.style.margin * 3 / 5 - width_of(others));
         drawn + &margin(y, &format!("{}: {name}{others}", phrase!("data.title")))
     }
 

@@ -248,3 +248,15 @@ fn the_buttons_promise_only_what_is_sure() {
     assert_eq!(hint("kill S2; partition S2 | S1 S3 S4 S5"), "See what happens");
     assert_eq!(hint("disk S2 2s; kill S2"), "See what happens");
 }
+
+#[test]
+fn a_slow_disk_delays_writes_and_a_full_one_stops_changes_of_members_too() {
+    let explain = |disk: &str| {
+        let player = play(&format!("kill S4; kill S5; disk S1 {disk}; SET k 1; run 50ms"));
+        let diagnosis = crate::story::diagnose(&player.checked().cluster, &[], player.events());
+        diagnosis.unwrap().reason.consequence
+    };
+    let (slow, full) = (explain("200ms"), explain("full"));
+    assert!(slow.starts_with("So every write waits for a slow disk"), "{slow}");
+    assert!(full.contains("can't save anything") && !full.contains("still works"), "{full}");
+}

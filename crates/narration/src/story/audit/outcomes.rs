@@ -183,6 +183,7 @@ pub(super) fn about_answer(facts: &Facts, request: &Request, slots: &Slots) -> O
         "result.saved" | "result.unheard" | "fate.applied" => is_saved,
         "result.saved.unanswered" => is_saved && outcome.is_none(),
         "result.not_saved" | "result.gone" => facts.is_hopeless(request),
+        "result.gone.unheard" => facts.is_hopeless(request) && has_timed_out,
         "result.not_read" => outcome.is_some() && !is_answered,
         "result.turned_away.leader" => is_turned_away && request.named_leader == Some(slots.server("leader")),
         "result.turned_away.no_leader" => is_turned_away && request.named_leader.is_none() && !is_handover,

@@ -147,8 +147,9 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
             let most = most_lacking.unwrap_or(most);
             let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
             let (first, second) = data.verdict.split_once("; ").unwrap_or((&data.verdict, ""));
-            let (named, others): (Vec<&ServerId>, Vec<&ServerId>) =
-                behind.iter().partition(|id| most_lacking.is_none() || count_lacking(id) > 0);
+            let (mut named, mut others) = (behind.clone(), behind);
+            named.retain(|id| most_lacking.is_none() || count_lacking(id) > 0);
+            others.retain(|id| most_lacking.is_some() && lag(stores[id]) > count_lacking(id));
             let keys = match most_lacking {
                 Some(_) => ["data.behind", "data.behind.up_to"],
                 None => ["data.to_apply", "data.to_apply.up_to"],
