@@ -187,7 +187,7 @@ fn a_class_keeps_seeing_the_last_two_store_commands() {
     for line in ["SET a 1", "run 100ms", "SET b 2", "run 100ms", "GET a", "run 100ms", "heal"] {
         enter(&mut model, line);
     }
-    assert_eq!(list(&model), ["heal", "GET a", "SET b 2"]);
+    assert_eq!(list(&model), ["GET a", "SET b 2"]);
     enter(&mut model, "start S1");
     assert!(model.stage.mistake.is_some() || list(&model)[0] == "start S1", "the refusal is shown");
     assert!(list(&model).ends_with(&["GET a".into(), "SET b 2".into()]));

@@ -71,8 +71,8 @@ pub(crate) fn under_field(model: &Model) -> Vec<(Answer, bool)> {
     [newest].into_iter().chain(older).collect()
 }
 
-/// Returns what a class sees, newest first: the two newest store commands. Another command comes before them while it
-/// is the newest.
+/// Returns what a class sees, newest first: the two newest store commands. Another command comes before them only while it
+/// is the newest, and has more to say than "Done".
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_for_class(model: &Model) -> Vec<Answer> {
     let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
@@ -89,7 +89,8 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
     let mut answers = Vec::new();
     let mut requests = 0;
     for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
-        if is_request || nth == 0 {
+        let is_notable = nth == 0 && (answer.has_failed || !answer.detail.is_empty());
+        if is_request || is_notable {
             answers.push(answer);
         }
         requests += usize::from(is_request);
