@@ -5,7 +5,7 @@
 //! a write can pass each other until the earlier one has taken effect.
 
 use crate::facts;
-use crate::raft::{Index, ServerId, Time};
+use crate::raft::{Index, Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Body;
@@ -77,9 +77,17 @@ fn is_repeated(call: &Call) -> bool {
     call.operation.at.is_none() || matches!(call.operation.command, Command::Watch { .. })
 }
 
-/// Returns one `client-timeout` after a request was entered. If that time wasn't recorded, it counts from `call`.
+/// Returns how long the page waits for a call's answer: one `client-timeout`. A client that looks for the leader may lose
+/// a further timeout at each server that is down.
+pub(crate) fn measure_patience(cluster: &Cluster, call: &Call) -> Micros {
+    let is_searching = call.operation.at.is_none();
+    let silent = cluster.machines.values().filter(|machine| is_searching && !machine.is_running()).count();
+    Micros(cluster.settings.client_timeout.0.saturating_mul(1 + silent as u64))
+}
+
+/// Returns when the page stops waiting for a request. If the time of entering it wasn't recorded, it counts from `call`.
 fn limit_of(stage: &Stage, cluster: &Cluster, key: (ClientId, u64), call: &Call) -> Time {
-    stage.named_requests.get(&key).copied().unwrap_or(call.invoked_at) + cluster.settings.client_timeout
+    stage.named_requests.get(&key).copied().unwrap_or(call.invoked_at) + measure_patience(cluster, call)
 }
 
 /// Returns the next time at which an open request may stop holding others up; `None` if there is none.

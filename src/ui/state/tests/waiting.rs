@@ -41,6 +41,21 @@ fn last_sentence(model: &Model) -> String {
     sentences.next_back().unwrap()
 }
 
+#[test]
+fn a_write_that_looks_for_the_leader_is_neither_overtaken_nor_given_up() {
+    let mut model = paused_cluster(5, true);
+    enter_all(&mut model, &["kill S1", "SET k 1", "GET k"]);
+    let [_, send_now] = find_buttons(&model, 0);
+    update(&mut model, send_now);
+    // An empty line skips the wait.
+    enter(&mut model, "");
+    while model.stage.skip.is_some() {
+        skip::run_slice(&mut model);
+    }
+    assert_eq!(super::stage::replies(&model)[0], "GET k → 1");
+    assert!(model.notice.is_none());
+}
+
 /// What each branch must write, and which branch is open.
 #[derive(Clone, Default)]
 struct Expected {

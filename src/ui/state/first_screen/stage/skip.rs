@@ -3,11 +3,11 @@
 //! A skip runs in slices, one for each frame, so that the page can show its progress and the visitor can stop it.
 
 use crate::facts::{self, Reply, Trace, WriteState};
-use crate::raft::Time;
+use crate::raft::{Micros, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::ui::state::commands;
-use crate::ui::state::commands::order::own_clients;
+use crate::ui::state::commands::order::{measure_patience, own_clients};
 use crate::ui::state::first_screen::stage::{answers, is_free_play};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
@@ -51,6 +51,8 @@ pub(super) fn start(model: &mut Model, target: SkipTarget) {
         SkipTarget::Deadline(deadline) => deadline > now,
     };
     if has_way_to_go {
+        // An earlier skip may have said that no answer comes.
+        model.notice.take_if(|notice| matches!(notice.offer, Some((_, Msg::Explain))));
         model.stage.skip = Some(Skip { target, began_at: now, reached: now });
         run_slice(model);
     }
@@ -82,14 +84,12 @@ pub(crate) fn run_slice(model: &mut Model) {
 }
 
 /// Plays the next event of a skip, and returns false if the skip has ended instead. A skip to the answers ends when nothing
-/// waits for one, or when none has come for a client's timeout.
+/// waits for one, or when none has come for too long.
 fn advance(model: &mut Model, skip: Skip) -> bool {
     let cluster = &model.player.checked().cluster;
     let end = match skip.target {
         SkipTarget::Answers if !is_waiting(model) => return false,
-        SkipTarget::Answers => {
-            skip.began_at.max(find_latest_answer(cluster)) + cluster.settings.client_timeout
-        }
+        SkipTarget::Answers => skip.began_at.max(find_latest_answer(cluster)) + find_longest_wait(cluster),
         SkipTarget::Deadline(deadline) => deadline,
     };
     let has_advanced = commands::advance_towards(model, end);
@@ -99,6 +99,12 @@ fn advance(model: &mut Model, skip: Skip) -> bool {
         model.player.run_to(end);
     }
     has_advanced
+}
+
+/// Returns how long a skip goes on without an answer.
+fn find_longest_wait(cluster: &Cluster) -> Micros {
+    let open = own_clients(cluster).filter_map(|client| client.open.as_ref());
+    open.map(|call| measure_patience(cluster, call)).max().unwrap_or(cluster.settings.client_timeout)
 }
 
 /// Returns whether a command of the visitor's can still take effect, or still lacks its answer.
@@ -153,7 +159,7 @@ fn report_missing_answer(model: &mut Model, start: Time) {
         cluster.network.in_flight.values().any(|flight| flight.held).then(|| phrase!("console.stuck.held"));
     let lost = (cluster.settings.link.loss.0 > 0).then(|| phrase!("story.loss"));
     let cause = cause.or(held.or(lost).map(|it| it.to_string()));
-    let stopped = phrase!("console.skip.stopped", time = span(cluster.settings.client_timeout)).to_string();
+    let stopped = phrase!("console.skip.stopped", time = span(find_longest_wait(cluster))).to_string();
     let text = join_sentences([stopped].into_iter().chain(cause));
     model.notice = Some(Notice::new(text, phrase!("stage.why").text(), Msg::Explain));
 }
