@@ -12,8 +12,9 @@ use crate::words::language::phrase;
 
 /// A sentence with more characters is set in smaller type, so that it fits into the same space.
 const MAX_LARGE_LENGTH: usize = 66;
-/// A broken guarantee shares its line with two buttons. With more bytes than this, its sentence gets the smallest type.
-const MAX_BROKEN_LENGTH: usize = 105;
+/// A sentence with more characters gets the smallest type and a third line. So does a long sentence about a broken
+/// guarantee, which shares its line with two buttons.
+const MAX_LONG_LENGTH: usize = 110;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -42,12 +43,13 @@ pub fn Caption(props: &Props) -> Html {
     let is_broken = event.is_some_and(|told| told.broken);
     let id = event.and_then(|told| told.event);
     let why = if id.is_none() || props.troubled { Msg::Explain } else { Msg::Ask(ExplainMsg::Told) };
+    let is_longest = text.chars().count() > MAX_LONG_LENGTH || is_broken && text.len() > MAX_LARGE_LENGTH;
     let class = classes!(
         "caption",
         event.map(|_| "is-event"),
         is_broken.then_some("broken"),
         (text.len() > MAX_LARGE_LENGTH).then_some("long"),
-        (is_broken && text.len() > MAX_BROKEN_LENGTH).then_some("longest")
+        is_longest.then_some("longest")
     );
     let is_announced = !props.quiet && (headline.is_some() || !props.playing);
     html! {

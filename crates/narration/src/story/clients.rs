@@ -1,6 +1,6 @@
 //! The sentences of the Clients panel: what really happened to a request, beside what its client was told.
 
-use crate::facts::{Location, Reply, Trace};
+use crate::facts::{Effect, Location, Reply, Trace};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
@@ -22,6 +22,9 @@ impl RealOutcome {
         let is_kept = matches!(location, Location::Committed(_) | Location::Applied);
         let is_gone = matches!(location, Location::Overruled { .. } | Location::Nowhere);
         let place = match location {
+            _ if is_kept && matches!(write.effect(), Some(Effect::Unchanged(_) | Effect::Failed)) => {
+                phrase!("fate.unchanged")
+            }
             // That a saved entry stays is one of Raft's guarantees.
             Location::Committed(index) if cluster.committed().is_suspect() => {
                 phrase!("fate.committed.suspect", index = index)

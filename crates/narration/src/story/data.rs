@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::sides::sides;
-use crate::facts::{SavedEntries, TimeLeft, highest_index, log_of, lost_entries};
+use crate::facts::{SavedEntries, TimeLeft, highest_index, log_of, lost_entries, running_server};
 use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Time};
@@ -301,9 +301,12 @@ impl Stores<'_> {
     }
 
     /// Returns a server that has applied an entry which the newest log lacks, and the server with that log. That takes a
-    /// broken rule.
+    /// broken rule. A leader that has yet to write in its term counts as the newest too.
     fn find_stray_entry(&self, cluster: &Cluster, saved: &SavedEntries) -> Option<(ServerId, ServerId)> {
         let newest = saved.newest.filter(|_| self.is_suspect && self.find_disagreement(cluster).is_none())?;
+        let leader = cluster.leader().and_then(|id| running_server(cluster, id));
+        let newest =
+            leader.filter(|it| it.current_term > newest.last_term()).map_or(newest, |leader| &leader.log);
         let has_lost = |(id, store): &&(ServerId, &Store)| {
             let (index, own) = (Index(store.applied()), log_of(&cluster.machines[id]));
             index >= newest.prefix.index.max(own.prefix.index)

@@ -87,7 +87,7 @@ pub const SETTINGS: &[SettingInfo] = {
             "fsync",
             "1..3ms",
             Range(ZERO, Setting::Fsync),
-            "How long a write takes; with 0ms it is done at once.",
+            "How long a write takes; with 0ms it is done at once. A server with a slow disk keeps its own time.",
         ),
         row(
             "clock-drift",

@@ -29,6 +29,7 @@ use crate::raft::rules::Rule;
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
 const RETIRED_PHRASES: &[&str] = &[
     "reply.not_leader",
+    "scenarios.interfere",
     "story.refused",
     "script.step_through",
     "script.again",

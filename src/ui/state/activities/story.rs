@@ -73,10 +73,10 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
     }
 }
 
-/// Tells a presenter that the next press leaves the "what if". Returns false if that has been said at this moment.
+/// Says that the next press leaves the "what if". Returns false if that has been said at this moment.
 fn announce_return(model: &mut Model) -> bool {
     let here = Some((model.player.edition(), model.player.time_and_event_count()));
-    if !model.screen.present || std::mem::replace(&mut model.guide.announced_return, here) == here {
+    if std::mem::replace(&mut model.guide.announced_return, here) == here {
         return false;
     }
     // A pause that counts as chosen would show its own hint in place of the remark.

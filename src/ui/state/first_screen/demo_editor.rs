@@ -184,13 +184,28 @@ pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
 fn submit(model: &mut Model, text: &str) {
     let Some(draft) = model.demo.draft.take() else { return };
     let action = Draft { is_caption: false, ..draft.clone() };
-    if draft.is_caption && !draft.replaces && !draft.is_kind_chosen && can_insert(model, &action, text) {
+    let may_be_action = draft.is_caption && !draft.replaces && !draft.is_kind_chosen;
+    if may_be_action && can_insert(model, &action, text) {
         model.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
+    } else if may_be_action
+        && let Some(line) = correct_typo(model, text).filter(|line| can_insert(model, &action, line))
+    {
+        model.demo.draft =
+            Some(Draft { mistake: phrase!("demo.is_mistyped", line = line).to_string(), ..action });
     } else if let Err(mistake) =
         edit(model, draft.position, &|before, latest| write_line(before, &draft, text, latest))
     {
         model.demo.draft = Some(Draft { mistake, ..draft });
     }
+}
+
+/// Returns the command that differs from a text only in its first word, as `kill S2` does from `kil S2`; `None` if the
+/// parser suggests no such command.
+fn correct_typo(model: &Model, text: &str) -> Option<String> {
+    let cluster = &model.frame.cluster;
+    let error = command::parse(cluster, text).err()?;
+    let offer = mistakes::of_syntax_without_help(cluster, text, &error).offer?;
+    (offer.split_once(' ')?.1 == text.split_once(' ')?.1).then_some(offer)
 }
 
 /// Returns whether a text is valid at the draft's place, and adds a line or a wait. A script's comment adds neither.

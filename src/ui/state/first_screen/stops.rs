@@ -195,7 +195,7 @@ fn figure_8_endings() -> [Control<Msg>; 2] {
 
 fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
     stops.title = translate(example.title);
-    stops.summary = with_gap(&translate(example.text)) + phrase!("scenarios.interfere").text();
+    stops.summary = translate(example.text);
     stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
     if is_figure_8(example) {
         stops.extras.extend(figure_8_endings());

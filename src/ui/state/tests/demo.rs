@@ -158,6 +158,15 @@ fn a_caption_that_is_a_command_is_offered_as_an_action() {
     }
 }
 
+#[test]
+fn a_mistyped_command_does_not_become_a_caption_unasked() {
+    let mut model = record(&SCRIPT);
+    let before = list(&model);
+    let mistake = write(&mut model, caption_at(2), "kil S5");
+    assert!(mistake.starts_with("This looks like the command “kill S5”."), "{mistake}");
+    assert_eq!(list(&model), before);
+}
+
 fn has_ending(model: &Model) -> bool {
     notes::texts(model).last().is_some_and(|text| text == "This is how the run ends.")
 }

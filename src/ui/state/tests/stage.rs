@@ -137,7 +137,7 @@ fn a_command_waits_for_the_election_and_can_be_cancelled() {
 
 #[test]
 fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
-    for seconds_before_healing in [0, 40] {
+    for (seconds_before_healing, remark) in [(0, ""), (40, " The client only timed out.")] {
         let mut model = settled();
         update(&mut model, Msg::Act(Action::Split));
         while queue::other_target(&model.stage, &model.frame.cluster).is_none() {
@@ -152,10 +152,7 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
         watch(&mut model, seconds_before_healing);
         assert_eq!(replies(&model)[1], "SET x 2 → No answer yet.");
         update(&mut model, Msg::Act(Action::Heal));
-        await_reply(
-            &mut model,
-            "SET x 2 → Not saved. It never will be. The client only timed out. [Send again]",
-        );
+        await_reply(&mut model, &format!("SET x 2 → Not saved. It never will be.{remark} [Send again]"));
         watch(&mut model, 20);
         enter(&mut model, "GET x");
         await_reply(&mut model, "GET x → 3");
@@ -181,6 +178,15 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
     assert_eq!(statements(&model), ["add S6", "add S7", "remove S3", "kill S3"]);
     let voters = &queue::settled_leader(&model.frame.cluster).unwrap().configuration().voters;
     assert_eq!(voters.iter().map(|id| id.0).collect::<Vec<_>>(), [1, 2, 4, 5, 6, 7]);
+}
+
+#[test]
+fn faster_writes_name_the_disks_that_stay_slow() {
+    let mut model = settled();
+    enter(&mut model, "set fsync=1ms");
+    assert_eq!(replies(&model)[0], "set fsync=1ms → Done.");
+    ["disk S2 300ms", "disk S4 300ms", "set fsync=0ms"].iter().for_each(|line| enter(&mut model, line));
+    assert_eq!(replies(&model)[0], "set fsync=0ms → Done. But S2 and S4 keep their own disk speed.");
 }
 
 #[test]

@@ -176,7 +176,9 @@ pub(super) fn about_answer(facts: &Facts, request: &Request, slots: &Slots) -> O
         | "result.deleted" | "result.value" | "result.overwritten" | "result.no_field" | "answer.done" => {
             is_answered
         }
-        "story.unchanged" | "result.unchanged" | "result.unheard.after" => is_saved && has_changed_nothing,
+        "story.unchanged" | "fate.unchanged" | "result.unchanged" | "result.unheard.after" => {
+            is_saved && has_changed_nothing
+        }
         "unchanged.entry" => has_changed_nothing && request.committed_at == Some(index),
         "story.undecided" | "result.saved.unapplied" => is_saved && !request.was_applied,
         "result.none" | "result.retries" => outcome.is_none(),

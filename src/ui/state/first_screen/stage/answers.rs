@@ -7,7 +7,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::packet::{Body, Packet};
-use crate::sim::settings::Reads;
+use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::{Command, Kind, Response, shown};
 use crate::story::Scene;
@@ -27,7 +27,7 @@ use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::time::notes;
 use crate::why;
 use crate::words;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, Slot, phrase, translate};
 
 pub(crate) use crate::ui::state::model::transcript::Answer;
 
@@ -198,6 +198,7 @@ fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
                 .filter(|it| **it == Statement::Heal(None) && is_newest)
                 .and_then(|_| lasting_loss(cluster))
         })
+        .or_else(|| lasting_disk_speeds(cluster, statement.filter(|_| is_newest)?))
         .or_else(|| replies.first().and_then(remark).filter(|_| statement.is_none()));
     Answer {
         table: command.details.table.clone(),
@@ -219,6 +220,18 @@ fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
     (!remedy.is_empty()).then(|| Answer {
         detail: phrase!("story.loss").to_string(),
         offer: Some((phrase!("card.stop_loss").to_string(), StageMsg::Run(remedy.join("\n")))),
+        ..result(phrase!("result.done"))
+    })
+}
+
+/// Returns the answer to a change of `fsync` if some disks have a speed of their own, which overrides that setting.
+fn lasting_disk_speeds(cluster: &Cluster, statement: &Statement) -> Option<Answer> {
+    let Statement::Set(settings) = statement else { return None };
+    let sets_fsync = settings.iter().any(|setting| matches!(setting, Setting::Fsync(..)));
+    let unchanged = cluster.machines.iter().filter(|(_, machine)| machine.disk.own.is_some());
+    let servers = Vec::from_iter(unchanged.map(|(id, _)| *id));
+    (sets_fsync && !servers.is_empty()).then(|| Answer {
+        detail: phrase!("result.own_disks", servers = Slot::list(&servers), n = servers.len()).to_string(),
         ..result(phrase!("result.done"))
     })
 }
