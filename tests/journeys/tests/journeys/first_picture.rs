@@ -11,7 +11,8 @@ const WITHHOLD_CODE: &str = "if (!window.release) {
     window.boxes = root => [...root.querySelectorAll('.top, .cluster, .act, #command, .time')]
         .map(it => it.getBoundingClientRect()).flatMap(box => [box.left, box.top, box.width, box.height]);
     addEventListener('more', function note() {
-        document.querySelector('.act') ? window.drawn = boxes(document) : requestAnimationFrame(note);
+        const isWhole = ['.act', '#command', '.time'].every(part => document.querySelector(part));
+        isWhole ? window.drawn = boxes(document) : requestAnimationFrame(note);
     });
 }";
 

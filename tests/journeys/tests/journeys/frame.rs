@@ -260,6 +260,7 @@ fn an_explanation_comes_into_sight_when_the_close_up_shrinks_the_guide_with_redu
         page.devtools("Emulation.setEmulatedMedia", features).await;
         page.navigate(&format!("{}#lesson=14-snapshots&step=what-else-is-in-it", page.address().await)).await;
         page.click_button("Just show me").await;
+        page.click_button("Look inside S3").await;
         page.wait_until("document.querySelector('.has-inside .is-told')").await;
         let distance = "const top = (it) => document.querySelector(it).getBoundingClientRect().top;
             return top('.feedback') - top('.guide-text')";

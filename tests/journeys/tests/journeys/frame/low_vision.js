@@ -143,6 +143,8 @@ async function visitActivities() {
     () => press('.guide-controls .onward'),
   );
   await until(() => find('.is-told'));
+  await press('.feedback > .row button');
+  await until(() => find('.has-inside'));
   await look('an answer beside Inside');
   await open('puzzle=2', '.puzzle-table');
   await press('.puzzle-cards button');
