@@ -122,15 +122,26 @@ async fn show_commands(page: &Page) {
 
 /// Frames and numbers the parts of the page, in the order of the list in `docs/page.md`.
 async fn label_parts(page: &Page) {
-    const PARTS: [&str; 8] = [".now", ".ring", ".acts", ".logs", ".data", ".transcript", ".command", ".time"];
-    const DRAW: &str = "arguments[0].forEach((selector, index) => {
+    const CORNER: &str = "right: 4px; bottom: 3px";
+    /// Each part's selector, and a place where its number covers nothing.
+    const PARTS: [(&str, &str); 8] = [
+        (".now", CORNER),
+        (".cluster", CORNER),
+        (".acts", CORNER),
+        (".logs", CORNER),
+        (".data", CORNER),
+        (".tool", CORNER),
+        (".command", "right: 4px; top: 0"),
+        (".time", "right: 40%; bottom: 3px"),
+    ];
+    const DRAW: &str = "arguments[0].forEach(([selector, place], index) => {
         const { x, y, width, height } = document.querySelector(selector).getBoundingClientRect();
         const frame = document.body.appendChild(document.createElement('div'));
         frame.style.cssText = `position: fixed; z-index: 99; box-sizing: border-box; border: 2px solid #c2185b;
-            left: ${x - 4}px; top: ${y + 1}px; width: ${width + 6}px; height: ${height - 1}px`;
+            left: ${x - 4}px; top: ${y - 2}px; width: ${width + 6}px; height: ${height + 2}px`;
         const number = frame.appendChild(document.createElement('b'));
         number.textContent = index + 1;
-        number.style.cssText = `position: absolute; left: 60%; top: -15px; width: 28px; border-radius: 50%;
+        number.style.cssText = `position: absolute; ${place}; width: 28px; border-radius: 50%;
             font: 700 18px/28px sans-serif; text-align: center; color: white; background: #c2185b`;
     })";
     let _: Value = page.eval(DRAW, vec![json!(PARTS)]).await;
