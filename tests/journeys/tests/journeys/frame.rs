@@ -253,15 +253,16 @@ fn a_zoomed_page_reaches_the_data_the_menu_and_the_end_of_a_dialog() {
 }
 
 #[test]
-fn an_explanation_comes_into_sight_when_the_close_up_shrinks_the_guide_with_reduced_motion() {
+fn an_explanation_comes_into_sight_with_reduced_motion_and_the_close_up_waits() {
     journey("an explanation on a phone", async |page: Page| {
         page.emulate_screen(&window((390, 664), true), THEMES[0]).await;
         let features = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
         page.devtools("Emulation.setEmulatedMedia", features).await;
         page.navigate(&format!("{}#lesson=14-snapshots&step=what-else-is-in-it", page.address().await)).await;
         page.click_button("Just show me").await;
-        page.click_button("Look inside S3").await;
-        page.wait_until("document.querySelector('.has-inside .is-told')").await;
+        page.wait_until("document.querySelector('.is-told')").await;
+        page.wait_until_idle().await;
+        assert_eq!(page.count(".has-inside").await, 0);
         let distance = "const top = (it) => document.querySelector(it).getBoundingClientRect().top;
             return top('.feedback') - top('.guide-text')";
         assert!(page.eval::<f64>(distance, vec![]).await.abs() < 2.0);

@@ -143,7 +143,7 @@ async function visitActivities() {
     () => press('.guide-controls .onward'),
   );
   await until(() => find('.is-told'));
-  await press('.feedback > .row button');
+  await press('.feedback > .row button', 1);
   await until(() => find('.has-inside'));
   await look('an answer beside Inside');
   await open('puzzle=2', '.puzzle-table');
