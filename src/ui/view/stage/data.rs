@@ -232,7 +232,7 @@ fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let has_unapplied = values.iter().any(|(line, _)| line.holders.is_empty());
     let verdict = match (values.is_empty(), quiz) {
         (_, false) if data.agreement == Agreement::Disagree => &data.verdict,
-        (true, _) => describe_emptiness(&data, "", quiz),
+        (true, _) => describe_emptiness(data, "", quiz),
         (false, true) => "",
         (false, false) if has_unapplied => phrase!("data.only_saved").text(),
         (false, false) if values[0].0.countdown.is_some() => &values[0].0.remark,
