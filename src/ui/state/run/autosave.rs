@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::recording::Recording;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
@@ -70,8 +71,9 @@ pub(crate) fn has_changes(model: &Model) -> bool {
 }
 
 pub(crate) fn has_own_statements(model: &Model) -> bool {
-    model.player.recording().acts.len() > usize::from(model.guide.has_only_auto_write)
-        || !model.stage.queue.is_empty()
+    // Until real servers have answered, the open run is only a placeholder, and so isn't worth saving.
+    let has_waiting = !model.stage.queue.is_empty() && model.activity() != Activity::Live;
+    has_waiting || model.player.recording().acts.len() > usize::from(model.guide.has_only_auto_write)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.
