@@ -1,7 +1,7 @@
 //! Decides which repairs *Why?* offers, and what it says about them.
 //!
 //! A repair is offered only if the visitor may run it, and if it removes the named cause in a trial on a copy of the cluster.
-//! If writes still fail there, the repair is extended to the other faults that stand in the way.
+//! If writes still fail there, the repair is extended to the other faults that still stop writes.
 //! Every forecast comes from that trial. Advice that only prevents further harm says so, and isn't tried.
 
 #[cfg(test)]

@@ -92,7 +92,7 @@ pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Optio
     Some(([result].into_iter().chain(reasons).collect(), next))
 }
 
-/// Describes the latest refused votes in these events, and the rules behind them; `None` if no vote was refused.
+/// Describes the latest refused votes in these events, and the rules that caused them; `None` if no vote was refused.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe_refusals(events: &[Event]) -> Option<(Vec<Phrase>, Vec<Phrase>)> {
     let mut pairs = Vec::new();

@@ -190,6 +190,13 @@ fn faster_writes_name_the_disks_that_stay_slow() {
 }
 
 #[test]
+fn a_crashed_leader_is_not_called_switched_off() {
+    let mut model = settled();
+    enter(&mut model, "kill leader");
+    assert_eq!(replies(&model)[0], "kill leader → Done.");
+}
+
+#[test]
 fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");

@@ -460,7 +460,9 @@ fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
     let statement = command.statement?;
     let event = command.line.event;
     if let Statement::Kill(server) = statement {
-        let was_removed = facts::is_removed(cluster, *server)
+        // In `kill leader`, the id is a placeholder that belongs to no server.
+        let was_removed = cluster.machines.contains_key(server)
+            && facts::is_removed(cluster, *server)
             && facts::latest_removal(cluster, *server).is_none_or(|removal| removal.event < event);
         return was_removed.then(|| result(phrase!("result.off")));
     }
