@@ -1,12 +1,12 @@
 //! Chooses the columns that identify a student, until the teacher chooses others.
 //!
-//! These are the names, addresses and student numbers. Columns with unknown titles count only if there are none of those.
+//! These are the names, addresses and student numbers. Columns with unknown titles count only if a row has none of those.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::captions::Captions;
-use super::spelling::{fold, may_be_name};
-use crate::lesson::pasted::{Field, MAX_SHORT_CELL_CHARS, Record, Role};
+use super::spelling::{fold, may_be_given_name, may_be_name};
+use crate::lesson::pasted::{Field, MAX_SHORT_CELL_CHARS, Record, Role, is_surname};
 
 /// An address with this many different names is nobody's own.
 const MIN_SHARING_NAMES: usize = 3;
@@ -26,6 +26,8 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
     let is_filled = |at: &usize| columns[*at].iter().any(|cell| !cell.is_empty());
     let mut names: Vec<usize> = (0..fields.len()).filter(|at| fields[*at].role == Role::Name).collect();
     names.retain(is_filled);
+    let given_names = find_given_names(fields, records, &names);
+    names.extend(given_names);
     // "Name2" is typed by hand, and only repeats the "Name" that a form has filled in.
     let repeats = |at: &usize| {
         let title = fields[*at].title.trim_end_matches(char::is_numeric);
@@ -37,7 +39,7 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
 
     // If no title announces the names, they may still be recognised by their form.
     let mut persons = groups.clone();
-    let has_names = |at: &usize| ticked.is_empty() && records.iter().all(|it| may_be_name(it.get_cell(*at)));
+    let has_names = |at: &usize| ticked.is_empty() && has_form_of_names(records, *at);
     (0..fields.len()).filter(has_names).for_each(|at| persons.split(&columns[at]));
     let own: Vec<Vec<bool>> = columns.iter().map(|cells| persons.find_own_cells(cells)).collect();
     let correct_role = |at: usize| {
@@ -45,7 +47,8 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
         // Microsoft Forms begins with "ID", "Start time" and "Completion time".
         let is_before_times = fields[at + 1..].iter().take_while(|it| it.role == Role::Time).count() > 1;
         match fields[at].role {
-            Role::Id if numbers_rows(&texts, is_before_times) => Role::Remark,
+            _ if given_names == Some(at) => Role::Name,
+            Role::Id if texts.len() == records.len() && numbers_rows(&texts, is_before_times) => Role::Remark,
             Role::Unknown if numbers_rows(&texts, false) || is_written(&texts, at, captions) => Role::Remark,
             Role::Unknown if texts.iter().all(|text| is_time(text)) => Role::Time,
             Role::Address if !own[at].contains(&true) => Role::Group,
@@ -58,13 +61,29 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
         wanted.iter().copied().flat_map(with_role).filter(is_filled).collect()
     };
 
-    let details = find(&[Role::Address, Role::StudentNumber, Role::Id]);
+    let mut details = find(&[Role::Address, Role::StudentNumber, Role::Id]);
     if ticked.is_empty() && details.is_empty() {
         ticked = find(&[Role::Unknown, Role::Group]);
         ticked.retain(|at| fields[*at].role != Role::Address);
     } else {
+        let mut unknown = Vec::new();
+        if ticked.is_empty() {
+            // The address or number is optional, so some students are known only by a column with an unknown title.
+            let is_anonymous = |row: &usize| details.iter().all(|at| columns[*at][*row].is_empty());
+            let anonymous: Vec<usize> = (0..records.len()).filter(is_anonymous).collect();
+            unknown = find(&[Role::Unknown]);
+            unknown.retain(|at| anonymous.iter().any(|row| !columns[*at][*row].is_empty()));
+            if unknown.iter().any(|at| has_form_of_names(records, *at)) {
+                unknown.retain(|at| has_form_of_names(records, *at));
+            }
+        } else {
+            // The column with the fewest typing errors comes first, unless different names share its texts.
+            details.sort_by_cached_key(|at| {
+                (groups.share_text(&columns[*at]), groups.list_separated(&columns[*at]).len())
+            });
+        }
         let mut is_certain = vec![false; records.len()];
-        for at in details.into_iter().chain(repeated_names).chain(find(&[Role::Group])) {
+        for at in details.into_iter().chain(repeated_names).chain(unknown).chain(find(&[Role::Group])) {
             // Rows that agree in a name and in an address or number are one student, whatever else they have typed.
             let separated = groups.list_separated(&columns[at]);
             if separated.iter().any(|row| is_certain[*row])
@@ -74,7 +93,7 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
             }
             groups.split(&columns[at]);
             ticked.push(at);
-            if !matches!(roles[at], Role::Name | Role::Group) {
+            if !matches!(roles[at], Role::Name | Role::Unknown | Role::Group) {
                 is_certain.iter_mut().zip(&own[at]).for_each(|(is_certain, is_own)| *is_certain |= is_own);
             }
         }
@@ -89,6 +108,27 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
         .enumerate()
         .map(|(at, role)| Choice { role: *role, is_ticked: ticked.contains(&at) })
         .collect()
+}
+
+fn has_form_of_names(records: &[&Record], position: usize) -> bool {
+    records.iter().all(|record| may_be_name(record.get_cell(position)))
+}
+
+/// Returns the column with an unknown title beside the surnames, if no other names are recognised. Students often share a
+/// surname, so no form asks for it alone.
+fn find_given_names(fields: &[Field], records: &[&Record], names: &[usize]) -> Option<usize> {
+    if !names.iter().all(|at| is_surname(&fields[*at].title)) {
+        return None;
+    }
+    let has_given_names = |at: &usize| {
+        let texts = records.iter().map(|record| record.get_cell(*at));
+        2 * texts.filter(|text| may_be_given_name(text)).count() > records.len()
+    };
+    let neighbours = [names.first()?.wrapping_sub(1), names.last()? + 1];
+    neighbours
+        .into_iter()
+        .filter(|at| fields.get(*at).is_some_and(|it| it.role == Role::Unknown))
+        .find(has_given_names)
 }
 
 /// For each row, the number of its group. The rows of a group agree in all columns so far.
@@ -110,6 +150,13 @@ impl Groups {
     /// Returns the rows that a column would separate from the first row of their group.
     fn list_separated(&self, cells: &[String]) -> Vec<usize> {
         (0..cells.len()).filter(|row| cells[*row] != cells[self.0[*row]]).collect()
+    }
+
+    /// Returns whether two groups have the same text in a column.
+    fn share_text(&self, cells: &[String]) -> bool {
+        let mut first_users = BTreeMap::new();
+        let mut filled = cells.iter().zip(&self.0).filter(|(cell, _)| !cell.is_empty());
+        filled.any(|(cell, group)| *first_users.entry(cell).or_insert(group) != group)
     }
 
     /// Returns for each cell whether it has a text that few groups share.

@@ -45,6 +45,13 @@ pub(super) fn may_be_name(text: &str) -> bool {
     NAME_LENGTHS.contains(&length)
 }
 
+/// Returns whether a text has the form of a given name: it begins with a capital or a Chinese character, and is no number
+/// or address.
+pub(super) fn may_be_given_name(text: &str) -> bool {
+    text.starts_with(|letter: char| letter.is_uppercase() || is_chinese(letter))
+        && !text.contains(|letter: char| letter.is_numeric() || letter == '@')
+}
+
 /// Joins the words of several texts with single spaces.
 pub(super) fn join_words<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
     texts.into_iter().flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")

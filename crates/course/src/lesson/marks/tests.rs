@@ -154,6 +154,31 @@ fn namesakes_stay_apart_and_rows_that_may_be_one_student_are_pointed_out() {
 }
 
 #[test]
+fn a_column_with_an_unknown_title_counts_where_the_recognised_ones_name_nobody() {
+    check(&[
+        ("Wug,Email,Mood,Code\nAnn Lee,a@x,fun,#A\nBo Li,,fun,#A\nBo Li,,hard,#B", "Ann Lee=A / Bo Li=AB"),
+        ("Wug,Student ID,Code\nAnn,501,#A\nBo,,#A\nBo,,#B", "Ann=A / Bo=AB"),
+        ("Wug,Email,Code\nAnn,a@x,#A\nAnnie,a@x,#B\nBo,,#A", "a@x=AB / Code 3=A"),
+        ("Nombre de pila,Primer apellido,Código\nAna,Gil,#A\nEva,Gil,#B", "Ana Gil=A / Eva Gil=B"),
+        ("Surname,Mood,Code\nLee,fun,#A\nLee,hard,#B", "Lee=AB"),
+        ("Nombre y apellidos,Ánimo,Código\nAna Gil,Bien,#A\nAna Gil,Mal,#B", "Ana Gil=AB"),
+    ]);
+}
+
+#[test]
+fn a_name_and_one_more_column_outweigh_a_typing_error_in_another() {
+    check(&[
+        ("Name,School email,DNI,Code\nLi,a@x,7,#A\nLi,a@,7,#B", "Li=AB"),
+        ("Name,School email,DNI,Code\nLi,a@x,7,#A\nLi,a@x,8,#B", "Li=AB"),
+        (
+            "Name,Login,Email,Code\nLi,li1,o@x,#A\nLi,li2,o@x,#B\nBo,bo,o@x,#A",
+            "Li li1 o@x=A? / Li li2 o@x=B? / Bo=A?",
+        ),
+        ("ID,Name,Code\n1,Li,#A\n2,Li,#B\n,Bo,#A", "Li 1=A? / Li 2=B? / Bo=A"),
+    ]);
+}
+
+#[test]
 fn a_typed_list_may_say_which_challenge_a_code_is_for() {
     check(&[
         ("Ann\nElect S3: #A\nPass it on: #B\n\nBo\nElect S3: #A", "Ann=AB / Bo=A"),

@@ -53,6 +53,17 @@ const WORDS: [(Role, &str); 9] = [
 ];
 /// The words that make "User full name" a name, while "User name" is a login.
 const FULL_NAME_WORDS: &str = "full completo 全名";
+/// The words that make a column of names one of surnames.
+const SURNAME_WORDS: &str =
+    "last family surname surnames lastname apellido apellidos nachname cognome фамилия 姓 姓氏";
+
+/// Returns whether the title of a column of names asks only for a surname. "Nombre y apellidos" asks for more.
+pub(crate) fn is_surname(title: &str) -> bool {
+    let title = title.to_lowercase();
+    let words = || title.split(|letter: char| !letter.is_alphanumeric());
+    words().any(|word| is_among(word, SURNAME_WORDS))
+        && !words().any(|word| is_among(word, "and y first given"))
+}
 
 /// Returns the role of the column with this title.
 pub(super) fn classify(title: &str) -> Role {
