@@ -3,9 +3,8 @@
 use yew::prelude::*;
 
 use crate::facts::seated_servers;
+use crate::story;
 use crate::story::log::Purpose;
-use crate::story::sides::sides;
-use crate::story::{self, Action};
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
 use crate::ui::state::activities::lesson;
@@ -168,17 +167,12 @@ impl App {
         let is_reading = line.is_overtaken && model.playback.playing;
         let next =
             next.filter(|_| !is_reading && !card.as_ref().is_some_and(|card| card.has_primary_button()));
-        let offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
+        let mut offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
         let side =
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
         let is_in_guide = matches!(narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
-        let extra = |action, is_replaced: bool| {
-            (is_replaced && !is_in_guide).then(|| story::offer(&frame.cluster, action))
-        };
-        let crash = extra(Action::Crash, offers[1].action == Action::Start);
-        let split =
-            extra(Action::Split, offers[2].action == Action::Heal && sides(&frame.cluster).is_empty());
-        let action_buttons = html! { <ActionButtons {offers} {crash} {split} {side} {next} seat={Seat::of(model)} send={send.clone()} /> };
+        let repairs = (!is_in_guide).then(|| action_buttons::separate_repairs(&mut offers, &frame.cluster));
+        let action_buttons = html! { <ActionButtons {offers} {repairs} {side} {next} seat={Seat::of(model)} send={send.clone()} /> };
         Story {
             status: view::second_line::view(model, &line, &telling, card.as_ref(), send),
             line,

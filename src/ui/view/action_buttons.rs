@@ -5,12 +5,16 @@
 //! [ Add a server ] [ Network and size ] [ Start again ] [ Heal, after a cut ]
 //! ```
 //!
-//! A phone has one row, in which *Start* and *Heal* share the third place with *Split*.
+//! A phone has one row, without *Network and size*. Its last place is for *Heal*, or else for *Start again*.
+
+use std::mem;
 
 use yew::prelude::*;
 
 use crate::raft::ServerId;
-use crate::story::{Action, Offer, Step};
+use crate::sim::cluster::Cluster;
+use crate::story::sides::sides;
+use crate::story::{self, Action, Offer, Step};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage::{self, network};
 use crate::ui::state::model::Model;
@@ -24,11 +28,8 @@ use crate::words::with_gap;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub offers: [Offer; 3],
-    /// *Crash the leader*, while the second offer starts a server. *Crash the leader* keeps its place, so that a second press
-    /// there crashes the next leader.
-    pub crash: Option<Offer>,
-    /// *Split the network*, while the third offer heals links whose cuts don't split the network.
-    pub split: Option<Offer>,
+    /// The buttons that start servers or heal links; `None` where they take the places of *Crash* and *Split*.
+    pub repairs: Option<Vec<Offer>>,
     /// The side of a split network that gets the write, such as `to S5`. It is shown where the hints have no room.
     pub side: Option<AttrValue>,
     /// The best next step, whose button is black; `None` if nothing is suggested.
@@ -55,6 +56,19 @@ impl Seat {
     }
 }
 
+/// Takes *Start again* out of `offers`, so that a second press on *Crash the leader* crashes the next leader. Does the same
+/// with *Heal*, unless the network is split. Returns the buttons that it has taken out.
+pub(crate) fn separate_repairs(offers: &mut [Offer; 3], cluster: &Cluster) -> Vec<Offer> {
+    let mut repairs = Vec::new();
+    if offers[1].action == Action::Start {
+        repairs.push(mem::replace(&mut offers[1], story::offer(cluster, Action::Crash)));
+    }
+    if offers[2].action == Action::Heal && sides(cluster).is_empty() {
+        repairs.push(mem::replace(&mut offers[2], story::offer(cluster, Action::Split)));
+    }
+    repairs
+}
+
 /// Draws the buttons.
 #[component]
 pub(crate) fn ActionButtons(props: &Props) -> Html {
@@ -74,16 +88,14 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
     };
     let name = phrase!("story.buttons").to_string();
     let [first, second, third] = &props.offers;
+    let repair = |offer: &Offer| act(offer, Some(if offer.action == Action::Start { "start" } else { "heal" }));
     html! {
         <div class="acts" role="group" aria-label={name}>
             { act(first, None) }
-            { act(props.crash.as_ref().unwrap_or(second), None) }
-            <div class={(props.crash.is_some() || props.split.is_some()).then_some("pair")}>
-                if props.crash.is_some() { { act(second, Some("start")) } }
-                { act(props.split.as_ref().unwrap_or(third), Some("split")) }
-                if props.split.is_some() { { act(third, Some("heal")) } }
-            </div>
+            { act(second, None) }
+            { act(third, Some("split")) }
             if let Some(seat) = &props.seat { { size_buttons(seat, &props.send) } }
+            if let Some(repairs) = &props.repairs { <div>{ for repairs.iter().map(repair) }</div> }
         </div>
     }
 }

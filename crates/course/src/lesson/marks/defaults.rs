@@ -68,14 +68,7 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
     } else {
         let mut unknown = Vec::new();
         if ticked.is_empty() {
-            // The address or number is optional, so some students are known only by a column with an unknown title.
-            let is_anonymous = |row: &usize| details.iter().all(|at| columns[*at][*row].is_empty());
-            let anonymous: Vec<usize> = (0..records.len()).filter(is_anonymous).collect();
-            unknown = find(&[Role::Unknown]);
-            unknown.retain(|at| anonymous.iter().any(|row| !columns[*at][*row].is_empty()));
-            if unknown.iter().any(|at| has_form_of_names(records, *at)) {
-                unknown.retain(|at| has_form_of_names(records, *at));
-            }
+            unknown = find_substitutes(records, &details, find(&[Role::Unknown]));
         } else {
             // The column with the fewest typing errors comes first, unless different names share its texts.
             details.sort_by_cached_key(|at| {
@@ -108,6 +101,18 @@ pub(super) fn choose(fields: &[Field], records: &[&Record], captions: &Captions)
         .enumerate()
         .map(|(at, role)| Choice { role: *role, is_ticked: ticked.contains(&at) })
         .collect()
+}
+
+/// Returns the `unknown` columns that name the rows in which all `recognised` columns are empty, as an optional address may
+/// be. Prefers columns whose cells look like names.
+fn find_substitutes(records: &[&Record], recognised: &[usize], mut unknown: Vec<usize>) -> Vec<usize> {
+    let is_unnamed = |record: &&&Record| recognised.iter().all(|at| fold(record.get_cell(*at)).is_empty());
+    let unnamed: Vec<_> = records.iter().filter(is_unnamed).collect();
+    unknown.retain(|at| unnamed.iter().any(|record| !record.get_cell(*at).is_empty()));
+    if unknown.iter().any(|at| has_form_of_names(records, *at)) {
+        unknown.retain(|at| has_form_of_names(records, *at));
+    }
+    unknown
 }
 
 fn has_form_of_names(records: &[&Record], position: usize) -> bool {

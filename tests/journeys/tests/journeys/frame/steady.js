@@ -1,6 +1,6 @@
 // Does all that might move the field or an action button, in the activity that is open. Answers with the number of layouts
 // that it looked at, and with what has moved. It needs `faults.js` and `visitor.js`.
-const [fragment, done] = arguments;
+const [fragment, isPhone, done] = arguments;
 const CONTROLS = {
   'the field': '.ask',
   Write: '.acts > .act:nth-child(1)',
@@ -24,7 +24,9 @@ const places = new Map();
 function* movedControls() {
   for (const [name, selector] of Object.entries(CONTROLS)) {
     const [control] = shown(selector, document);
-    if (!control && places.has(name) && !/Start|Heal/.test(name)) yield `${name} is gone`;
+    // A phone has the field only in Commands, and any tool covers its buttons.
+    const mayBeGone = /Start|Heal/.test(name) || (isPhone && (name === 'the field' || find('.has-tool')));
+    if (!control && places.has(name) && !mayBeGone) yield `${name} is gone`;
     if (!control) continue;
     const { left, top, right, bottom } = boxOf(control);
     const place = [left, top, right, bottom];
@@ -58,7 +60,7 @@ async function visit() {
   for (const lines of LINES) {
     await enter(...lines);
     await lookInBothViews(lines[0]);
-    if (lines[0] === 'kill S3' && shown('.acts :is(.split, .heal, .start)', document).length < 3)
+    if (lines[0] === 'kill S3' && shown('.acts :is(.split, .heal)', document).length < 2)
       throw new Error('after a single cut, Split and Heal must both be offered');
   }
   await pressKey('Home');
