@@ -104,6 +104,7 @@ impl App {
             ("about-logs", subject.has_logs),
             ("has-row-letters", subject.has_letters),
             ("hides-data", !subject.has_data && lesson::subject::is_data_empty(cluster)),
+            ("tells-harm", guide::is_about_harm(model)),
             ("needs-headline", is_refusal || is_broken || awaits_play || model.learning.at.away),
             (
                 "has-remark",

@@ -88,7 +88,8 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
     };
     let name = phrase!("story.buttons").to_string();
     let [first, second, third] = &props.offers;
-    let repair = |offer: &Offer| act(offer, Some(if offer.action == Action::Start { "start" } else { "heal" }));
+    let repair =
+        |offer: &Offer| act(offer, Some(if offer.action == Action::Start { "start" } else { "heal" }));
     html! {
         <div class="acts" role="group" aria-label={name}>
             { act(first, None) }

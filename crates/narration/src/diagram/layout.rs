@@ -47,6 +47,8 @@ pub struct Layout {
     /// tick on any row.
     latest_on_row: BTreeMap<Party, i32>,
     latest_tick: i32,
+    /// The server and the `x` of the latest election or commit; `None` before the first.
+    latest_outcome: Option<(Party, i32)>,
     near_labels: Vec<Area>,
     near_arrows: Vec<Line>,
 }
@@ -66,6 +68,7 @@ impl Layout {
             flying,
             latest_on_row,
             latest_tick: 0,
+            latest_outcome: None,
             near_labels,
             near_arrows,
         };
@@ -200,7 +203,11 @@ impl Layout {
         let after_anchor = is_fault.then(|| {
             self.figure.arrows.last().map_or(0, |it| it.line.to.0).max(self.anchor.x) + style.spacing()
         });
-        landings.chain(spaced).chain(after_anchor).chain(after_cuts).chain(after_reign).max().unwrap_or(0)
+        // Likewise, one server's commit and another's election would seem to happen at once.
+        let is_elsewhere = |(row, _): &(Party, i32)| find_outcome(step).is_some_and(|own| own != *row);
+        let after_outcome = self.latest_outcome.filter(is_elsewhere).map(|(_, x)| x + 2 * style.spacing());
+        let limits = [after_anchor, after_cuts, after_reign, after_outcome];
+        landings.chain(spaced).chain(limits.into_iter().flatten()).max().unwrap_or(0)
     }
 
     /// Returns the arrows that a label should avoid if its step is at `x`. For a message that is still in flight, the
@@ -240,6 +247,7 @@ impl Layout {
     fn record(&mut self, step: Step, x: i32) {
         let event = step.event;
         self.figure.width = self.figure.width.max(x);
+        self.latest_outcome = find_outcome(&step).map(|row| (row, x)).or(self.latest_outcome);
         for (post, is_notable) in step.sent {
             self.departures.insert(post.id, x);
             self.flying.extend(is_notable.then_some((post.id, post)));
@@ -321,4 +329,12 @@ impl Layout {
             reign.leaderless_from.get_or_insert(x);
         }
     }
+}
+
+/// Returns the server that commits an entry or becomes the leader in a step; `None` if no server does.
+fn find_outcome(step: &Step) -> Option<Party> {
+    let commits = step.marks.iter().find(|(_, mark)| *mark == Mark::Saved).map(|(row, _)| *row);
+    let wins =
+        step.looks.iter().find(|(_, look)| look.standing == Standing::Leader).map(|(id, _)| (*id).into());
+    commits.or(wins)
 }

@@ -56,6 +56,18 @@ fn a_split_vote_with_a_stopped_clock_is_spread_out_by_its_order() {
 }
 
 #[test]
+fn a_commit_after_another_servers_election_is_drawn_after_it() {
+    let figure = lay_out(
+        "cluster 3\nset timers=off fsync=0ms\ntimeout S1\nsettle\nSET x 1\ndeliver c1 -> S1\ndeliver S1 -> S2\n\
+        timeout S2\ndeliver S2 -> S3 RequestVote\ndeliver S3 -> S2\ndeliver S2 -> S1 AppendEntriesReply",
+    );
+    let elected = figure.lanes.iter().rfind(|lane| lane.what.1.standing == Standing::Leader).unwrap();
+    let committed = figure.marks.iter().rfind(|placed| placed.mark == Mark::Saved).unwrap();
+    assert_eq!((elected.what.0, committed.row), (ServerId(2), ServerId(1).into()));
+    assert!(committed.x >= elected.from + figure.style.spacing(), "{} and {}", elected.from, committed.x);
+}
+
+#[test]
 fn a_narrow_history_labels_the_refused_votes_of_a_tie_and_not_the_refused_heartbeats() {
     let player = play(&format!("{ELECTED}beat S1\ntimeout S2\ntimeout S3\nrun 60ms"));
     let count_needed = |margin: i32, words: &str| {

@@ -215,8 +215,7 @@ pub(crate) fn write_headline(model: &Model, narration: &Narration) -> String {
     let alarm = Alarm::of(model);
     if model.learning.is_asking() {
         phrase!("story.question").to_string()
-    } else if model.learning.link.is_some() && alarm != Alarm::None && !alarm.reports_loss(model) {
-        // A lesson may hide the red line.
+    } else if is_about_harm(model) && !alarm.reports_loss(model) {
         let harm = harm::list_sentences(cluster, &model.frame.violations, model.player.events(), Time(0));
         harm.into_iter().next().unwrap_or_default()
     } else if cluster.rules.are_modified() && !alarm.reports_loss(model) {
@@ -224,6 +223,11 @@ pub(crate) fn write_headline(model: &Model, narration: &Narration) -> String {
     } else {
         narration.headline.clone()
     }
+}
+
+/// Returns whether a lesson's headline reports harm, which it does because a lesson may hide the red line.
+pub(crate) fn is_about_harm(model: &Model) -> bool {
+    model.learning.link.is_some() && !model.learning.is_asking() && Alarm::of(model) != Alarm::None
 }
 
 /// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
@@ -238,7 +242,10 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     let alarm = Alarm::of(model);
     let has_loss = alarm.reports_loss(model) && !shown.broken;
     let is_old_harm = shown.broken && alarm == Alarm::Shrunk;
-    if (model.learning.is_for_beginners() || has_loss || is_old_harm) && !model.guide.shows_events {
+    let keeps_harm = is_about_harm(model) && !shown.broken && !model.playback.playing;
+    if (model.learning.is_for_beginners() || has_loss || is_old_harm || keeps_harm)
+        && !model.guide.shows_events
+    {
         return !is_remark;
     }
     // Before a task's first action, the latest event is only a leftover of its set-up.

@@ -190,6 +190,18 @@ fn faster_writes_name_the_disks_that_stay_slow() {
 }
 
 #[test]
+fn a_partition_says_that_unnamed_servers_are_alone_and_offers_to_join_them() {
+    let mut model = settled();
+    enter(&mut model, "partition S1 S2 S3 S4");
+    assert_eq!(replies(&model)[0], "partition S1 S2 S3 S4 → Done.");
+    enter(&mut model, "partition S4 S5");
+    let expected = "partition S4 S5 → Done. S1, S2 and S3 weren't named, so each of them is alone. [Put them on one side]";
+    assert_eq!(replies(&model)[0], expected);
+    press_offer(&mut model, "Put them on one side");
+    assert_eq!(replies(&model)[0], "partition S4 S5 | S1 S2 S3 → Done.");
+}
+
+#[test]
 fn a_crashed_leader_is_not_called_switched_off() {
     let mut model = settled();
     enter(&mut model, "kill leader");

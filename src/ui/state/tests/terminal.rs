@@ -188,9 +188,13 @@ fn a_class_keeps_seeing_the_last_two_store_commands() {
         enter(&mut model, line);
     }
     assert_eq!(list(&model), ["GET a", "SET b 2"]);
+    assert_eq!(answers::describe_unlisted(&model).as_deref(), Some("heal → Done."));
     enter(&mut model, "start S1");
     assert!(model.stage.mistake.is_some() || list(&model)[0] == "start S1", "the refusal is shown");
     assert!(list(&model).ends_with(&["GET a".into(), "SET b 2".into()]));
+    enter(&mut model, "GET b");
+    enter(&mut model, "run 100ms");
+    assert_eq!(answers::describe_unlisted(&model), None, "a listed answer isn't repeated");
 }
 
 #[test]

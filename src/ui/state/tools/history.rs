@@ -64,9 +64,9 @@ fn follow_lesson(
         // The lesson is still loading.
         return;
     }
-    // Until the answer, the close-up would show an earlier decision, or give the answer away. After the answer, the learner
-    // or the presenter opens it.
-    let is_optional = learning.offered_close_up().is_some();
+    // Until the answer, the close-up would show an earlier decision, or give the answer away. After the answer, a learner
+    // opens it, and a slide shows it with the answer's reason.
+    let is_optional = learning.offered_close_up().is_some() && !learning.at.shows_reason;
     let is_closed = is_optional && screen.tool() != Some(Tool::Inside);
     if matches!(view, Some(View::Inside(_))) && (learning.is_asking() || is_closed) {
         view = Some(View::Ring);

@@ -154,6 +154,25 @@ mod tests {
     }
 
     #[test]
+    fn the_line_names_a_tasks_solution_only_if_the_learner_has_used_it() {
+        let mut lines = Vec::new();
+        for is_solved in [false, true] {
+            let mut model = open(Link::lesson("18-in-the-wild", Some("incident-two")));
+            for _ in 0..2 * usize::from(is_solved) {
+                apply(&mut model, Msg::Learn(LessonMsg::Solution));
+            }
+            apply(&mut model, Msg::Learn(LessonMsg::Skip));
+            apply(&mut model, Msg::Learn(LessonMsg::Step(4)));
+            apply(&mut model, Msg::Learn(LessonMsg::Again));
+            lines.push(read_line(&model).contains("prevote=off"));
+        }
+        lines.push(
+            read_line(&open(Link::lesson("18-in-the-wild", Some("the-sleeping-lock")))).contains("prevote"),
+        );
+        assert_eq!(lines, [false, true, false]);
+    }
+
+    #[test]
     fn a_piece_that_does_not_fit_takes_another_row() {
         let count = |text: &str| count_rows(&[Piece::Words(text.repeat(20)), Piece::Words(text.repeat(20))]);
         assert_eq!(["a", "ab", "日"].map(count), [1, 2, 2]);

@@ -1,4 +1,5 @@
-//! A presented step: its title, and its question or goal. The prose appears on request, and nothing is praised or graded.
+//! A presented step: its title, and its question or goal. The answer's reason is a stop of its own, the prose appears on
+//! request, and nothing is praised or graded.
 
 use yew::prelude::*;
 
@@ -46,6 +47,7 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
             } else if let Some(exercise) = exercise {
                 <div class="exercise">{ exercise }</div>
             }
+            if slide::shows_reason(learning) { <div class="lesson-text slide-reason">{ prose(&slide::write_reasons(learning, "")) }</div> }
             { aside::view(learning, send) }
         </div></>
     }

@@ -11,6 +11,7 @@ use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::controls::label_delivery;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::layout::Section;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::Task;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{SolutionState, StepState};
@@ -20,7 +21,7 @@ use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::lesson::controls::{TaskControls, statement_button};
 use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, button, homework, prose};
-use crate::words::language::{phrase, translate};
+use crate::words::language::{Phrase, phrase, translate};
 
 /// Draws the goal, and under it the controls that the learner needs.
 pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
@@ -46,9 +47,14 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
                 { help_buttons(task, at, props) }
             </p>
             if let Some(challenge) = challenge { <p class="facts">{ describe_limits(challenge, at.actions) }</p> }
-            if at.outlook.is_clock_off { <p class="facts">{ phrase!("task.clock_off").text() }</p> }
+            if at.outlook.is_clock_off { <p class="facts">{ describe_stopped_clock(learning).text() }</p> }
         </>
     }
+}
+
+/// Says what still happens by itself. A challenge stays paused after an action, and a lesson's own task doesn't.
+fn describe_stopped_clock(learning: &LessonState) -> Phrase {
+    if learning.sheet.is_some() { phrase!("task.clock_off.by_hand") } else { phrase!("task.clock_off") }
 }
 
 /// Draws the solution and the hints that were asked for, newest first, and how far the learner has come.

@@ -57,6 +57,11 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     examples.retain(|(_, command)| !refuses_script(model, &command.replace(['[', ']'], "")));
     // A class must still see the answers while the lecturer corrects a mistake.
     let has_answers = model.stage.mistake.is_none() || model.screen.present && !model.screen.is_small;
+    let placeholder = if stage::is_in_own_past(model) {
+        Some(phrase!("field.placeholder.past").to_string())
+    } else {
+        model.screen.present.then(|| answers::describe_unlisted(model)).flatten()
+    };
     html! {
         <div class={classes!("command", explains_examples(model).then_some("is-unused"))}>
             <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
@@ -64,7 +69,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { for examples.iter().copied().enumerate().map(example) }
                 { help_button(tab_index(examples.len()), send) }
             </div>
-            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} is_in_past={stage::is_in_own_past(model)} send={send.clone()} />
+            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} {placeholder} send={send.clone()} />
             <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>
                 if has_answers { { draw_answers(model, send) } }
                 if let Some(it) = &model.stage.mistake { { mistake(it, send) } }
@@ -148,8 +153,8 @@ struct Props {
     skipping: Option<usize>,
     /// The client through which a lesson's task sends commands; `None` outside tasks.
     client: Option<ClientId>,
-    /// Whether a command would begin a branch of the visitor's own run.
-    is_in_past: bool,
+    /// What the empty field says; `None` for the usual invitation.
+    placeholder: Option<String>,
     send: Callback<Msg>,
 }
 
@@ -157,14 +162,14 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         (&self.talk.input, &self.talk.offers, self.targets)
             == (&other.talk.input, &other.talk.offers, other.targets)
-            && (self.skipping, self.is_in_past) == (other.skipping, other.is_in_past)
+            && (self.skipping, &self.placeholder) == (other.skipping, &other.placeholder)
             && (self.completes, self.can_skip, self.client) == (other.completes, other.can_skip, other.client)
     }
 }
 
 /// Draws the field.
 #[component]
-fn Field(Props { talk, targets, completes, can_skip, skipping, client, is_in_past, send }: &Props) -> Html {
+fn Field(Props { talk, targets, completes, can_skip, skipping, client, placeholder, send }: &Props) -> Html {
     let chosen = talk.offers.chosen;
     let is_listing = chosen.is_some() || talk.offers.of_history || *completes && talk.offers.are_open();
     let edit = send.reform(move |msg| match msg {
@@ -172,9 +177,8 @@ fn Field(Props { talk, targets, completes, can_skip, skipping, client, is_in_pas
         other => other,
     });
     let props = line::Props { input: talk.input.clone(), offered: is_listing, chosen, send: edit };
-    let placeholder =
-        if *is_in_past { phrase!("field.placeholder.past") } else { phrase!("field.placeholder") };
-    let input = line::use_input(&props, phrase!("field.title").to_string(), placeholder.to_string(), false);
+    let placeholder = placeholder.clone().unwrap_or_else(|| phrase!("field.placeholder").to_string());
+    let input = line::use_input(&props, phrase!("field.title").to_string(), placeholder, false);
     let target = targets.map(|(now, other)| {
         let hint = phrase!("field.target.hint", s = now, other = other).to_string();
         let choose = send_on_click(Msg::Stage(StageMsg::Target(other)), send);

@@ -101,7 +101,13 @@ fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
 fn nothing_moves_the_field_or_an_action_button() {
     long_journey("steady controls", async |page: Page| {
         let address = page.address().await;
-        let screens = [MAIN_WINDOWS[0], PROJECTOR, MAIN_WINDOWS[2], window((1024, 700), false), window((1920, 950), false)];
+        let screens = [
+            MAIN_WINDOWS[0],
+            PROJECTOR,
+            MAIN_WINDOWS[2],
+            window((1024, 700), false),
+            window((1920, 950), false),
+        ];
         let mut faults = Vec::new();
         for screen in &screens[..sized(3, 5)] {
             for fragment in ["", "scenario=split-brain", "lesson=05-replication&step=on-its-way"] {

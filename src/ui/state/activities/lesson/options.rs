@@ -12,6 +12,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::Part;
+use crate::ui::state::model::lesson::place::Assumptions;
 use crate::ui::state::model::lesson::stage::{earlier_scripts, reveal_or_solution};
 
 /// Returns whether a setting changes what servers or clients decide, or when they decide it. The speed of the network and
@@ -46,30 +47,40 @@ fn find_alike(settings: &[Setting], setting: Setting) -> Option<Setting> {
     settings.iter().copied().find(|it| discriminant(it) == discriminant(&setting))
 }
 
-/// Returns the settings with which the step before ended. Leaves out those that this step's answer or solution sets, because
-/// naming them would give it away.
-pub(super) fn list_earlier(learning: &LessonState) -> Vec<Setting> {
-    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return Vec::new() };
-    let secret =
-        read_settings(&[learning.task().map_or(reveal_or_solution(step), |task| task.solution.as_str())]);
-    let mut earlier = read_settings(&earlier_scripts(lesson, learning.at.step));
-    earlier.retain(|setting| find_alike(&secret, *setting).is_none());
-    earlier
+/// Returns what was assumed in a run that the learner leaves.
+pub(super) fn read_assumptions(cluster: &Cluster) -> Assumptions {
+    Assumptions {
+        settings: all(&cluster.settings, cluster.rules).to_vec(),
+        broken_rules: cluster.rules.broken().collect(),
+    }
 }
 
-/// Returns the rules that were off when the step before ended.
-pub(super) fn list_earlier_broken_rules(learning: &LessonState) -> Vec<Rule> {
-    let Some(lesson) = &learning.lesson else { return Vec::new() };
-    let mut broken = Vec::new();
-    for line in earlier_scripts(lesson, learning.at.step).into_iter().flat_map(parse_lines) {
+/// Returns what the step before assumes, for a learner who hasn't come from there. A task's solution is left out, because
+/// the learner may still want to find it.
+pub(super) fn read_earlier_assumptions(learning: &LessonState) -> Assumptions {
+    let Some(lesson) = &learning.lesson else { return Assumptions::default() };
+    let mut scripts = earlier_scripts(lesson, learning.at.step);
+    if matches!(lesson.steps[..learning.at.step].last().map(|step| &step.part), Some(Part::Do(_))) {
+        scripts.pop();
+    }
+    let mut broken_rules = Vec::new();
+    for line in scripts.iter().flat_map(|script| parse_lines(script)) {
         match line {
-            Line::Case(_) => broken.clear(),
-            Line::Act(Statement::Break(rules)) => broken.extend(rules),
-            Line::Act(Statement::Mend(rules)) => broken.retain(|rule| !rules.contains(rule)),
+            Line::Case(_) => broken_rules.clear(),
+            Line::Act(Statement::Break(rules)) => broken_rules.extend(rules),
+            Line::Act(Statement::Mend(rules)) => broken_rules.retain(|rule| !rules.contains(rule)),
             _ => {}
         }
     }
-    broken
+    Assumptions { settings: read_settings(&scripts), broken_rules }
+}
+
+/// Removes the settings that the open step's answer or solution sets, because naming them would give it away.
+pub(super) fn remove_secrets(settings: &mut Vec<Setting>, learning: &LessonState) {
+    let Some(step) = learning.step() else { return };
+    let secret =
+        read_settings(&[learning.task().map_or(reveal_or_solution(step), |task| task.solution.as_str())]);
+    settings.retain(|setting| find_alike(&secret, *setting).is_none());
 }
 
 /// Returns whether the open step leaves the run of the step before for a new one.
@@ -88,7 +99,7 @@ pub(crate) fn list_rules(learning: &LessonState, cluster: &Cluster) -> Vec<(Rule
         return Vec::new();
     }
     let mut rules: Vec<(Rule, bool)> = cluster.rules.broken().map(|rule| (rule, false)).collect();
-    for rule in &learning.at.earlier_broken_rules {
+    for rule in learning.at.earlier.iter().flat_map(|earlier| &earlier.broken_rules) {
         if rules.iter().all(|(listed, _)| listed != rule) {
             rules.push((*rule, true));
         }
@@ -100,8 +111,8 @@ pub(crate) fn list_rules(learning: &LessonState, cluster: &Cluster) -> Vec<(Rule
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn list(learning: &LessonState, cluster: &Cluster) -> Vec<Setting> {
     let unusual = changed_settings(&cluster.settings, cluster.rules);
-    let has_changed =
-        |now: Setting| find_alike(&learning.at.earlier_options, now).is_some_and(|before| before != now);
+    let earlier = learning.at.earlier.as_ref().map_or(&[][..], |earlier| &earlier.settings);
+    let has_changed = |now: Setting| find_alike(earlier, now).is_some_and(|before| before != now);
     let options = all(&cluster.settings, cluster.rules)
         .into_iter()
         .filter(|it| is_option(*it) && !learning.is_lesson_for_beginners());

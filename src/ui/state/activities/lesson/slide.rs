@@ -23,10 +23,31 @@ pub(crate) fn shows_prose(learning: &LessonState) -> bool {
     learning.at.is_prose_switched != learning.is_generated() && !learning.at.away
 }
 
+/// Returns whether the reason for the answer is under the answer. The prose has that reason too.
+pub(crate) fn shows_reason(learning: &LessonState) -> bool {
+    learning.at.shows_reason && !shows_prose(learning) && !learning.at.away
+}
+
+/// Returns whether the clicker's next press shows the reason for the answer.
+pub(crate) fn awaits_reason(learning: &LessonState) -> bool {
+    let is_hidden = !learning.at.shows_reason && !shows_prose(learning) && !learning.at.away;
+    is_hidden && true_choices(learning).iter().any(|choice| choice.why.is_some())
+}
+
+/// Returns the HTML of the reasons for the options that came true, each after `mark`.
+pub(crate) fn write_reasons(learning: &LessonState, mark: &str) -> String {
+    let reasons = true_choices(learning).into_iter().filter_map(|choice| choice.why.as_deref());
+    reasons.flat_map(|why| ["<p>", mark, why, "</p>"]).collect()
+}
+
 /// Returns the classes from which `styles/grid.css` takes the height of the slide's text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn frame_classes(learning: &LessonState) -> &'static str {
-    if shows_prose(learning) || learning.aside.is_some() || learning.trouble.is_some() {
+    if shows_prose(learning)
+        || shows_reason(learning)
+        || learning.aside.is_some()
+        || learning.trouble.is_some()
+    {
         "is-slide with-prose"
     } else if learning.at.away || learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         "is-slide"
@@ -56,9 +77,7 @@ pub(crate) fn true_choices(learning: &LessonState) -> Vec<&Choice> {
 pub(crate) fn write_prose(learning: &LessonState) -> String {
     let mut html = learning.step().map(|step| step.html.clone()).unwrap_or_default();
     html.extend(learning.sheet.as_ref().map(|sheet| sheet.html.as_str()));
-    for why in true_choices(learning).iter().filter_map(|choice| choice.why.as_ref()) {
-        html += &format!("<p>✓ {why}</p>");
-    }
+    html += &write_reasons(learning, "✓ ");
     // The explanation may be false of another way to the goal.
     let solved = learning.task().filter(|_| learning.at.solution == SolutionState::Played);
     html.extend(solved.and_then(|task| task.then.as_ref()).map(|then| format!("<p>{then}</p>")));

@@ -13,8 +13,9 @@ use crate::ui::state::activities::lesson::progress_file::save;
 use crate::ui::state::activities::lesson::show::{self, Stretch};
 use crate::ui::state::activities::lesson::sync::has_left_script;
 use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{LessonState, answers, options, state_mut, subject};
+use crate::ui::state::activities::lesson::{LessonState, answers, options, slide, state_mut, subject};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{AnswerState, SolutionState, StepState};
@@ -64,6 +65,13 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
         LessonMsg::Back if is_missing_item => Sequel::PassOn(Direction::Back),
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => return show_list(model),
+        LessonMsg::Next if model.screen.present && slide::awaits_reason(&model.learning) => {
+            return state_mut(model).at.shows_reason = true;
+        }
+        LessonMsg::Back if model.screen.present && slide::shows_reason(&model.learning) => {
+            model.screen.close_if_open(Tool::Inside);
+            return state_mut(model).at.shows_reason = false;
+        }
         LessonMsg::Next if has_clicker || model.learning.is_staged() && model.learning.at.has_more_notes => {
             advance_within_step(&mut playhead!(model), &mut model.learning, model.locks)
                 .unwrap_or_else(|| find_next(model))
@@ -159,7 +167,7 @@ fn go_back_within_step(
     if at.answer == AnswerState::Open && at.solution != SolutionState::Played {
         return None;
     }
-    *at = StepState { step: at.step, ..StepState::default() };
+    *at = StepState { step: at.step, earlier: at.earlier.take(), ..StepState::default() };
     Some(Sequel::Show)
 }
 
@@ -195,11 +203,13 @@ fn go_back(learning: &mut Rc<LessonState>) -> Sequel {
     }
 }
 
-/// Shows the step's last stop: its end, with the answer or the solution.
+/// Shows the step's last stop: its end, with the answer and its reason, or with the solution.
 pub(crate) fn show_outcome(model: &mut Model) {
+    let is_slide = model.screen.present;
     let learning = state_mut(model);
     if learning.is_asking() {
         learning.at.answer = AnswerState::Given(None);
+        learning.at.shows_reason = is_slide;
     } else if learning.task().is_some() {
         learning.at.solution = SolutionState::Played;
     }
@@ -264,8 +274,12 @@ pub fn open_step(model: &mut Model, step: usize) {
         return go_on_to(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
     }
     let begins_new_run = has_left_script(&model.player, &model.learning);
+    // A lesson that has only just loaded has no servers yet.
+    let is_next = step == model.learning.at.step + 1 && !model.learning.at.servers.is_empty();
+    let earlier = is_next.then(|| options::read_assumptions(&model.player.checked().cluster));
     let learning = state_mut(model);
-    (learning.at, learning.sheet) = (StepState { step, begins_new_run, ..StepState::default() }, None);
+    (learning.at, learning.sheet) =
+        (StepState { step, begins_new_run, earlier, ..StepState::default() }, None);
     (learning.trouble, learning.aside, learning.listed) = (None, None, false);
     let here = &lesson.steps[step];
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
@@ -345,8 +359,10 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     let learning = state_mut(model);
     learning.at.shows_logs |= subject::needs_logs(learning, &at_end.checked().cluster);
     learning.at.subject = subject::of_step(learning);
-    learning.at.earlier_options = options::list_earlier(learning);
-    learning.at.earlier_broken_rules = options::list_earlier_broken_rules(learning);
+    let mut earlier =
+        learning.at.earlier.take().unwrap_or_else(|| options::read_earlier_assumptions(learning));
+    options::remove_secrets(&mut earlier.settings, learning);
+    learning.at.earlier = Some(earlier);
     learning.at.begins_new_run |= options::leaves_earlier_run(learning);
     learning.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
     (learning.at.away, learning.at.shown, learning.at.setup_statement_count, learning.at.reached) =
@@ -379,7 +395,7 @@ fn show_or_play_solution(at: &mut StepState) -> Sequel {
 }
 
 fn restart(at: &mut StepState) -> Sequel {
-    *at = StepState { step: at.step, hints: at.hints, ..StepState::default() };
+    *at = StepState { step: at.step, hints: at.hints, earlier: at.earlier.take(), ..StepState::default() };
     Sequel::Play
 }
 

@@ -3,6 +3,7 @@
 use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
 };
+use crate::raft::ServerId;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
@@ -99,6 +100,14 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
         }
     }
     answers
+}
+
+/// Returns the newest command with its answer, if that is too plain for a class's list. The empty field then shows it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn describe_unlisted(model: &Model) -> Option<String> {
+    let newest = latest(model).into_iter().next().filter(|it| it.is_typed && !it.result.is_empty())?;
+    let is_listed = list_for_class(model).first() == Some(&newest);
+    (!is_listed).then(|| format!("{} → {}", newest.command, newest.result))
 }
 
 /// Returns whether the page has issued a command by itself, after the `earlier` ones.
@@ -199,6 +208,7 @@ fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
                 .and_then(|_| lasting_loss(cluster))
         })
         .or_else(|| lasting_disk_speeds(cluster, statement.filter(|_| is_newest)?))
+        .or_else(|| unnamed_servers(cluster, statement.filter(|_| is_newest)?))
         .or_else(|| replies.first().and_then(remark).filter(|_| statement.is_none()));
     Answer {
         table: command.details.table.clone(),
@@ -234,6 +244,25 @@ fn lasting_disk_speeds(cluster: &Cluster, statement: &Statement) -> Option<Answe
         detail: phrase!("result.own_disks", servers = Slot::list(&servers), n = servers.len()).to_string(),
         ..result(phrase!("result.done"))
     })
+}
+
+/// Returns the answer to a partition that leaves out several servers, each of which is then alone. Its button puts them on
+/// one side, which is what most people mean.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn unnamed_servers(cluster: &Cluster, statement: &Statement) -> Option<Answer> {
+    let Statement::Partition(groups) = statement else { return None };
+    let is_alone = |id: &ServerId| {
+        cluster.machines.keys().all(|to| to == id || cluster.network.is_cut((*id).into(), (*to).into()))
+    };
+    let is_unnamed = |id: &ServerId| !is_gone(cluster, *id) && groups.iter().all(|group| !group.contains(id));
+    let unnamed = Vec::from_iter(cluster.machines.keys().copied().filter(is_unnamed).filter(is_alone));
+    if unnamed.len() < 2 {
+        return None;
+    }
+    let detail = phrase!("result.unnamed", servers = Slot::list(&unnamed)).to_string();
+    let joined = Statement::Partition(groups.iter().cloned().chain([unnamed]).collect());
+    let offer = (phrase!("result.unnamed.join").to_string(), StageMsg::Run(joined.to_string()));
+    Some(Answer { detail, offer: Some(offer), ..result(phrase!("result.done")) })
 }
 
 /// Returns the text of a typed line; `None` for any other line.

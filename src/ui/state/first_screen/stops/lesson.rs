@@ -1,7 +1,9 @@
 //! Lists the steps of the open lesson or challenge as stops.
 
 use crate::ui::base::direction::Direction;
-use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, LessonState, LoadState, homework, steps};
+use crate::ui::state::activities::lesson::{
+    AnswerState, LessonMsg, LessonState, LoadState, homework, slide, steps,
+};
 use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::progress::StepOutcome;
@@ -18,7 +20,10 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -
     stops.extras = extras(learning, is_playing);
     stops.is_unfinished = !is_done(learning) && !learning.is_in_lecture;
     stops.next = next(learning, is_playing);
-    stops.back = stops.back.only_if(learning.is_in_lecture || learning.at.step > 0 && !learning.is_review);
+    let can_hide_answer = is_presented && learning.at.answer != AnswerState::Open;
+    stops.back = stops
+        .back
+        .only_if(can_hide_answer || learning.is_in_lecture || learning.at.step > 0 && !learning.is_review);
     if !stops.list.is_empty() {
         stops.position = Some((learning.at.step + 1, stops.list.len()));
     }
@@ -28,10 +33,11 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -
     if let Some(position) = learning.homework_position() {
         list_homework(&mut stops, learning, position);
     }
-    // While presenting, Next shows the rest of the step and its answer. In a "what if", it goes from stop to stop.
+    // While presenting, Next shows the rest of the step, its answer and the reason. In a "what if", it goes from stop to stop.
     // A learner gets the step's remaining notes first, but may skip those of an answer.
     let has_more_notes = learning.at.has_more_notes && !matches!(learning.at.answer, AnswerState::Given(_));
-    if learning.at.away || has_more_notes || is_presented && (stops.is_unfinished || is_playing) {
+    let has_more_to_present = stops.is_unfinished || is_playing || slide::awaits_reason(learning);
+    if learning.at.away || has_more_notes || is_presented && has_more_to_present {
         stops.next = turn(&phrase!("dock.next"), Direction::Onward);
         stops.is_unfinished = false;
     }

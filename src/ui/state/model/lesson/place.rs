@@ -35,10 +35,8 @@ pub struct StepState {
     /// Whether a phone shows the logs in full, because the step needs them or the learner has unfolded them.
     pub(crate) shows_logs: bool,
     pub(crate) subject: Subject,
-    /// The options of the protocol that were on when the step before ended, and may be named as off now.
-    pub(crate) earlier_options: Vec<Setting>,
-    /// The rules that were off when the step before ended.
-    pub(crate) earlier_broken_rules: Vec<Rule>,
+    /// What the step before assumed when the learner left it; `None` until this step's run has loaded.
+    pub(crate) earlier: Option<Assumptions>,
     /// Whether the step leaves the run of the step before, or what the learner has made of that run.
     pub(crate) begins_new_run: bool,
     /// How many hints are shown.
@@ -58,6 +56,8 @@ pub struct StepState {
     pub(crate) goal_reached_revision: u32,
     /// Whether a presenter has switched the prose, which most slides begin without.
     pub(crate) is_prose_switched: bool,
+    /// Whether a slide shows the reason for its answer, and the step's close-up.
+    pub(crate) shows_reason: bool,
     /// Whether a presenter has taken over the step's run.
     pub(crate) is_improvised: bool,
     /// Whether the result code was copied, in words. It is empty until the browser has answered, and `None` before a press.
@@ -75,6 +75,13 @@ pub(crate) struct Subject {
     pub has_paper_words: bool,
     /// Whether the followers' rows have the letters of Figure 7.
     pub has_letters: bool,
+}
+
+/// The settings of a run, and the rules that are off in it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Assumptions {
+    pub settings: Vec<Setting>,
+    pub broken_rules: Vec<Rule>,
 }
 
 /// What a task's card says about the run.

@@ -76,7 +76,7 @@ fn one_key_presents_a_whole_step() {
         update(&mut model, Msg::Page(Direction::Onward));
         turns += 1;
     }
-    assert_eq!(turns, 4, "the end of what is shown, the answer, its end, the next step");
+    assert_eq!(turns, 5, "the end of what is shown, the answer, its end, its reason, the next step");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::*;
 use crate::lesson::means::strip_expectations;
 use crate::story::Action;
 use crate::ui::state::activities::lesson::subject::{LogSummary, folds_logs, summarize_logs};
-use crate::ui::state::first_screen::guide::shows_headline;
+use crate::ui::state::first_screen::guide::{alarm, shows_headline, write_headline};
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::lesson::requests::{delivery_statements, upcoming};
 use crate::ui::state::model::stage::StageMsg;
@@ -123,6 +123,16 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
         }
     }
     assert!(solved >= 4, "{solved} tasks");
+}
+
+#[test]
+fn a_paused_lesson_still_reports_harm_after_later_events() {
+    let mut model = open_step("11-crash-and-disk", "if-it-speaks-first");
+    learn(&mut model, LessonMsg::Answer(None));
+    learn(&mut model, LessonMsg::Skip);
+    enter_line(&mut model, "run 50ms");
+    assert!(!model.reading.told.broken && shows_headline(&model));
+    assert_eq!(write_headline(&model, &alarm::narrate(&model)), "S1 and S3 both became leader of term 1.");
 }
 
 #[test]

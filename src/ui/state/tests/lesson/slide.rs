@@ -5,6 +5,7 @@ use crate::recording::link::locks::Lock;
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
 use crate::ui::state::activities::lesson::{notes_keys, slide};
 use crate::ui::state::model::keys::{Focus, KeyPress};
+use crate::ui::state::model::layout::Tool;
 
 fn present(link: Link) -> Model {
     let mut model = new_model();
@@ -35,6 +36,27 @@ fn the_answers_of_a_class_are_not_the_lecturers() {
     learn(&mut model, LessonMsg::Skip);
     assert_eq!(slide::true_choices(&model.learning).len(), 1);
     assert_eq!(model.learning.progress.of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
+}
+
+#[test]
+fn the_clicker_shows_an_answers_reason_with_the_close_up_and_hides_both_again() {
+    let mut model = present(Link::lesson("13-reads", Some("whom-to-ask")));
+    learn(&mut model, LessonMsg::Next);
+    learn(&mut model, LessonMsg::Skip);
+    let mut press = |direction| {
+        update(&mut model, Msg::Page(direction));
+        let learning = &model.learning;
+        (
+            learning.at.step,
+            slide::true_choices(learning).len(),
+            slide::shows_reason(learning),
+            model.screen.tool(),
+        )
+    };
+    assert_eq!(press(Direction::Onward), (0, 1, true, Some(Tool::Inside)));
+    assert_eq!(press(Direction::Back), (0, 1, false, None));
+    assert_eq!(press(Direction::Onward), (0, 1, true, Some(Tool::Inside)));
+    assert_eq!(press(Direction::Onward), (1, 0, false, None));
 }
 
 #[test]

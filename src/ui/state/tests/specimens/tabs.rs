@@ -145,6 +145,8 @@ fn a_plan_goes_on_from_its_step() {
     let mut model = reload("plan");
     assert!(model.screen.present);
     press(&mut model, Direction::Onward);
+    assert!(model.learning.at.shows_reason);
+    press(&mut model, Direction::Onward);
     assert_eq!(open_step(&model), "#lesson=02-leader-election&step=a-candidate-asks-for-votes");
 }
 
