@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use super::is_old_leader;
 use crate::raft::configuration::Configuration;
 use crate::raft::progress::Leader;
 use crate::raft::server::{Role, Server};
@@ -28,9 +29,10 @@ pub fn leadership(cluster: &Cluster, id: ServerId) -> Option<&Leader> {
 }
 
 /// Returns the leader's configuration or, without a leader, that of the running server with the most
-/// up-to-date log. `None` if no server runs, or that server has no configuration.
+/// up-to-date log. An old leader doesn't count, because it may have missed a change. `None` if no server runs, or that server
+/// has no configuration.
 pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
-    let leader = cluster.leader();
+    let leader = cluster.leader().filter(|id| !is_old_leader(cluster, *id));
     let freshest = |server: &&Server| {
         (leader == Some(server.id), server.log.last_term(), server.log.last_index(), Reverse(server.id))
     };

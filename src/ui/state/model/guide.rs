@@ -40,6 +40,8 @@ pub(crate) struct Guide {
     pub pressed_at: Option<Time>,
     /// The number of statements that had run when the visitor reopened the red line. It shrinks again at the next one.
     pub alarm_reopened_at: Option<usize>,
+    /// The time and the number of events at which selecting a message has paused the run; `None` if it hasn't.
+    pub message_selected_at: Option<(Time, u32)>,
 }
 
 impl Guide {

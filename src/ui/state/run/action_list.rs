@@ -128,7 +128,10 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
             .with_hint(phrase!("inspector.erase_everything"))
             .enabled_if(!is_up && !machine.disk.wiped)
             .main_if(is_member),
-        voting(cluster, id).with_key(UserAction::Promote).enabled_if(is_member).main_if(false),
+        voting(cluster, id)
+            .with_key(UserAction::Promote)
+            .enabled_if(is_member)
+            .main_if(is_member && !is_voter),
         write(cluster, id),
     ]
 }

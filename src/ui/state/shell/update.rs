@@ -45,7 +45,8 @@ use crate::ui::state::tools::console::{editing, script_runner};
 use crate::ui::state::tools::find::event_list::{self, EventList};
 use crate::ui::state::tools::find::palette::ChosenAction;
 use crate::ui::state::tools::find::selection::{
-    changes_highlights, find_by_attribute, find_in_history, select, select_next, select_nth,
+    changes_highlights, find_by_attribute, find_in_history, resume_after_message, select, select_next,
+    select_nth,
 };
 use crate::ui::state::tools::find::{explain, palette, search};
 use crate::ui::state::tools::history;
@@ -521,6 +522,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     }
     lesson::sync::sync_step(model);
     story::sync(model);
+    resume_after_message(&mut playhead!(model));
     guide::sync(&mut model.guide, &mut model.playback, &model.player, model.live.is_some());
     screen::sync(&mut playhead!(model), &mut model.screen, &model.stage);
     let is_real_time = model.min_visible_flight().0 > 0;

@@ -1,7 +1,7 @@
 //! The stage's field, seat and menus, played as on the page.
 
 use super::*;
-use crate::facts::seated_servers;
+use crate::facts::{list_learners, seated_servers};
 use crate::story::Action;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::{answers, menu, network, transcript};
@@ -199,6 +199,37 @@ fn a_partition_says_that_unnamed_servers_are_alone_and_offers_to_join_them() {
     assert_eq!(replies(&model)[0], expected);
     press_offer(&mut model, "Put them on one side");
     assert_eq!(replies(&model)[0], "partition S4 S5 | S1 S2 S3 → Done.");
+}
+
+#[test]
+fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_vote() {
+    let mut model = settled();
+    let lines =
+        ["partition S1 S2 | S3 S4 S5", "timeout S3", "run 100ms", "add S6 learner", "run 100ms", "kill S3"];
+    lines.iter().for_each(|line| enter(&mut model, line));
+    assert_eq!(model.frame.cluster.leader(), Some(ServerId(1)));
+    assert_eq!(list_learners(&model.frame.cluster), [ServerId(6)]);
+    update(&mut model, Msg::Select(Some(Selection::Server(ServerId(6)))));
+    assert!(menu::open(&model).unwrap().items.iter().any(|item| item.label == "Promote" && item.is_main));
+}
+
+#[test]
+fn closing_a_messages_menu_ends_its_pause_unless_the_user_has_paused_or_acted() {
+    for (is_paused, line, plays) in [(false, "", true), (true, "", false), (false, "kill S2", false)] {
+        let mut model = settled();
+        play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
+        if is_paused {
+            update(&mut model, Msg::PlayOrPause);
+        }
+        let message = *model.frame.cluster.network.in_flight.keys().next().unwrap();
+        update(&mut model, Msg::Select(Some(Selection::Message(message))));
+        assert!(!model.playback.playing);
+        if !line.is_empty() {
+            enter(&mut model, line);
+        }
+        update(&mut model, Msg::Select(None));
+        assert_eq!(model.playback.playing, plays, "{is_paused}, {line}");
+    }
 }
 
 #[test]

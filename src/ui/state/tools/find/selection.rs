@@ -6,6 +6,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::SelectableKind;
 use crate::ui::state::model::screen::Screen;
+use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::actions;
 use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::tools::find::{explain, highlight};
@@ -35,6 +36,9 @@ pub(crate) fn changes_highlights(before: Option<Selection>, after: Option<Select
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
 pub(crate) fn select(playhead: &mut Playhead, screen: &mut Screen, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
+        if playhead.playback.playing {
+            playhead.guide.message_selected_at = Some(playhead.player.time_and_event_count());
+        }
         playhead.pause_to_look();
         // The latest event may have nothing to do with the message.
         playhead.guide.shows_events = false;
@@ -50,6 +54,15 @@ pub(crate) fn select(playhead: &mut Playhead, screen: &mut Screen, selection: Op
     // An entry has no actions, and so no menu.
     if matches!(selection, Some(Selection::Entry(..))) && !screen.present && !screen.embedded {
         screen.open_tool(Tool::Inside);
+    }
+}
+
+/// Ends the pause for a selected message once it is no longer selected, unless the user has acted or stepped meanwhile.
+pub(crate) fn resume_after_message(playhead: &mut Playhead) {
+    let is_selected = matches!(*playhead.selection, Some(Selection::Message(_)));
+    let paused_at = playhead.guide.message_selected_at.take_if(|_| !is_selected);
+    if paused_at.is_some_and(|at| at == playhead.player.time_and_event_count()) {
+        playhead.playback.lift(Pause::Chosen);
     }
 }
 
