@@ -10,6 +10,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::inside::Inside;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::place::Explanation;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::Screen;
 use crate::ui::state::model::time::room::{Needs, Room};
@@ -65,8 +66,9 @@ fn follow_lesson(
         return;
     }
     // Until the answer, the close-up would show an earlier decision, or give the answer away. After the answer, a learner
-    // opens it, and a slide shows it with the answer's reason.
-    let is_optional = learning.offered_close_up().is_some() && !learning.at.shows_reason;
+    // opens it, and a slide has a stop for it.
+    let is_optional =
+        learning.offered_close_up().is_some() && learning.at.explanation != Explanation::CloseUp;
     let is_closed = is_optional && screen.tool() != Some(Tool::Inside);
     if matches!(view, Some(View::Inside(_))) && (learning.is_asking() || is_closed) {
         view = Some(View::Ring);

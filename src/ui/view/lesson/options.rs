@@ -60,7 +60,7 @@ fn list_pieces(model: &Model) -> Vec<Piece> {
         pieces.push(Piece::Words(words.to_string()));
     }
     pieces.extend(options::list(learning, &model.frame.cluster).into_iter().map(name_option));
-    let opening = match (learning.at.begins_new_run, pieces.is_empty()) {
+    let opening = match (learning.at.begins_new_run && !learning.at.away, pieces.is_empty()) {
         (true, true) => Piece::Words(phrase!("lesson.options.new_run").to_string()),
         (true, false) => Piece::Words(phrase!("lesson.options.in_new_run").to_string()),
         (false, false) => Piece::Label(phrase!("lesson.options").to_string()),

@@ -21,6 +21,9 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
         _ if at.away => None,
         _ if learning.has_ended_plan() => Some(plan_summary()),
         (_, Some(task)) => Some(goal(task, props)),
+        _ if slide::shows_reason(learning) => {
+            Some(html! { <div class="lesson-text">{ prose(&slide::write_reasons(learning)) }</div> })
+        }
         (Some(Part::Ask(asked)), _) => Some(question(asked, props)),
         (Some(Part::Challenge(_)), _) => {
             Some(html! { <p class="loading">{ phrase!("lesson.loading_challenge").text() }</p> })
@@ -47,7 +50,6 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
             } else if let Some(exercise) = exercise {
                 <div class="exercise">{ exercise }</div>
             }
-            if slide::shows_reason(learning) { <div class="lesson-text slide-reason">{ prose(&slide::write_reasons(learning, "")) }</div> }
             { aside::view(learning, send) }
         </div></>
     }
@@ -59,9 +61,13 @@ fn question(asked: &Ask, Props { learning, send, .. }: &Props) -> Html {
     if has_options || !matches!(learning.at.answer, AnswerState::Told(..)) {
         return ask::view(asked, &learning.at, send);
     }
+    let is_right =
+        matches!(&learning.at.answer, AnswerState::Told(Some(chosen), happened) if happened[*chosen]);
+    let mistake = ask::quote_answer(asked, &learning.at).filter(|_| !is_right);
     html! {
         <>
             <div class="asked">{ prose(&asked.html) }</div>
+            { for mistake.iter().map(|it| prose(&format!("<p class=\"outcome mistake\">✕ {it}</p>"))) }
             { for slide::true_choices(learning).iter().map(|it| prose(&format!("<p class=\"outcome\">✓ {}</p>", it.html))) }
         </>
     }

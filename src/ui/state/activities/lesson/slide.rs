@@ -7,9 +7,10 @@ use crate::lesson::means::parse_lines;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
 use crate::sim::statement::Statement;
+use crate::ui::base::direction::Direction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::{Choice, Part};
-use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
+use crate::ui::state::model::lesson::place::{AnswerState, Explanation, SolutionState};
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the title of the open challenge or step; empty while it loads.
@@ -23,31 +24,40 @@ pub(crate) fn shows_prose(learning: &LessonState) -> bool {
     learning.at.is_prose_switched != learning.is_generated() && !learning.at.away
 }
 
-/// Returns whether the reason for the answer is under the answer. The prose has that reason too.
+/// Returns whether the reason for the answer has taken the question's place. The prose has that reason too.
 pub(crate) fn shows_reason(learning: &LessonState) -> bool {
-    learning.at.shows_reason && !shows_prose(learning) && !learning.at.away
+    learning.at.explanation != Explanation::Hidden
+        && !shows_prose(learning)
+        && !write_reasons(learning).is_empty()
 }
 
-/// Returns whether the clicker's next press shows the reason for the answer.
-pub(crate) fn awaits_reason(learning: &LessonState) -> bool {
-    let is_hidden = !learning.at.shows_reason && !shows_prose(learning) && !learning.at.away;
-    is_hidden && true_choices(learning).iter().any(|choice| choice.why.is_some())
+/// Returns the part of the explanation that the clicker goes to; `None` if there is none in that direction.
+pub(crate) fn find_explanation(learning: &LessonState, direction: Direction) -> Option<Explanation> {
+    if learning.at.away || true_choices(learning).is_empty() {
+        return None;
+    }
+    let has_reason = !shows_prose(learning) && !write_reasons(learning).is_empty();
+    let reason = has_reason.then_some(Explanation::Reason);
+    let close_up = learning.offered_close_up().map(|_| Explanation::CloseUp);
+    match (direction, learning.at.explanation) {
+        (Direction::Onward, Explanation::Hidden) => reason.or(close_up),
+        (Direction::Onward, Explanation::Reason) => close_up,
+        (Direction::Back, Explanation::CloseUp) => reason.or(Some(Explanation::Hidden)),
+        (Direction::Back, Explanation::Reason) => Some(Explanation::Hidden),
+        (Direction::Onward, Explanation::CloseUp) | (Direction::Back, Explanation::Hidden) => None,
+    }
 }
 
-/// Returns the HTML of the reasons for the options that came true, each after `mark`.
-pub(crate) fn write_reasons(learning: &LessonState, mark: &str) -> String {
+/// Returns the HTML of the reasons for the options that came true.
+pub(crate) fn write_reasons(learning: &LessonState) -> String {
     let reasons = true_choices(learning).into_iter().filter_map(|choice| choice.why.as_deref());
-    reasons.flat_map(|why| ["<p>", mark, why, "</p>"]).collect()
+    reasons.flat_map(|why| ["<p>✓ ", why, "</p>"]).collect()
 }
 
 /// Returns the classes from which `styles/grid.css` takes the height of the slide's text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn frame_classes(learning: &LessonState) -> &'static str {
-    if shows_prose(learning)
-        || shows_reason(learning)
-        || learning.aside.is_some()
-        || learning.trouble.is_some()
-    {
+    if shows_prose(learning) || learning.aside.is_some() || learning.trouble.is_some() {
         "is-slide with-prose"
     } else if learning.at.away || learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         "is-slide"
@@ -77,7 +87,7 @@ pub(crate) fn true_choices(learning: &LessonState) -> Vec<&Choice> {
 pub(crate) fn write_prose(learning: &LessonState) -> String {
     let mut html = learning.step().map(|step| step.html.clone()).unwrap_or_default();
     html.extend(learning.sheet.as_ref().map(|sheet| sheet.html.as_str()));
-    html += &write_reasons(learning, "✓ ");
+    html += &write_reasons(learning);
     // The explanation may be false of another way to the goal.
     let solved = learning.task().filter(|_| learning.at.solution == SolutionState::Played);
     html.extend(solved.and_then(|task| task.then.as_ref()).map(|then| format!("<p>{then}</p>")));

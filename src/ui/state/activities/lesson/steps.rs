@@ -18,7 +18,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::model::lesson::link::Link;
-use crate::ui::state::model::lesson::place::{AnswerState, SolutionState, StepState};
+use crate::ui::state::model::lesson::place::{AnswerState, Explanation, SolutionState, StepState};
 use crate::ui::state::model::lesson::progress::StepOutcome;
 use crate::ui::state::model::lesson::stage::{self, StagedRun};
 use crate::ui::state::model::msg::SideEffect;
@@ -60,18 +60,17 @@ pub(crate) fn carry_out(model: &mut Model, sequel: Sequel) {
 pub fn step(model: &mut Model, learn: LessonMsg) {
     let has_clicker = model.screen.present || model.learning.is_in_lecture;
     let is_missing_item = model.learning.is_in_lecture && pending_file(&model.learning).is_some();
+    let find_explanation =
+        |direction| slide::find_explanation(&model.learning, direction).filter(|_| model.screen.present);
     let sequel = match learn {
         LessonMsg::Next | LessonMsg::Back if is_missing_item && model.learning.trouble.is_none() => return,
         LessonMsg::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
         LessonMsg::Back if is_missing_item => Sequel::PassOn(Direction::Back),
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => return show_list(model),
-        LessonMsg::Next if model.screen.present && slide::awaits_reason(&model.learning) => {
-            return state_mut(model).at.shows_reason = true;
+        LessonMsg::Next if let Some(part) = find_explanation(Direction::Onward) => {
+            return explain(model, part);
         }
-        LessonMsg::Back if model.screen.present && slide::shows_reason(&model.learning) => {
-            model.screen.close_if_open(Tool::Inside);
-            return state_mut(model).at.shows_reason = false;
-        }
+        LessonMsg::Back if let Some(part) = find_explanation(Direction::Back) => return explain(model, part),
         LessonMsg::Next if has_clicker || model.learning.is_staged() && model.learning.at.has_more_notes => {
             advance_within_step(&mut playhead!(model), &mut model.learning, model.locks)
                 .unwrap_or_else(|| find_next(model))
@@ -125,6 +124,13 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         | LessonMsg::Import(_) => Sequel::Nothing,
     };
     carry_out(model, sequel);
+}
+
+/// Shows a part of the explanation on a slide. The close-up opens once the views are updated.
+fn explain(model: &mut Model, part: Explanation) {
+    if std::mem::replace(&mut state_mut(model).at.explanation, part) == Explanation::CloseUp {
+        model.screen.close_if_open(Tool::Inside);
+    }
 }
 
 /// Advances within a step: through its notes, and for a presenter's clicker on to its end, then to the answer or the
@@ -203,13 +209,16 @@ fn go_back(learning: &mut Rc<LessonState>) -> Sequel {
     }
 }
 
-/// Shows the step's last stop: its end, with the answer and its reason, or with the solution.
+/// Shows the step's last stop: its end, with the answer and its explanation, or with the solution.
 pub(crate) fn show_outcome(model: &mut Model) {
     let is_slide = model.screen.present;
     let learning = state_mut(model);
     if learning.is_asking() {
         learning.at.answer = AnswerState::Given(None);
-        learning.at.shows_reason = is_slide;
+        if is_slide {
+            learning.at.explanation =
+                learning.offered_close_up().map_or(Explanation::Reason, |_| Explanation::CloseUp);
+        }
     } else if learning.task().is_some() {
         learning.at.solution = SolutionState::Played;
     }

@@ -56,8 +56,7 @@ pub struct StepState {
     pub(crate) goal_reached_revision: u32,
     /// Whether a presenter has switched the prose, which most slides begin without.
     pub(crate) is_prose_switched: bool,
-    /// Whether a slide shows the reason for its answer, and the step's close-up.
-    pub(crate) shows_reason: bool,
+    pub(crate) explanation: Explanation,
     /// Whether a presenter has taken over the step's run.
     pub(crate) is_improvised: bool,
     /// Whether the result code was copied, in words. It is empty until the browser has answered, and `None` before a press.
@@ -75,6 +74,17 @@ pub(crate) struct Subject {
     pub has_paper_words: bool,
     /// Whether the followers' rows have the letters of Figure 7.
     pub has_letters: bool,
+}
+
+/// How much of an answer's explanation a slide shows. Each part is a stop for the clicker.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Explanation {
+    #[default]
+    Hidden,
+    /// The reason for the answer, in the question's place.
+    Reason,
+    /// The reason, and *Inside* for the server that the step looks into.
+    CloseUp,
 }
 
 /// The settings of a run, and the rules that are off in it.

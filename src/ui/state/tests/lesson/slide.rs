@@ -39,7 +39,7 @@ fn the_answers_of_a_class_are_not_the_lecturers() {
 }
 
 #[test]
-fn the_clicker_shows_an_answers_reason_with_the_close_up_and_hides_both_again() {
+fn the_clicker_stops_at_an_answers_reason_and_then_at_the_close_up() {
     let mut model = present(Link::lesson("13-reads", Some("whom-to-ask")));
     learn(&mut model, LessonMsg::Next);
     learn(&mut model, LessonMsg::Skip);
@@ -53,8 +53,11 @@ fn the_clicker_shows_an_answers_reason_with_the_close_up_and_hides_both_again() 
             model.screen.tool(),
         )
     };
-    assert_eq!(press(Direction::Onward), (0, 1, true, Some(Tool::Inside)));
+    assert_eq!(press(Direction::Onward), (0, 1, true, None));
     assert_eq!(press(Direction::Back), (0, 1, false, None));
+    assert_eq!(press(Direction::Onward), (0, 1, true, None));
+    assert_eq!(press(Direction::Onward), (0, 1, true, Some(Tool::Inside)));
+    assert_eq!(press(Direction::Back), (0, 1, true, None));
     assert_eq!(press(Direction::Onward), (0, 1, true, Some(Tool::Inside)));
     assert_eq!(press(Direction::Onward), (1, 0, false, None));
 }

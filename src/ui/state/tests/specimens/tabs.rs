@@ -145,7 +145,7 @@ fn a_plan_goes_on_from_its_step() {
     let mut model = reload("plan");
     assert!(model.screen.present);
     press(&mut model, Direction::Onward);
-    assert!(model.learning.at.shows_reason);
+    assert!(crate::ui::state::activities::lesson::slide::shows_reason(&model.learning));
     press(&mut model, Direction::Onward);
     assert_eq!(open_step(&model), "#lesson=02-leader-election&step=a-candidate-asks-for-votes");
 }
