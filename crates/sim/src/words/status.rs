@@ -52,7 +52,7 @@ pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
 }
 
 /// Returns the leader's configuration or, without a leader, that of the running server with the most
-/// up-to-date log. `None` if no server runs, or that server has no configuration.
+/// up-to-date log. An old leader doesn't count. `None` if no server runs, or that server has no configuration.
 pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
     facts::configuration(cluster)
 }
