@@ -29,8 +29,8 @@ pub fn leadership(cluster: &Cluster, id: ServerId) -> Option<&Leader> {
 }
 
 /// Returns the leader's configuration or, without a leader, that of the running server with the most
-/// up-to-date log. An old leader doesn't count, because it may have missed a change. `None` if no server runs, or that server
-/// has no configuration.
+/// up-to-date log. An old leader doesn't count, because it may have missed a change. `None` if no server runs,
+/// or that server has no configuration.
 pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
     let leader = cluster.leader().filter(|id| !is_old_leader(cluster, *id));
     let freshest = |server: &&Server| {

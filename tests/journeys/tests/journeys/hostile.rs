@@ -81,8 +81,9 @@ fn invalid_files_are_refused() {
             ("nested.json", &nested),
             ("huge.raft", &huge),
         ] {
-            page.open_runs().await;
             page.wait_for("the field for a file", async |page| {
+                // The file before, or its Escape, may close the dialog only after it was found open.
+                page.open_runs().await;
                 page.eval::<bool>(OPEN_FILE, vec![json!(name), json!(text)]).await.then_some(())
             })
             .await;

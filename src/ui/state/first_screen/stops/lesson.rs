@@ -33,8 +33,8 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -
     if let Some(position) = learning.homework_position() {
         list_homework(&mut stops, learning, position);
     }
-    // While presenting, Next shows the rest of the step, its answer and the reason. In a "what if", it goes from stop to stop.
-    // A learner gets the step's remaining notes first, but may skip those of an answer.
+    // While presenting, Next shows the rest of the step, its answer and the reason. In a "what if", it goes from
+    // stop to stop. A learner gets the step's remaining notes first, but may skip those of an answer.
     let has_more_notes = learning.at.has_more_notes && !matches!(learning.at.answer, AnswerState::Given(_));
     let has_more_to_present =
         stops.is_unfinished || is_playing || slide::find_explanation(learning, Direction::Onward).is_some();
