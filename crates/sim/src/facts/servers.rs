@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::is_old_leader;
+use super::standing::{Standing, is_old_leader, standing_in_newest_log};
 use crate::raft::configuration::Configuration;
 use crate::raft::progress::Leader;
 use crate::raft::server::{Role, Server};
@@ -29,10 +29,9 @@ pub fn leadership(cluster: &Cluster, id: ServerId) -> Option<&Leader> {
 }
 
 /// Returns the leader's configuration or, without a leader, that of the running server with the most
-/// up-to-date log. An old leader doesn't count, because it may have missed a change. `None` if no server runs,
-/// or that server has no configuration.
+/// up-to-date log. `None` if no server runs, or that server has no configuration.
 pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
-    let leader = cluster.leader().filter(|id| !is_old_leader(cluster, *id));
+    let leader = cluster.leader();
     let freshest = |server: &&Server| {
         (leader == Some(server.id), server.log.last_term(), server.log.last_index(), Reverse(server.id))
     };
@@ -40,9 +39,12 @@ pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
         .filter(|configuration| !configuration.voters.is_empty())
 }
 
-/// Returns whether a server is in the cluster's [`configuration`]. If that is unknown, all servers count as members.
+/// Returns whether a server is in the cluster's [`configuration`], or has joined without an old leader's knowledge. If the
+/// configuration is unknown, all servers count as members.
 pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
     configuration(cluster).is_none_or(|configuration| configuration.contains(id))
+        || cluster.leader().is_some_and(|leader| is_old_leader(cluster, leader))
+            && standing_in_newest_log(cluster, id) == Standing::Member
 }
 
 /// Returns the learners of the cluster's [`configuration`]. While there are any, a count of voters must say "voters".

@@ -30,7 +30,7 @@ pub fn standing(cluster: &Cluster, id: ServerId) -> Standing {
 }
 
 /// Returns a server's standing by the most up-to-date log, which has every committed entry.
-fn standing_in_newest_log(cluster: &Cluster, id: ServerId) -> Standing {
+pub(super) fn standing_in_newest_log(cluster: &Cluster, id: ServerId) -> Standing {
     let Some(newest) = newest_machine(cluster) else { return Standing::Member };
     if configuration_at(newest, log_of(newest).last_index()).contains(id) {
         Standing::Member

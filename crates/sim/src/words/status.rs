@@ -46,13 +46,13 @@ pub fn name_role(cluster: &Cluster, id: ServerId) -> String {
     translate(if is_removed { "removed" } else { role_in(cluster, id) })
 }
 
-/// Whether a server is in the cluster's [`configuration`]. If that is unknown, all servers count as members.
+/// Returns whether a server is a member, as [`facts::is_member`] does.
 pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
     facts::is_member(cluster, id)
 }
 
 /// Returns the leader's configuration or, without a leader, that of the running server with the most
-/// up-to-date log. An old leader doesn't count. `None` if no server runs, or that server has no configuration.
+/// up-to-date log. `None` if no server runs, or that server has no configuration.
 pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
     facts::configuration(cluster)
 }

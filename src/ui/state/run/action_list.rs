@@ -96,6 +96,7 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
     let Some(machine) = cluster.machines.get(&id) else { return Vec::new() };
     let (is_up, is_member) = (machine.host.is_some(), words::is_member(cluster, id));
     let is_voter = words::configuration(cluster).is_some_and(|it| it.voters.contains(&id));
+    let is_learner = words::configuration(cluster).is_some_and(|it| it.learners.contains(&id));
     // The action to make this server the leader is also enabled during an election, so that no other button moves into
     // its place. The stage then delays the transfer until there is a leader.
     // A handover to a server that the leader can't reach would only stop the writes for a while.
@@ -128,11 +129,8 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
             .with_hint(phrase!("inspector.erase_everything"))
             .enabled_if(!is_up && !machine.disk.wiped)
             .main_if(is_member),
-        voting(cluster, id)
-            .with_key(UserAction::Promote)
-            .enabled_if(is_member)
-            .main_if(is_member && !is_voter),
-        write(cluster, id),
+        voting(cluster, id).with_key(UserAction::Promote).enabled_if(is_member).main_if(is_learner),
+        write(cluster, id).main_if(false),
     ]
 }
 

@@ -1,7 +1,7 @@
 //! The stage's field, seat and menus, played as on the page.
 
 use super::*;
-use crate::facts::{list_learners, seated_servers};
+use crate::facts::{is_member, seated_servers};
 use crate::story::Action;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::{answers, menu, network, transcript};
@@ -208,7 +208,8 @@ fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_v
         ["partition S1 S2 | S3 S4 S5", "timeout S3", "run 100ms", "add S6 learner", "run 100ms", "kill S3"];
     lines.iter().for_each(|line| enter(&mut model, line));
     assert_eq!(model.frame.cluster.leader(), Some(ServerId(1)));
-    assert_eq!(list_learners(&model.frame.cluster), [ServerId(6)]);
+    assert!(is_member(&model.frame.cluster, ServerId(6)));
+    ["heal", "run 2s"].iter().for_each(|line| enter(&mut model, line));
     update(&mut model, Msg::Select(Some(Selection::Server(ServerId(6)))));
     assert!(menu::open(&model).unwrap().items.iter().any(|item| item.label == "Promote" && item.is_main));
 }

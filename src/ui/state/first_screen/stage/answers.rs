@@ -73,7 +73,7 @@ pub(crate) fn under_field(model: &Model) -> Vec<(Answer, bool)> {
 }
 
 /// Returns what a class sees, newest first: the two newest store commands. Another command comes before them only while it
-/// is the newest, and has more to say than "Done".
+/// is the newest, has more to say than "Done", and no mistake in the field needs its room.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_for_class(model: &Model) -> Vec<Answer> {
     let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
@@ -90,7 +90,8 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
     let mut answers = Vec::new();
     let mut requests = 0;
     for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
-        let is_notable = nth == 0 && (answer.has_failed || !answer.detail.is_empty());
+        let is_notable =
+            nth == 0 && model.stage.mistake.is_none() && (answer.has_failed || !answer.detail.is_empty());
         if is_request || is_notable {
             answers.push(answer);
         }
