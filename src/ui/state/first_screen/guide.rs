@@ -225,7 +225,7 @@ pub(crate) fn write_headline(model: &Model, narration: &Narration) -> String {
     }
 }
 
-/// Returns whether a lesson's headline reports harm, which it does because a lesson may hide the red line.
+/// Returns whether a lesson's headline has to report harm. A lesson may hide the red line, which reports harm elsewhere.
 pub(crate) fn is_about_harm(model: &Model) -> bool {
     model.learning.link.is_some() && !model.learning.is_asking() && Alarm::of(model) != Alarm::None
 }

@@ -194,6 +194,8 @@ fn a_partition_says_that_unnamed_servers_are_alone_and_offers_to_join_them() {
     let mut model = settled();
     enter(&mut model, "partition S1 S2 S3 S4");
     assert_eq!(replies(&model)[0], "partition S1 S2 S3 S4 → Done.");
+    enter(&mut model, "partition leader");
+    assert_eq!(replies(&model)[0], "partition leader → Done.");
     enter(&mut model, "partition S4 S5");
     let expected = "partition S4 S5 → Done. S1, S2 and S3 weren't named, so each of them is alone. [Put them on one side]";
     assert_eq!(replies(&model)[0], expected);

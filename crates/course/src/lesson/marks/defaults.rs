@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::captions::Captions;
 use super::spelling::{fold, may_be_given_name, may_be_name};
-use crate::lesson::pasted::{Field, MAX_SHORT_CELL_CHARS, Record, Role, is_surname};
+use crate::lesson::pasted::{Field, MAX_SHORT_CELL_CHARS, Record, Role, mentions_surname};
 
 /// An address with this many different names is nobody's own.
 const MIN_SHARING_NAMES: usize = 3;
@@ -122,18 +122,18 @@ fn has_form_of_names(records: &[&Record], position: usize) -> bool {
 /// Returns the column with an unknown title beside the surnames, if no other names are recognised. Students often share a
 /// surname, so no form asks for it alone.
 fn find_given_names(fields: &[Field], records: &[&Record], names: &[usize]) -> Option<usize> {
-    if !names.iter().all(|at| is_surname(&fields[*at].title)) {
+    let has_mostly = |at: usize, has_form: fn(&str) -> bool| {
+        2 * records.iter().filter(|record| has_form(record.get_cell(at))).count() > records.len()
+    };
+    // A title such as "Surname, name" mentions the surname, but its cells have full names.
+    if !names.iter().all(|at| mentions_surname(&fields[*at].title) && !has_mostly(*at, may_be_name)) {
         return None;
     }
-    let has_given_names = |at: &usize| {
-        let texts = records.iter().map(|record| record.get_cell(*at));
-        2 * texts.filter(|text| may_be_given_name(text)).count() > records.len()
-    };
     let neighbours = [names.first()?.wrapping_sub(1), names.last()? + 1];
     neighbours
         .into_iter()
         .filter(|at| fields.get(*at).is_some_and(|it| it.role == Role::Unknown))
-        .find(has_given_names)
+        .find(|at| has_mostly(*at, may_be_given_name))
 }
 
 /// For each row, the number of its group. The rows of a group agree in all columns so far.

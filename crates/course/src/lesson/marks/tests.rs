@@ -160,6 +160,7 @@ fn a_column_with_an_unknown_title_counts_where_the_recognised_ones_name_nobody()
         ("Wug,Student ID,Code\nAnn,501,#A\nBo,,#A\nBo,,#B", "Ann=A / Bo=AB"),
         ("Wug,Email,Code\nAnn,a@x,#A\nAnnie,a@x,#B\nBo,,#A", "a@x=AB / Code 3=A"),
         ("Nombre de pila,Primer apellido,Código\nAna,Gil,#A\nEva,Gil,#B", "Ana Gil=A / Eva Gil=B"),
+        ("Name/Surname,Mood,Code\nAnn Lee,Fun,#A\nAnn Lee,Hard,#B", "Ann Lee=AB"),
         ("Surname,Mood,Code\nLee,fun,#A\nLee,hard,#B", "Lee=AB"),
         ("Nombre y apellidos,Ánimo,Código\nAna Gil,Bien,#A\nAna Gil,Mal,#B", "Ana Gil=AB"),
     ]);

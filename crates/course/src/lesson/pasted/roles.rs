@@ -57,12 +57,12 @@ const FULL_NAME_WORDS: &str = "full completo 全名";
 const SURNAME_WORDS: &str =
     "last family surname surnames lastname apellido apellidos nachname cognome фамилия 姓 姓氏";
 
-/// Returns whether the title of a column of names asks only for a surname. "Nombre y apellidos" asks for more.
-pub(crate) fn is_surname(title: &str) -> bool {
-    let title = title.to_lowercase();
-    let words = || title.split(|letter: char| !letter.is_alphanumeric());
-    words().any(|word| is_among(word, SURNAME_WORDS))
-        && !words().any(|word| is_among(word, "and y first given"))
+/// Returns whether a column's title has a word for a surname.
+pub(crate) fn mentions_surname(title: &str) -> bool {
+    title
+        .to_lowercase()
+        .split(|letter: char| !letter.is_alphanumeric())
+        .any(|word| is_among(word, SURNAME_WORDS))
 }
 
 /// Returns the role of the column with this title.

@@ -103,7 +103,7 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
     answers
 }
 
-/// Returns the newest command with its answer, if that is too plain for a class's list. The empty field then shows it.
+/// Returns the newest command with its answer, for the empty field while presenting; `None` if `list_for_class` has it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn describe_unlisted(model: &Model) -> Option<String> {
     let newest = latest(model).into_iter().next().filter(|it| it.is_typed && !it.result.is_empty())?;
@@ -257,7 +257,9 @@ fn unnamed_servers(cluster: &Cluster, statement: &Statement) -> Option<Answer> {
     };
     let is_unnamed = |id: &ServerId| !is_gone(cluster, *id) && groups.iter().all(|group| !group.contains(id));
     let unnamed = Vec::from_iter(cluster.machines.keys().copied().filter(is_unnamed).filter(is_alone));
-    if unnamed.len() < 2 {
+    // The statement doesn't record which server `leader` stood for, so that server would be called unnamed.
+    let names_leader = groups.iter().flatten().any(|id| *id == ServerId::LEADER);
+    if unnamed.len() < 2 || names_leader {
         return None;
     }
     let detail = phrase!("result.unnamed", servers = Slot::list(&unnamed)).to_string();
