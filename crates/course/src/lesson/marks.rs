@@ -1,8 +1,10 @@
 //! Turns a class's verdicts into a list of marks, with a row for each student and a column for each challenge.
 
 mod captions;
+mod columns;
 mod concern;
 mod defaults;
+mod groups;
 mod roster;
 mod spelling;
 #[cfg(test)]

@@ -24,7 +24,7 @@ use std::sync::Arc;
 use super::code::{Code, MAX_CODE_BYTES};
 pub(super) use labels::MAX_SHORT_CELL_CHARS;
 pub(super) use records::{Field, MAX_COLUMNS, Record};
-pub(super) use roles::{Role, is_chinese, mentions_surname};
+pub(super) use roles::{Role, asks_for_half_a_name, is_chinese};
 use table::{DELIMITERS, Tables};
 
 /// Minimum number of characters after the dot in a code.

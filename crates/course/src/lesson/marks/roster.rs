@@ -8,8 +8,8 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::captions::Captions;
-use super::defaults::{self, Choice};
-use super::spelling::{blur, fold, join_words, may_be_name};
+use super::spelling::{blur, fold, join_words, may_be_name, may_be_student_number};
+use super::{columns, defaults};
 use crate::lesson::Challenge;
 use crate::lesson::pasted::{Author, Field, MAX_COLUMNS, Record, Role, Submission, shorten, split_words};
 use crate::words::language::phrase;
@@ -103,7 +103,7 @@ impl Roster {
             }
         }
         for table in &tables {
-            roster.add_table(table, &defaults::choose(table.fields, &table.records, &captions));
+            roster.add_table(table, &captions);
         }
         roster
     }
@@ -118,9 +118,11 @@ impl Roster {
         self.entries[entry].cells.extend(cell);
     }
 
-    fn add_table(&mut self, Table { fields, records, entries }: &Table, choices: &[Choice]) {
+    fn add_table(&mut self, Table { fields, records, entries }: &Table, captions: &Captions) {
+        let (columns, is_settled) = columns::recognise(fields, records, captions);
+        let ticked = defaults::choose(&columns, is_settled);
         let mut ids = Vec::new();
-        for (at, (field, Choice { role, is_ticked })) in fields.iter().zip(choices).enumerate() {
+        for (at, columns::TableColumn { field, role, .. }) in columns.iter().enumerate() {
             let first = records.iter().map(|record| record.get_cell(at)).find(|text| !text.is_empty());
             let Some(first) = first.filter(|_| *role != Role::Code) else { continue };
             let mut title = shorten(&field.title, at);
@@ -135,7 +137,9 @@ impl Roster {
                 id = fold(&title);
             }
             ids.push(id.clone());
-            let Some(column) = self.add_column(Column { id, title, example, is_ticked: *is_ticked }) else {
+            let Some(column) =
+                self.add_column(Column { id, title, example, is_ticked: ticked.contains(&at) })
+            else {
                 return;
             };
             for (entry, record) in entries.iter().zip(records) {
@@ -217,6 +221,11 @@ impl Roster {
                 }
             }
         }
+        for (identity, entry) in identities.iter_mut().zip(&self.entries) {
+            if identity.is_empty() && entry.cells.iter().any(|cell| self.is_ticked(cell)) {
+                identity.extend(entry.find_other_name());
+            }
+        }
         identities
     }
 
@@ -233,7 +242,8 @@ impl Roster {
     /// Returns the text for an identity. It begins with the name even if only an address is ticked.
     fn write_name(&self, entry: &Entry, parts: &[String]) -> String {
         let name = if self.read_part(entry, 0).is_none() { entry.read(Role::Name) } else { String::new() };
-        join_words([&name].into_iter().chain(parts).map(String::as_str))
+        let others = parts.iter().filter(|part| **part != name);
+        join_words([&name].into_iter().chain(others).map(String::as_str))
     }
 
     fn is_ticked(&self, cell: &Cell) -> bool {
@@ -243,7 +253,10 @@ impl Roster {
     /// Returns whether a student's rows agree in a ticked address or number, so that they can't be those of namesakes.
     pub(super) fn is_certain(&self, student: &Student) -> bool {
         let has_proof = |entry: &&Entry| {
-            entry.cells.iter().any(|cell| self.is_ticked(cell) && cell.is_personal() && !cell.text.is_empty())
+            entry
+                .cells
+                .iter()
+                .any(|cell| self.is_ticked(cell) && cell.role.is_personal() && !cell.text.is_empty())
         };
         student.entries.iter().all(has_proof)
     }
@@ -255,7 +268,7 @@ impl Roster {
         let mut users: BTreeMap<(bool, String), BTreeSet<usize>> = BTreeMap::new();
         for (at, student) in students.iter().enumerate().filter(|(_, student)| !student.name.is_empty()) {
             for entry in &student.entries {
-                let personal = entry.cells.iter().filter(|cell| cell.is_personal());
+                let personal = entry.cells.iter().filter(|cell| cell.role.is_personal());
                 let in_names = entry.cells.iter().filter(|cell| find_part(cell.role) == 0);
                 let addresses =
                     in_names.flat_map(|cell| split_words(&cell.text)).filter(|word| word.contains('@'));
@@ -296,6 +309,15 @@ impl Entry {
         join_words(self.cells.iter().filter(|cell| cell.role == role).map(|cell| cell.text.as_str()))
     }
 
+    /// Returns what else names a student who has left the ticked cells empty.
+    fn find_other_name(&self) -> Option<String> {
+        let has_form = |text: &str| may_be_name(text) || may_be_student_number(text) || text.contains('@');
+        let names_somebody =
+            |cell: &&Cell| cell.role.is_personal() || cell.role == Role::Unknown && has_form(&cell.text);
+        let others = self.cells.iter().filter(names_somebody).map(|cell| cell.text.clone());
+        [self.read(Role::Name)].into_iter().chain(others).find(|text| !fold(text).is_empty())
+    }
+
     /// Returns whether two rows have different addresses and different numbers too, which one typing error can't explain.
     fn differs_twice(&self, other: &Entry) -> bool {
         let differs = |role| {
@@ -332,13 +354,6 @@ impl Student<'_> {
         let texts = cells.map(|cell| cell.text.as_str());
         let is_new = |text: &&str| !text.is_empty() && seen.insert(join_words([*text]).to_lowercase());
         texts.filter(is_new).collect::<Vec<_>>().join(" · ")
-    }
-}
-
-impl Cell {
-    /// Returns whether it holds an address or a number, which usually belongs to one person.
-    fn is_personal(&self) -> bool {
-        matches!(self.role, Role::Address | Role::StudentNumber | Role::Id)
     }
 }
 

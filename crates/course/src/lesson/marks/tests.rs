@@ -180,6 +180,62 @@ fn a_name_and_one_more_column_outweigh_a_typing_error_in_another() {
 }
 
 #[test]
+fn an_extra_column_splits_no_student_by_an_empty_cell_or_a_mistyped_letter() {
+    check(&[
+        ("Name,DNI,Code\nLi,501,#A\nLi,,#B", "Li=AB"),
+        ("Name,School email,Code\nLi,li@uni.edu,#A\nLi,li@uni.eud,#B", "Li=AB"),
+        ("Nombre,Primer apellido,Código\nAna,Núñez,#A\nAna,Nunez,#B", "Ana=AB"),
+        ("Participante,Email,Code\nAnn Lee,a@x,#A\nAnnie Lee,a@x,#B", "Ann Lee a@x=AB"),
+        ("你的姓名,邮箱,成绩码\n王芳,a@x,#A\n王方,a@x,#B", "王芳 a@x=AB"),
+        ("Name,Clase,Code\nLi,Red,#A\nLi,Blue,#B", "Li=AB"),
+        ("Participante,Email,Code\nAnn,a@x,#A\n,a@x,#B\nBo,,#A\nBo,,#B", "Ann a@x=AB / Bo=AB"),
+    ]);
+}
+
+#[test]
+fn an_extra_column_tells_students_apart_if_it_clearly_differs() {
+    check(&[
+        ("Name,DNI,Code\nLi,,#A\nLi,20270501,#A\nLi,20270502,#B", "Li=A? / Li 20270501=A? / Li 20270502=B?"),
+        ("Name,School email,Code\nLi,liwei@x,#A\nLi,liwei2@x,#B", "Li liwei@x=A? / Li liwei2@x=B?"),
+        ("Nombre,Primer apellido,Código\nLi,Wang,#A\nLi,Yang,#B", "Li Wang=A / Li Yang=B"),
+        ("Participante,Email,Code\nAnn Lee,a@x,#A\nBo Li,a@x,#B", "Ann Lee=A? / Bo Li=B?"),
+        ("Email,Student ID,Code\no@x,501,#A\no@x,502,#A\no@x,503,#B", "501=A / 502=A / 503=B"),
+    ]);
+}
+
+#[test]
+fn cells_show_what_a_column_holds_unless_plain_titles_settle_who_a_student_is() {
+    check(&[
+        ("Participante,Wug,Code\nLi,a@x,#A\nLi,b@x,#B", "Li a@x=A? / Li b@x=B?"),
+        ("ID,Name,Wug,Code\n1,Li,501,#A\n2,Li,502,#A\n3,Li,501,#B", "Li 501=AB? / Li 502=A?"),
+        ("Name2,Wug,Code\nLi,alee1,#A\nLi,alee2,#B", "Li alee1=A? / Li alee2=B?"),
+        ("ID,First name,Wug,Code\n1,Ann,Lee,#A\n2,Ann,Roe,#B", "Ann Lee=A / Ann Roe=B"),
+        ("Name2,Minutes,来自IP,Code\nLi,12,10.0.0.1,#A\nLi,9,10.0.0.2,#B", "Li=AB"),
+        ("Name2,Room,Code\nLi,101,#A\nLi,102,#B\nBo,101,#A", "Li=AB / Bo=A"),
+        ("Name,Partner,Code\nLi,a@x,#A\nLi,b@x,#B", "Li=AB"),
+        ("Surname,Mood,Code\nLee,Fun,#A\nLee,Hard,#B", "Lee=AB"),
+    ]);
+}
+
+#[test]
+fn the_numbers_of_a_class_list_are_no_running_numbers() {
+    check(&[
+        ("ID,Name,Code\n3,Li,#A\n1,Bo,#A\n2,Li,#B", "Li 3=A? / Bo=A / Li 2=B?"),
+        ("序号,姓名,成绩码\n1,李娜,#A\n2,李娜,#A\n1,李娜,#B", "李娜 1=AB? / 李娜 2=A?"),
+        ("ID,Name,Number,Code\n1,Li,1,#A\n2,Li,2,#B", "Li 1=A? / Li 2=B?"),
+        ("ID,Name,Code\n3,Li,#A\n2,Bo,#A\n1,Li,#B", "Li=AB / Bo=A"),
+        ("ID,Name,Code\n2,Émile,#A\n1,Li,#A\n3,Li,#B", "Émile=A / Li=AB"),
+    ]);
+}
+
+#[test]
+fn namesakes_that_only_a_running_number_tells_apart_are_pointed_out_and_one_tick_separates_them() {
+    let text = "ID,Name,Code\n1,Li,#A\n2,Li,#B";
+    assert_eq!(mark(&[text], None).rows[0].remarks, "Counted as one student: Li 1 and Li 2.");
+    assert_eq!(summarize(&mark(&[text], Some(&["ID".into(), "Name".into()]))), "Li 1=A? / Li 2=B?");
+}
+
+#[test]
 fn a_typed_list_may_say_which_challenge_a_code_is_for() {
     check(&[
         ("Ann\nElect S3: #A\nPass it on: #B\n\nBo\nElect S3: #A", "Ann=AB / Bo=A"),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::heading::Heading;
+use super::heading::{Column, Heading};
 use super::labels::is_aligned;
 use super::roles::{Role, classify, is_anonymous};
 use super::rows::{Row, has_code};
@@ -17,6 +17,8 @@ pub(crate) struct Field {
     /// Empty if the table has no heading.
     pub title: String,
     pub role: Role,
+    /// Whether the title is one of the usual ones, such as "Name" or "Student ID". The role of any other title is a guess.
+    pub is_plain: bool,
 }
 
 /// A table's row, or a line of a typed list.
@@ -46,12 +48,12 @@ impl Record {
 /// Returns a record for each of the rows under one heading.
 pub(super) fn read(rows: &[&Row], heading: Option<&Heading>, is_list: bool) -> Vec<Record> {
     if let Some(heading) = heading {
-        return read_table(rows, &heading.titles, |row| is_aligned(row, &heading.columns));
+        return read_table(rows, &heading.titles, Some(heading));
     }
     let titles = &rows[0].cells;
     if !rows[0].has_code && titles.iter().filter(|title| classify(title) != Role::Unknown).count() > 1 {
         let mut records = vec![Record { is_heading: true, ..Record::default() }];
-        records.extend(read_table(&rows[1..], titles, |_| true));
+        records.extend(read_table(&rows[1..], titles, None));
         return records;
     }
     let find_code = |row: &&Row| row.cells.iter().position(|cell| has_code(cell));
@@ -59,7 +61,7 @@ pub(super) fn read(rows: &[&Row], heading: Option<&Heading>, is_list: bool) -> V
     if is_list || rows.iter().filter_map(find_code).any(|position| Some(position) != first) {
         return rows.iter().map(|row| Record::of_name(join_cells(row))).collect();
     }
-    let records = read_table(rows, &[], |_| true);
+    let records = read_table(rows, &[], None);
     let is_text = |position: &usize| {
         let is_for_codes = records[0].fields.as_ref().is_some_and(|it| it[*position].role == Role::Code);
         !is_for_codes && records.iter().any(|record| !record.get_cell(*position).is_empty())
@@ -73,7 +75,8 @@ pub(super) fn read(rows: &[&Row], heading: Option<&Heading>, is_list: bool) -> V
 }
 
 /// Returns the records of a table. All text of a row that isn't aligned with the titles counts as its name.
-fn read_table(rows: &[&Row], titles: &[String], is_aligned: impl Fn(&Row) -> bool) -> Vec<Record> {
+fn read_table(rows: &[&Row], titles: &[String], heading: Option<&Heading>) -> Vec<Record> {
+    let is_aligned = |row: &Row| heading.is_none_or(|heading| is_aligned(row, &heading.columns));
     let aligned: Vec<&Row> = rows.iter().copied().filter(|row| is_aligned(row)).collect();
     let width = aligned.iter().map(|row| row.cells.len()).max().unwrap_or_default();
     let mut fields = Vec::new();
@@ -82,7 +85,13 @@ fn read_table(rows: &[&Row], titles: &[String], is_aligned: impl Fn(&Row) -> boo
         let mut cells = aligned.iter().filter_map(|row| row.cells.get(position));
         let is_for_codes = cells.any(|cell| has_code(cell) && strip_codes(cell).is_empty());
         let role = if is_for_codes { Role::Code } else { classify(title) };
-        fields.push(Field { title: title.split_whitespace().collect::<Vec<_>>().join(" "), role });
+        let is_plain = matches!(
+            (heading.and_then(|it| it.columns.get(position)), role),
+            (Some(Column::Name), Role::Name)
+                | (Some(Column::Account), Role::Address)
+                | (Some(Column::Detail), Role::Id | Role::StudentNumber | Role::Group)
+        );
+        fields.push(Field { title: title.split_whitespace().collect::<Vec<_>>().join(" "), role, is_plain });
     }
     let fields: Arc<[Field]> = fields.into();
     let read_row = |row: &&Row| {

@@ -24,6 +24,13 @@ pub(crate) enum Role {
     Remark,
 }
 
+impl Role {
+    /// Returns whether it is an address or a number, which usually belongs to one person.
+    pub fn is_personal(self) -> bool {
+        matches!(self, Role::Address | Role::StudentNumber | Role::Id)
+    }
+}
+
 /// The words that `heading` lacks, or doesn't tell apart. Those under `Unknown` may be part of any title.
 const WORDS: [(Role, &str); 9] = [
     (
@@ -33,7 +40,7 @@ const WORDS: [(Role, &str); 9] = [
         是 什么 地址 学校 开始 完成 提交 答卷 上次 修改 所用 于",
     ),
     (Role::Name, "surnames participante 姓氏 名称 全名 學生 名稱"),
-    (Role::Id, "id number nr no número numero núm nº identifier identificador 编号"),
+    (Role::Id, "id number nr no número numero núm nº identifier identificador 编号 序号"),
     (
         Role::StudentNumber,
         "studentid sis sid matriculation registration roll matrícula matricula matrikelnummer dni nia niu carné carnet \
@@ -48,21 +55,21 @@ const WORDS: [(Role, &str); 9] = [
     (Role::Code, "成績碼"),
     (
         Role::Remark,
-        "response attempt score points grade status state intento puntuación puntos calificación estado 序号 得分 分数 总分 状态",
+        "response attempt score points grade status state intento puntuación puntos calificación estado 得分 分数 总分 状态",
     ),
 ];
 /// The words that make "User full name" a name, while "User name" is a login.
 const FULL_NAME_WORDS: &str = "full completo 全名";
-/// The words that make a column of names one of surnames.
-const SURNAME_WORDS: &str =
-    "last family surname surnames lastname apellido apellidos nachname cognome фамилия 姓 姓氏";
+/// The words that make a column of names one of given names, or one of surnames.
+const HALF_NAME_WORDS: &str = "first given forename firstname nombre nombres vorname prénom имя 名 \
+    last family surname surnames lastname apellido apellidos nachname cognome фамилия 姓 姓氏";
 
-/// Returns whether a column's title has a word for a surname.
-pub(crate) fn mentions_surname(title: &str) -> bool {
+/// Returns whether a column's title has a word for a given name or for a surname.
+pub(crate) fn asks_for_half_a_name(title: &str) -> bool {
     title
         .to_lowercase()
         .split(|letter: char| !letter.is_alphanumeric())
-        .any(|word| is_among(word, SURNAME_WORDS))
+        .any(|word| is_among(word, HALF_NAME_WORDS))
 }
 
 /// Returns the role of the column with this title.
