@@ -6,6 +6,7 @@ mod concern;
 mod defaults;
 mod groups;
 mod roster;
+mod similar;
 mod spelling;
 #[cfg(test)]
 mod tests;
@@ -131,7 +132,7 @@ impl Marks {
         };
         let students = roster.list_students();
         let mut rows = Vec::new();
-        for (student, similar) in students.iter().zip(roster.find_similar(&students)) {
+        for (student, similar) in students.iter().zip(similar::find(roster, &students)) {
             let codes: Vec<Judged> = student.submissions.iter().copied().map(judge).collect();
             let similar: Vec<&str> = similar.iter().map(|other| students[*other].name.as_str()).collect();
             let mut remarks = describe_identity(roster, student, &codes, &similar);

@@ -16,6 +16,7 @@ pub(super) struct TableColumn<'a> {
     texts: Vec<&'a str>,
     /// Each row's cell, without the differences that don't count.
     pub cells: Vec<String>,
+    pub is_running_number: bool,
     /// For each row, whether it has a text that few other names share.
     pub is_own: Vec<bool>,
 }
@@ -34,9 +35,14 @@ impl TableColumn<'_> {
         self.field.is_plain && self.role == Role::Name && self.is_filled()
     }
 
-    /// Returns whether every row has a text with the form of a full name.
+    /// Returns whether most of the rows have a text with the form of a full name.
     pub fn has_form_of_names(&self) -> bool {
-        self.texts.len() == self.cells.len() && self.texts.iter().all(|text| may_be_name(text))
+        2 * self.texts.iter().filter(|text| may_be_name(text)).count() > self.cells.len()
+    }
+
+    /// Returns whether it has full names, addresses or student numbers, by their form.
+    pub fn may_identify(&self) -> bool {
+        self.has_mostly(|text| may_be_name(text) || may_be_student_number(text) || text.contains('@'))
     }
 
     fn has_mostly(&self, has_form: impl Fn(&str) -> bool) -> bool {
@@ -59,12 +65,20 @@ pub(super) fn recognise<'a>(
         let typed = records.iter().map(|record| record.get_cell(at));
         let cells = typed.clone().map(fold).collect();
         let texts = typed.filter(|text| !text.is_empty()).collect();
-        columns.push(TableColumn { field, role: field.role, texts, cells, is_own: Vec::new() });
+        columns.push(TableColumn {
+            field,
+            role: field.role,
+            texts,
+            cells,
+            is_running_number: false,
+            is_own: Vec::new(),
+        });
     }
     let running_number = find_running_number(&columns);
     for (at, column) in columns.iter_mut().enumerate() {
         let is_unknown = column.role == Role::Unknown;
-        if running_number == Some(at) || is_unknown && is_written(column, at, captions) {
+        column.is_running_number = running_number == Some(at);
+        if column.is_running_number || is_unknown && is_written(column, at, captions) {
             column.role = Role::Remark;
         } else if is_unknown && column.texts.iter().all(|text| is_time(text)) {
             column.role = Role::Time;
@@ -131,8 +145,14 @@ fn find_other_half_of_names(columns: &[TableColumn]) -> Option<usize> {
 }
 
 /// Returns the column that numbers the responses: no number repeats, and the first is small. Some rows may have been deleted.
-/// Numbers in no order are those of a class list, unless the table has been sorted by name.
+///
+/// A class list has such numbers too, but they belong to its students. It shows itself by a column for each code and none for
+/// a time, or by numbers in no order, unless the table has been sorted by name.
 fn find_running_number(columns: &[TableColumn]) -> Option<usize> {
+    let has_times = |it: &TableColumn| it.role == Role::Time || it.has_mostly(is_time);
+    if columns.iter().filter(|it| it.role == Role::Code).count() > 1 && !columns.iter().any(has_times) {
+        return None;
+    }
     let is_sorted_by_name = columns.iter().any(|column| {
         column.role == Role::Name
             && column.is_filled()

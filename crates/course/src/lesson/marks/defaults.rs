@@ -11,6 +11,7 @@ struct Ticks<'a> {
     columns: &'a [TableColumn<'a>],
     /// Whether plain titles settle who a student is.
     is_settled: bool,
+    has_plain_addresses: bool,
     ticked: Vec<usize>,
     groups: Groups,
     /// For each row, whether a ticked column has its student's own address or number.
@@ -23,6 +24,7 @@ pub(super) fn choose(columns: &[TableColumn], is_settled: bool) -> Vec<usize> {
     let mut ticks = Ticks {
         columns,
         is_settled,
+        has_plain_addresses: columns.iter().any(TableColumn::has_plain_addresses),
         ticked: Vec::new(),
         groups: Groups::new(rows),
         is_certain: vec![false; rows],
@@ -37,7 +39,7 @@ pub(super) fn choose(columns: &[TableColumn], is_settled: bool) -> Vec<usize> {
     ticks.add(&ticks.sort_by_trust(details.clone()));
     ticks.add(&other_names);
     if names.is_empty() && other_names.is_empty() {
-        ticks.add(&find_substitutes(columns, &details));
+        ticks.add(&find_substitutes(columns, &details, is_settled));
     }
     // A group only tells namesakes apart, as a last resort.
     for at in find(columns, &[Role::Group]) {
@@ -56,8 +58,9 @@ impl Ticks<'_> {
             let column = &self.columns[*at];
             let separated = self.groups.list_separated(&column.cells);
             // Rows that agree in an address or a number are one student, unless their names have nothing in common.
+            let has_names = column.role == Role::Name || column.has_form_of_names();
             let is_contradicted = separated.iter().any(|row| self.is_certain[*row])
-                && !(column.role == Role::Name && self.groups.have_strangers(&column.cells));
+                && !(has_names && self.groups.have_strangers(&column.cells));
             let has_only_slips = !separated.is_empty() && !self.groups.differ_clearly(&column.cells);
             if is_contradicted || has_only_slips && self.is_extra(*at) {
                 continue;
@@ -76,8 +79,7 @@ impl Ticks<'_> {
     fn is_extra(&self, position: usize) -> bool {
         let column = &self.columns[position];
         let is_detail = !matches!(column.field.role, Role::Name | Role::Address);
-        self.is_settled && !column.field.is_plain
-            || is_detail && self.columns.iter().any(TableColumn::has_plain_addresses)
+        self.is_settled && !column.field.is_plain || is_detail && self.has_plain_addresses
     }
 
     /// Puts the column with the fewest typing errors first, unless different names share its texts. Without names, no
@@ -108,21 +110,23 @@ fn find(columns: &[TableColumn], roles: &[Role]) -> Vec<usize> {
 fn choose_unknown(columns: &[TableColumn]) -> Vec<usize> {
     let mut ticked = find(columns, &[Role::Unknown, Role::Group]);
     ticked.retain(|at| columns[*at].field.role != Role::Address);
-    if ticked.is_empty() && !columns.iter().any(|column| column.role == Role::Name) {
-        // Students may be known only by the numbers 1, 2, 3.
-        let may_name = |it: &TableColumn| matches!(it.field.role, Role::Id | Role::Unknown) && it.is_filled();
-        ticked.extend(columns.iter().position(may_name));
+    // Students may be known only by the numbers 1, 2, 3, perhaps beside a group. Beside times, these number a form's responses.
+    let has_role = |role| columns.iter().any(|column| column.role == role);
+    let is_named = ticked.iter().any(|at| has_role(Role::Time) || columns[*at].may_identify());
+    if !is_named && !has_role(Role::Name) {
+        ticked.extend(columns.iter().position(|column| column.is_running_number));
     }
     ticked
 }
 
 /// Returns the unknown columns that name the rows in which all `recognised` columns are empty, as an optional address may be.
-/// Prefers columns whose cells look like names.
-fn find_substitutes(columns: &[TableColumn], recognised: &[usize]) -> Vec<usize> {
+/// Prefers columns whose cells look like names. Those also count beside a mere number, which tells a teacher little.
+fn find_substitutes(columns: &[TableColumn], recognised: &[usize], is_settled: bool) -> Vec<usize> {
     let is_unnamed = |row: usize| recognised.iter().all(|at| columns[*at].cells[row].is_empty());
     let unnamed: Vec<usize> = (0..columns[0].cells.len()).filter(|row| is_unnamed(*row)).collect();
     let mut unknown = find(columns, &[Role::Unknown]);
-    unknown.retain(|at| unnamed.iter().any(|row| !columns[*at].cells[*row].is_empty()));
+    let fills_gap = |at: &usize| unnamed.iter().any(|row| !columns[*at].cells[*row].is_empty());
+    unknown.retain(|at| fills_gap(at) || !is_settled && columns[*at].has_form_of_names());
     if unknown.iter().any(|at| columns[*at].has_form_of_names()) {
         unknown.retain(|at| columns[*at].has_form_of_names());
     }

@@ -8,18 +8,16 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::captions::Captions;
-use super::spelling::{blur, fold, join_words, may_be_name, may_be_student_number};
+use super::spelling::{fold, join_words};
 use super::{columns, defaults};
 use crate::lesson::Challenge;
-use crate::lesson::pasted::{Author, Field, MAX_COLUMNS, Record, Role, Submission, shorten, split_words};
+use crate::lesson::pasted::{Author, Field, MAX_COLUMNS, Record, Role, Submission, shorten};
 use crate::words::language::phrase;
 
 /// The id of the column that a typed list's names are in.
 const NAME_ID: &str = "name";
 /// The parts of an identity are the name, the address, the number and the rest.
 const PARTS: usize = 4;
-/// If more students share an address or a number, it says nothing about who they are.
-const MAX_SIMILAR_STUDENTS: usize = 5;
 
 /// A column of the pasted tables that has text, and isn't for codes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -239,14 +237,20 @@ impl Roster {
         (!texts.is_empty()).then(|| join_words(texts[usize::from(is_repeated)..].iter().copied()))
     }
 
-    /// Returns the text for an identity. It begins with the name even if only an address is ticked.
+    /// Returns the text for an identity. It begins with the name even if only an address is ticked. Without a recognised
+    /// name, it has all ticked cells, because an unknown column may name somebody else.
     fn write_name(&self, entry: &Entry, parts: &[String]) -> String {
+        let is_guessed =
+            |cell: &Cell| self.is_ticked(cell) && cell.role == Role::Unknown && !cell.text.is_empty();
+        if entry.read(Role::Name).is_empty() && entry.cells.iter().any(is_guessed) {
+            return join_words(entry.cells.iter().filter(|it| self.is_ticked(it)).map(|it| it.text.as_str()));
+        }
         let name = if self.read_part(entry, 0).is_none() { entry.read(Role::Name) } else { String::new() };
         let others = parts.iter().filter(|part| **part != name);
         join_words([&name].into_iter().chain(others).map(String::as_str))
     }
 
-    fn is_ticked(&self, cell: &Cell) -> bool {
+    pub(super) fn is_ticked(&self, cell: &Cell) -> bool {
         self.columns[cell.column].is_ticked
     }
 
@@ -260,71 +264,18 @@ impl Roster {
         };
         student.entries.iter().all(has_proof)
     }
-
-    /// Returns for each student the others that may be the same person: they share an address or a number, or have nearly the
-    /// same name.
-    pub(super) fn find_similar(&self, students: &[Student]) -> Vec<BTreeSet<usize>> {
-        // The texts are those of names if the flag is set, and otherwise addresses and numbers.
-        let mut users: BTreeMap<(bool, String), BTreeSet<usize>> = BTreeMap::new();
-        for (at, student) in students.iter().enumerate().filter(|(_, student)| !student.name.is_empty()) {
-            for entry in &student.entries {
-                let personal = entry.cells.iter().filter(|cell| cell.role.is_personal());
-                let in_names = entry.cells.iter().filter(|cell| find_part(cell.role) == 0);
-                let addresses =
-                    in_names.flat_map(|cell| split_words(&cell.text)).filter(|word| word.contains('@'));
-                let keys =
-                    personal.map(|cell| cell.text.as_str()).chain(addresses).map(|text| (false, fold(text)));
-                for key in keys.chain([(true, blur(&self.guess_name(entry)))]) {
-                    users.entry(key).or_default().insert(at);
-                }
-            }
-        }
-        users.retain(|(is_name, text), group| {
-            text.contains(char::is_alphanumeric) && (*is_name || group.len() <= MAX_SIMILAR_STUDENTS)
-        });
-        let mut similar = vec![BTreeSet::new(); students.len()];
-        for ((is_name, _), group) in &users {
-            for one in group {
-                let others = group.iter().take(MAX_SIMILAR_STUDENTS).filter(|other| *other != one);
-                let are_namesakes =
-                    |other: usize| students[*one].entries[0].differs_twice(students[other].entries[0]);
-                similar[*one].extend(others.filter(|other| !(*is_name && are_namesakes(**other))));
-            }
-        }
-        similar
-    }
-
-    /// Returns an entry's name, or in a table without a column of names the ticked cell that is most like a name.
-    fn guess_name(&self, entry: &Entry) -> String {
-        let name = entry.read(Role::Name);
-        let unknown = entry.cells.iter().filter(|cell| self.is_ticked(cell) && cell.role == Role::Unknown);
-        let likeliest = unknown.min_by_key(|cell| !may_be_name(&cell.text));
-        likeliest.filter(|_| name.is_empty()).map_or(name, |cell| cell.text.clone())
-    }
 }
 
 impl Entry {
     /// Returns the text of the cells with a role.
-    fn read(&self, role: Role) -> String {
+    pub fn read(&self, role: Role) -> String {
         join_words(self.cells.iter().filter(|cell| cell.role == role).map(|cell| cell.text.as_str()))
     }
 
     /// Returns what else names a student who has left the ticked cells empty.
     fn find_other_name(&self) -> Option<String> {
-        let has_form = |text: &str| may_be_name(text) || may_be_student_number(text) || text.contains('@');
-        let names_somebody =
-            |cell: &&Cell| cell.role.is_personal() || cell.role == Role::Unknown && has_form(&cell.text);
-        let others = self.cells.iter().filter(names_somebody).map(|cell| cell.text.clone());
+        let others = self.cells.iter().filter(|cell| cell.role.is_personal()).map(|cell| cell.text.clone());
         [self.read(Role::Name)].into_iter().chain(others).find(|text| !fold(text).is_empty())
-    }
-
-    /// Returns whether two rows have different addresses and different numbers too, which one typing error can't explain.
-    fn differs_twice(&self, other: &Entry) -> bool {
-        let differs = |role| {
-            let texts = [self, other].map(|entry| fold(&entry.read(role)));
-            !texts.contains(&String::new()) && texts[0] != texts[1]
-        };
-        differs(Role::Address) && (differs(Role::StudentNumber) || differs(Role::Id))
     }
 }
 
@@ -357,7 +308,7 @@ impl Student<'_> {
     }
 }
 
-fn find_part(role: Role) -> usize {
+pub(super) fn find_part(role: Role) -> usize {
     match role {
         Role::Name | Role::Unknown => 0,
         Role::Address => 1,

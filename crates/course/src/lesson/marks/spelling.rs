@@ -43,10 +43,12 @@ pub(super) fn blur(name: &str) -> String {
     words.concat()
 }
 
-/// Returns whether a text has the form of a full name: a few capitalised words, or a few Chinese characters.
+/// Returns whether a text has the form of a full name: a few capitalised words, or a few Chinese characters. A single
+/// letter, as in "Group A", is no word.
 pub(super) fn may_be_name(text: &str) -> bool {
-    let is_capitalised =
-        |word: &str| word.starts_with(char::is_uppercase) && !word.contains(char::is_numeric);
+    let is_capitalised = |word: &str| {
+        word.starts_with(char::is_uppercase) && word.len() > 1 && !word.contains(char::is_numeric)
+    };
     let capitalised = text.split_whitespace().filter(|word| is_capitalised(word)).count();
     let length = if text.chars().all(is_chinese) { text.chars().count() } else { capitalised };
     NAME_LENGTHS.contains(&length)
@@ -67,16 +69,28 @@ pub(super) fn may_be_student_number(text: &str) -> bool {
         && (digits >= MIN_NUMBER_DIGITS || is_login)
 }
 
-/// Returns whether two folded texts are the same but for accents or one mistyped letter. Digits don't count as mistyped,
-/// because they are what tells namesakes apart: 501 and 502, or `liwei@` and `liwei2@`.
+/// Returns whether two folded texts are the same but for accents, punctuation or one mistyped letter. Digits don't count as
+/// mistyped, because they are what tells namesakes apart: 501 and 502, or `liwei@` and `liwei2@`.
 pub(super) fn may_be_slip(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other].map(remove_accents);
+    let [one, other] = [one, other].map(|text| remove_accents(text).replace(['.', '-', ' '], ""));
     let list_digits = |text: &str| text.replace(|letter: char| !letter.is_numeric(), "");
     let length = one.chars().count().max(other.chars().count());
     one == other
         || MISTYPED_LENGTHS.contains(&length)
             && list_digits(&one) == list_digits(&other)
             && osa_distance(&one, &other) == 1
+}
+
+/// Returns a blurred name, and that name without each of its letters in turn. Two names that differ by one mistyped letter
+/// have one of these texts in common.
+pub(super) fn list_near_spellings(name: &str) -> Vec<String> {
+    let mut spellings = vec![name.to_owned()];
+    if MISTYPED_LENGTHS.contains(&name.chars().count().saturating_sub(1)) {
+        for (at, letter) in name.char_indices().filter(|(_, letter)| letter.is_alphabetic()) {
+            spellings.push([&name[..at], &name[at + letter.len_utf8()..]].concat());
+        }
+    }
+    spellings
 }
 
 /// Returns whether two folded texts are full names without a word, or a Chinese character, in common.

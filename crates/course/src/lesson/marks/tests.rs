@@ -141,8 +141,12 @@ fn namesakes_stay_apart_and_rows_that_may_be_one_student_are_pointed_out() {
         ("Name,Email,Code\nAnn,a@x,#A\nAnn,,#B", "Ann a@x=A? / Ann=B?"),
         ("Name,Code\nJosé García,#A\n\"Garcia, Jose\",#B", "José García=A? / Garcia, Jose=B?"),
         ("姓名,学号,成绩码\n王芳,501,#A\n王 芳,５０１,#B", "王芳=AB"),
+        ("Name,Code\nAnn Lee,#A\nAnn Le,#B", "Ann Lee=A? / Ann Le=B?"),
+        ("Name,Code\nJan Müller,#A\nJan Mueller,#B", "Jan Müller=A? / Jan Mueller=B?"),
+        ("Name,Email,Code\nAnn Lee,a@x,#A\nAna Lee,b@x,#B", "Ann Lee=A / Ana Lee=B"),
+        ("Name,Code\nLearner 1,#A\nLearner 2,#B", "Learner 1=A / Learner 2=B"),
         ("Name,Code\nLi Nan,#A\nLin An,#B\nLi Na,#B", "Li Nan=A / Lin An=B / Li Na=B"),
-        ("Team,Member,Code\nRed,Ann,#A\nRed,Bo,#B", "Ann=A / Bo=B"),
+        ("Team,Member,Code\nRed,Ann,#A\nRed,Bo,#B", "Red Ann=A / Red Bo=B"),
         ("Wug,Email,Code\nAnn Lee,a@x,#A\nBo Li,a@x,#A\nCy Roe,a@x,#B", "Ann Lee=A / Bo Li=A / Cy Roe=B"),
         ("Wug,Email,Code\nhard,a@x,#A\nfun,a@x,#A\neasy,a@x,#B", "a@x=AB"),
         ("hard,Ann Lee,#A\nfun,Ann Lee,#B", "hard Ann Lee=A? / fun Ann Lee=B?"),
@@ -156,10 +160,18 @@ fn namesakes_stay_apart_and_rows_that_may_be_one_student_are_pointed_out() {
 #[test]
 fn a_column_with_an_unknown_title_counts_where_the_recognised_ones_name_nobody() {
     check(&[
-        ("Wug,Email,Mood,Code\nAnn Lee,a@x,fun,#A\nBo Li,,fun,#A\nBo Li,,hard,#B", "Ann Lee=A / Bo Li=AB"),
-        ("Wug,Student ID,Code\nAnn,501,#A\nBo,,#A\nBo,,#B", "Ann=A / Bo=AB"),
+        (
+            "Wug,Email,Mood,Code\nAnn Lee,a@x,fun,#A\nBo Li,,fun,#A\nBo Li,,hard,#B",
+            "Ann Lee a@x=A / Bo Li=AB",
+        ),
+        ("Wug,Student ID,Code\nAnn,501,#A\nBo,,#A\nBo,,#B", "Ann 501=A / Bo=AB"),
         ("Wug,Email,Code\nAnn,a@x,#A\nAnnie,a@x,#B\nBo,,#A", "a@x=AB / Code 3=A"),
-        ("Nombre de pila,Primer apellido,Código\nAna,Gil,#A\nEva,Gil,#B", "Ana Gil=A / Eva Gil=B"),
+        ("Wug,Primer apellido,Código\nAna,Gil,#A\nEva,Gil,#B", "Ana Gil=A / Eva Gil=B"),
+        ("Student ID,Wug,Code\n501,Ann Lee,#A\n501,Bo Li,#B", "501 Ann Lee=A? / 501 Bo Li=B?"),
+        ("Student ID,Wug,Code\n501,Ann Lee,#A\n501,Ann Le,#B", "501=AB"),
+        ("id,Q1,Code\n12,Ann Lee,#A\n21,Ann Lee,#B", "12 Ann Lee=A? / 21 Ann Lee=B?"),
+        ("ID,Wug,Name,Code\n1,anonymous,,#A\n2,anonymous,,#B", "Code 1=A / Code 2=B"),
+        ("Name,Partner,Code\nAnn Lee,Bo Li,#A\n,Ann Lee,#B", "Ann Lee=A / Code 2=B"),
         ("Name/Surname,Mood,Code\nAnn Lee,Fun,#A\nAnn Lee,Hard,#B", "Ann Lee=AB"),
         ("Surname,Mood,Code\nLee,fun,#A\nLee,hard,#B", "Lee=AB"),
         ("Nombre y apellidos,Ánimo,Código\nAna Gil,Bien,#A\nAna Gil,Mal,#B", "Ana Gil=AB"),
@@ -187,6 +199,7 @@ fn an_extra_column_splits_no_student_by_an_empty_cell_or_a_mistyped_letter() {
         ("Nombre,Primer apellido,Código\nAna,Núñez,#A\nAna,Nunez,#B", "Ana=AB"),
         ("Participante,Email,Code\nAnn Lee,a@x,#A\nAnnie Lee,a@x,#B", "Ann Lee a@x=AB"),
         ("你的姓名,邮箱,成绩码\n王芳,a@x,#A\n王方,a@x,#B", "王芳 a@x=AB"),
+        ("Name,DNI,Code\nLi,12345678Z,#A\nLi,12.345.678-Z,#B", "Li=AB"),
         ("Name,Clase,Code\nLi,Red,#A\nLi,Blue,#B", "Li=AB"),
         ("Participante,Email,Code\nAnn,a@x,#A\n,a@x,#B\nBo,,#A\nBo,,#B", "Ann a@x=AB / Bo=AB"),
     ]);
@@ -197,7 +210,7 @@ fn an_extra_column_tells_students_apart_if_it_clearly_differs() {
     check(&[
         ("Name,DNI,Code\nLi,,#A\nLi,20270501,#A\nLi,20270502,#B", "Li=A? / Li 20270501=A? / Li 20270502=B?"),
         ("Name,School email,Code\nLi,liwei@x,#A\nLi,liwei2@x,#B", "Li liwei@x=A? / Li liwei2@x=B?"),
-        ("Nombre,Primer apellido,Código\nLi,Wang,#A\nLi,Yang,#B", "Li Wang=A / Li Yang=B"),
+        ("Nombre,Primer apellido,Código\nLi,Wang,#A\nLi,Yang,#B", "Li Wang=A? / Li Yang=B?"),
         ("Participante,Email,Code\nAnn Lee,a@x,#A\nBo Li,a@x,#B", "Ann Lee=A? / Bo Li=B?"),
         ("Email,Student ID,Code\no@x,501,#A\no@x,502,#A\no@x,503,#B", "501=A / 502=A / 503=B"),
     ]);
@@ -222,6 +235,10 @@ fn the_numbers_of_a_class_list_are_no_running_numbers() {
     check(&[
         ("ID,Name,Code\n3,Li,#A\n1,Bo,#A\n2,Li,#B", "Li 3=A? / Bo=A / Li 2=B?"),
         ("序号,姓名,成绩码\n1,李娜,#A\n2,李娜,#A\n1,李娜,#B", "李娜 1=AB? / 李娜 2=A?"),
+        ("1,Group A,#A\n2,Group A,#B", "1 Group A=A? / 2 Group A=B?"),
+        ("No,Group,Code\n1,A,#A\n2,A,#B", "1 A=A / 2 A=B"),
+        ("ID,Name,Code 1,Code 2\n1,Li,#A,#B\n2,Li,#A,", "Li 1=AB? / Li 2=A?"),
+        ("ID,Date,Name,Code 1,Code 2\n1,today,Li,#A,\n2,today,Li,,#B", "Li=AB"),
         ("ID,Name,Number,Code\n1,Li,1,#A\n2,Li,2,#B", "Li 1=A? / Li 2=B?"),
         ("ID,Name,Code\n3,Li,#A\n2,Bo,#A\n1,Li,#B", "Li=AB / Bo=A"),
         ("ID,Name,Code\n2,Émile,#A\n1,Li,#A\n3,Li,#B", "Émile=A / Li=AB"),

@@ -98,10 +98,8 @@ fn read_table(rows: &[&Row], titles: &[String], heading: Option<&Heading>) -> Ve
         if !is_aligned(row) {
             return Record::of_name(join_cells(row));
         }
-        let cells = row.cells.iter().zip(&*fields).map(|(cell, field)| match field.role {
-            Role::Address | Role::Name if is_anonymous(cell) => String::new(),
-            _ => read_cell(cell),
-        });
+        let cells = row.cells.iter().take(fields.len());
+        let cells = cells.map(|cell| if is_anonymous(cell) { String::new() } else { read_cell(cell) });
         Record { fields: Some(fields.clone()), cells: cells.collect(), ..Record::default() }
     };
     rows.iter().map(read_row).collect()

@@ -36,33 +36,35 @@ const WORDS: [(Role, &str); 9] = [
     (
         Role::Unknown,
         "write type school university college campus institutional second modified on at taken primer segundo paterno materno \
+        pila votre complet famille \
         cuál cual es su tus escribe introduce la el institucional inicio finalización última modificación 请 输入 填写 粘贴 你 您 的 \
         是 什么 地址 学校 开始 完成 提交 答卷 上次 修改 所用 于",
     ),
-    (Role::Name, "surnames participante 姓氏 名称 全名 學生 名稱"),
+    (Role::Name, "surnames participante familienname 姓氏 名称 全名 學生 名稱"),
     (Role::Id, "id number nr no número numero núm nº identifier identificador 编号 序号"),
     (
         Role::StudentNumber,
-        "studentid sis sid matriculation registration roll matrícula matricula matrikelnummer dni nia niu carné carnet \
+        "studentid sis sid matriculation registration roll matrícula matricula matrikelnummer matr dni nia niu carné carnet \
         expediente legajo cédula 学号 學號",
     ),
     (Role::Group, "groups grupos sección clase 组 组别"),
     (
         Role::Time,
-        "started submitted completed hora comenzado finalizado enviado 时间 时间戳 时间戳记 日期 時間戳記",
+        "started submitted submitdate completed hora comenzado finalizado enviado 时间 时间戳 时间戳记 日期 時間戳記",
     ),
-    (Role::Address, "电子邮箱 邮件 用户 登录 電子郵件"),
+    (Role::Address, "messagerie 电子邮箱 邮件 用户 登录 電子郵件"),
     (Role::Code, "成績碼"),
     (
         Role::Remark,
-        "response attempt score points grade status state intento puntuación puntos calificación estado 得分 分数 总分 状态",
+        "response respondent réponse attempt seed score points grade status state intento puntuación puntos calificación \
+        estado 得分 分数 总分 状态",
     ),
 ];
 /// The words that make "User full name" a name, while "User name" is a login.
 const FULL_NAME_WORDS: &str = "full completo 全名";
 /// The words that make a column of names one of given names, or one of surnames.
 const HALF_NAME_WORDS: &str = "first given forename firstname nombre nombres vorname prénom имя 名 \
-    last family surname surnames lastname apellido apellidos nachname cognome фамилия 姓 姓氏";
+    last family surname surnames lastname apellido apellidos nachname familienname famille cognome фамилия 姓 姓氏";
 
 /// Returns whether a column's title has a word for a given name or for a surname.
 pub(crate) fn asks_for_half_a_name(title: &str) -> bool {
