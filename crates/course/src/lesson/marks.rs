@@ -264,11 +264,14 @@ fn describe_identity(roster: &Roster, student: &Student, codes: &[Judged], simil
         remarks.push(phrase!("codes.remark.doubtful"));
     }
     let mut rows = student.list_contradictions();
-    // A table's rows that share only a name could be those of namesakes.
+    // Rows of a table or a numbered list that share only a name could be those of namesakes.
     if rows.is_empty() && !roster.is_certain(student) {
         let mut seen = BTreeSet::new();
-        let in_tables = codes.iter().filter(|code| code.author.record.fields.is_some());
-        rows.extend(in_tables.map(|code| code.submission.label.clone()).filter(|it| seen.insert(fold(it))));
+        let name = fold(&student.name);
+        let is_numbered = |label: &str| label.starts_with(char::is_numeric) && fold(label).ends_with(&name);
+        let in_rows =
+            codes.iter().filter(|it| it.author.record.fields.is_some() || is_numbered(&it.submission.label));
+        rows.extend(in_rows.map(|code| code.submission.label.clone()).filter(|it| seen.insert(fold(it))));
     }
     if rows.len() > 1 {
         remarks.push(phrase!("codes.remark.joined", rows = Slot::list(rows)));

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::roster::{Entry, Roster, Student, find_part};
-use super::spelling::{blur, fold, list_near_spellings, may_be_name};
+use super::spelling::{blur, fold, list_near_spellings, may_be_name, may_be_student_number};
 use crate::lesson::pasted::{Role, split_words};
 
 /// If more students share an address or a number, it says nothing about who they are.
@@ -59,8 +59,10 @@ fn list_keys(roster: &Roster, entry: &Entry) -> Vec<(Likeness, String)> {
         if cell.role.is_personal() {
             keys.push((Likeness::AddressOrNumber, fold(&cell.text)));
         } else if find_part(cell.role) == 0 {
-            let addresses = split_words(&cell.text).filter(|word| word.contains('@'));
-            keys.extend(addresses.map(|address| (Likeness::AddressOrNumber, fold(address))));
+            // A typed list has addresses and numbers among the words of a name.
+            let is_number = |word: &str| cell.role == Role::Name && may_be_student_number(word);
+            let words = split_words(&cell.text).filter(|word| word.contains('@') || is_number(word));
+            keys.extend(words.map(|word| (Likeness::AddressOrNumber, fold(word))));
         }
     }
     let name = blur(&guess_name(roster, entry));

@@ -33,10 +33,12 @@ pub(super) fn fold(text: &str) -> String {
     folded
 }
 
-/// Returns a name's words without accents, punctuation and addresses, sorted. "García, José" and "Jose Garcia" give the same
-/// text.
+/// Returns a name's words without accents, punctuation, addresses and student numbers, sorted. "García, José" and
+/// "Jose Garcia" give the same text.
 pub(super) fn blur(name: &str) -> String {
-    let name = fold(&join_words(split_words(name).filter(|word| !word.contains('@'))));
+    let name = fold(&join_words(
+        split_words(name).filter(|word| !word.contains('@') && !may_be_student_number(word)),
+    ));
     let plain = remove_accents(&name);
     let mut words: Vec<&str> = plain.split(|letter: char| !letter.is_alphanumeric()).collect();
     words.sort_unstable();

@@ -249,6 +249,10 @@ fn the_numbers_of_a_class_list_are_no_running_numbers() {
 fn namesakes_that_only_a_running_number_tells_apart_are_pointed_out_and_one_tick_separates_them() {
     let text = "ID,Name,Code\n1,Li,#A\n2,Li,#B";
     assert_eq!(mark(&[text], None).rows[0].remarks, "Counted as one student: Li 1 and Li 2.");
+    assert_eq!(
+        mark(&["1. Li #A\n2. Li #B"], None).rows[0].remarks,
+        "Counted as one student: 1. Li and 2. Li."
+    );
     assert_eq!(summarize(&mark(&[text], Some(&["ID".into(), "Name".into()]))), "Li 1=A? / Li 2=B?");
 }
 
@@ -267,6 +271,7 @@ fn a_typed_list_may_say_which_challenge_a_code_is_for() {
         ("1. Ann Lee #A\n2. ann  lee #B", "Ann Lee=AB"),
         ("Name: Ann Lee\nCode: #A\n\nName: Bo\nCode: #B", "Ann Lee=A / Bo=B"),
         ("Ann a@x #A\nAnn #B\nAnnie a@x #B", "Ann a@x=A? / Ann=B? / Annie a@x=B?"),
+        ("Ann 501 #A\nAnn #B\n501 Annie #B", "Ann 501=A? / Ann=B? / 501 Annie=B?"),
         ("Hello,\nElect S3: #A", "Code 1=A"),
     ]);
 }

@@ -36,12 +36,12 @@ const WORDS: [(Role, &str); 9] = [
     (
         Role::Unknown,
         "write type school university college campus institutional second modified on at taken primer segundo paterno materno \
-        pila votre complet famille \
+        pila votre complet famille et vollständiger \
         cuál cual es su tus escribe introduce la el institucional inicio finalización última modificación 请 输入 填写 粘贴 你 您 的 \
         是 什么 地址 学校 开始 完成 提交 答卷 上次 修改 所用 于",
     ),
-    (Role::Name, "surnames participante familienname 姓氏 名称 全名 學生 名稱"),
-    (Role::Id, "id number nr no número numero núm nº identifier identificador 编号 序号"),
+    (Role::Name, "surnames participante familienname élève étudiant 姓氏 名称 全名 學生 名稱"),
+    (Role::Id, "id number nr no número numéro numero núm nº identifier identificador 编号 序号"),
     (
         Role::StudentNumber,
         "studentid sis sid matriculation registration roll matrícula matricula matrikelnummer matr dni nia niu carné carnet \
