@@ -67,19 +67,32 @@ impl<'a> Room<'a> {
             let share = f64::from(along) / f64::from(STEPS_ALONG);
             for step in -STEPS_ASIDE..=STEPS_ASIDE {
                 let aside = f64::from(step) * rect.size.height / 3.0;
-                let place = Rect { center: lane.beside(share, aside), ..*rect };
                 let way = lane.at(share).distance(rect.center) + COST_ASIDE * aside.abs();
-                if way >= best.0 || self.has_wall_between(rect.center, place.center) {
-                    continue;
-                }
-                let cost = way + self.price_covering(place);
-                if cost < best.0 {
-                    best = (cost, place);
-                }
+                self.try_place(*rect, lane.beside(share, aside), way, &mut best);
             }
+        }
+        // A short lane may have no free place beside it, so the message also looks left and right of the best one.
+        let (cost, nearest) = best;
+        let way = cost - self.price_covering(nearest);
+        for step in -STEPS_ASIDE..=STEPS_ASIDE {
+            let shift = f64::from(step) * rect.size.width / 4.0;
+            let center = Point { x: nearest.center.x + shift, ..nearest.center };
+            self.try_place(*rect, center, way + COST_ASIDE * shift.abs(), &mut best);
         }
         self.boxes.push(best.1);
         best.1
+    }
+
+    /// Makes a place the `best` one if it costs less. `way` is the cost of moving the message's box `rect` there.
+    fn try_place(&self, rect: Rect, center: Point, way: f64, best: &mut (f64, Rect)) {
+        if way >= best.0 || self.has_wall_between(rect.center, center) {
+            return;
+        }
+        let place = Rect { center, ..rect };
+        let cost = way + self.price_covering(place);
+        if cost < best.0 {
+            *best = (cost, place);
+        }
     }
 
     /// Returns what it costs that a box covers something. Even a touch costs as much as one pixel.
@@ -139,6 +152,19 @@ mod tests {
         assert_eq!(places[1].overlap(places[0]), 0.0);
         assert!(places[1].center.distance_to_line(first.lane.start, first.lane.end) < 0.01);
         assert!(places[1].center.distance(places[0].center) < MESSAGE.width);
+    }
+
+    #[test]
+    fn a_message_looks_beyond_the_ends_of_a_short_lane() {
+        let layout = layout(&[]);
+        let start = Point { x: 100.0, y: 150.0 };
+        let end = Point { x: 110.0, ..start };
+        let lane = Lane::new(start, end, 0.0, 0.0, 0.0);
+        let label = Rect { center: start, size: Size { width: 40.0, height: 300.0 } };
+        let rect = Rect { center: start, size: MESSAGE };
+        let place = Room::new(&layout, &[label]).seat(&[Traveller { lane, rect }])[0];
+        assert_eq!(place.overlap(label), 0.0);
+        assert!(place.center.distance(end) < MESSAGE.width);
     }
 
     #[test]
