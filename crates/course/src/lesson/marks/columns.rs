@@ -26,6 +26,10 @@ impl TableColumn<'_> {
         self.cells.iter().any(|cell| !cell.is_empty())
     }
 
+    pub fn varies(&self) -> bool {
+        self.cells.iter().any(|cell| *cell != self.cells[0])
+    }
+
     /// Returns whether it has email addresses, under a title that leaves no doubt.
     pub fn has_plain_addresses(&self) -> bool {
         self.field.is_plain && self.field.role == Role::Address && self.has_mostly(|text| text.contains('@'))
@@ -120,7 +124,7 @@ fn group_by_names(columns: &[TableColumn], has_names: bool, rows: usize) -> Grou
 
 /// Returns the role that the cells of a column with an unknown title suggest.
 fn guess_role(column: &TableColumn, persons: &Groups) -> Role {
-    if persons.share_text(&column.cells) || column.cells.iter().all(|cell| *cell == column.cells[0]) {
+    if persons.share_text(&column.cells) || !column.varies() {
         Role::Unknown
     } else if column.has_mostly(|text| text.contains('@') && !text.contains(' ')) {
         Role::Address

@@ -30,7 +30,11 @@ pub(super) fn choose(columns: &[TableColumn], is_settled: bool) -> Vec<usize> {
         is_certain: vec![false; rows],
     };
     let names = find(columns, &[Role::Name]);
-    let details = find(columns, &[Role::Address, Role::StudentNumber, Role::Id]);
+    let mut details = find(columns, &[Role::Address, Role::StudentNumber, Role::Id]);
+    if details.iter().any(|at| columns[*at].varies() && !ticks.is_extra(*at)) {
+        // An address that all rows share is a tutor's, even in a class of two.
+        details.retain(|at| columns[*at].varies() || columns[*at].role != Role::Address);
+    }
     if names.is_empty() && details.is_empty() {
         return choose_unknown(columns);
     }

@@ -185,7 +185,7 @@ fn a_name_and_one_more_column_outweigh_a_typing_error_in_another() {
         ("Name,School email,DNI,Code\nLi,a@x,7,#A\nLi,a@x,8,#B", "Li=AB"),
         (
             "Name,Login,Email,Code\nLi,li1,o@x,#A\nLi,li2,o@x,#B\nBo,bo,o@x,#A",
-            "Li li1 o@x=A? / Li li2 o@x=B? / Bo=A?",
+            "Li li1=A? / Li li2=B? / Bo=A?",
         ),
         ("ID,Name,Code\n1,Li,#A\n2,Li,#B\n,Bo,#A", "Li 1=A? / Li 2=B? / Bo=A"),
     ]);
@@ -212,6 +212,7 @@ fn an_extra_column_tells_students_apart_if_it_clearly_differs() {
         ("Name,School email,Code\nLi,liwei@x,#A\nLi,liwei2@x,#B", "Li liwei@x=A? / Li liwei2@x=B?"),
         ("Nombre,Primer apellido,Código\nLi,Wang,#A\nLi,Yang,#B", "Li Wang=A? / Li Yang=B?"),
         ("Participante,Email,Code\nAnn Lee,a@x,#A\nBo Li,a@x,#B", "Ann Lee=A? / Bo Li=B?"),
+        ("Email,Login,Code\no@x,ann,#A\no@x,bo,#B", "ann=A? / bo=B?"),
         ("Email,Student ID,Code\no@x,501,#A\no@x,502,#A\no@x,503,#B", "501=A / 502=A / 503=B"),
     ]);
 }
