@@ -84,7 +84,7 @@ pub(super) fn recognise<'a>(
         column.is_running_number = running_number == Some(at);
         if column.is_running_number || is_unknown && is_written(column, at, captions) {
             column.role = Role::Remark;
-        } else if is_unknown && column.texts.iter().all(|text| is_time(text)) {
+        } else if is_unknown && column.is_filled() && column.texts.iter().all(|text| is_time(text)) {
             column.role = Role::Time;
         }
     }

@@ -237,6 +237,7 @@ fn the_numbers_of_a_class_list_are_no_running_numbers() {
         ("ID,Name,Code\n3,Li,#A\n1,Bo,#A\n2,Li,#B", "Li 3=A? / Bo=A / Li 2=B?"),
         ("序号,姓名,成绩码\n1,李娜,#A\n2,李娜,#A\n1,李娜,#B", "李娜 1=AB? / 李娜 2=A?"),
         ("1,Group A,#A\n2,Group A,#B", "1 Group A=A? / 2 Group A=B?"),
+        ("No,Group,Notes,Code\n1,A,,#A\n2,A,,#B", "1 A=A / 2 A=B"),
         ("No,Group,Code\n1,A,#A\n2,A,#B", "1 A=A / 2 A=B"),
         ("ID,Name,Code 1,Code 2\n1,Li,#A,#B\n2,Li,#A,", "Li 1=AB? / Li 2=A?"),
         ("ID,Date,Name,Code 1,Code 2\n1,today,Li,#A,\n2,today,Li,,#B", "Li=AB"),
