@@ -56,9 +56,9 @@ impl TableColumn<'_> {
 
 /// Returns the columns of a table, and whether plain titles such as "Name" and "Email" settle who a student is.
 ///
-/// They don't if the table has none, or if its "ID" turns out to be a running number, so that namesakes need something else
-/// to stay apart. Only then are columns with unknown titles recognised by their cells, since an address beside a plain name
-/// may as well be a partner's.
+/// Nothing is settled if the table has no plain name or address. A plain name beside a running number doesn't settle the
+/// question either, because namesakes then need another column to stay apart. Columns with unknown titles are recognised by
+/// their cells only while nothing is settled, since an address beside a plain name may be a partner's.
 pub(super) fn recognise<'a>(
     fields: &'a [Field],
     records: &[&'a Record],
@@ -135,8 +135,8 @@ fn guess_role(column: &TableColumn, persons: &Groups) -> Role {
     }
 }
 
-/// Returns the column with an unknown title beside the only column of names, if that has just given names or just surnames.
-/// Students often share one of those, so forms ask for both.
+/// Returns the column with an unknown title that completes a lone column of given names or of surnames. Students often
+/// share half a name, so forms ask for both halves.
 fn find_other_half_of_names(columns: &[TableColumn]) -> Option<usize> {
     let mut names = columns.iter().enumerate().filter(|(_, it)| it.role == Role::Name && it.is_filled());
     let (at, half) = names.next().filter(|_| names.next().is_none())?;
@@ -150,8 +150,8 @@ fn find_other_half_of_names(columns: &[TableColumn]) -> Option<usize> {
 
 /// Returns the column that numbers the responses: no number repeats, and the first is small. Some rows may have been deleted.
 ///
-/// A class list has such numbers too, but they belong to its students. It shows itself by a column for each code and none for
-/// a time, or by numbers in no order, unless the table has been sorted by name.
+/// A class list has small numbers too, but they belong to its students. A table counts as a class list if it has several
+/// columns of codes and no times, or if neither its numbers nor its names are sorted.
 fn find_running_number(columns: &[TableColumn]) -> Option<usize> {
     let has_times = |it: &TableColumn| it.role == Role::Time || it.has_mostly(is_time);
     if columns.iter().filter(|it| it.role == Role::Code).count() > 1 && !columns.iter().any(has_times) {

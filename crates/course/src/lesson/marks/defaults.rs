@@ -1,10 +1,10 @@
 //! Chooses the columns that identify a student, until the teacher chooses others.
 //!
-//! These are the names, addresses and student numbers. Columns with unknown titles count only if a row has none of those.
+//! These are the names, addresses and student numbers. Other columns count only where these leave a student without a name.
 
 use super::columns::TableColumn;
 use super::groups::Groups;
-use crate::lesson::pasted::Role;
+use crate::lesson::pasted::{Role, asks_for_half_a_name};
 
 /// The columns that are ticked so far.
 struct Ticks<'a> {
@@ -79,9 +79,13 @@ impl Ticks<'_> {
         }
     }
 
-    /// Returns whether the students are known without a column. It must then do more than repeat their typing errors.
+    /// Returns whether plain titles identify the students without this column. Such an extra column isn't ticked if its cells
+    /// differ only by typing errors. A given name or a surname is never extra, because Marín and Martín are two students.
     fn is_extra(&self, position: usize) -> bool {
         let column = &self.columns[position];
+        if column.role == Role::Name && asks_for_half_a_name(&column.field.title) {
+            return false;
+        }
         let is_detail = !matches!(column.field.role, Role::Name | Role::Address);
         self.is_settled && !column.field.is_plain || is_detail && self.has_plain_addresses
     }

@@ -196,7 +196,6 @@ fn an_extra_column_splits_no_student_by_an_empty_cell_or_a_mistyped_letter() {
     check(&[
         ("Name,DNI,Code\nLi,501,#A\nLi,,#B", "Li=AB"),
         ("Name,School email,Code\nLi,li@uni.edu,#A\nLi,li@uni.eud,#B", "Li=AB"),
-        ("Nombre,Primer apellido,Código\nAna,Núñez,#A\nAna,Nunez,#B", "Ana=AB"),
         ("Participante,Email,Code\nAnn Lee,a@x,#A\nAnnie Lee,a@x,#B", "Ann Lee a@x=AB"),
         ("你的姓名,邮箱,成绩码\n王芳,a@x,#A\n王方,a@x,#B", "王芳 a@x=AB"),
         ("Name,DNI,Code\nLi,12345678Z,#A\nLi,12.345.678-Z,#B", "Li=AB"),
@@ -211,6 +210,7 @@ fn an_extra_column_tells_students_apart_if_it_clearly_differs() {
         ("Name,DNI,Code\nLi,,#A\nLi,20270501,#A\nLi,20270502,#B", "Li=A? / Li 20270501=A? / Li 20270502=B?"),
         ("Name,School email,Code\nLi,liwei@x,#A\nLi,liwei2@x,#B", "Li liwei@x=A? / Li liwei2@x=B?"),
         ("Nombre,Primer apellido,Código\nLi,Wang,#A\nLi,Yang,#B", "Li Wang=A? / Li Yang=B?"),
+        ("Nombre,Primer apellido,Código\nAna,Marín,#A\nAna,Martín,#B", "Ana Marín=A? / Ana Martín=B?"),
         ("Participante,Email,Code\nAnn Lee,a@x,#A\nBo Li,a@x,#B", "Ann Lee=A? / Bo Li=B?"),
         ("Email,Login,Code\no@x,ann,#A\no@x,bo,#B", "ann=A? / bo=B?"),
         ("Email,Student ID,Code\no@x,501,#A\no@x,502,#A\no@x,503,#B", "501=A / 502=A / 503=B"),
@@ -227,6 +227,7 @@ fn cells_show_what_a_column_holds_unless_plain_titles_settle_who_a_student_is() 
         ("Name2,Minutes,来自IP,Code\nLi,12,10.0.0.1,#A\nLi,9,10.0.0.2,#B", "Li=AB"),
         ("Name2,Room,Code\nLi,101,#A\nLi,102,#B\nBo,101,#A", "Li=AB / Bo=A"),
         ("Name,Partner,Code\nLi,a@x,#A\nLi,b@x,#B", "Li=AB"),
+        ("ID,Nombre,Opinión,Código\n1,Ana,Bien,#A\n2,Ana,Mal,#B", "Ana=AB"),
         ("Surname,Mood,Code\nLee,Fun,#A\nLee,Hard,#B", "Lee=AB"),
     ]);
 }

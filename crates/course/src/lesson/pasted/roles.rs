@@ -63,7 +63,7 @@ const WORDS: [(Role, &str); 9] = [
 /// The words that make "User full name" a name, while "User name" is a login.
 const FULL_NAME_WORDS: &str = "full completo 全名";
 /// The words that make a column of names one of given names, or one of surnames.
-const HALF_NAME_WORDS: &str = "first given forename firstname nombre nombres vorname prénom имя 名 \
+const HALF_NAME_WORDS: &str = "first given forename firstname pila vorname prénom имя 名 \
     last family surname surnames lastname apellido apellidos nachname familienname famille cognome фамилия 姓 姓氏";
 
 /// Returns whether a column's title has a word for a given name or for a surname.
