@@ -5,11 +5,11 @@ use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
 /// Length of the byte sequences ("words") that are compared.
-const WORD_BYTES: usize = 5;
+const WORD_BYTES: usize = 6;
 /// Words that occur in more functions than this are ignored.
-const MAX_WORD_FREQUENCY: usize = 100;
+const MAX_WORD_FREQUENCY: usize = 300;
 /// The nearer part of gzip's window of 32 KiB, where a match takes fewer bits.
-const GZIP_WINDOW: usize = 20_000;
+const GZIP_WINDOW: usize = 28_000;
 /// Added to each body's length, so that a long body with many matches goes before a tiny one.
 const LENGTH_BIAS: usize = 600;
 
