@@ -29,7 +29,7 @@
       find('app').hidden = true;
       find('too-old').hidden = false;
     } else if (!(history.state && history.state.reloadedAt > Date.now() - MIN_MILLIS_BETWEEN_RELOADS)) {
-      history.replaceState({ ...history.state, reloadedAt: Date.now() }, '');
+      history.replaceState(Object.assign({}, history.state, { reloadedAt: Date.now() }), '');
       failure.hidden = true;
       reload();
     } else if (failure.hidden && document.readyState !== 'complete') {

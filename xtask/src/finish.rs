@@ -1,7 +1,8 @@
 //! Post-processes a release: names the picture for previews of links, joins the stylesheets, splits the WebAssembly
-//! into three parts, renders the first picture, and checks that the result starts.
+//! into three parts, renders the first picture, minifies the scripts, and checks that the result starts.
 //!
-//! The last three need a browser. Without one, the module stays in one part, and the page begins with an outline.
+//! Splitting, rendering and checking need a browser. Without one, the module stays in one part, and the page begins
+//! with an outline.
 
 #[allow(dead_code, reason = "the renderer of the manual uses the rest")]
 #[path = "../../crates/renderer/src/hosting.rs"]
@@ -14,6 +15,7 @@ use std::process::Command;
 use crate::Outcome;
 use crate::browser::Browser;
 use crate::command::{built_program, command, output_of, root, run};
+use crate::minify::minify_scripts;
 use crate::page::copy;
 
 /// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
@@ -27,11 +29,6 @@ pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
     let index = page.join("index.html");
     write(&index, &hosting::Hosting::from_environment()?.set_preview_picture(&read(&index)?))?;
     join_styles(page)?;
-    for script in ["boot.js", "start.js", "offline.js", "guard.js", "translation.js", "folder.js"]
-        .map(|name| page.join(name))
-    {
-        write(&script, &strip_script(&read(&script)?))?;
-    }
     let judge = page.join("message_log_bg.wasm");
     let stripped = fs::read(&judge).and_then(|module| fs::write(&judge, without_custom_sections(&module)));
     stripped.map_err(|error| format!("{}: {error}", judge.display()))?;
@@ -39,11 +36,12 @@ pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
         Ok(browser) => {
             split_wasm(page, &browser)?;
             add_first_picture(page, &browser)?;
+            minify_scripts(page)?;
             check_start(page, &browser)
         }
         Err(why) => {
             println!("xtask: The WebAssembly stays in one part, five times as large to begin with: {why}");
-            Ok(())
+            minify_scripts(page)
         }
     }
 }
@@ -145,14 +143,6 @@ fn without_spaces(style: &str) -> String {
     short
 }
 
-/// Strips comment lines and indentation from a script.
-fn strip_script(script: &str) -> String {
-    let lines = script.lines().map(str::trim);
-    let code_lines = lines.filter(|line| !["", "*", "*/"].contains(line));
-    let code_lines = code_lines.filter(|line| !["//", "/*", "* "].iter().any(|mark| line.starts_with(mark)));
-    code_lines.fold(String::new(), |all, line| all + line + "\n")
-}
-
 /// Returns the file that a line of the page links as a stylesheet.
 fn linked_stylesheet(line: &str) -> Option<&str> {
     let rest = line.trim().strip_prefix("<link rel=\"stylesheet\" href=\"./")?;
@@ -199,7 +189,7 @@ fn add_first_picture(page: &Path, browser: &Browser) -> Outcome {
     let mut render = command(built_program("first-picture"));
     browser.configure(render.env("RAFTARIUM_PAGE", page))?;
     run(render.arg(&rendered))?;
-    let script = strip_script(&read(&root().join("public/picture.js"))?);
+    let script = read(&root().join("public/picture.js"))?;
     let script = format!("const PICTURE = {};\n{script}", read(&rendered)?);
     let name = format!("picture-{}.js", digest(&script));
     write(&page.join(&name), &script)?;
@@ -218,9 +208,9 @@ fn check_start(page: &Path, browser: &Browser) -> Outcome {
 
 /// Adapts wasm-bindgen's script to the first part: numbers the imports and adds the loaders.
 fn adapt_bindings(script: &str, imports: &str) -> Outcome<String> {
-    let mut script = strip_script(script);
+    let mut script = script.to_owned();
     for (number, name) in imports.lines().enumerate() {
-        let (long, short) = (format!("\n{name}: "), format!("\ni{number}: "));
+        let (long, short) = (format!(" {name}: "), format!(" i{number}: "));
         if script.matches(&long).count() != 1 {
             return Err(format!("wasm-bindgen no longer writes `{name}` once"));
         }
@@ -266,8 +256,6 @@ mod tests {
     #[test]
     fn comments_are_stripped() {
         assert_eq!(without_comments("/* a */\np { b: c; /* d\n */ }\n\n  q {}"), "p { b: c;  }\nq {}\n");
-        let script = "/**\n * Says.\n */\nfunction a() {\n    // no\n    return 1;\n}\n";
-        assert_eq!(strip_script(script), "function a() {\nreturn 1;\n}\n");
     }
 
     #[test]
@@ -298,7 +286,7 @@ mod tests {
     fn import_names_are_replaced_by_numbers() {
         let script = "const import0 = {\n  say_1f: function() {},\n  hear_2f: h,\n};\nreturn { \"./app_bg.js\": import0, };\n";
         let joined = adapt_bindings(script, "hear_2f\nsay_1f").unwrap();
-        assert!(joined.contains("i1: function() {},\ni0: h,"), "{joined}");
+        assert!(joined.contains("  i1: function() {},\n  i0: h,"), "{joined}");
         assert!(joined.contains("import0, rest: globalThis.rest,"), "{joined}");
         assert!(adapt_bindings(script, "see_3f").unwrap_err().contains("see_3f"));
     }

@@ -22,6 +22,7 @@ mod journeys;
 #[cfg(test)]
 mod listing;
 mod long_runs;
+mod minify;
 mod npm;
 mod page;
 mod pins;

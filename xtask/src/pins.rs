@@ -1,7 +1,7 @@
 //! Reads tool versions from the files that pin them.
 //!
 //! - Trunk and wasm-opt: `Trunk.toml`.
-//! - axe-core: `tests/journeys/package.json`.
+//! - axe-core and esbuild: `tests/journeys/package.json`.
 //! - wasm-bindgen: `Cargo.lock`, because the tool must match the library exactly.
 
 use std::fs;
@@ -16,6 +16,7 @@ pub struct Pins {
     /// The Binaryen version, a single number.
     pub binaryen: String,
     pub axe: String,
+    pub esbuild: String,
     /// The default port of `trunk serve`.
     pub port: u16,
 }
@@ -30,11 +31,13 @@ fn parse(trunk: &str, lock: &str, npm: &str) -> Outcome<Pins> {
         lock.split("[[package]]").find(|package| value(package, "name") == Some("wasm-bindgen"));
     let missing = |what: &str| format!("Trunk.toml, Cargo.lock or package.json does not pin {what}");
     let pin = |text: Option<&str>, what| text.map(str::to_owned).ok_or_else(|| missing(what));
+    let npm_version = |package: &str| npm.split('"').skip_while(|word| *word != package).nth(2);
     Ok(Pins {
         trunk: pin(value(trunk, "trunk-version"), "trunk")?.trim_start_matches(['>', '=']).to_owned(),
         wasm_bindgen: pin(wasm_bindgen.and_then(|package| value(package, "version")), "wasm-bindgen")?,
         binaryen: pin(value(trunk, "wasm_opt"), "wasm-opt")?.replace("version_", ""),
-        axe: pin(npm.split('"').skip_while(|word| *word != "axe-core").nth(2), "axe-core")?,
+        axe: pin(npm_version("axe-core"), "axe-core")?,
+        esbuild: pin(npm_version("esbuild"), "esbuild")?,
         port: value(trunk, "port").and_then(|port| port.parse().ok()).ok_or_else(|| missing("the port"))?,
     })
 }
@@ -56,10 +59,11 @@ mod tests {
         let trunk =
             "trunk-version = \">=0.21.14\"\n[tools]\nwasm_opt = \"version_132\"\n[serve]\nport = 8080";
         let lock = "[[package]]\nname = \"wasm-bindgen-shared\"\nversion = \"9\"\n\n[[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.129\"\n";
-        let npm = "{ \"devDependencies\": { \"axe-core\": \"4.14.1\" } }";
+        let npm = "{ \"devDependencies\": { \"axe-core\": \"4.14.1\", \"esbuild\": \"0.28.2\" } }";
         let pins = parse(trunk, lock, npm).unwrap();
         assert_eq!((&*pins.trunk, &*pins.wasm_bindgen), ("0.21.14", "0.2.129"));
         assert_eq!((&*pins.binaryen, &*pins.axe, pins.port), ("132", "4.14.1", 8080));
+        assert_eq!(pins.esbuild, "0.28.2");
     }
 
     #[test]

@@ -126,7 +126,7 @@ fn list_integration_tests() -> Outcome<Vec<String>> {
 
 fn test_in_browsers(sections: &mut Sections, browser: &Browser, tiers: &Tiers) -> Outcome {
     tools::add_target()?;
-    let is_optimized = tools::add_wasm_opt()?.is_some();
+    let is_optimized = tools::add_wasm_opt()?.is_some() && tools::add_esbuild()?.is_some();
     sections.run("The page builder and the other tools", tools::build_and_test_own_tools());
 
     // The linker and wasm-opt use one core, so other sections run meanwhile.
@@ -178,7 +178,7 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_o
     let mut first = journeys::in_chromium(browser, RELEASE_FOLDER)?;
     journeys::skip(journeys::skip(&mut first, &IN_SECOND), &IN_THIRD);
     if !is_optimized {
-        sections.leave_out("the size limits, which need wasm-opt");
+        sections.leave_out("the size limits, which need wasm-opt and esbuild");
         journeys::skip(&mut first, &["bytes"]);
     }
     let mut second = journeys::in_chromium(browser, RELEASE_FOLDER)?;

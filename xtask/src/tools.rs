@@ -1,7 +1,7 @@
 //! Installs external tools in their pinned versions.
 //!
 //! A missing tool goes where `cargo install` puts it. If another version is installed, ours goes into `.tools/`, which
-//! git ignores. wasm-opt always goes there.
+//! git ignores. wasm-opt and esbuild always go there.
 
 use std::env;
 use std::ffi::OsStr;
@@ -192,6 +192,23 @@ pub fn add_wasm_opt() -> Outcome<Option<PathBuf>> {
         ));
     }
     Ok(there.then(|| find("wasm-opt")).flatten())
+}
+
+/// Installs esbuild, which minifies a release's scripts, and returns its path. Returns `None` if it is unavailable;
+/// releases also build without it.
+pub(crate) fn add_esbuild() -> Outcome<Option<PathBuf>> {
+    let version = &pins::read()?.esbuild;
+    if !is_installed("esbuild", version) {
+        npm_install(&format!("esbuild@{version}"), "esbuild from npm into .tools/ (11 MB)");
+    }
+    if !is_installed("esbuild", version) {
+        report(&format!(
+            "No esbuild: the release goes on without it, and its scripts are not minified. \
+             To have it, install Node.js, or put esbuild {version} on the path"
+        ));
+        return Ok(None);
+    }
+    Ok(find("esbuild"))
 }
 
 /// Installs geckodriver if necessary, and returns its path.
