@@ -18,6 +18,20 @@ const MAX_VISITS: usize = 60;
 /// Enough visits to try every combination of `FRAME_INTERVALS_MS` and `OVERRUNS_IN_TEN`.
 const MIN_VISITS: usize = FRAME_INTERVALS_MS.len() * OVERRUNS_IN_TEN.len();
 
+/// The sizes of further windows, and whether each has a touch screen. A picture with little room runs code that none of
+/// `SCREENS` needs. These are three small phones, a sideways phone, a tablet, half a tablet, and a laptop at 200 % and
+/// 400 % zoom.
+const OTHER_WINDOWS: [((u32, u32), bool); 8] = [
+    ((320, 460), true),
+    ((320, 568), true),
+    ((375, 553), true),
+    ((844, 340), true),
+    ((1024, 690), true),
+    ((608, 505), true),
+    ((640, 320), false),
+    ((320, 160), false),
+];
+
 /// Makes the page start as if it were split, and suppresses what it does once fully loaded.
 const SIMULATE_SPLIT_MODULE: &str =
     "addEventListener('whole', event => event.stopImmediatePropagation(), true);
@@ -122,17 +136,22 @@ fn main() {
     });
 }
 
-/// Collects coverage over repeated visits until it stops growing.
+/// Collects coverage over repeated visits until it stops growing, and then in each of the other windows.
 async fn collect_coverage(page: &Page, startup_only: bool) -> BTreeSet<u32> {
     let mut needed = BTreeSet::new();
     let (mut quiet, mut visits) = (0, 0);
     while (quiet < MAX_VISITS_WITHOUT_GAIN || visits < MIN_VISITS) && visits < MAX_VISITS {
         let before = needed.len();
-        needed.extend(visit(page, startup_only, visits).await);
+        needed.extend(visit(page, &SCREENS[visits % SCREENS.len()], startup_only, visits).await);
         quiet = if needed.len() == before { quiet + 1 } else { 0 };
         visits += 1;
     }
     println!("{} functions; {visits} visits, the last {quiet} of which showed nothing new", needed.len());
+    for (size, phone) in OTHER_WINDOWS {
+        let screen = Screen { name: "another window", size, phone, presenter_view: false };
+        needed.extend(visit(page, &screen, startup_only, 0).await);
+    }
+    println!("{} functions with the other windows", needed.len());
     needed
 }
 
@@ -141,9 +160,8 @@ const IN_ENGLISH: &str = "Object.defineProperty(navigator, 'languages', { value:
 
 /// Returns the regions covered by one visit. It ends after the first frames if `startup_only` is set, and otherwise
 /// shortly after the first election.
-async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
-    let (screen, theme) =
-        (&SCREENS[number % SCREENS.len()], THEMES[number / OVERRUNS_IN_TEN.len() % THEMES.len()]);
+async fn visit(page: &Page, screen: &Screen, startup_only: bool, number: usize) -> Vec<u32> {
+    let theme = THEMES[number / OVERRUNS_IN_TEN.len() % THEMES.len()];
     let (frame, late) = (
         FRAME_INTERVALS_MS[number % FRAME_INTERVALS_MS.len()],
         OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],

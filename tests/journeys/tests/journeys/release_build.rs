@@ -1,6 +1,6 @@
 //! The release build: its size, loading in parts, and working offline.
 
-use journeys::{File, Page, SCREENS, THEMES, files, journey, journey_with_gzip, journey_with_site};
+use journeys::{File, Page, SCREENS, Screen, THEMES, files, journey, journey_with_gzip, journey_with_site};
 
 /// Maximum gzip bytes of a first visit: until the cluster moves, and until the first screen is complete.
 const GZIP_BYTE_BUDGETS: [usize; 2] = [300_000, 620_000];
@@ -70,6 +70,12 @@ const HOVER_AFTER_ELECTION: &str = "const done = arguments[arguments.length - 1]
 /// Maximum number of attempts. A busy machine can fail one visit, but missing code fails all of them.
 const MAX_VISITS: usize = 3;
 
+/// Windows in which the picture has little room. The build profiles similar sizes, but not these.
+const SMALL_SCREENS: [Screen; 2] = [
+    Screen { name: "small phone", size: (360, 560), phone: true, presenter_view: false },
+    Screen { name: "zoomed laptop", size: (683, 325), phone: false, presenter_view: false },
+];
+
 #[test]
 fn on_a_slow_network_an_early_press_does_not_freeze_the_page() {
     journey_with_gzip("an early press", async |page: Page| {
@@ -86,7 +92,7 @@ fn on_a_slow_network_an_early_press_does_not_freeze_the_page() {
 fn on_slow_devices_a_leader_is_elected_before_all_code_has_loaded() {
     journey_with_gzip("without the rest", async |page: Page| {
         let here = page.address().await;
-        for screen in &SCREENS {
+        for screen in SCREENS.iter().chain(&SMALL_SCREENS) {
             page.emulate_screen(screen, THEMES[0]).await;
             let mut waits = Vec::new();
             for _ in 0..MAX_VISITS {
