@@ -220,7 +220,7 @@ impl Roster {
             }
         }
         for (identity, entry) in identities.iter_mut().zip(&self.entries) {
-            if identity.is_empty() && entry.cells.iter().any(|cell| self.is_ticked(cell)) {
+            if identity.is_empty() {
                 identity.extend(entry.find_other_name());
             }
         }
@@ -272,7 +272,7 @@ impl Entry {
         join_words(self.cells.iter().filter(|cell| cell.role == role).map(|cell| cell.text.as_str()))
     }
 
-    /// Returns what else names a student who has left the ticked cells empty.
+    /// Returns what else names a student who has left the ticked cells empty, or whose table lacks those columns.
     fn find_other_name(&self) -> Option<String> {
         let others = self.cells.iter().filter(|cell| cell.role.is_personal()).map(|cell| cell.text.clone());
         [self.read(Role::Name)].into_iter().chain(others).find(|text| !fold(text).is_empty())

@@ -288,6 +288,16 @@ fn several_files_are_compared_in_what_they_have_in_common() {
 }
 
 #[test]
+fn late_codes_keep_their_names_if_their_list_lacks_the_ticked_column() {
+    let form = "Name,Email,Code\nAnn Lee,a@x,#A";
+    for late in ["Name,Code\nBo Li,#A\nbo li,#B", "Bo Li: #A\nbo li: #B"] {
+        assert_eq!(summarize(&mark(&[form, late], Some(&["Email".into()]))), "Ann Lee a@x=A / Bo Li=AB");
+    }
+    let marks = mark(&[form, "Ann Lee: #B"], Some(&["Email".into()]));
+    assert_eq!(summarize(&marks), "Ann Lee a@x=A? / Ann Lee=B?");
+}
+
+#[test]
 fn rows_that_the_teacher_joins_are_pointed_out_if_they_disagree() {
     let marks = mark(&["Name,Email,Code\nAnn Lee,a@x,#A\nAnnie,a@x,#B"], Some(&["EMAIL".into()]));
     assert_eq!(summarize(&marks), "Ann Lee a@x=AB");
