@@ -17,6 +17,7 @@ use crate::ui::state::model::console::answer::RequestStatus;
 use crate::ui::state::model::console::issued::CommandDetails;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::last_statement::{LastStatement, last_event_id};
+use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::{Msg, UserAction};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::screen::Dialog;
@@ -71,6 +72,7 @@ pub(crate) fn apply_and_echo(model: &mut Model, statement: Statement, typed: Opt
 
 /// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.
 pub(crate) fn apply_statement(model: &mut Model, statement: Statement) {
+    let interrupted = lesson::consequence::find_end_of_effect(&playhead!(model));
     let allowed = assignment::allows(model, &statement);
     if let Err(why) = allowed.and_then(|()| lesson::sync::before_action(model, &statement)) {
         return refuse(&mut playhead!(model), &mut model.heard, &why);
@@ -79,7 +81,15 @@ pub(crate) fn apply_statement(model: &mut Model, statement: Statement) {
     match model.live.as_mut().and_then(|live| orders::take(live, is_live, &statement)) {
         Some(Ok(())) => model.notice = None,
         Some(Err(why)) => refuse(&mut playhead!(model), &mut model.heard, why),
-        None => simulate(model, statement),
+        None => {
+            // Inside holds a refusal still, so that it can be read.
+            if !simulate(model, statement)
+                && model.screen.tool() != Some(Tool::Inside)
+                && let Some(end) = interrupted
+            {
+                lesson::consequence::resume(&mut playhead!(model), StretchKind::ActionEffect, end);
+            }
+        }
     }
 }
 
@@ -90,8 +100,8 @@ pub(crate) fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
         .all(|it| assignment::allows(model, it).and_then(|()| lesson::sync::check_allowed(model, it)).is_ok())
 }
 
-/// Applies a statement to the simulated run, and brings the other features up to date.
-pub(crate) fn simulate(model: &mut Model, statement: Statement) {
+/// Applies a statement to the simulated run, and brings the other features up to date. Returns false if it was refused.
+pub(crate) fn simulate(model: &mut Model, statement: Statement) -> bool {
     let was_told = notes::are_told(model) || notes::is_item_without_captions(model);
     let is_own_caption = matches!(statement, Statement::Note(_)) && demo::is_own(model);
     let captioned_what_if = is_own_caption.then(|| notes::find_story(model)).flatten();
@@ -103,7 +113,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
             if let Some(offer) = offer_to_break_rule(model, statement) {
                 model.notice = Some(offer);
             }
-            return;
+            return false;
         }
     };
     // An election that the user has started is there to be watched, even if it is the run's first.
@@ -128,6 +138,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         // What the demo still lacks matters more than what it has gained.
         model.notice = queue::warn_of_unrecorded(&model.stage).or(model.notice.take());
     }
+    true
 }
 
 /// Lets a statement wait for its turn, and brings the other features up to date.

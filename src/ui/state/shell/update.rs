@@ -477,7 +477,7 @@ fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
 /// Handles a message about the real cluster, and passes on what it leaves to other features.
 fn update_live(model: &mut Model, msg: LiveMsg) {
     match live::update(model, msg) {
-        Some(Handover::Simulate(all)) => all.into_iter().for_each(|one| statements::simulate(model, one)),
+        Some(Handover::Simulate(all)) => all.into_iter().for_each(|one| _ = statements::simulate(model, one)),
         Some(Handover::Explain(event)) => {
             explain::update(model, explain::ExplainMsg::Of(Subject::Event(event)))
         }

@@ -150,7 +150,13 @@ pub(crate) fn let_time_pass(playhead: &mut Playhead, learning: &LessonState) {
     play(playhead, StretchKind::ActionEffect, &events, end, None);
 }
 
-/// Goes on showing an effect that a reload has interrupted.
+/// Returns where the effect that is playing will end; `None` if none is playing.
+pub(crate) fn find_end_of_effect(playhead: &Playhead) -> Option<Moment> {
+    let stretch = playhead.stretch.as_ref().filter(|it| it.kind == StretchKind::ActionEffect)?;
+    playhead.playback.playing.then_some(stretch.end)
+}
+
+/// Goes on showing an effect that a reload or a refused action has interrupted.
 pub(crate) fn resume(playhead: &mut Playhead, shows: StretchKind, end: Moment) {
     let events = preview_events(playhead.player, end, MAX_EVENTS);
     play(playhead, shows, &events, end, None);

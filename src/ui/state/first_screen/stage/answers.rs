@@ -200,6 +200,7 @@ fn asks_lonely_leader(cluster: &Cluster, call: &Call) -> bool {
 fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
     let IssuedCommand { replies, statement, is_newest, .. } = *command;
     let outcome = real_outcome(cluster, command)
+        .or_else(|| partial_refusal(command))
         .or_else(|| replies.iter().find_map(refusal))
         .or_else(|| request(cluster, command))
         .or_else(|| change(cluster, command))
@@ -292,6 +293,12 @@ fn pending(phrase: Phrase) -> Answer {
 fn refusal(line: &Line) -> Option<Answer> {
     let (LineContent::Refused(why) | LineContent::Error(why)) = &line.words else { return None };
     Some(Answer { detail: translate(why), has_failed: true, ..result(phrase!("result.refused")) })
+}
+
+/// Returns the answer to a line such as `add S4 S5`, if some of its statements have run and others were refused.
+fn partial_refusal(command: &IssuedCommand) -> Option<Answer> {
+    let answer = command.replies.iter().find_map(refusal).filter(|_| command.details.is_partly_done)?;
+    Some(Answer { result: phrase!("result.partly").to_string(), ..answer })
 }
 
 fn remark(line: &Line) -> Option<Answer> {

@@ -28,6 +28,8 @@ pub(crate) struct CommandDetails {
     pub typed: Option<String>,
     /// Whether the command comes from a run that was opened.
     pub is_reopened: bool,
+    /// Whether the command has several statements, of which some have run and others were refused.
+    pub is_partly_done: bool,
     /// Which of its client's requests a reopened request is, counting from 1.
     pub sequence: Option<u64>,
     /// The rows of the answer, with the headings first; empty unless it is a table.

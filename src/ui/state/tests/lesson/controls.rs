@@ -3,7 +3,7 @@
 use super::*;
 use crate::lesson::means::needs_action_buttons;
 use crate::ui::state::first_screen::guide;
-use crate::ui::state::first_screen::stage::menu;
+use crate::ui::state::first_screen::stage::{answers, menu};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::find::palette;
@@ -43,6 +43,31 @@ fn challenges_can_be_solved_without_typing() {
             ("Deliver within a group and finish disk writes", "S2 S3"),
         ],
     );
+}
+
+#[test]
+fn a_refused_action_lets_the_effect_of_the_earlier_one_play_on() {
+    let mut model = open(Link::challenge("grow-to-five"));
+    learn(&mut model, LessonMsg::Skip);
+    enter_line(&mut model, "add S4");
+    enter_line(&mut model, "add S5");
+    assert_eq!(answers::latest(&model)[0].result, "Not done:");
+    play_until(&mut model, |model| !model.playback.playing);
+    enter_line(&mut model, "add S5");
+    watch(&mut model);
+    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
+}
+
+#[test]
+fn a_line_that_is_refused_halfway_says_so() {
+    let mut model = open(Link::challenge("grow-to-five"));
+    learn(&mut model, LessonMsg::Skip);
+    for (line, expected) in
+        [("kill S2 S3", "Not done:"), ("add S4 S5", "Only partly done:"), ("add S5 S6", "Not done:")]
+    {
+        enter_line(&mut model, line);
+        assert_eq!(answers::latest(&model)[0].result, expected, "{line}");
+    }
 }
 
 /// Returns the labels in the menu of a server.

@@ -17,6 +17,7 @@ use crate::ui::base::clock;
 use crate::ui::state::activities::lesson;
 use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::console::issued::CommandDetails;
 use crate::ui::state::model::console::line::{ErrorSpan, LineContent};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::requests;
@@ -62,6 +63,7 @@ fn run_parsed(model: &mut Model, text: &str, mut lines: Vec<Line>) -> bool {
     }
     let number = model.talk.total_lines();
     print_line(model, LineContent::Typed { text: text.into(), fault: None });
+    let executed_before = model.player.executed_statement_count();
     for line in &mut lines {
         requests::fit_typed(&model.learning, &model.player.checked().cluster, text, line);
         let mistake =
@@ -79,7 +81,10 @@ fn run_parsed(model: &mut Model, text: &str, mut lines: Vec<Line>) -> bool {
         [Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { line: None, .. }]
     );
     if !(passes_time && succeeded) {
-        Rc::make_mut(&mut model.talk).record_command(number, find_only_statement(&lines));
+        let has_executed = model.player.executed_statement_count() > executed_before;
+        let is_partly_done = !succeeded && lines.len() > 1 && has_executed;
+        let details = CommandDetails { is_partly_done, ..CommandDetails::default() };
+        Rc::make_mut(&mut model.talk).record_with_details(number, find_only_statement(&lines), details);
     }
     succeeded
 }
