@@ -174,7 +174,10 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
                 if let Some(remark) = at.remark.as_ref().filter(|_| !at.away && !is_told) { <p class="remark">{ scenario_text(remark) }</p> }
                 { feedback }
                 if let Some(server) = learning.offered_close_up().filter(|_| is_told) { { close_up_button(server, send) } }
-                if learning.has_ended_plan() { { plan_summary() } }
+                if learning.has_ended_plan() {
+                    <h3>{ phrase!("plan.summary").text() }</h3>
+                    { plan_summary() }
+                }
                 if learning.lesson.is_some() { { puzzles::invitation(learning) } }
             </div>
         </div></>
@@ -233,7 +236,6 @@ fn plan_summary() -> Html {
         [phrase!("plan.summary.leader"), phrase!("plan.summary.majority"), phrase!("plan.summary.split")];
     html! {
         <div class="plan-summary">
-            <h3>{ phrase!("plan.summary").text() }</h3>
             <ul>{ for points.iter().map(|point| html! { <li>{ point.text() }</li> }) }</ul>
             <p>{ phrase!("plan.assignment").text() }</p>
         </div>

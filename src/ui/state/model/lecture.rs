@@ -67,7 +67,7 @@ impl Removal {
 }
 
 /// The current item. It is named rather than counted, because the list may change meanwhile.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Cursor {
     /// The minutes of the plan; `None` for the visitor's own lecture.
     pub plan: Option<u8>,

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::ui::state::model::lecture::NamedRun;
 use crate::ui::state::model::lecture::item::{Item, LectureEdit};
+use crate::ui::state::model::lecture::{Cursor, NamedRun};
 use crate::ui::state::model::runs::{SavedRunInfo, TextHash};
 
 /// A tab's side of the storage, above all the work that isn't stored yet. All places of a visit share it, so no move can drop it.
@@ -26,6 +26,8 @@ pub(crate) struct Pending {
     pub edits: Vec<LectureEdit>,
     /// Whether the storage has refused `edits`.
     pub has_refused_edits: bool,
+    /// The item from which the latest lecture is resumed; `None` if that lecture was finished, or none was given.
+    pub lecture_place: Option<Cursor>,
     /// The progress that the storage has refused; `None` if it is saved.
     pub progress: Option<String>,
     /// Whether `progress` has a result code that the storage lacks.
@@ -53,6 +55,8 @@ pub(crate) enum Request {
         runs: Vec<NamedRun>,
         presents: bool,
     },
+    /// Stores the item from which the lecture is resumed, or with `None` forgets that item.
+    KeepLecturePlace(Option<Cursor>),
     SaveBackup,
     MergeBackup(Backup),
 }

@@ -13,7 +13,6 @@ use crate::examples::scenarios::Scenario;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId, Story};
 use crate::ui::state::model::bookmark::{Bookmark, Kind};
-use crate::ui::state::model::lecture::Cursor;
 use crate::ui::state::model::lecture::item::Subject;
 use crate::ui::state::model::screen::Dialog;
 
@@ -187,11 +186,6 @@ impl Visit {
 
     pub fn find(&self, id: PlaceId) -> Option<&Snapshot> {
         self.left.iter().find(|left| left.bookmark.id == id)
-    }
-
-    /// Returns the cursors of the lectures among the places that were left, the latest first.
-    pub fn list_lectures(&self) -> impl Iterator<Item = &Cursor> {
-        self.left.iter().rev().filter_map(|left| left.bookmark.lecture.as_ref())
     }
 
     /// Returns the latest place with a run of the visitor's own, among those that were left.

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `run.NAME` | A [saved run](super::saved_run) |
 //! | `playlist` | The lecture, with one [`Item`] on each line |
+//! | `lecture-place` | Where the latest lecture was left: the minutes of its plan, or an empty line, and then an [`Item`] |
 //! | `progress` | The text of a progress file |
 //! | `open` | The name of the own run that was saved last, with which a new tab starts |
 //!
@@ -20,8 +21,8 @@ pub(crate) mod effects;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::ui::state::model::lecture::NamedRun;
 use crate::ui::state::model::lecture::item::{Item, LectureEdit};
+use crate::ui::state::model::lecture::{Cursor, NamedRun};
 use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::runs::{SavedRunInfo, TextHash, free_name, hash_text};
 use crate::ui::state::model::storage::{Backup, Pending, UnsavedRun};
@@ -29,6 +30,7 @@ use crate::ui::state::run::saved_run::{self, branches, hash_content};
 
 const RUN_PREFIX: &str = "run.";
 const LECTURE_KEY: &str = "playlist";
+const LECTURE_PLACE_KEY: &str = "lecture-place";
 const PROGRESS_KEY: &str = "progress";
 const OPEN_RUN_KEY: &str = "open";
 
@@ -178,6 +180,10 @@ impl SavedWork<'_> {
         }
         if self.load_run(old).is_none() {
             self.edit_lecture(LectureEdit::RenameRun(old.into(), name.clone()));
+            if let Some(Cursor { plan, mut item, .. }) = self.load_lecture_place() {
+                item.rename_run(&BTreeMap::from([(&old.to_owned(), &name)]));
+                self.save_lecture_place(Some(Cursor::new(plan, item)));
+            }
         }
         name
     }
@@ -241,6 +247,27 @@ impl SavedWork<'_> {
         let mut items = stored.lines().map(|line| Item::from(line.to_owned())).collect();
         self.pending.borrow().edits.iter().for_each(|edit| edit.apply(&mut items));
         items
+    }
+
+    /// Returns where any tab has left the latest lecture; `None` if that lecture was finished, or none was given.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn load_lecture_place(&self) -> Option<Cursor> {
+        let stored = self.storage.get(LECTURE_PLACE_KEY).unwrap_or_default();
+        match stored.split_once('\n') {
+            Some((minutes, item)) => Some(Cursor::new(minutes.parse().ok(), Item::from(item.to_owned()))),
+            None => self.pending.borrow().lecture_place.clone(),
+        }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn save_lecture_place(&self, place: Option<Cursor>) {
+        // If the storage is full, the old place must not hide the new one.
+        self.storage.remove(LECTURE_PLACE_KEY);
+        if let Some(Cursor { plan, item, .. }) = place.clone() {
+            let minutes = plan.map(|minutes| minutes.to_string()).unwrap_or_default();
+            self.storage.set(LECTURE_PLACE_KEY, &format!("{minutes}\n{}", String::from(item)));
+        }
+        self.pending.borrow_mut().lecture_place = place;
     }
 
     fn edit_lecture(&self, edit: LectureEdit) {

@@ -19,7 +19,7 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
     let at = &learning.at;
     let exercise = match (learning.step().map(|step| &step.part), learning.task()) {
         _ if at.away => None,
-        _ if learning.has_ended_plan() => Some(plan_summary()),
+        _ if slide::shows_summary(learning) => Some(plan_summary()),
         (_, Some(task)) => Some(goal(task, props)),
         _ if slide::shows_reason(learning) => {
             Some(html! { <div class="lesson-text">{ prose(&slide::write_reasons(learning)) }</div> })
@@ -33,11 +33,16 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
     // A cue takes the exercise's place for as long as the step plays.
     let cue = at.remark.as_deref().filter(|_| !at.away && (props.showing || exercise.is_none()));
     let shows_prose = slide::shows_prose(learning);
+    let title = match at.away {
+        true => phrase!("slide.what_if").text(),
+        false if slide::shows_summary(learning) => phrase!("plan.summary").text(),
+        false => slide::title(learning),
+    };
     let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
     html! {
         <><div {key} class={classes!("slots", "slide", is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
             <div class="lesson-text slide-title">
-                <h2 tabindex="-1">{ if at.away { phrase!("slide.what_if").text() } else { slide::title(learning) } }</h2>
+                <h2 tabindex="-1">{ title }</h2>
                 if !at.away {
                     <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Msg::Stage(StageMsg::SwitchProse), send)}>
                         { phrase!("slide.prose").text() }

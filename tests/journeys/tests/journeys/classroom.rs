@@ -83,7 +83,11 @@ fn play_plan(minutes: u8, size: (u32, u32), stops: usize) {
             seen,
             Vec::from_iter((1..=stops).map(|n| format!("{minutes}-minute plan · {n} of {stops}")))
         );
+        page.press_key("PageDown").await;
         page.wait_for_text("To take home").await;
+        let is_whole = "const body = document.querySelector('.guide-text');
+            return body.scrollHeight - body.clientHeight <= 8";
+        assert!(page.eval::<bool>(is_whole, vec![]).await, "the summary doesn't fit its slide");
         faults.dedup();
         assert!(faults.is_empty(), "{}", faults.join("\n"));
     });

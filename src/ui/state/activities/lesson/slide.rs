@@ -31,20 +31,27 @@ pub(crate) fn shows_reason(learning: &LessonState) -> bool {
         && !write_reasons(learning).is_empty()
 }
 
+/// Returns whether the summary of a plan has taken the place of its last goal.
+pub(crate) fn shows_summary(learning: &LessonState) -> bool {
+    learning.at.explanation == Explanation::Summary && learning.has_ended_plan() && !learning.at.away
+}
+
 /// Returns the part of the explanation that the clicker goes to; `None` if there is none in that direction.
 pub(crate) fn find_explanation(learning: &LessonState, direction: Direction) -> Option<Explanation> {
-    if learning.at.away || true_choices(learning).is_empty() {
+    if learning.at.away || true_choices(learning).is_empty() && !learning.has_ended_plan() {
         return None;
     }
     let has_reason = !shows_prose(learning) && !write_reasons(learning).is_empty();
     let reason = has_reason.then_some(Explanation::Reason);
     let close_up = learning.offered_close_up().map(|_| Explanation::CloseUp);
+    let summary = learning.has_ended_plan().then_some(Explanation::Summary);
     match (direction, learning.at.explanation) {
-        (Direction::Onward, Explanation::Hidden) => reason.or(close_up),
+        (Direction::Onward, Explanation::Hidden) => reason.or(close_up).or(summary),
         (Direction::Onward, Explanation::Reason) => close_up,
         (Direction::Back, Explanation::CloseUp) => reason.or(Some(Explanation::Hidden)),
-        (Direction::Back, Explanation::Reason) => Some(Explanation::Hidden),
-        (Direction::Onward, Explanation::CloseUp) | (Direction::Back, Explanation::Hidden) => None,
+        (Direction::Back, Explanation::Reason | Explanation::Summary) => Some(Explanation::Hidden),
+        (Direction::Onward, Explanation::CloseUp | Explanation::Summary)
+        | (Direction::Back, Explanation::Hidden) => None,
     }
 }
 
@@ -57,7 +64,11 @@ pub(crate) fn write_reasons(learning: &LessonState) -> String {
 /// Returns the classes from which `styles/grid.css` takes the height of the slide's text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn frame_classes(learning: &LessonState) -> &'static str {
-    if shows_prose(learning) || learning.aside.is_some() || learning.trouble.is_some() {
+    if shows_prose(learning)
+        || shows_summary(learning)
+        || learning.aside.is_some()
+        || learning.trouble.is_some()
+    {
         "is-slide with-prose"
     } else if learning.at.away || learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         "is-slide"

@@ -4,6 +4,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::lesson::{
     AnswerState, LessonMsg, LessonState, LoadState, homework, slide, steps,
 };
+use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::progress::StepOutcome;
@@ -89,10 +90,9 @@ fn is_done(learning: &LessonState) -> bool {
 }
 
 fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
-    let finish = control(&phrase!("lesson.finish"), LessonMsg::Leave);
     if learning.is_in_lecture {
         return if learning.has_ended_plan() {
-            finish
+            Control::new(phrase!("lesson.finish").text(), LectureMsg::Finish.wrap())
         } else {
             turn(&phrase!("dock.next"), Direction::Onward)
         };
@@ -117,7 +117,7 @@ fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
     } else if steps::next_lesson(learning).is_some() {
         control(&phrase!("lesson.next_lesson"), LessonMsg::Next)
     } else {
-        finish
+        control(&phrase!("lesson.finish"), LessonMsg::Leave)
     }
 }
 

@@ -76,7 +76,7 @@ pub(crate) struct Subject {
     pub has_letters: bool,
 }
 
-/// How much of an answer's explanation a slide shows. Each part is a stop for the clicker.
+/// What a slide shows after its exercise. Each part is a stop for the clicker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Explanation {
     #[default]
@@ -85,6 +85,8 @@ pub(crate) enum Explanation {
     Reason,
     /// The reason, and *Inside* for the server that the step looks into.
     CloseUp,
+    /// What to take home from a plan, after its last goal.
+    Summary,
 }
 
 /// The settings of a run, and the rules that are off in it.

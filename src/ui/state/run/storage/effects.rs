@@ -49,6 +49,8 @@ pub(crate) fn run_requests(storage: &dyn Storage, model: &Model) -> Vec<Msg> {
             Request::Withdraw { name, .. } if name == access.name && autosave::needs_saving(model) => {}
             Request::Withdraw { name, seen } => access.work.withdraw_run(&name, seen),
             Request::KeepLecture { runs, presents } => access.keep_lecture(&runs, presents),
+            Request::KeepLecturePlace(_) if model.screen.embedded => {}
+            Request::KeepLecturePlace(place) => access.work.save_lecture_place(place),
             Request::SaveBackup => access.save_backup(),
             Request::MergeBackup(backup) => {
                 access.report(StorageMsg::BackupMerged(access.work.merge_backup(&backup)));
@@ -168,6 +170,8 @@ impl<'a> Access<'a> {
         let runs = self.work.load_all_runs();
         let mut lecture = self.work.load_lecture();
         lecture.retain(|item| item.run_name().is_none_or(|name| runs.contains_key(name)));
+        let place = self.work.load_lecture_place();
+        self.work.pending.borrow_mut().lecture_place = place;
         let listed = StorageMsg::Listed {
             runs: describe_runs(&runs),
             lecture,

@@ -5,18 +5,20 @@ use super::tab::Tab;
 use crate::examples::EXAMPLES;
 use crate::ui::base::direction::Direction::{self, Back, Onward};
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
+use crate::ui::state::activities::lesson::{LessonMsg, slide};
 use crate::ui::state::activities::story::find_way_back;
 use crate::ui::state::first_screen::stops::{self, heading};
 use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::compare_runs::{CompareMsg, WhatIfMsg};
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::Item;
+use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::plan;
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::run::storage::{SavedWork, Storage};
 use crate::ui::state::tests::decide::link_to_story;
-use crate::ui::state::tools::lecture::{items, link};
+use crate::ui::state::tools::lecture::{items, link, playing};
 
 const SPECIMEN: &str = include_str!("../../../../../tests/specimens/playlist-2.txt");
 /// The positions of the specimen's items that this release knows.
@@ -334,6 +336,61 @@ fn the_lecture_that_was_left_is_resumed_even_after_a_reload() {
     edit_lecture(&mut tab, LectureMsg::Resume);
     assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(45), Some(14)));
     assert!(tab.model.screen.present && tab.address().contains("two-and-three"), "{}", tab.address());
+}
+
+fn find_resumed_position(tab: &Tab) -> Option<usize> {
+    playing::find_latest(&tab.model).map(|(_, position, _)| position)
+}
+
+#[test]
+fn a_new_tab_resumes_the_lecture_until_it_is_finished() {
+    let mut first = Tab::open("#plan=90");
+    edit_lecture(&mut first, LectureMsg::Jump(26, Onward));
+    let mut tab = first.open_beside();
+    tab.send(Msg::Present);
+    edit_lecture(&mut tab, LectureMsg::Resume);
+    assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(90), Some(26)));
+    edit_lecture(&mut tab, LectureMsg::Finish);
+    let mut later = tab.open_beside();
+    later.send(Msg::Present);
+    assert_eq!([&tab, &later].map(find_resumed_position), [None, None]);
+}
+
+#[test]
+fn neither_a_detour_to_another_item_nor_a_false_start_moves_the_place_to_resume() {
+    let mut tab = Tab::open("#plan=90");
+    edit_lecture(&mut tab, LectureMsg::Jump(26, Onward));
+    tab.send(Msg::Learn(LessonMsg::Open(Link::lesson("02-leader-election", None))));
+    assert_eq!((tab.model.lecture.position(), find_resumed_position(&tab)), (Some(5), Some(26)));
+    tab.click_link("#plan=45");
+    assert_eq!((tab.model.lecture.position(), find_resumed_position(&tab)), (Some(0), Some(26)));
+}
+
+#[test]
+fn the_place_to_resume_follows_a_renamed_run() {
+    let mut tab = Tab::open("");
+    edit_lecture(&mut tab, LectureMsg::Add(Item::of_address("#situation=figure-7")));
+    type_line(&mut tab, "SET x 1");
+    edit_lecture(&mut tab, LectureMsg::AddOpenRun);
+    edit_lecture(&mut tab, LectureMsg::Present(1));
+    tab.send(Msg::Runs(RunsMsg::Name("Second week".into())));
+    assert_eq!(tab.model.lecture.items[1].run_name(), Some("Second week"));
+    assert_eq!(find_resumed_position(&tab), Some(1));
+}
+
+#[test]
+fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
+    let mut tab = Tab::open("#plan=45");
+    edit_lecture(&mut tab, LectureMsg::Jump(22, Onward));
+    press_until(&mut tab, Onward, |tab| tab.model.learning.has_ended_plan());
+    assert!(!slide::shows_summary(&tab.model.learning));
+    tab.send(Msg::Page(Onward));
+    assert!(slide::shows_summary(&tab.model.learning));
+    let finish = heading::of(&tab.model).unwrap().stops.next.msg.unwrap();
+    tab.send(Msg::Page(Back));
+    assert!(tab.model.learning.has_ended_plan() && !slide::shows_summary(&tab.model.learning));
+    tab.send(finish);
+    assert_eq!((find_resumed_position(&tab), tab.model.screen.present), (None, false));
 }
 
 #[test]

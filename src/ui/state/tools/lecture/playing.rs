@@ -51,16 +51,16 @@ pub(super) fn present(model: &mut Model, position: usize) {
 }
 
 /// Returns the item at which the latest lecture was left, with its position and the number of all items. Returns `None` if
-/// that lecture has changed, or hasn't got beyond its first item.
-pub(crate) fn find_latest(model: &Model) -> Option<(&Cursor, usize, usize)> {
-    let cursor = model.lecture.cursor.as_ref().or_else(|| model.visit.list_lectures().next())?;
+/// that lecture was finished, or no longer has the item.
+pub(crate) fn find_latest(model: &Model) -> Option<(Cursor, usize, usize)> {
+    let cursor = model.pending.borrow().lecture_place.clone()?;
     let list = cursor.plan.map_or_else(|| model.lecture.items.clone(), plan::list_items);
-    Some((cursor, cursor.item.find_in(&list).filter(|position| *position > 0)?, list.len()))
+    let position = cursor.item.find_in(&list)?;
+    Some((cursor, position, list.len()))
 }
 
 pub(super) fn resume(model: &mut Model) {
-    if let Some((left, ..)) = find_latest(model) {
-        let cursor = Cursor::new(left.plan, left.item.clone());
+    if let Some((cursor, ..)) = find_latest(model) {
         open(model, Arrival { cursor, direction: Direction::Onward, is_start: true });
     }
 }
@@ -85,6 +85,7 @@ pub(crate) fn is_about_end(notice: &Notice) -> bool {
 }
 
 pub(super) fn finish(model: &mut Model) {
+    model.request_storage(Request::KeepLecturePlace(None));
     model.visit.continue_lecture(None);
     model.go(Move::Leave);
     model.screen.set_presenting(false);
@@ -147,7 +148,12 @@ fn open_target(model: &mut Model, target: Target, arrival: Arrival) {
 /// Makes the place that has just been opened the current item. `previous` is the place that was open before.
 pub(crate) fn arrive(model: &mut Model, Arrival { cursor, direction, is_start }: Arrival, previous: PlaceId) {
     model.visit.continue_lecture((!is_start).then_some(previous));
+    let place = Cursor::new(cursor.plan, cursor.item.clone());
     model.lecture.cursor = Some(cursor);
+    // A lecture that is started by mistake doesn't erase the place.
+    if model.lecture.position().is_some_and(|position| position > 0) {
+        model.request_storage(Request::KeepLecturePlace(Some(place)));
+    }
     model.lecture.entering = Some(direction);
     inform_lesson(model);
     if is_start {
