@@ -26,7 +26,7 @@ pub(crate) struct Pending {
     pub edits: Vec<LectureEdit>,
     /// Whether the storage has refused `edits`.
     pub has_refused_edits: bool,
-    /// The item from which the latest lecture is resumed; `None` if that lecture was finished, or none was given.
+    /// The item from which the latest lecture is resumed; `None` if no lecture was given.
     pub lecture_place: Option<Cursor>,
     /// The progress that the storage has refused; `None` if it is saved.
     pub progress: Option<String>,
@@ -55,8 +55,8 @@ pub(crate) enum Request {
         runs: Vec<NamedRun>,
         presents: bool,
     },
-    /// Stores the item from which the lecture is resumed, or with `None` forgets that item.
-    KeepLecturePlace(Option<Cursor>),
+    /// Stores the item from which the lecture is resumed.
+    KeepLecturePlace(Cursor),
     SaveBackup,
     MergeBackup(Backup),
 }

@@ -182,7 +182,7 @@ impl SavedWork<'_> {
             self.edit_lecture(LectureEdit::RenameRun(old.into(), name.clone()));
             if let Some(Cursor { plan, mut item, .. }) = self.load_lecture_place() {
                 item.rename_run(&BTreeMap::from([(&old.to_owned(), &name)]));
-                self.save_lecture_place(Some(Cursor::new(plan, item)));
+                self.save_lecture_place(Cursor::new(plan, item));
             }
         }
         name
@@ -249,7 +249,7 @@ impl SavedWork<'_> {
         items
     }
 
-    /// Returns where any tab has left the latest lecture; `None` if that lecture was finished, or none was given.
+    /// Returns where any tab has left the latest lecture; `None` if no lecture was given.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn load_lecture_place(&self) -> Option<Cursor> {
         let stored = self.storage.get(LECTURE_PLACE_KEY).unwrap_or_default();
@@ -260,14 +260,12 @@ impl SavedWork<'_> {
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn save_lecture_place(&self, place: Option<Cursor>) {
+    fn save_lecture_place(&self, place: Cursor) {
         // If the storage is full, the old place must not hide the new one.
         self.storage.remove(LECTURE_PLACE_KEY);
-        if let Some(Cursor { plan, item, .. }) = place.clone() {
-            let minutes = plan.map(|minutes| minutes.to_string()).unwrap_or_default();
-            self.storage.set(LECTURE_PLACE_KEY, &format!("{minutes}\n{}", String::from(item)));
-        }
-        self.pending.borrow_mut().lecture_place = place;
+        let minutes = place.plan.map(|minutes| minutes.to_string()).unwrap_or_default();
+        self.storage.set(LECTURE_PLACE_KEY, &format!("{minutes}\n{}", String::from(place.item.clone())));
+        self.pending.borrow_mut().lecture_place = Some(place);
     }
 
     fn edit_lecture(&self, edit: LectureEdit) {

@@ -343,17 +343,14 @@ fn find_resumed_position(tab: &Tab) -> Option<usize> {
 }
 
 #[test]
-fn a_new_tab_resumes_the_lecture_until_it_is_finished() {
+fn a_new_tab_resumes_a_lecture_that_was_finished_early() {
     let mut first = Tab::open("#plan=90");
     edit_lecture(&mut first, LectureMsg::Jump(26, Onward));
+    edit_lecture(&mut first, LectureMsg::Finish);
     let mut tab = first.open_beside();
     tab.send(Msg::Present);
     edit_lecture(&mut tab, LectureMsg::Resume);
     assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(90), Some(26)));
-    edit_lecture(&mut tab, LectureMsg::Finish);
-    let mut later = tab.open_beside();
-    later.send(Msg::Present);
-    assert_eq!([&tab, &later].map(find_resumed_position), [None, None]);
 }
 
 #[test]
@@ -390,7 +387,7 @@ fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
     tab.send(Msg::Page(Back));
     assert!(tab.model.learning.has_ended_plan() && !slide::shows_summary(&tab.model.learning));
     tab.send(finish);
-    assert_eq!((find_resumed_position(&tab), tab.model.screen.present), (None, false));
+    assert!(!tab.model.lecture.is_on() && !tab.model.screen.present);
 }
 
 #[test]

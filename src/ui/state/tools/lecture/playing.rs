@@ -51,7 +51,7 @@ pub(super) fn present(model: &mut Model, position: usize) {
 }
 
 /// Returns the item at which the latest lecture was left, with its position and the number of all items. Returns `None` if
-/// that lecture was finished, or no longer has the item.
+/// no lecture has got beyond its first item, or the item was removed.
 pub(crate) fn find_latest(model: &Model) -> Option<(Cursor, usize, usize)> {
     let cursor = model.pending.borrow().lecture_place.clone()?;
     let list = cursor.plan.map_or_else(|| model.lecture.items.clone(), plan::list_items);
@@ -85,7 +85,6 @@ pub(crate) fn is_about_end(notice: &Notice) -> bool {
 }
 
 pub(super) fn finish(model: &mut Model) {
-    model.request_storage(Request::KeepLecturePlace(None));
     model.visit.continue_lecture(None);
     model.go(Move::Leave);
     model.screen.set_presenting(false);
@@ -152,7 +151,7 @@ pub(crate) fn arrive(model: &mut Model, Arrival { cursor, direction, is_start }:
     model.lecture.cursor = Some(cursor);
     // A lecture that is started by mistake doesn't erase the place.
     if model.lecture.position().is_some_and(|position| position > 0) {
-        model.request_storage(Request::KeepLecturePlace(Some(place)));
+        model.request_storage(Request::KeepLecturePlace(place));
     }
     model.lecture.entering = Some(direction);
     inform_lesson(model);
