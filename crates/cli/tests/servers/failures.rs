@@ -66,8 +66,10 @@ fn a_damaged_outdated_or_missing_disk_is_refused() {
     with_env(|env| {
         let files = ["data/s1/disk.redb", "data/s1/disk.wal"].map(|name| env.path(name));
         let [old, good] = ["first-value", "second-value"].map(|value| {
-            let _server = env.serve(1, "");
+            let server = env.serve(1, "");
             env.run(1, &format!("SET x {value}"));
+            // A running server may write again, which would outdate the copies.
+            drop(server);
             files.each_ref().map(|file| fs::read(file).unwrap())
         });
         // A power cut may leave zeros at the end of the journal. What comes before them still counts.
