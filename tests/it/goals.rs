@@ -49,7 +49,7 @@ const ORDERED_TASKS: &[(&str, &str)] = &[
     ("01-one-server: S1 state=crashed last=2", "Crash the leader, S1. Then sell"),
     ("leave-one-behind", "The order matters"),
     ("make-logs-differ", "The order matters"),
-    ("outlive-two", "*Then* let a client write"),
+    ("outlive-two", "The order matters"),
     ("read-the-past", "The order matters"),
     ("stale-lease", "The order matters"),
     ("unknown-and-impossible", "The order matters"),
