@@ -22,11 +22,12 @@ pub fn describe_event(cluster: &Cluster, before: &[Event], event: &Event, is_lat
     let phrase =
         is_unusual.then(|| describe_with_state(cluster, event, is_latest)).flatten().unwrap_or(phrase);
     let phrase = describe_switching_off(cluster, event).or_else(|| describe_setting(event)).unwrap_or(phrase);
-    let text = phrase.in_selected_words().to_string();
+    let Sentence { text, section } = describe_joint_event(cluster, event)
+        .unwrap_or_else(|| Sentence { text: phrase.in_selected_words().to_string(), section });
     let candidate = defeats::answered_in(event).filter(|_| is_latest);
     match candidate.and_then(|id| defeats::describe_result(cluster, id, |rivals| Slot::list(rivals))) {
         Some(defeat) => Sentence { text: join_sentences([text, defeat.to_string()]), section: Some("§5.2") },
-        None => describe_joint_event(cluster, event).unwrap_or(Sentence { text, section }),
+        None => Sentence { text, section },
     }
 }
 

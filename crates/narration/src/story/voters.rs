@@ -124,6 +124,8 @@ fn sets_of(server: &Server) -> impl Iterator<Item = &BTreeSet<ServerId>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::play_lines;
+    use crate::story::caption::describe_event;
     use crate::story::tests::cluster;
 
     fn groups(lines: &str) -> Vec<String> {
@@ -161,6 +163,19 @@ mod tests {
             told.extend(describe_joint_event(&cluster, &event).map(|sentence| sentence.text));
         }
         assert_eq!(told, ["S2 has majorities of the old and the new voters: it leads term 2."]);
+    }
+
+    #[test]
+    fn a_vote_in_a_lost_joint_election_names_both_majorities() {
+        let script = "set timers=off fsync=0ms membership=joint changes=book; timeout S1; settle; add S4 learner; settle; \
+                      reconfigure S3 S4; deliver S1 -> S2 AppendEntries; kill S1; start S1; timeout S2; timeout S3; \
+                      settle S2 S3 S4; deliver S2 -> S1 RequestVote; deliver S1 -> S2 RequestVoteReply";
+        let player = play_lines(3, script.split("; "));
+        let (event, before) = player.events().split_last().unwrap();
+        let text = describe_event(&player.checked().cluster, before, event, true).text;
+        let (vote, result) = text.split_once("voters. ").unwrap_or_else(|| panic!("{text}"));
+        assert_eq!(vote, "S2 counts S1's vote. It needs majorities of the old and the new ");
+        assert!(!result.is_empty());
     }
 
     #[test]

@@ -308,7 +308,8 @@ fn count_for_leader(
             ..count_votes(server, Subject::Votes, &list_voters(server.id, events))
         }),
         (Some(Success::Committed { index, last_index, late }), _) => {
-            let count = receipts(index, server.log.configuration_at(last_index).1, &late);
+            let mut count = receipts(index, server.log.configuration_at(last_index).1, &late);
+            restore_receipts(&mut count.rows, server, index, events);
             Some(Count { is_reached: true, is_fleeting: true, ..count })
         }
         (None, Some(index)) => {
@@ -319,6 +320,22 @@ fn count_for_leader(
         }
         (None, None) => CountRow::has_majority(machine, server, Index(server.commit_index.0 + 1))
             .then(|| new_count(server, Subject::OlderEntries, Vec::new())),
+    }
+}
+
+/// Adds the receipts of voters that the leader has removed since, because it no longer keeps their matchIndex.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn restore_receipts(rows: &mut [CountRow], leader: &Server, index: Index, events: &[Event]) {
+    let Role::Leader(state) = &leader.role else { return };
+    let has_confirmed = |voter: ServerId| {
+        notes_of(leader.id, events)
+            .take_while(|(_, note)| **note != Note::Appended { index, term: leader.current_term })
+            .any(|(_, note)| matches!(note, Note::Matched { follower, index: at } if *follower == voter && *at >= index))
+    };
+    for CountRow { voters, got } in rows {
+        let removed =
+            voters.iter().copied().filter(|id| *id != leader.id && !state.progress.contains_key(id));
+        got.extend(removed.filter(|id| has_confirmed(*id)));
     }
 }
 

@@ -140,6 +140,20 @@ fn a_joint_change_needs_both_majorities() {
 }
 
 #[test]
+fn a_leaving_voter_keeps_the_receipt_that_it_has_sent() {
+    let joint = format!("set membership=joint\n{ELECTED}\nadd S4 learner\nsettle\nreconfigure S3 S4");
+    for (servers, expected) in [(&["S2", "S3", "S4"][..], vec![1, 2, 3]), (&["S3", "S4"], vec![1, 3])] {
+        let answers =
+            servers.iter().map(|id| format!("\ndeliver S1 -> {id} AppendEntries\ndeliver {id} -> S1"));
+        let player = play(3, &format!("{joint}{}", answers.collect::<String>()));
+        let count = &Tallies::of(&player.checked().cluster, player.events()).counts[0];
+        let mut old_voters = Vec::from_iter(count.rows[0].got.iter().map(|id| id.0));
+        old_voters.sort_unstable();
+        assert_eq!((count.is_reached, old_voters), (true, expected));
+    }
+}
+
+#[test]
 fn a_leader_does_not_count_entries_of_earlier_terms() {
     let lines = format!(
         "set noop=off\n{ELECTED}\nSET x 1\ndeliver c1 -> S1\ndeliver S1 -> S2\nkill S1\ntimeout S2\nsettle"
