@@ -147,7 +147,7 @@ impl<'a> Change<'a> {
     fn is_true_of_run(&self, claim: &RunClaim) -> bool {
         let mut details = self.event.news.iter();
         match claim {
-            RunClaim::Broken(invariant) => {
+            RunClaim::Broken(invariant, _) => {
                 self.checked.witness.violations().iter().any(|it| it.invariant == *invariant)
             }
             RunClaim::Executed(statement) => {

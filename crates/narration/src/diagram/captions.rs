@@ -91,7 +91,8 @@ impl Writer<'_> {
         notes: &[(ServerId, Note)],
         violation: Option<&Violation>,
     ) -> Vec<Claim> {
-        let mut claims = Vec::from_iter(violation.map(|it| Claim::Run(RunClaim::Broken(it.invariant))));
+        let mut claims =
+            Vec::from_iter(violation.map(|it| Claim::Run(RunClaim::Broken(it.invariant, it.text.clone()))));
         if let Trigger::Act(statement) = &self.event.trigger
             && needs_caption(statement)
             && !sets_travel_time(statement, self.event)

@@ -36,7 +36,8 @@ pub(super) enum Claim {
 /// A claim on the top row, which belongs to no server.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum RunClaim {
-    Broken(Invariant),
+    /// A guarantee, with what was found to be wrong.
+    Broken(Invariant, String),
     Executed(Arc<Statement>),
     /// No link is cut any more, not even a client's.
     Healed,
@@ -210,12 +211,12 @@ impl Claim {
 impl RunClaim {
     fn describe(&self) -> Wording {
         match self {
-            Self::Broken(invariant) => {
+            Self::Broken(invariant, finding) => {
                 let name = phrase!("diagram.broken", what = translate(invariant.name()));
-                (
-                    Tone::Alarm,
-                    vec![name.to_string(), abridge_to(&translate(invariant.text()), MAX_GUARANTEE_LETTERS)],
-                )
+                // These guarantees have several parts, and the label has room only for the one that was broken.
+                let has_parts = matches!(invariant, Invariant::Monotonic | Invariant::WellFormed);
+                let words = translate(if has_parts { finding } else { invariant.text() });
+                (Tone::Alarm, vec![name.to_string(), abridge_to(&words, MAX_GUARANTEE_LETTERS)])
             }
             Self::Executed(statement) if let Statement::Note(text) = &**statement => {
                 (Tone::Boxed, Vec::from_iter(shorten_note(scenario_text(text))))

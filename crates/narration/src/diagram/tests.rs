@@ -144,6 +144,16 @@ fn a_term_that_began_before_the_figure_is_not_called_leaderless() {
 }
 
 #[test]
+fn a_guarantee_with_several_parts_is_described_by_the_finding() {
+    let script = "cluster 3\nbreak persist-vote\nset timers=off fsync=100ms\ntimeout S1\nsync S1\ndeliver S1 -> S2\nsync S2\nkill S2\nstart S2\nexpect violated monotonic";
+    let words = words_on(&lay_out(script), "c0");
+    assert!(
+        words.contains(&"broken: Monotonic, S2 restarted in term 1 without its vote for …".into()),
+        "{words:?}"
+    );
+}
+
+#[test]
 fn a_broken_guarantee_is_named_where_it_breaks() {
     let script = "cluster 3\nbreak one-vote-a-term\nset timers=off fsync=0ms\ntimeout S1\ntimeout S3\ndeliver S1 -> S2\ndeliver S2 -> S1\ndeliver S3 -> S2\ndeliver S2 -> S3\nexpect violated election-safety";
     assert!(
