@@ -16,6 +16,8 @@ use super::data::describe_snapshot;
 use super::outsiders::outsider_label;
 use super::sides::sides;
 use super::tallies::CountRow;
+use std::ops::RangeInclusive;
+
 use crate::facts::{
     Repeat, RepeatedEntry, SavedEntries, Status, counts_receipts_for, has_applied, highest_index,
     is_old_leader, list_receipts, list_repeats, log_of as log, lost_entries,
@@ -70,6 +72,8 @@ pub struct LogTable {
     pub lost: Vec<Option<LostCell>>,
     /// The entries that may be listed in words, the most important first; empty if all boxes have their commands.
     pub lines: Vec<EntryLine>,
+    /// The ranges of indexes that are only in snapshots, so that their entries can't be listed.
+    pub compacted: Vec<RangeInclusive<u64>>,
 }
 
 /// What is beside the columns.
@@ -305,6 +309,7 @@ impl LogTable {
         LogTable {
             lost: builder.list_lost(&columns),
             lines: if has_lines && !room.is_bare { builder.list_lines(&groups) } else { Vec::new() },
+            compacted: if has_lines { builder.list_compacted() } else { Vec::new() },
             columns,
             margins,
             has_terms: room.shows_terms(),

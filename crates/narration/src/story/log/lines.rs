@@ -8,6 +8,9 @@
 //! name     face  words                      remark
 //! ```
 
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
 use super::{Builder, Face, Label, LogGroup, LogTable, Purpose, Shade, labels, log, name_repeat, past};
 use crate::facts::lost_entries;
 use crate::raft::log::Payload;
@@ -175,17 +178,39 @@ impl LogTable {
         self.columns.iter().any(|column| column.index == index && column.has_label)
     }
 
-    /// Returns the number of entries whose words are neither among these lines nor in their boxes.
+    /// Returns the number of entries that some log holds, and whose words are neither among these lines nor in their boxes.
     fn count_omitted(&self, listed: &[(&EntryLine, usize)]) -> u64 {
         let is_bare = |line: &EntryLine| !self.is_spelled_out(line.index);
         let rivals = self.lines.windows(2).filter(|pair| pair[0].index == pair[1].index && is_bare(&pair[0]));
-        let in_boxes = self.columns.iter().filter(|column| column.has_label).count();
-        let in_lines = listed.iter().filter(|(line, _)| is_bare(line)).count();
-        self.end().0.saturating_add(rivals.count() as u64).saturating_sub((in_boxes + in_lines) as u64)
+        let is_held = |index: Index| !self.compacted.iter().any(|range| range.contains(&index.0));
+        let compacted: u64 = self.compacted.iter().map(|range| range.end() - range.start() + 1).sum();
+        let held = self.end().0.saturating_sub(compacted);
+        let in_boxes = self.columns.iter().filter(|column| column.has_label && is_held(column.index)).count();
+        let in_lines = listed.iter().filter(|(line, _)| is_bare(line) && is_held(line.index)).count();
+        held.saturating_add(rivals.count() as u64).saturating_sub((in_boxes + in_lines) as u64)
     }
 }
 
 impl Builder<'_> {
+    /// Returns the ranges of indexes that a snapshot covers and no log holds.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn list_compacted(&self) -> Vec<RangeInclusive<u64>> {
+        let mut logs = BTreeMap::new();
+        for own in self.machines().map(log) {
+            let last = logs.entry(own.prefix.index.0).or_insert(0);
+            *last = own.last_index().0.max(*last);
+        }
+        let mut compacted = Vec::new();
+        let mut seen_to = 0;
+        for (snapshot, last) in logs {
+            if snapshot > seen_to {
+                compacted.push(seen_to + 1..=snapshot);
+            }
+            seen_to = seen_to.max(last);
+        }
+        compacted
+    }
+
     /// Returns the lines of the focus, then of conflicting and lost entries, and then of the newest. Lines of one index are
     /// neighbours.
     #[inline(never)] // Keeps it out of the code that a first visit loads.

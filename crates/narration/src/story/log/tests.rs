@@ -90,6 +90,14 @@ fn the_lines_have_the_chosen_entry_then_the_conflict_and_then_the_newest() {
 }
 
 #[test]
+fn entries_that_are_only_in_snapshots_are_not_counted_as_left_out() {
+    let snapshots = "beat S1\nsettle\nsnapshot S1\nsnapshot S2\n";
+    let script = write(9, "SET x 1") + "kill S3\n" + &write(5, "SET x 2") + snapshots + &write(12, "SET x 3");
+    // Of 27 entries, S3 has the first ten, and the others the last twelve. Four are listed.
+    assert_eq!(spell(&script, 4, None)[0], "+18 more");
+}
+
+#[test]
 fn a_lost_entry_and_a_change_of_members_say_so() {
     let lost = "break majority-commits\npartition S1 | S2 S3\nSET x 1 @S1\nsettle\ntimeout S2\nsettle\nheal\nbeat S2\nsettle\n";
     assert_eq!(spell(&(lost.to_owned() + &write(9, "SET y 2 @S2")), 1, None)[1], "2 x = 1 lost");
