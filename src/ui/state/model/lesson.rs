@@ -29,6 +29,7 @@ use crate::ui::state::model::lesson::place::{AnswerState, StepState};
 use crate::ui::state::model::lesson::progress::{Practice, Progress};
 use crate::ui::state::model::lesson::stage::Moment;
 use crate::ui::state::model::stretch::StretchKind;
+use crate::words::language::phrase;
 
 /// The loaded parts of the course, the open lesson and the learner's progress.
 #[derive(Clone, Debug, Default)]
@@ -239,11 +240,12 @@ impl LessonState {
 
     /// Checks that the open task or challenge allows a statement. The task's own limits end once its goal is reached.
     pub(crate) fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
-        if let Some(sheet) = &self.sheet {
-            sheet.challenge.check_allowed(statement)?;
-        }
         let task = self.task().filter(|_| self.at.reached.is_none());
-        task.map_or(Ok(()), |task| task.means.check_allowed(statement))
+        let is_allowed =
+            self.sheet.as_ref().is_none_or(|sheet| sheet.challenge.check_allowed(statement).is_ok())
+                && task.is_none_or(|task| task.means.check_allowed(statement).is_ok());
+        // The refusal quotes no statement, because the learner may have pressed a button, or typed `crash` for `kill`.
+        if is_allowed { Ok(()) } else { Err(phrase!("task.forbidden").to_string()) }
     }
 
     /// Returns the view that the open step or challenge has chosen; `None` if neither is loaded.

@@ -56,7 +56,7 @@ fn a_solved_challenge_gives_a_code_that_can_be_verified() {
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "set loss=20%");
     assert!(
-        console_lines(&model).iter().any(|line| line.contains("may not be used in this challenge")),
+        console_lines(&model).iter().any(|line| line.contains("is to be solved without that action")),
         "{:?}",
         console_lines(&model)
     );
