@@ -26,14 +26,18 @@ pub(super) fn why_too_late(condition: &Condition, checked: &CheckedCluster) -> O
                 fields.iter().any(|it| it.comparison == Comparison::Is && it.value == Value::Word(word))
             };
             let goal = || describe(condition);
-            fields.iter().find_map(|field| match first_unwanted_entry(cluster, *id, field) {
-                Some(entry) if must_be("crashed") => {
-                    Some(phrase!("late.crash", s = *id, entry = entry).to_string())
+            fields.iter().find_map(|field| {
+                match first_unwanted_entry(cluster, *id, field, must_be("crashed")) {
+                    Some(entry) if must_be("crashed") => {
+                        Some(phrase!("late.crash", s = *id, entry = entry).to_string())
+                    }
+                    Some(entry) => {
+                        Some(phrase!("late.has", s = *id, entry = entry, goal = goal()).to_string())
+                    }
+                    None => passed_term(cluster, *id, field, must_be("leader"))
+                        .or_else(|| spent_vote(cluster, *id, fields))
+                        .map(|fact| phrase!("late.fact", fact = fact, goal = goal()).to_string()),
                 }
-                Some(entry) => Some(phrase!("late.has", s = *id, entry = entry, goal = goal()).to_string()),
-                None => passed_term(cluster, *id, field, must_be("leader"))
-                    .or_else(|| spent_vote(cluster, *id, fields))
-                    .map(|fact| phrase!("late.fact", fact = fact, goal = goal()).to_string()),
             })
         }
         _ => None,
@@ -78,8 +82,16 @@ fn spent_vote(cluster: &Cluster, id: ServerId, claims: &[FieldClaim]) -> Option<
     is_final.then(|| phrase!("late.vote", s = id, other = other, term = limit).to_string())
 }
 
-/// Describes the first committed entry on a server's disk that a claim about its log rules out.
-fn first_unwanted_entry(cluster: &Cluster, id: ServerId, claim: &FieldClaim) -> Option<String> {
+/// Describes the first entry on a server's disk that a claim about its log rules out for good.
+///
+/// Usually that entry must be committed. If the server had to crash before it, it is enough that the entry before is committed:
+/// a leader may still replace the unwanted entry, but the log never ends before its index again.
+fn first_unwanted_entry(
+    cluster: &Cluster,
+    id: ServerId,
+    claim: &FieldClaim,
+    must_crash: bool,
+) -> Option<String> {
     let log = &cluster.machines.get(&id)?.disk.durable.log;
     let index = match (claim.field, claim.comparison, &claim.value) {
         (ServerField::Last, ..) => Index(upper_limit(claim)?.checked_add(1)?),
@@ -91,10 +103,12 @@ fn first_unwanted_entry(cluster: &Cluster, id: ServerId, claim: &FieldClaim) -> 
         _ => return None,
     };
     let entry = log.get(index)?;
+    let kept = if must_crash && claim.field == ServerField::Last { index.previous() } else { index };
+    let term = log.term(kept)?;
     // Some entry with this index is committed, so it is the one that a majority holds.
     let has_copy =
-        |id| cluster.machines.get(&id).is_some_and(|it| it.disk.durable.log.term(index) == Some(entry.term));
-    let is_committed = index <= cluster.highest_applied()
+        |id| cluster.machines.get(&id).is_some_and(|it| it.disk.durable.log.term(kept) == Some(term));
+    let is_committed = kept <= cluster.highest_applied()
         && are_majority(SavedEntries::of(cluster).configuration()?, has_copy);
     if !is_committed || cluster.rules.are_modified() {
         return None;

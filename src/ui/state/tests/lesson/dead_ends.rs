@@ -27,6 +27,17 @@ fn writing_before_the_crash_is_too_late_until_the_reset() {
 }
 
 #[test]
+fn a_write_that_only_the_crashed_leader_has_stored_is_too_late_too() {
+    let mut model = play(Link::challenge("outlive-two"), &[]);
+    for line in ["SET x 2", "run until S1 last=3", "run 3ms", "kill S1"] {
+        enter_line(&mut model, line);
+    }
+    assert_eq!(model.frame.cluster.highest_applied().0, 2, "the write isn't committed");
+    let why = "S1 already has the command SET x 2 (entry 3) in its log, and it had to crash before that";
+    assert_eq!(model.learning.at.outlook.dead_end, Some(why.into()));
+}
+
+#[test]
 fn a_detour_gets_no_advice_to_reset() {
     let model = play(Link::challenge("replace-all-three"), &["add S4", "add S5"]);
     assert_eq!(model.learning.at.outlook.dead_end, None);
@@ -66,7 +77,10 @@ fn a_means_that_the_text_rules_out_is_refused() {
     ] {
         let model = play(link, &[line]);
         assert_eq!(model.learning.at.actions, 0, "{line}");
-        assert!(console_lines(&model).iter().any(|said| said.contains("is to be solved without")), "{line}");
+        assert!(
+            console_lines(&model).iter().any(|said| said.contains("is to be solved without that action")),
+            "{line}"
+        );
     }
 }
 
