@@ -354,6 +354,14 @@ fn a_new_tab_resumes_a_lecture_that_was_finished_early() {
 }
 
 #[test]
+fn going_back_to_the_first_item_moves_the_place_to_resume() {
+    let mut tab = Tab::open("#plan=45");
+    edit_lecture(&mut tab, LectureMsg::Jump(1, Onward));
+    press_until(&mut tab, Back, |tab| tab.model.lecture.position() == Some(0));
+    assert_eq!(find_resumed_position(&tab), Some(0));
+}
+
+#[test]
 fn neither_a_detour_to_another_item_nor_a_false_start_moves_the_place_to_resume() {
     let mut tab = Tab::open("#plan=90");
     edit_lecture(&mut tab, LectureMsg::Jump(26, Onward));

@@ -150,7 +150,7 @@ pub(crate) fn arrive(model: &mut Model, Arrival { cursor, direction, is_start }:
     let place = Cursor::new(cursor.plan, cursor.item.clone());
     model.lecture.cursor = Some(cursor);
     // A lecture that is started by mistake doesn't erase the place.
-    if model.lecture.position().is_some_and(|position| position > 0) {
+    if direction == Direction::Back || model.lecture.position().is_some_and(|position| position > 0) {
         model.request_storage(Request::KeepLecturePlace(place));
     }
     model.lecture.entering = Some(direction);
