@@ -38,7 +38,8 @@ pub(super) fn choose(columns: &[TableColumn], is_settled: bool) -> Vec<usize> {
     if names.is_empty() && details.is_empty() {
         return choose_unknown(columns);
     }
-    let (names, other_names): (Vec<usize>, Vec<usize>) = names.iter().partition(|at| !ticks.is_extra(**at));
+    let (names, other_names): (Vec<usize>, Vec<usize>) =
+        names.iter().partition(|at| !ticks.is_secondary(**at));
     ticks.add(&names);
     ticks.add(&ticks.sort_by_trust(details.clone()));
     ticks.add(&other_names);
@@ -77,6 +78,13 @@ impl Ticks<'_> {
                 }
             }
         }
+    }
+
+    /// Returns whether a column of names is considered only after the addresses and numbers, so that it can't split a student
+    /// whose rows agree in those. "Primer apellido" beside "Nombre" is such a column.
+    fn is_secondary(&self, position: usize) -> bool {
+        self.is_extra(position)
+            || !self.columns[position].field.is_plain && self.columns.iter().any(TableColumn::has_plain_names)
     }
 
     /// Returns whether plain titles identify the students without this column. Such an extra column isn't ticked if its cells

@@ -199,6 +199,7 @@ fn an_extra_column_splits_no_student_by_an_empty_cell_or_a_mistyped_letter() {
         ("Participante,Email,Code\nAnn Lee,a@x,#A\nAnnie Lee,a@x,#B", "Ann Lee a@x=AB"),
         ("你的姓名,邮箱,成绩码\n王芳,a@x,#A\n王方,a@x,#B", "王芳 a@x=AB"),
         ("Name,DNI,Code\nLi,12345678Z,#A\nLi,12.345.678-Z,#B", "Li=AB"),
+        ("Nombre,Primer apellido,DNI,Código\nAna,Martín,501,#A\nAna,Matín,501,#B", "Ana=AB"),
         ("Name,Clase,Code\nLi,Red,#A\nLi,Blue,#B", "Li=AB"),
         ("Participante,Email,Code\nAnn,a@x,#A\n,a@x,#B\nBo,,#A\nBo,,#B", "Ann a@x=AB / Bo=AB"),
     ]);
@@ -211,6 +212,10 @@ fn an_extra_column_tells_students_apart_if_it_clearly_differs() {
         ("Name,School email,Code\nLi,liwei@x,#A\nLi,liwei2@x,#B", "Li liwei@x=A? / Li liwei2@x=B?"),
         ("Nombre,Primer apellido,Código\nLi,Wang,#A\nLi,Yang,#B", "Li Wang=A? / Li Yang=B?"),
         ("Nombre,Primer apellido,Código\nAna,Marín,#A\nAna,Martín,#B", "Ana Marín=A? / Ana Martín=B?"),
+        (
+            "Nombre,Primer apellido,DNI,Código\nAna,Marín,501,#A\nAna,Martín,502,#B",
+            "Ana Marín=A / Ana Martín=B",
+        ),
         ("Participante,Email,Code\nAnn Lee,a@x,#A\nBo Li,a@x,#B", "Ann Lee=A? / Bo Li=B?"),
         ("Email,Login,Code\no@x,ann,#A\no@x,bo,#B", "ann=A? / bo=B?"),
         ("Email,Student ID,Code\no@x,501,#A\no@x,502,#A\no@x,503,#B", "501=A / 502=A / 503=B"),
