@@ -17,8 +17,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::diagram::POINTER_LENGTH;
 use crate::diagram::svg::{self, Layers, Paint};
+use crate::diagram::{Flight, POINTER_LENGTH};
 use crate::raft::ServerId;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::moment::Moment;
@@ -191,8 +191,10 @@ fn draw_live_layer(
     let layers = Layers { figure: &scene.figure, paint, latest: scene.event() };
     let flights = scene.flights.iter().map(|(flight, is_notable)| {
         let travelling = at.travelling.filter(|(id, _)| *id == flight.post.id);
-        let progress =
-            travelling.map_or_else(|| flight.progress(at.now), |(_, part)| (500.0 + 500.0 * part) as i32);
+        let progress = match travelling {
+            Some((_, part)) => Flight::RESTING + (f64::from(1_000 - Flight::RESTING) * part) as i32,
+            None => flight.progress(at.now),
+        };
         layers.flight(flight, *is_notable, playhead, progress)
     });
     let right = left + scene.room.length;

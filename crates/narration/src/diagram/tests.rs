@@ -154,6 +154,21 @@ fn a_guarantee_with_several_parts_is_described_by_the_finding() {
 }
 
 #[test]
+fn a_waiting_message_rests_on_no_servers_row() {
+    let player = play("cluster 5\nset timers=off fsync=0ms\ntimeout S1");
+    let sheet = open(&player, Style::default());
+    let figure = sheet.figure();
+    let flights = sheet.flights(&player.checked().cluster, figure);
+    assert_eq!(flights.len(), 4);
+    for (flight, _) in flights {
+        let [travelled, _] = flight.lines(figure, flight.left, flight.progress(Time(0)));
+        for id in 1..=5 {
+            assert!(travelled.to.1.abs_diff(figure.y(ServerId(id).into())) > 4, "{flight:?} at S{id}");
+        }
+    }
+}
+
+#[test]
 fn a_broken_guarantee_is_named_where_it_breaks() {
     let script = "cluster 3\nbreak one-vote-a-term\nset timers=off fsync=0ms\ntimeout S1\ntimeout S3\ndeliver S1 -> S2\ndeliver S2 -> S1\ndeliver S3 -> S2\ndeliver S2 -> S3\nexpect violated election-safety";
     assert!(

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::steps::{self, event_of, step_of};
 use crate::diagram::svg::{self, Layers, NAMES_WIDTH, Paint};
-use crate::diagram::{Figure, Layout, Place, Target};
+use crate::diagram::{Figure, Flight, Layout, Place, Target};
 use crate::foreign::Run;
 use crate::foreign::log::{ServerId, StepId};
 use crate::foreign::palette::Palette;
@@ -90,7 +90,7 @@ fn draw_evidence(
     let playhead = figure.position(event_of(now), steps::time_of(&run.log, now));
     let flights = layout.flights().filter(|flight| flight.post.sent_in <= event_of(now));
     let points: Vec<(i32, i32)> = lines.filter(is_evidence).filter_map(place).collect();
-    flights.map(|flight| layers.flight(&flight, false, playhead, 500)).collect::<String>()
+    flights.map(|flight| layers.flight(&flight, false, playhead, Flight::RESTING)).collect::<String>()
         + &layers.highlights(&[], &points)
 }
 

@@ -406,12 +406,19 @@ impl Layers<'_> {
 }
 
 impl Flight {
+    /// The progress of a message that stands still. Halfway from S1 to S3 would be on the row of S2, as if S2 had received it.
+    pub const RESTING: i32 = 400;
+
     /// Returns how far the message has travelled at the time `now`, in thousandths of its way. A message that is held,
-    /// overdue or only just sent is shown halfway.
+    /// overdue or only just sent is shown at [`Flight::RESTING`].
     pub fn progress(&self, now: Time) -> i32 {
         let (whole, part) =
             (self.post.due.0.saturating_sub(self.post.sent_at.0), now.0.saturating_sub(self.post.sent_at.0));
-        if self.is_held || part == 0 || part > whole { 500 } else { (1_000 * part / whole) as i32 }
+        if self.is_held || part == 0 || part > whole {
+            Flight::RESTING
+        } else {
+            (1_000 * part / whole) as i32
+        }
     }
 
     /// Returns two lines: the way that the message has travelled, and the rest of the way to its receiver. `now` is the
