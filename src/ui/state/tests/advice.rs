@@ -237,7 +237,7 @@ fn a_read_that_a_cut_off_leader_cannot_confirm_offers_the_read_without_the_check
         let mut model = after(3, &format!("{split}; c2: GET x @S1"));
         assert_eq!(newest_answer(&model).obstacle, "The request hasn't reached S1 yet.");
         run_lines(&mut model, "run 30ms");
-        assert_eq!(newest_answer(&model).obstacle, "S1 reaches too few servers.");
+        assert_eq!(newest_answer(&model).obstacle, "S1 hears from too few servers.");
         run_lines(&mut model, &format!("run {wait}"));
         let (label, read) = newest_answer(&model).offer.unwrap();
         assert_eq!(label, "Read without asking the others");

@@ -128,7 +128,7 @@ fn each_answer_is_spoken_once_and_so_is_a_stuck_write() {
     watch(&mut model, 12);
     enter_all(&mut model, &["kill S3 S4 S5", "SET b 2 @S1"]);
     watch(&mut model, 5);
-    let stuck = "SET b 2 @S1: No answer yet. S1 reaches too few servers.";
+    let stuck = "SET b 2 @S1: No answer yet. S1 hears from too few servers.";
     assert_eq!(
         model.transcript.unspoken,
         ["SET a 1: OK. Saved.", "SET a 1: OK. Saved.", "kill S3 S4 S5: Done.", stuck]
@@ -138,7 +138,7 @@ fn each_answer_is_spoken_once_and_so_is_a_stuck_write() {
 #[test]
 fn a_skip_without_an_answer_stops_after_the_timeout_and_says_why() {
     for (lines, cause) in [
-        (["kill S3 S4 S5", "SET a 1 @S1"], "S1 reaches too few servers."),
+        (["kill S3 S4 S5", "SET a 1 @S1"], "S1 hears from too few servers."),
         (["kill S1 S2 S3", "GET a"], "Waits for a leader."),
     ] {
         let mut model = five_servers();

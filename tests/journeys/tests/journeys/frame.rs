@@ -213,7 +213,7 @@ fn a_class_reads_the_last_two_commands_and_their_answers_whole_in_every_text_siz
             let texts: Vec<&str> = read.iter().map(|(text, _)| text.as_str()).collect();
             assert_eq!(
                 texts,
-                [writes[0], "→ OK. Saved.", writes[1], "→ No answer yet. S1 reaches too few servers."]
+                [writes[0], "→ OK. Saved.", writes[1], "→ No answer yet. S1 hears from too few servers."]
             );
             assert!(read.iter().all(|(_, font)| *font > smaller), "{size}: {read:?}");
             smaller = read[0].1;
