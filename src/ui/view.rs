@@ -41,6 +41,7 @@ pub mod message_log;
 pub mod new_run;
 pub mod notes;
 pub mod notice;
+pub(crate) mod open_task;
 pub mod overview;
 pub mod palette;
 pub mod preferences;

@@ -1,16 +1,13 @@
 //! Buttons that send one message.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use crate::sim::statement::Statement;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::keys::tooltip;
-use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::action_list::ListedAction;
+use crate::ui::view::open_task::use_open_task;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
 
@@ -36,29 +33,6 @@ pub(crate) fn icon_button(
     html! { <button {class} aria-label={name} {title} onclick={send_on_click(msg, send)}>{ icon }</button> }
 }
 
-/// The open task, whose limits apply to the buttons of the tools; `None` if there are no limits.
-#[derive(Clone)]
-pub(crate) struct OpenTask(Option<Rc<LessonState>>);
-
-impl OpenTask {
-    /// On a slide, an action that the task forbids begins a "what if".
-    pub fn of(model: &Model) -> OpenTask {
-        let has_limits =
-            model.learning.is_staged() && model.learning.task().is_some() && !model.screen.present;
-        OpenTask(has_limits.then(|| model.learning.clone()))
-    }
-
-    fn allows(&self, statement: &Statement) -> bool {
-        self.0.as_ref().is_none_or(|learning| learning.check_allowed(statement).is_ok())
-    }
-}
-
-impl PartialEq for OpenTask {
-    fn eq(&self, other: &OpenTask) -> bool {
-        self.0.as_ref().map(Rc::as_ptr) == other.0.as_ref().map(Rc::as_ptr)
-    }
-}
-
 /// Draws a button for each action of a server, a link or a message.
 pub(crate) fn listed_buttons(actions: Vec<ListedAction>, run: &Callback<Statement>) -> Html {
     html! { <ListedButtons {actions} run={run.clone()} /> }
@@ -72,7 +46,7 @@ struct ListedProps {
 
 #[component]
 fn ListedButtons(ListedProps { actions, run }: &ListedProps) -> Html {
-    let task = use_context::<OpenTask>().unwrap_or(OpenTask(None));
+    let task = use_open_task();
     let button = |ListedAction { label, hint, statements, key, is_enabled, .. }| {
         let is_enabled = is_enabled && statements.iter().all(|statement| task.allows(statement));
         let title = match key.filter(|_| hint.is_empty()) {

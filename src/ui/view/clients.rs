@@ -17,6 +17,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::operation_log::{self, OperationEvent, SharedOperationLog};
 use crate::ui::state::model::reads::Comparison;
 use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::view::open_task::StatementButton;
 use crate::ui::view::reads::ReadComparison;
 use crate::words::language::phrase;
 
@@ -41,7 +42,7 @@ pub struct Props {
 pub fn Clients(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let another = cluster.clients.keys().last().map_or(1, |id| id.0 + 1);
-    let ask = props.send.reform(move |_: MouseEvent| Msg::Try(format!("c{another}: SET x {another}")));
+    let ask = Msg::Try(format!("c{another}: SET x {another}"));
     let export = props.send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::ExportHistory));
     let client = |client: &Client| {
         let select = Selection::Client(client.id);
@@ -59,7 +60,7 @@ pub fn Clients(props: &Props) -> Html {
         <div class="panel">
             <p>{ if idle { phrase!("clients.none").text() } else { "" } }</p>
             <div>{ for cluster.clients.values().map(client) }</div>
-            <p><button class="btn" onclick={ask}>{ phrase!("clients.another", another = another).to_string() }</button>{ " " }
+            <p><StatementButton class="btn" msg={ask} send={props.send.clone()}>{ phrase!("clients.another", another = another).to_string() }</StatementButton>{ " " }
             <button class="btn" disabled={idle} title={phrase!("clients.export.hint").text()} onclick={export}>{ phrase!("clients.export").text() }</button></p>
             <ReadComparison comparison={props.comparison.clone()} moment={props.moment.clone()} send={props.send.clone()} />
         </div>
@@ -156,8 +157,7 @@ pub fn inspector_view(
     let field =
         |(name, value): (&'static str, String)| html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> };
     let button = |label: &'static str, line: String| {
-        let press = send.reform(move |_: MouseEvent| Msg::Try(line.clone()));
-        html! { <button class="btn" onclick={press}>{ label }</button> }
+        html! { <StatementButton class="btn" msg={Msg::Try(line)} send={send.clone()}>{ label }</StatementButton> }
     };
     let id = client.id;
     let steps = client.latest().map_or(&[][..], |call| trails.of((id, call.sequence)));

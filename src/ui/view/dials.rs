@@ -17,6 +17,7 @@ use crate::ui::state::run::presets::{self, PRESETS};
 use crate::ui::view::dials::choices::{CHOICES, SettingSelect};
 use crate::ui::view::dials::concerns::Concerns;
 use crate::ui::view::dials::slider::{SLIDERS, Slider};
+use crate::ui::view::open_task::StatementButton;
 use crate::words::language::{phrase, translate};
 
 #[derive(Properties, PartialEq)]
@@ -60,11 +61,11 @@ pub(crate) fn draw_panel(moment: &Moment, wanted: &[Setting], send: &Callback<Ms
 fn preset_button(settings: &[Setting], preset: &'static presets::Preset, send: &Callback<Msg>) -> Html {
     let set = preset.settings();
     let chosen = set.iter().all(|setting| settings.contains(setting));
-    let press = send.reform(move |_: MouseEvent| Msg::Say(Statement::Set(set.clone())));
     html! {
-        <button key={preset.name} class={classes!("btn", chosen.then_some("primary"))} aria-pressed={chosen.to_string()} title={preset.describe()} onclick={press}>
+        <StatementButton key={preset.name} class={classes!("btn", chosen.then_some("primary"))} is_pressed={chosen} title={preset.describe()}
+            msg={Msg::Say(Statement::Set(set))} send={send.clone()}>
             { translate(preset.name) }
-        </button>
+        </StatementButton>
     }
 }
 

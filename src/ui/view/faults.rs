@@ -16,6 +16,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::faults::link::LinkEditor;
+use crate::ui::view::open_task::{StatementButton, use_open_task};
 use crate::words;
 use crate::words::language::phrase;
 
@@ -30,7 +31,7 @@ pub struct Props {
 pub fn Faults(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let ids: Vec<ServerId> = seated_servers(cluster).collect();
-    let heal = props.send.reform(|_: MouseEvent| Msg::Say(Statement::Heal(None)));
+    let may_split = use_open_task().allows(&Statement::Partition(vec![ids.clone()]));
     html! {
         <div class="panel faults">
             <h3>{ phrase!("links.matrix").text() }</h3>
@@ -42,8 +43,8 @@ pub fn Faults(props: &Props) -> Html {
                 <tbody>{ for ids.iter().map(|from| matrix_row(props, cluster, *from, &ids)) }</tbody>
             </table>
             <p class="row">
-                <button class="btn" onclick={heal}>{ phrase!("message.heal_everything").text() }</button>
-                <button class="btn" onclick={props.send.reform(|_| Msg::Part(true))}>{ phrase!("links.split").text() }</button>
+                <StatementButton class="btn" msg={Msg::Say(Statement::Heal(None))} send={props.send.clone()}>{ phrase!("message.heal_everything").text() }</StatementButton>
+                <button class="btn" disabled={!may_split} onclick={props.send.reform(|_| Msg::Part(true))}>{ phrase!("links.split").text() }</button>
             </p>
             <h3>{ phrase!("links.one").text() }</h3>
             <LinkEditor moment={props.moment.clone()} send={props.send.clone()} />
@@ -79,7 +80,6 @@ fn matrix_cell(props: &Props, cluster: &Cluster, from: ServerId, to: ServerId) -
     } else {
         (icons::arrow(), phrase!("menu.works").text())
     };
-    let press = props.send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
     let own = cluster
         .network
         .link_settings(from.into(), to.into())
@@ -87,9 +87,10 @@ fn matrix_cell(props: &Props, cluster: &Cluster, from: ServerId, to: ServerId) -
     let word = if own { phrase!("links.has_own", word = word).to_string() } else { word.to_string() };
     html! {
         <td {key}>
-            <button class={classes!(own.then_some("own"))} aria-pressed={cut.to_string()} aria-label={phrase!("links.cell", from = from, to = to, word = &word).to_string()} title={format!("{from} → {to}, {word}")} onclick={press}>
+            <StatementButton class={classes!(own.then_some("own"))} is_pressed={cut} label={phrase!("links.cell", from = from, to = to, word = &word).to_string()}
+                title={format!("{from} → {to}, {word}")} msg={Msg::Say(statement)} send={props.send.clone()}>
                 { mark }
-            </button>
+            </StatementButton>
         </td>
     }
 }

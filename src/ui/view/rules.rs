@@ -14,6 +14,7 @@ use crate::ui::base::paper_rules;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::tools::find::search::{SearchMsg, SearchState};
+use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
 use crate::words;
 use crate::words::language::{TableText, name_rule, phrase, translate};
 use crate::words::rule_order::{self, TAUGHT_RULES};
@@ -46,6 +47,7 @@ impl PartialEq for Props {
 /// The Rules panel.
 #[component]
 pub fn Rules(props: &Props) -> Html {
+    let task = &use_open_task();
     let shown: Vec<&RuleInfo> = rule_order::list_all()
         .map(Rule::info)
         .filter(|info| matches_filter(info, &props.searching.filter))
@@ -57,8 +59,8 @@ pub fn Rules(props: &Props) -> Html {
             { filter_field(props, shown.len()) }
             <div class="panel rules">
                 { summary(props) }
-                { section(props, phrase!("rules.first").text(), &taught) }
-                { for list_groups().iter().enumerate().map(|(index, (title, _))| group(props, index, title, &others)) }
+                { section(props, task, phrase!("rules.first").text(), &taught) }
+                { for list_groups().iter().enumerate().map(|(index, (title, _))| group(props, task, index, title, &others)) }
             </div>
             { finder::view(&props.searching, &props.send) }
         </div>
@@ -106,32 +108,40 @@ fn summary(props: &Props) -> Html {
         return html! { <p class="off">{ phrase!("rules.all_on").text() }</p> };
     }
     let names = broken.iter().copied().map(name_rule).collect::<Vec<_>>().join(", ");
-    let mend = props.send.reform(move |_: MouseEvent| Msg::Say(Statement::Mend(broken.clone())));
     html! {
-        <p class="off modified">{ phrase!("rules.off", names = names).to_string() }{ " " }<button class="try" onclick={mend}>{ phrase!("rules.mend").text() }</button></p>
+        <p class="off modified">
+            { phrase!("rules.off", names = names).to_string() }{ " " }
+            <StatementButton class="try" msg={Msg::Say(Statement::Mend(broken))} send={props.send.clone()}>{ phrase!("rules.mend").text() }</StatementButton>
+        </p>
     }
 }
 
-fn group(props: &Props, index: usize, title: &'static str, shown: &[&'static RuleInfo]) -> Html {
+fn group(
+    props: &Props,
+    task: &OpenTask,
+    index: usize,
+    title: &'static str,
+    shown: &[&'static RuleInfo],
+) -> Html {
     let first = list_groups()[index].1;
     let next = list_groups().get(index + 1).map(|(_, rule)| *rule);
     let belongs = |info: &&RuleInfo| info.rule >= first && next.is_none_or(|next| info.rule < next);
-    section(props, title, &Vec::from_iter(shown.iter().copied().filter(belongs)))
+    section(props, task, title, &Vec::from_iter(shown.iter().copied().filter(belongs)))
 }
 
-fn section(props: &Props, title: &'static str, rules: &[&'static RuleInfo]) -> Html {
-    let rows: Vec<Html> = rules.iter().map(|info| rule_row(props, info)).collect();
+fn section(props: &Props, task: &OpenTask, title: &'static str, rules: &[&'static RuleInfo]) -> Html {
+    let rows: Vec<Html> = rules.iter().map(|info| rule_row(props, task, info)).collect();
     if rows.is_empty() {
         return html! { <div key={title}></div> };
     }
     html! { <section key={title} aria-label={title}><h3>{ title }</h3><ul>{ for rows }</ul></section> }
 }
 
-fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
+fn rule_row(props: &Props, task: &OpenTask, info: &'static RuleInfo) -> Html {
     let id = format!("rule-{}", info.id);
     html! {
         <li key={info.id} class={classes!((!props.rules.keep(info.rule)).then_some("broken"))}>
-            { switch(props, info, id.clone()) }
+            { switch(props, task, info, id.clone()) }
             <div>
                 <label for={id}><b>{ paper_rules::name_in_list(info.rule) }</b>{ sentence(TableText::Rule(info.rule).text()) }</label>
                 <small>{ format!("{} · {} · ", source(info), describe_purpose(info)) }<code>{ info.id }</code></small>
@@ -142,14 +152,16 @@ fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
     }
 }
 
-fn switch(props: &Props, info: &RuleInfo, id: String) -> Html {
+fn switch(props: &Props, task: &OpenTask, info: &RuleInfo, id: String) -> Html {
     let (rule, on) = (info.rule, props.rules.keep(info.rule));
+    let statement = if on { Statement::Break(vec![rule]) } else { Statement::Mend(vec![rule]) };
+    let disabled = info.breaks.is_none() || !task.allows(&statement);
     let toggle = props.send.reform(move |event: Event| {
         // The change may be refused, and nothing is drawn again then.
         event.target_unchecked_into::<HtmlInputElement>().set_checked(on);
-        Msg::Say(if on { Statement::Break(vec![rule]) } else { Statement::Mend(vec![rule]) })
+        Msg::Say(statement.clone())
     });
-    html! { <input type="checkbox" role="switch" {id} checked={on} disabled={info.breaks.is_none()} onchange={toggle} /> }
+    html! { <input type="checkbox" role="switch" {id} checked={on} {disabled} onchange={toggle} /> }
 }
 
 /// Renders the search button if the rule protects an invariant.

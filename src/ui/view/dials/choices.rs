@@ -7,7 +7,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::dials::{help_text, name_setting};
-use crate::ui::view::drop_down::DropDown;
+use crate::ui::view::open_task::{StatementList, StatementOption};
 use crate::words::language::phrase;
 
 /// The settings that have a drop-down list, with the values to offer for those that are numbers.
@@ -46,32 +46,25 @@ pub fn SettingSelect(props: &Props) -> Html {
     let info = props.info;
     let id = format!("set-{}", info.name);
     let (_, value) = name_and_value(props.value);
-    let settings = options(info, props.counts);
-    let options = Vec::from_iter(settings.iter().copied().map(label_option));
-    let send = props.send.clone();
-    let on_choose = Callback::from(move |value: String| {
-        if let Some(chosen) = settings.iter().find(|setting| name_and_value(**setting).1 == value) {
-            send.emit(Msg::Say(Statement::Set(vec![*chosen])));
-        }
-    });
+    let options = Vec::from_iter(options(info, props.counts).into_iter().map(label_option));
     html! {
         <div class="dial choice">
             <label for={id.clone()}>{ name_setting(info) }</label>
-            <DropDown class="btn" id={AttrValue::from(id.clone())} {options} value={value.clone()} {on_choose} />
+            <StatementList id={AttrValue::from(id)} {options} value={value.clone()} send={props.send.clone()} />
             { help_text(info, &value) }
         </div>
     }
 }
 
-/// Returns a setting's value as it is typed, and its label.
-fn label_option(setting: Setting) -> (String, String) {
+/// Returns the option that chooses a setting. Its value is the one that is typed.
+fn label_option(setting: Setting) -> StatementOption {
     let (_, value) = name_and_value(setting);
     let label = match value.as_str() {
         "on" => phrase!("dials.on").to_string(),
         "off" => phrase!("dials.off").to_string(),
         other => other.into(),
     };
-    (value, label)
+    StatementOption { value, label, statement: Statement::Set(vec![setting]) }
 }
 
 fn options(info: &SettingInfo, counts: &[u64]) -> Vec<Setting> {

@@ -10,6 +10,7 @@ use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::dials::{help_text, name_setting};
+use crate::ui::view::open_task::use_open_task;
 use crate::words::language::phrase;
 use crate::words::span;
 
@@ -122,6 +123,9 @@ impl PartialEq for Props {
 pub fn Slider(props: &Props) -> Html {
     let preview = use_state(|| None::<(u64, u64)>);
     let (info, turn) = (props.info, props.turn);
+    let task = use_open_task();
+    let mut offered = turn.stops(info).into_iter().filter_map(|stop| info.with_bounds(stop, stop));
+    let is_disabled = !offered.any(|setting| task.allows(&Statement::Set(vec![setting])));
     let set = range_bounds(props.value);
     let shown = preview.unwrap_or(set);
     let (_, value) = &name_and_value(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));
@@ -129,7 +133,7 @@ pub fn Slider(props: &Props) -> Html {
     html! {
         <div class="dial" role="group" aria-label={name_setting(info)}>
             <div class="dial-head"><b>{ name_setting(info) }</b><output>{ value }</output></div>
-            { for which.iter().map(|end| EndControls { props, end: *end, current_range: set, preview: &preview }.view(shown)) }
+            { for which.iter().map(|end| EndControls { props, end: *end, current_range: set, preview: &preview, is_disabled }.view(shown)) }
             { help_text(info, value) }
         </div>
     }
@@ -143,6 +147,7 @@ struct EndControls<'a> {
     current_range: (u64, u64),
     /// The previewed values during a drag.
     preview: &'a UseStateHandle<Option<(u64, u64)>>,
+    is_disabled: bool,
 }
 
 impl EndControls<'_> {
@@ -208,7 +213,7 @@ impl EndControls<'_> {
         };
         html! {
             <input type="range" min="0" max={last.to_string()} step="1" value={index.to_string()} aria-label={label.to_string()}
-                aria-valuetext={turn.format_value(parts)} oninput={moved} onchange={let_go} onpointercancel={scrolled} />
+                aria-valuetext={turn.format_value(parts)} disabled={self.is_disabled} oninput={moved} onchange={let_go} onpointercancel={scrolled} />
         }
     }
 
@@ -225,7 +230,8 @@ impl EndControls<'_> {
         });
         html! {
             <>
-                <input type="number" min="0" step="any" value={format_in_unit(parts, unit)} aria-label={phrase!("dials.in_unit", label = label, sign = sign).to_string()} onchange={typed} />
+                <input type="number" min="0" step="any" value={format_in_unit(parts, unit)} aria-label={phrase!("dials.in_unit", label = label, sign = sign).to_string()}
+                    disabled={self.is_disabled} onchange={typed} />
                 <span aria-hidden="true">{ sign }</span>
             </>
         }

@@ -10,6 +10,7 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::drop_down::{DropDown, list_options};
+use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
 use crate::words::language::phrase;
 
 /// Returns the label, setting and tooltip of each preset button.
@@ -38,6 +39,7 @@ struct SelectedLink {
 #[component]
 pub fn LinkEditor(props: &Props) -> Html {
     let link = use_state(|| SelectedLink { from: 0, to: 1, both_directions: true });
+    let task = use_open_task();
     let cluster = &props.moment.cluster;
     let parties = parties(cluster);
     let (Some(from), Some(to)) = (parties.get(link.from), parties.get(link.to)) else {
@@ -73,7 +75,7 @@ pub fn LinkEditor(props: &Props) -> Html {
                 { choose(phrase!("links.to").text(), link.to, |link, index| link.to = index) }
             </div>
             <p class="link-state">{ describe_link(cluster, ends) }</p>
-            { if ends.from == ends.to { html! { <p>{ phrase!("links.same_ends").text() }</p> } } else { controls(cluster, ends, &props.send) } }
+            { if ends.from == ends.to { html! { <p>{ phrase!("links.same_ends").text() }</p> } } else { controls(cluster, ends, &task, &props.send) } }
         </div>
     }
 }
@@ -103,10 +105,9 @@ fn to_settings(settings: &LinkSettings) -> [Setting; 3] {
     ]
 }
 
-fn controls(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
+fn controls(cluster: &Cluster, ends: Ends, task: &OpenTask, send: &Callback<Msg>) -> Html {
     let button = |label: &'static str, title: &str, statement: Statement| {
-        let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
-        html! { <button key={label} class="btn" title={title.to_string()} onclick={press}>{ label }</button> }
+        html! { <StatementButton key={label} class="btn" title={title.to_string()} msg={Msg::Say(statement)} send={send.clone()}>{ label }</StatementButton> }
     };
     let cut = cluster.network.is_cut(ends.from, ends.to);
     let cut = match cut {
@@ -122,6 +123,7 @@ fn controls(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
         (!settings.is_empty()).then(|| button(label, title, Statement::Link(ends, settings)))
     };
     let defaults = Statement::Link(ends, to_settings(&cluster.settings.link).to_vec());
+    let may_set = task.allows(&defaults);
     let typed = send.reform(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         Msg::Try(format!("link {ends} {}", field.value().trim()))
@@ -134,7 +136,7 @@ fn controls(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
                 { button(phrase!("links.reset").text(), phrase!("links.reset.hint").text(), defaults) }
             </div>
             <label class="link-set">{ phrase!("links.set").text() }
-                <input type="text" placeholder="latency=50..80ms loss=5%" onchange={typed} autocomplete="off" spellcheck="false" />
+                <input type="text" placeholder="latency=50..80ms loss=5%" disabled={!may_set} onchange={typed} autocomplete="off" spellcheck="false" />
             </label>
         </>
     }

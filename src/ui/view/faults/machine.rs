@@ -7,7 +7,7 @@ use crate::script::{self, Line};
 use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::drop_down::DropDown;
+use crate::ui::view::open_task::{StatementButton, StatementList, StatementOption};
 use crate::words::language::{phrase, translate};
 
 const CLOCK_RATES: [&str; 5] = ["25%", "50%", "100%", "150%", "200%"];
@@ -33,9 +33,8 @@ const CLOCK_JUMPS: [(&str, &str); 2] = [("+5s", "+5 s"), ("-5s", "−5 s")];
 pub fn row(id: ServerId, role: &'static str, machine: &Machine, send: &Callback<Msg>) -> Html {
     let role = translate(role);
     let is_up = machine.host.is_some();
-    let button = |label: &'static str, enabled: bool, statement: Statement| {
-        let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
-        html! { <button class="btn" disabled={!enabled} aria-label={format!("{label} {id}")} onclick={press}>{ label }</button> }
+    let button = |label: &'static str, is_enabled: bool, statement: Statement| {
+        html! { <StatementButton class="btn" {is_enabled} label={format!("{label} {id}")} msg={Msg::Say(statement)} send={send.clone()}>{ label }</StatementButton> }
     };
     html! {
         <div key={id.to_string()} class="machine" role="group" aria-label={format!("{id}, {role}")}>
@@ -60,18 +59,17 @@ pub fn clock_and_disk(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> 
     let disk = arguments(disk);
     let jump = |(by, amount): (&'static str, &'static str)| {
         let name = format!("{} {amount}", phrase!("machine.clock").text());
-        let press = send.filter_reform(move |_: MouseEvent| parse_action(&format!("clock {id} {by}")));
-        let press = Callback::from(move |event: MouseEvent| {
-            press.emit(event);
-        });
-        html! { <button class="btn" aria-label={format!("{name}, {id}")} onclick={press}>{ &name }</button> }
+        let statement = parse_action(&format!("clock {id} {by}"))?;
+        Some(
+            html! { <StatementButton class="btn" label={format!("{name}, {id}")} msg={Msg::Say(statement)} send={send.clone()}>{ name.clone() }</StatementButton> },
+        )
     };
     let clocks = CLOCK_RATES.map(|speed| (speed, speed));
     html! {
         <div class="clock-and-disk">
             <label>{ phrase!("machine.clock").text() }{ dropdown(format!("clock {id}"), &clocks, clock, send) }</label>
             <label>{ phrase!("machine.disk").text() }{ dropdown(format!("disk {id}"), &list_disk_options(), disk, send) }</label>
-            { for CLOCK_JUMPS.map(jump) }
+            { for CLOCK_JUMPS.into_iter().filter_map(jump) }
         </div>
     }
 }
@@ -82,20 +80,17 @@ fn arguments(statement: Statement) -> String {
 }
 
 fn dropdown(line: String, values: &[(&str, &str)], current: String, send: &Callback<Msg>) -> Html {
-    let options: Vec<_> =
-        values.iter().map(|(value, label)| (value.to_string(), label.to_string())).collect();
-    let send = send.clone();
-    let on_choose = Callback::from(move |value: String| {
-        if let Some(msg) = parse_action(&format!("{line} {value}")) {
-            send.emit(msg);
-        }
-    });
-    html! { <DropDown class="btn" {options} value={current} {on_choose} /> }
+    let option = |(value, label): &(&str, &str)| {
+        let statement = parse_action(&format!("{line} {value}"))?;
+        Some(StatementOption { value: value.to_string(), label: label.to_string(), statement })
+    };
+    let options = Vec::from_iter(values.iter().filter_map(option));
+    html! { <StatementList {options} value={current} send={send.clone()} /> }
 }
 
-fn parse_action(line: &str) -> Option<Msg> {
+fn parse_action(line: &str) -> Option<Statement> {
     match script::parse_line(line) {
-        Ok(Some(Line::Act(statement))) => Some(Msg::Say(statement)),
+        Ok(Some(Line::Act(statement))) => Some(statement),
         _ => None,
     }
 }
@@ -109,7 +104,7 @@ mod tests {
         let lines = CLOCK_RATES.iter().map(|speed| format!("clock S1 {speed}"));
         let lines = lines.chain(list_disk_options().into_iter().map(|(time, _)| format!("disk S1 {time}")));
         for line in lines.chain(CLOCK_JUMPS.iter().map(|(by, _)| format!("clock S1 {by}"))) {
-            let Some(Msg::Say(statement)) = parse_action(&line) else { panic!("{line}") };
+            let Some(statement) = parse_action(&line) else { panic!("{line}") };
             assert_eq!(Some(arguments(statement).as_str()), line.splitn(3, ' ').nth(2));
         }
     }

@@ -10,6 +10,7 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
+use crate::ui::view::open_task::StatementButton;
 use crate::words;
 use crate::words::language::phrase;
 
@@ -100,11 +101,8 @@ fn suggestions(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
 }
 
 fn suggestion_button(line: String, send: &Callback<Msg>) -> Html {
-    let run_line = {
-        let line = line.clone();
-        send.reform(move |_: MouseEvent| Msg::Try(line.clone()))
-    };
-    html! { <li key={line.clone()}><button class="try" onclick={run_line}>{ line }</button></li> }
+    let msg = Msg::Try(line.clone());
+    html! { <li key={line.clone()}><StatementButton class="try" {msg} send={send.clone()}>{ line }</StatementButton></li> }
 }
 
 #[cfg(test)]

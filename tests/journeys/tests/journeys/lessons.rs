@@ -110,6 +110,32 @@ fn a_dead_end_is_named_and_can_be_left() {
     });
 }
 
+#[test]
+fn the_tools_offer_only_what_a_challenge_allows() {
+    journey("the tools of a challenge", async |page: Page| {
+        let list_enabled = async |area: &str| {
+            page.wait_until(&format!("document.querySelector('{area}') !== null")).await;
+            let script = "const controls = document.querySelector(arguments[0]).querySelectorAll('button, input, select');
+                return [...controls].filter(it => !it.disabled).map(it => it.id || it.ariaLabel || it.textContent)";
+            page.eval::<Vec<String>>(script, vec![json!(area)]).await
+        };
+        page.navigate(&format!("{}#challenge=keep-the-leader", page.address().await)).await;
+        wait_for_heading(&page, "Keep the leader").await;
+        skip_to_the_end(&page).await;
+
+        page.open_tool("Settings").await;
+        page.click_button("Every link and machine").await;
+        assert_eq!(list_enabled(".faults").await, ["From", "Direction, both ways", "To"]);
+        page.click_button("All settings").await;
+        let settings = list_enabled(".panel:has(> .presets)").await;
+        assert_eq!(settings, ["set-prevote", "set-stickiness", "set-checkquorum"]);
+
+        page.click_element(".tool-head option[value=rules]").await;
+        page.wait_until("document.querySelector('.rules [role=switch]') !== null").await;
+        assert_eq!(page.count(".rules [role=switch]:enabled").await, 0);
+    });
+}
+
 /// Skips the step's animation, unless it has ended already.
 async fn skip_to_the_end(page: &Page) {
     page.wait_for("the end of what is shown", async |page| {
