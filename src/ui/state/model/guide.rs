@@ -23,7 +23,8 @@ pub(crate) struct Guide {
     /// Whether the visitor has just captioned the end of their run, or has gone there to work on it. Their next action
     /// then extends the demo, and is no "what if".
     pub extends_demo: bool,
-    /// Whether the running search was started in this activity. Only then does its result open by itself.
+    /// Whether the running search was started in this activity, and not in a task. Only then does its result open by
+    /// itself.
     pub awaits_search: bool,
     /// The last stop of a run that goes on after its last caption, as it was found for `ending_edition` of the run.
     pub ending: Option<Position>,

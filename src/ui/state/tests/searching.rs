@@ -5,6 +5,7 @@ use crate::raft::rules::Rule;
 use crate::ui::state::activities::story::failure;
 use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::search::worker::{BestRun, SearchRequest, WorkerReport};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::playhead;
@@ -148,6 +149,20 @@ fn result_does_not_replace_an_unsaved_run() {
     step(&mut model, SearchMsg::Take);
     assert!(matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. }))));
     update(&mut model, Msg::Runs(crate::ui::state::tools::runs::RunsMsg::Kept(Ok(Vec::new()))));
+    step(&mut model, SearchMsg::Take);
+    assert_eq!(model.runs.name, "Without “a majority elects”");
+}
+
+#[test]
+fn result_does_not_close_a_challenge_by_itself() {
+    let mut model = lesson::open(Link::challenge("keep-the-leader"));
+    step(&mut model, SearchMsg::Runs(100));
+    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    let best = best_result(sent_request(&mut model));
+    status_after(&mut model, WorkerReport::Found(best));
+    let text = status_after(&mut model, WorkerReport::Over(100));
+    assert!(model.learning.task().is_some(), "{text}");
+
     step(&mut model, SearchMsg::Take);
     assert_eq!(model.runs.name, "Without “a majority elects”");
 }

@@ -53,7 +53,7 @@ fn start_search(model: &mut Model, rule: Rule) {
     };
     model.errands.push(SideEffect::Search(order));
     model.screen.open_tool(Tool::Rules);
-    model.guide.awaits_search = true;
+    model.guide.awaits_search = model.learning.task().is_none();
 }
 
 fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
@@ -67,7 +67,7 @@ fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
             *runs = tried;
             match best {
                 Some(_) if model.guide.awaits_search => return open_result(model),
-                // The visitor has gone elsewhere, so the result waits in the tool *Rules*.
+                // The visitor is in a task or has gone elsewhere, so the result waits in the tool *Rules*.
                 Some(best) => *status = SearchStatus::Waits { runs: tried, best: best.clone() },
                 None => *status = SearchStatus::Nothing(tried),
             }
