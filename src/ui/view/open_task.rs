@@ -12,16 +12,25 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::drop_down::DropDown;
 
-/// The open task, whose limits apply to the controls of the tools; `None` if there are no limits.
+/// The open task, whose limits apply to the controls of the tools; `None` outside tasks and on slides.
 #[derive(Clone, Default)]
 pub(crate) struct OpenTask(Option<Rc<LessonState>>);
 
 impl OpenTask {
     /// On a slide, an action that the task forbids begins a "what if".
     pub fn of(model: &Model) -> OpenTask {
-        let has_limits =
-            model.learning.is_staged() && model.learning.task().is_some() && !model.screen.present;
-        OpenTask(has_limits.then(|| model.learning.clone()))
+        let is_open = model.learning.is_staged() && model.learning.task().is_some() && !model.screen.present;
+        OpenTask(is_open.then(|| model.learning.clone()))
+    }
+
+    /// Returns whether the task forbids any statement.
+    pub fn has_limits(&self) -> bool {
+        self.0.as_ref().is_some_and(|learning| learning.has_limits())
+    }
+
+    /// Returns whether the learner is still looking for the task's solution.
+    pub fn is_unsolved(&self) -> bool {
+        self.0.as_ref().is_some_and(|learning| learning.unsolved_task().is_some())
     }
 
     pub fn allows(&self, statement: &Statement) -> bool {

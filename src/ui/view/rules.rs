@@ -58,7 +58,7 @@ pub fn Rules(props: &Props) -> Html {
         <div class="rules-tab">
             { filter_field(props, shown.len()) }
             <div class="panel rules">
-                { summary(props) }
+                { summary(props, task) }
                 { section(props, task, phrase!("rules.first").text(), &taught) }
                 { for list_groups().iter().enumerate().map(|(index, (title, _))| group(props, task, index, title, &others)) }
             </div>
@@ -102,10 +102,10 @@ fn filter_field(props: &Props, shown: usize) -> Html {
 }
 
 /// Lists the rules that are off, with a button to switch them on.
-fn summary(props: &Props) -> Html {
+fn summary(props: &Props, task: &OpenTask) -> Html {
     let broken: Vec<Rule> = props.rules.broken().collect();
     if broken.is_empty() {
-        return html! { <p class="off">{ phrase!("rules.all_on").text() }</p> };
+        return html! { if !task.has_limits() { <p class="off">{ phrase!("rules.all_on").text() }</p> } };
     }
     let names = broken.iter().copied().map(name_rule).collect::<Vec<_>>().join(", ");
     html! {

@@ -24,6 +24,7 @@ use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{self, sentence};
 use crate::ui::view::figures::Figures;
+use crate::ui::view::open_task::OpenTask;
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
 use crate::ui::view::{branches, diagram, health, legend, why};
@@ -53,6 +54,8 @@ pub(crate) fn name(tool: Tool) -> &'static str {
 pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
     // A new element begins at its top, so the long answer to *Why?* doesn't inherit the short one's scroll position.
     let key = if tool == Tool::Why && model.asked.is_some() { "long-answer" } else { tool.id() };
+    let offers_statements =
+        matches!(tool, Tool::Settings | Tool::Rules) || tool == Tool::Commands && model.stage.help.is_some();
     html! {
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
@@ -60,6 +63,7 @@ pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Ca
                 <Head {tool} picture={model.layout().picture} can_edit_logs={network::is_offered(model)} send={send.clone()} />
             }
             if tool == Tool::Commands && !model.locks.has(Lock::Console) { { console::options(model, send) } }
+            if offers_statements && OpenTask::of(model).has_limits() { <p class="locked">{ phrase!("task.limits").text() }</p> }
             <><div {key} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, explanations, send) }</div></>
         </section>
     }

@@ -17,6 +17,7 @@ use crate::decide::Bank;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
 use crate::lesson::marks::{Concern, Marks};
+use crate::lesson::means::Means;
 use crate::lesson::pasted::{Author, Submission};
 use crate::lesson::verdict::Confirmed;
 use crate::lesson::view::View;
@@ -240,12 +241,22 @@ impl LessonState {
 
     /// Checks that the open task or challenge allows a statement. The task's own limits end once its goal is reached.
     pub(crate) fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
-        let task = self.task().filter(|_| self.at.reached.is_none());
+        let task = self.unsolved_task();
         let is_allowed =
             self.sheet.as_ref().is_none_or(|sheet| sheet.challenge.check_allowed(statement).is_ok())
                 && task.is_none_or(|task| task.means.check_allowed(statement).is_ok());
         // The refusal quotes no statement, because the learner may have pressed a button, or typed `crash` for `kill`.
         if is_allowed { Ok(()) } else { Err(phrase!("task.forbidden").to_string()) }
+    }
+
+    /// Returns whether [`Self::check_allowed`] refuses any statement. Every challenge forbids some.
+    pub(crate) fn has_limits(&self) -> bool {
+        self.sheet.is_some() || self.unsolved_task().is_some_and(|task| task.means != Means::default())
+    }
+
+    /// Returns the open task or challenge; `None` once its goal is reached.
+    pub(crate) fn unsolved_task(&self) -> Option<&Task> {
+        self.task().filter(|_| self.at.reached.is_none())
     }
 
     /// Returns the view that the open step or challenge has chosen; `None` if neither is loaded.

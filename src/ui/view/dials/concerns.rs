@@ -10,6 +10,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Party;
 use crate::ui::base::moment::Moment;
+use crate::ui::view::open_task::use_open_task;
 use crate::why;
 use crate::words::language::{Phrase, phrase};
 use crate::words::{self, Concern};
@@ -24,10 +25,11 @@ pub struct Props {
     pub moment: Moment,
 }
 
-/// Draws the stability box.
+/// Draws the stability box, except in an unsolved task, where it would tell which setting is the solution.
 #[component]
 pub fn Concerns(props: &Props) -> Html {
     let page = use_state(|| 0_usize);
+    let task = use_open_task();
     let cluster = &props.moment.cluster;
     let all = concerns(&props.moment);
     // Show the first new reason, because the latest change caused it. Otherwise show the most serious.
@@ -39,6 +41,9 @@ pub fn Concerns(props: &Props) -> Html {
             page.set(all.iter().position(|concern| !before.contains(concern)).unwrap_or(0));
         }
     });
+    if task.is_unsolved() {
+        return Html::default();
+    }
     let index = *page % all.len().max(1);
     let next = Callback::from(move |_: MouseEvent| page.set(index + 1));
     html! {

@@ -311,9 +311,14 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         (phrase!("help.servers"), &[&add, "kill [S1]", "start [S1]", "partition [S1 S2 | S3 S4 S5]", "heal"]),
     ];
     let topic = |(title, commands): (_, &[&str])| {
-        let buttons =
-            commands.iter().map(|command| example(&command.replace(['[', ']'], ""), command, "0", send));
-        html! { <><dt>{ ToString::to_string(&title) }</dt><dd class="chips">{ for buttons }</dd></> }
+        let mut buttons = Vec::new();
+        for command in commands {
+            let line = command.replace(['[', ']'], "");
+            if !refuses_script(model, &line) {
+                buttons.push(example(&line, command, "0", send));
+            }
+        }
+        html! { if !buttons.is_empty() { <dt>{ ToString::to_string(&title) }</dt><dd class="chips">{ for buttons }</dd> } }
     };
     let all =
         button("link-button", &phrase!("help.all").to_string(), Msg::Edit(Edit::Hear("help".into())), send);

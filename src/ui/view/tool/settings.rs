@@ -37,10 +37,11 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         )
     };
     let new_run = || html! { <div class="panel"><NewRun send={send.clone()} /><p role="status">{ sentence(&model.runs.said) }</p></div> };
+    let servers = network::separable_servers(model);
     html! {
         <>
             <div class="panel network-choices">
-                <SplitChoice moment={moment()} servers={network::separable_servers(model)} send={send.clone()} />
+                if !servers.is_empty() { <SplitChoice moment={moment()} {servers} send={send.clone()} /> }
                 <>{ for network::rows(model).iter().map(row) }</>
             </div>
             { fold(Section::Faults, phrase!("tool.links_machines").text(), model, send, faults) }

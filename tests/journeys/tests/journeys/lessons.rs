@@ -124,15 +124,22 @@ fn the_tools_offer_only_what_a_challenge_allows() {
         skip_to_the_end(&page).await;
 
         page.open_tool("Settings").await;
+        page.wait_for_text("This task allows only some actions.").await;
+        assert_eq!(page.count(".split-choice").await, 0);
         page.click_button("Every link and machine").await;
         assert_eq!(list_enabled(".faults").await, ["From", "Direction, both ways", "To"]);
         page.click_button("All settings").await;
         let settings = list_enabled(".panel:has(> .presets)").await;
         assert_eq!(settings, ["set-prevote", "set-stickiness", "set-checkquorum"]);
+        assert_eq!(page.count(".concerns").await, 0, "the forecast would give the answer away");
 
         page.click_element(".tool-head option[value=rules]").await;
         page.wait_until("document.querySelector('.rules [role=switch]') !== null").await;
         assert_eq!(page.count(".rules [role=switch]:enabled").await, 0);
+        assert!(!page.text().await.contains("Switch one off"));
+
+        page.enter_line("help").await;
+        assert_eq!(list_enabled(".help-sheet").await, ["all commands"]);
     });
 }
 
