@@ -43,7 +43,7 @@ pub enum SearchStatus {
         runs: u64,
         events: usize,
     },
-    /// A run was found but not opened, because the current run is unsaved or the visitor is busy with something else.
+    /// A run was found but not opened, because the current run is unsaved, or the visitor is in a task or has gone elsewhere.
     Waits {
         runs: u64,
         best: BestRun,

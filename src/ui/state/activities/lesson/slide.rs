@@ -123,7 +123,7 @@ fn write_section(heading: &Phrase, html: &str) -> String {
 /// Returns whether an action is an attempt at the open task: one that the challenge allows, or of a kind that the task's
 /// solution has. On a slide, every other action is a "what if".
 pub(super) fn is_attempt(learning: &LessonState, statement: &Statement) -> bool {
-    let Some(task) = learning.task().filter(|_| learning.at.reached.is_none()) else { return false };
+    let Some(task) = learning.unsolved_task() else { return false };
     let is_alike = |line| matches!(line, Line::Act(act) if discriminant(&act) == discriminant(statement));
     let fits = match &learning.sheet {
         Some(sheet) => sheet.challenge.allows(statement).is_ok(),
