@@ -33,6 +33,7 @@ use crate::recording::link::locks::Locks;
 use crate::script::{Line, parse_line};
 use crate::ui::browser::document;
 use crate::ui::state::activities::lesson::preview::LessonPreview;
+use crate::ui::state::activities::lesson::slide::list_summary;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::activities::lesson::{LessonState, loading, show, steps};
 use crate::ui::state::first_screen::stops;
@@ -176,7 +177,7 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
                 if let Some(server) = learning.offered_close_up().filter(|_| is_told) { { close_up_button(server, send) } }
                 if learning.has_ended_plan() {
                     <h3>{ phrase!("plan.summary").text() }</h3>
-                    { plan_summary() }
+                    { plan_summary(learning) }
                 }
                 if learning.lesson.is_some() { { puzzles::invitation(learning) } }
             </div>
@@ -231,12 +232,10 @@ fn experiment(props: &Props, action_buttons: &Html) -> Html {
 }
 
 /// Draws what the class takes home from a plan.
-fn plan_summary() -> Html {
-    let points =
-        [phrase!("plan.summary.leader"), phrase!("plan.summary.majority"), phrase!("plan.summary.split")];
+fn plan_summary(learning: &LessonState) -> Html {
     html! {
         <div class="plan-summary">
-            <ul>{ for points.iter().map(|point| html! { <li>{ point.text() }</li> }) }</ul>
+            <ul>{ for list_summary(learning).iter().map(|point| html! { <li>{ point.text() }</li> }) }</ul>
             <p>{ phrase!("plan.assignment").text() }</p>
         </div>
     }

@@ -45,6 +45,27 @@ pub fn list_sentences(
     events: &[Event],
     since: Time,
 ) -> Vec<String> {
+    collect_sentences(cluster, violations, events, since, true)
+}
+
+/// Says what harm was done, without naming the broken guarantee; `None` if there was no harm.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+#[doc(hidden)] // internal
+pub fn describe_for_beginners(
+    cluster: &Cluster,
+    violations: &[Violation],
+    events: &[Event],
+) -> Option<String> {
+    collect_sentences(cluster, violations, events, Time(0), false).into_iter().next()
+}
+
+fn collect_sentences(
+    cluster: &Cluster,
+    violations: &[Violation],
+    events: &[Event],
+    since: Time,
+    names_guarantee: bool,
+) -> Vec<String> {
     let violations = add_latest_repeat(cluster, violations);
     let violations = &violations[violations.partition_point(|it| it.at < since)..];
     let is_new_loss = cluster.has_lost_committed_entry() && cluster.committed().lost_at() >= since;
@@ -52,7 +73,7 @@ pub fn list_sentences(
     let main = MAIN_GUARANTEES.iter().find_map(|main| violations.iter().find(|it| it.invariant == *main));
     let mut sentences = Vec::new();
     if let Some(violation) = main.or(violations.first()) {
-        sentences.extend(name_guarantee(violation.invariant));
+        sentences.extend(name_guarantee(violation.invariant).filter(|_| names_guarantee));
         if loss.is_none() || violation.invariant == Invariant::ElectionSafety && has_paper_words() {
             sentences.push(describe(cluster, violation, events));
         }

@@ -14,6 +14,7 @@ use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
+use crate::ui::state::activities::lesson::slide;
 use crate::ui::state::activities::lesson::sync::refuses_any;
 use crate::ui::state::activities::live;
 use crate::ui::state::commands::keep_watching;
@@ -216,13 +217,24 @@ pub(crate) fn write_headline(model: &Model, narration: &Narration) -> String {
     if model.learning.is_asking() {
         phrase!("story.question").to_string()
     } else if is_about_harm(model) && !alarm.reports_loss(model) {
-        let harm = harm::list_sentences(cluster, &model.frame.violations, model.player.events(), Time(0));
-        harm.into_iter().next().unwrap_or_default()
+        describe_harm(model).unwrap_or_default()
     } else if cluster.rules.are_modified() && !alarm.reports_loss(model) {
         story::describe_modified(cluster)
     } else {
         narration.headline.clone()
     }
+}
+
+/// Returns a lesson's headline about harm. A lesson for beginners hasn't introduced the guarantees' names, even if the
+/// visitor has chosen the paper's words.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_harm(model: &Model) -> Option<String> {
+    let frame = &model.frame;
+    let events = model.player.events();
+    if model.learning.is_lesson_for_beginners() {
+        return harm::describe_for_beginners(&frame.cluster, &frame.violations, events);
+    }
+    harm::list_sentences(&frame.cluster, &frame.violations, events, Time(0)).into_iter().next()
 }
 
 /// Returns whether a lesson's headline has to report harm. A lesson may hide the red line, which reports harm elsewhere.
@@ -237,6 +249,9 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     // The guide has the captions, so the headline doesn't repeat them.
     if model.learning.link.is_none() && !is_remark && notes::are_told(model) {
         return !model.guide.shows_events || model.player.events().last().is_some_and(is_note);
+    }
+    if model.screen.present && !is_remark && slide::has_caption_as_text(model) {
+        return true;
     }
     // Later events must not make a cluster look healthy that has lost a saved entry.
     let alarm = Alarm::of(model);

@@ -19,7 +19,7 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
     let at = &learning.at;
     let exercise = match (learning.step().map(|step| &step.part), learning.task()) {
         _ if at.away => None,
-        _ if slide::shows_summary(learning) => Some(plan_summary()),
+        _ if slide::shows_summary(learning) => Some(plan_summary(learning)),
         (_, Some(task)) => Some(goal(task, props)),
         _ if slide::shows_reason(learning) => {
             Some(html! { <div class="lesson-text">{ prose(&slide::write_reasons(learning)) }</div> })

@@ -103,6 +103,50 @@ fn page_down_plays_the_long_plan() {
     play_plan(90, (1024, 768), 41);
 }
 
+#[test]
+fn a_slide_shows_its_point_once_and_in_words_that_the_class_knows() {
+    /// Whether nothing covers the close-up's row for `votedFor`.
+    const SHOWS_VOTE: &str = "[...document.querySelectorAll('.memory th')].filter(it => it.textContent === 'votedFor').some(it => {
+        const box = it.getBoundingClientRect();
+        return it.contains(document.elementFromPoint(box.left + 2, box.top + 0.8 * box.height));
+    })";
+    journey("three slides", async |page: Page| {
+        let projector = Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true };
+        page.emulate_screen(&projector, THEMES[0]).await;
+        let address = page.address().await;
+        let open = async |lesson: &str, step: &str, title: &str| {
+            page.navigate(&format!("{address}#plan=90&lesson={lesson}&step={step}")).await;
+            page.wait_for_text(title).await;
+        };
+        let press_until = async |selector: &str| {
+            page.wait_for(selector, async |page| {
+                if page.count(selector).await > 0 {
+                    return Some(());
+                }
+                if page.count("[data-playing]").await == 0 {
+                    page.press_key("PageDown").await;
+                }
+                None
+            })
+            .await;
+        };
+
+        open("18-in-the-wild", "you-use-it-every-day", "So do Consul").await;
+        page.wait_until("!document.querySelector('[data-playing]')").await;
+        assert_eq!(page.text().await.matches("So do Consul").count(), 1);
+
+        open("11-crash-and-disk", "a-server-writes-before-it-speaks", "A vote on a slow disk").await;
+        press_until(".close-up").await;
+        page.wait_until(SHOWS_VOTE).await;
+
+        open("01-one-server", "a-second-server", "Buy a second server").await;
+        page.click_button("Paper’s words").await;
+        press_until(".is-told").await;
+        page.wait_for_text("Two leaders have committed different entries").await;
+        assert!(!page.text().await.contains("Leader Completeness"));
+    });
+}
+
 /// Returns the address and the title of each step of each lesson.
 fn list_steps() -> Vec<(String, String)> {
     let index = std::fs::read(journeys::folder().join("lessons/index.json")).expect("the lessons");

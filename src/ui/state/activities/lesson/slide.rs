@@ -6,11 +6,14 @@ use std::mem::discriminant;
 use crate::lesson::means::parse_lines;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
+use crate::script::line::Claim;
 use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
+use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::{Choice, Part};
 use crate::ui::state::model::lesson::place::{AnswerState, Explanation, SolutionState};
+use crate::ui::state::model::stretch::is_note;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the title of the open challenge or step; empty while it loads.
@@ -31,9 +34,29 @@ pub(crate) fn shows_reason(learning: &LessonState) -> bool {
         && !write_reasons(learning).is_empty()
 }
 
+/// Returns whether the latest event is a caption that the slide has as its text, so that the headline needn't repeat it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn has_caption_as_text(model: &Model) -> bool {
+    let learning = &model.learning;
+    let has_no_exercise = learning.step().is_some_and(|step| matches!(step.part, Part::Read));
+    learning.is_staged() && has_no_exercise && model.player.events().last().is_some_and(is_note)
+}
+
 /// Returns whether the summary of a plan has taken the place of its last goal.
 pub(crate) fn shows_summary(learning: &LessonState) -> bool {
     learning.at.explanation == Explanation::Summary && learning.has_ended_plan() && !learning.at.away
+}
+
+/// Returns the points of a plan's summary. If the plan's last challenge has broken a guarantee, the picture beside them
+/// would contradict the last point, so a further point says why.
+pub(crate) fn list_summary(learning: &LessonState) -> Vec<Phrase> {
+    let mut points =
+        vec![phrase!("plan.summary.leader"), phrase!("plan.summary.majority"), phrase!("plan.summary.split")];
+    let mut goals = learning.sheet.iter().flat_map(|sheet| &sheet.challenge.goals);
+    if goals.any(|goal| matches!(goal.condition.claim, Claim::Violated(_))) {
+        points.push(phrase!("plan.summary.broken"));
+    }
+    points
 }
 
 /// Returns the part of the explanation that the clicker goes to; `None` if there is none in that direction.

@@ -78,3 +78,13 @@ fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
     update(&mut model, notes_keys::word_for_key(&press).and_then(notes_keys::message_for_word).unwrap());
     assert!(slide::shows_prose(&model.learning));
 }
+
+#[test]
+fn a_summary_beside_a_broken_guarantee_says_why_it_is_broken() {
+    let explains_picture = |challenge| {
+        let points = slide::list_summary(&present(Link::challenge(challenge)).learning);
+        points.iter().any(|point| point.text().starts_with("In the picture"))
+    };
+    assert!(explains_picture("break-the-restriction"));
+    assert!(!explains_picture("two-leaders"));
+}
