@@ -31,11 +31,15 @@ pub struct Props {
 pub fn Faults(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let ids: Vec<ServerId> = seated_servers(cluster).collect();
-    let may_split = use_open_task().allows(&Statement::Partition(vec![ids.clone()]));
+    let task = use_open_task();
+    let may_split = task.allows(&Statement::Partition(vec![ids.clone()]));
+    let may_cut =
+        task.allows(&Statement::Cut(Ends { from: ServerId(1).into(), to: ServerId(2).into(), both: false }));
+    let help = if may_cut { phrase!("links.matrix.help") } else { phrase!("links.matrix.key") };
     html! {
         <div class="panel faults">
             <h3>{ phrase!("links.matrix").text() }</h3>
-            <p>{ phrase!("links.matrix.help").text() }</p>
+            <p>{ help.text() }</p>
             <table class="matrix">
                 <thead>
                     <tr>{ for once(html! { <td key="corner"></td> }).chain(ids.iter().map(column)) }</tr>

@@ -21,6 +21,12 @@ pub struct Means {
 }
 
 impl Means {
+    /// Returns the first words of the only statements that are allowed; empty if all are.
+    #[doc(hidden)] // internal
+    pub fn list_only(&self) -> &[String] {
+        &self.only
+    }
+
     /// Checks that a statement is allowed. Each setting of a `set` counts by itself.
     #[doc(hidden)] // internal
     pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {

@@ -254,6 +254,22 @@ impl LessonState {
         self.sheet.is_some() || self.unsolved_task().is_some_and(|task| task.means != Means::default())
     }
 
+    /// Returns the names of the statements and settings that the open task or challenge is limited to; empty if it has no
+    /// such list.
+    pub(crate) fn list_help_topics(&self) -> Vec<&str> {
+        let of_task = self.unsolved_task().map(|task| task.means.list_only()).filter(|only| !only.is_empty());
+        let only = of_task.or_else(|| self.sheet.as_ref()?.challenge.only.as_deref());
+        let mut topics = Vec::new();
+        for words in only.unwrap_or_default() {
+            let topic = words.strip_prefix("set ").unwrap_or(words).split(' ').next().unwrap_or_default();
+            // `command` stands for the store's commands, which have examples of their own.
+            if topic != "command" && !topics.contains(&topic) {
+                topics.push(topic);
+            }
+        }
+        topics
+    }
+
     /// Returns the open task or challenge; `None` once its goal is reached.
     pub(crate) fn unsolved_task(&self) -> Option<&Task> {
         self.task().filter(|_| self.at.reached.is_none())

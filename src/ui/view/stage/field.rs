@@ -301,6 +301,16 @@ pub(crate) fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
     html! { <div class="help-sheet" role="group" aria-label={title} data-announce="">{ content }</div> }
 }
 
+/// Draws a button for the help on each statement or setting that the open task is limited to.
+fn task_topics(model: &Model, send: &Callback<Msg>) -> Html {
+    let mut buttons = Vec::new();
+    for topic in model.learning.list_help_topics() {
+        let line = format!("help {topic}");
+        buttons.push(button("", &line, Msg::Stage(StageMsg::Run(line.clone())), send));
+    }
+    html! { if !buttons.is_empty() { <dt>{ phrase!("help.task").text() }</dt><dd class="chips">{ for buttons }</dd> } }
+}
+
 fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     let add = format!("add [{}]", model.stage.unused_server(&model.frame.cluster));
     let topics: [(_, &[&str]); 5] = [
@@ -324,8 +334,8 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         button("link-button", &phrase!("help.all").to_string(), Msg::Edit(Edit::Hear("help".into())), send);
     html! {
         <>
-            <dl>{ for topics.into_iter().map(topic) }</dl>
-            <p>{ phrase!("help.sent_once").text() }</p>
+            <dl>{ task_topics(model, send) }{ for topics.into_iter().map(topic) }</dl>
+            if !refuses_script(model, "SET name Ada") { <p>{ phrase!("help.sent_once").text() }</p> }
             <p>{ sentence(&phrase!("help.more").to_string()) }{ " " }{ all }</p>
         </>
     }

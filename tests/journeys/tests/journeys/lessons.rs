@@ -128,6 +128,7 @@ fn the_tools_offer_only_what_a_challenge_allows() {
         assert_eq!(page.count(".split-choice").await, 0);
         page.click_button("Every link and machine").await;
         assert_eq!(list_enabled(".faults").await, ["From", "Direction, both ways", "To"]);
+        assert!(!page.text().await.contains("Press a cell"));
         page.click_button("All settings").await;
         let settings = list_enabled(".panel:has(> .presets)").await;
         assert_eq!(settings, ["set-prevote", "set-stickiness", "set-checkquorum"]);
@@ -139,7 +140,10 @@ fn the_tools_offer_only_what_a_challenge_allows() {
         assert!(!page.text().await.contains("Switch one off"));
 
         page.enter_line("help").await;
-        assert_eq!(list_enabled(".help-sheet").await, ["all commands"]);
+        let topics = ["help prevote", "help stickiness", "help checkquorum", "all commands"];
+        assert_eq!(list_enabled(".help-sheet").await, topics);
+        page.click_button("help prevote").await;
+        page.wait_for_text("set prevote=off").await;
     });
 }
 

@@ -129,3 +129,23 @@ fn the_close_up_waits_for_the_learner_after_an_answer() {
     learn(&mut model, LessonMsg::Step(1));
     assert_eq!(model.screen.tool(), None, "it would give the next answer away");
 }
+
+#[test]
+fn help_explains_each_statement_that_a_task_is_limited_to() {
+    let mut links = Vec::new();
+    for lesson in files().values().filter_map(|text| lesson::data::lesson(text).ok()) {
+        let tasks = lesson.steps.iter().filter(|step| matches!(step.part, Part::Do(_) | Part::Challenge(_)));
+        links.extend(tasks.map(|step| Link::lesson(&lesson.id, Some(&step.id))));
+    }
+    let mut topics = std::collections::BTreeSet::new();
+    for link in links {
+        topics.extend(open(link).learning.list_help_topics().into_iter().map(String::from));
+    }
+    for topic in &topics {
+        assert!(crate::script::help(Some(topic)).is_ok(), "help {topic}");
+    }
+    assert!(
+        ["timeout", "election-timeout", "stickiness"].iter().all(|it| topics.contains(*it)),
+        "{topics:?}"
+    );
+}
