@@ -50,6 +50,10 @@ fn two_demos_play_by_the_arrow_keys_and_survive_a_reload() {
 async fn compare_with_pre_vote(page: &Page) {
     page.emulate_screen(&PROJECTOR, THEMES[0]).await;
     page.wait_for_text("Healthy.").await;
+    open_comparison(page, 5).await;
+}
+
+async fn open_comparison(page: &Page, servers: usize) {
     page.open_tool("Branches").await;
     page.wait_until(
         "(document.querySelector('#compare-with')?.focus(), document.querySelector('#compare-with'))",
@@ -57,7 +61,23 @@ async fn compare_with_pre_vote(page: &Page) {
     .await;
     page.type_text("prevote=on").await;
     page.press_key("Enter").await;
-    page.wait_until("document.querySelectorAll('.both .hit[data-server]').length === 10").await;
+    page.wait_until(&format!(
+        "document.querySelectorAll('.both .hit[data-server]').length === 2 * {servers}"
+    ))
+    .await;
+}
+
+#[test]
+fn a_comparison_that_covers_a_challenge_keeps_its_rings_above_its_logs() {
+    journey("with and without, in a challenge", async |page: Page| {
+        page.set_viewport(1920, 950).await;
+        page.navigate(&format!("{}#challenge=keep-the-leader", page.address().await)).await;
+        page.wait_for_text("Friday evening.").await;
+        open_comparison(&page, 3).await;
+        let gaps = "return [...document.querySelectorAll('.both .cluster')].map(ring =>
+            Math.round(ring.nextElementSibling.getBoundingClientRect().top - ring.getBoundingClientRect().bottom))";
+        assert_eq!(page.eval::<Vec<i32>>(gaps, vec![]).await, [0, 0]);
+    });
 }
 
 #[test]
