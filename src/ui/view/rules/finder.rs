@@ -61,8 +61,9 @@ fn progress(searching: &SearchState) -> Html {
 
 fn buttons(searching: &SearchState, send: &Callback<Msg>) -> Vec<Html> {
     let button = |label: &'static str, step: SearchMsg| {
+        let class = classes!("btn", matches!(step, SearchMsg::Take).then_some("opens-run"));
         let press = send.reform(move |_: MouseEvent| Msg::Search(step.clone()));
-        html! { <button key={label} class="btn" onclick={press}>{ label }</button> }
+        html! { <button key={label} {class} onclick={press}>{ label }</button> }
     };
     let Some((rule, standing)) = &searching.latest else { return Vec::new() };
     match standing {
@@ -71,8 +72,8 @@ fn buttons(searching: &SearchState, send: &Callback<Msg>) -> Vec<Html> {
         }
         SearchStatus::Tries { best: Some(_), .. } => {
             vec![
-                button(phrase!("finder.open").text(), SearchMsg::Take),
                 button(phrase!("finder.cancel").text(), SearchMsg::Cancel),
+                button(phrase!("finder.open").text(), SearchMsg::Take),
             ]
         }
         SearchStatus::Waits { .. } => vec![button(phrase!("finder.open").text(), SearchMsg::Take)],
