@@ -29,13 +29,13 @@ pub(crate) fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
         return None;
     }
     let narrator = model.layout().narrator;
-    // A lesson or a story keeps the clicker, unless the class is guessing.
+    // A lesson or a story keeps the clicker, unless the class has something to guess.
     let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.screen.embedded;
     if narrator == Some(Narrator::Puzzle) {
         puzzles::turn(model, direction);
     } else if narrator == Some(Narrator::Case) {
         decide::controls::turn(model, direction);
-    } else if inside::current(model).is_some() && (model.inside.guesses_first || !is_told) {
+    } else if inside::current(model).is_some() && !is_told || inside::has_more_to_guess(model, direction) {
         inside::update(model, InsideMsg::Step(direction));
     } else if let Some(key) = article::find_unused_page_key(model, direction) {
         article::pass_key(&mut model.article, key);

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::raft::observation::Check;
-use crate::story::inside::{Cause, CloseUp};
+use crate::story::inside::{Cause, CloseUp, messages};
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::stage::StageMsg;
@@ -85,6 +85,16 @@ fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
     }
     update(&mut model, Msg::Page(Direction::Onward));
     assert_eq!((model.inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
+}
+
+#[test]
+fn a_close_up_says_that_a_read_is_local() {
+    for (read, is_local) in [("GET x @S3 local", true), ("GET x @S3", false)] {
+        let model = open_after(&["set timers=off", "timeout S1", "settle", read, "settle"]);
+        let summary = messages::of_cause(&shown(&model).cause);
+        assert_eq!(summary.name, "GET x");
+        assert_eq!(summary.fields.iter().any(|field| field == "a local read"), is_local);
+    }
 }
 
 #[test]

@@ -194,16 +194,32 @@ fn step(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, direc
             None => playhead.telling.remark(*playhead.now, phrase!("inside.no_next", s = server).to_string()),
         },
         (Direction::Back, Some((count @ 1.., _)), _) => inside.uncovered = Some(count - 1),
-        (Direction::Back, ..) => {
-            let events = playhead.player.events();
-            let earlier = &events[..events.partition_point(|it| event.is_none_or(|event| it.id < event))];
-            match decisions::find_latest(earlier, earlier.len(), Some(server)) {
-                Some((previous, _)) => visit(playhead, screen, inside, server, previous),
-                None => playhead
-                    .telling
-                    .remark(*playhead.now, phrase!("inside.no_previous", s = server).to_string()),
+        (Direction::Back, ..) => match find_previous(playhead.player, &shown) {
+            Some(previous) => visit(playhead, screen, inside, server, previous),
+            None => {
+                playhead.telling.remark(*playhead.now, phrase!("inside.no_previous", s = server).to_string())
             }
+        },
+    }
+}
+
+/// Returns the server's decision before the one that is shown.
+fn find_previous(player: &Player, shown: &CloseUp) -> Option<EventId> {
+    let events = player.events();
+    let count = events.partition_point(|it| shown.event.as_ref().is_none_or(|event| it.id < event.id));
+    decisions::find_latest(&events[..count], count, Some(shown.server)).map(|(event, _)| event)
+}
+
+/// Returns whether *Guess first* is on, and has a check or a decision left in this direction.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn has_more_to_guess(model: &Model, direction: Direction) -> bool {
+    let Some(shown) = current(model).filter(|_| model.inside.guesses_first) else { return false };
+    match (direction, model.inside.uncovered) {
+        (Direction::Onward, Some(_)) | (Direction::Back, Some(1..)) => true,
+        (Direction::Onward, None) => {
+            viewpoint(model).message.is_some() || decisions::find_next(&model.player, shown.server).is_some()
         }
+        (Direction::Back, _) => find_previous(&model.player, shown).is_some(),
     }
 }
 

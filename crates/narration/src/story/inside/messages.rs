@@ -4,6 +4,7 @@ use super::Cause;
 use crate::raft::message::{AppendEntries, AppendEntriesReply, Field, KINDS, Message};
 use crate::raft::server::Input;
 use crate::sim::packet::{Body, Packet};
+use crate::sim::statement::ReadMode;
 use crate::store::shown::{self, cut};
 use crate::words;
 use crate::words::language::current::has_paper_words;
@@ -58,7 +59,12 @@ pub fn of_packet(packet: &Packet) -> Summary {
     match &packet.body {
         Body::Server(message) => of_message(message),
         Body::Request(it) => {
-            numbered(&shown::short_command(&it.operation.command, MAX_COMMAND_LETTERS), it.sequence_num)
+            let command = shown::short_command(&it.operation.command, MAX_COMMAND_LETTERS);
+            let mut summary = numbered(&command, it.sequence_num);
+            if it.operation.how == ReadMode::Local {
+                summary.fields.insert(0, phrase!("inside.field.local").to_string());
+            }
+            summary
         }
         Body::Reply(it) => {
             let answer = words::answer(&it.answer);

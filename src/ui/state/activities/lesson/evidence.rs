@@ -7,10 +7,12 @@ use crate::lesson::view::View;
 use crate::script::line::Claim;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::ui::state::activities::lesson::subject::{claim_of, is_about_logs, list_lines};
+use crate::ui::state::model::Model;
 use crate::ui::state::model::caption::most_important;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::screen::Screen;
+use crate::ui::state::time::inside;
 use crate::ui::state::time::playhead::Playhead;
 use crate::words::{self, Weight};
 
@@ -69,6 +71,15 @@ fn find_deciding_event<'a>(playhead: &'a Playhead) -> Option<&'a Event> {
 /// Returns whether the close-up is open because the step has chosen it.
 pub(super) fn shows_close_up(screen: &Screen) -> bool {
     matches!(screen.lesson_view, Some(View::Inside(_))) && screen.tool() == Some(Tool::Inside)
+}
+
+/// Turns an open close-up back to the server that the step has chosen.
+pub(super) fn restore_close_up(model: &mut Model) {
+    if let Some(View::Inside(server)) = model.screen.lesson_view
+        && shows_close_up(&model.screen)
+    {
+        inside::open(model, server);
+    }
 }
 
 /// Chooses between the ring and the logs, of which a phone has room for only one beside a tool.

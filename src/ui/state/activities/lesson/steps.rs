@@ -13,7 +13,9 @@ use crate::ui::state::activities::lesson::progress_file::save;
 use crate::ui::state::activities::lesson::show::{self, Stretch};
 use crate::ui::state::activities::lesson::sync::has_left_script;
 use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{LessonState, answers, options, slide, state_mut, subject};
+use crate::ui::state::activities::lesson::{
+    LessonState, answers, evidence, options, slide, state_mut, subject,
+};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::data::{self, Lesson, Part, Sheet};
@@ -425,6 +427,7 @@ fn return_to_step(model: &mut Model) {
         at.answer = AnswerState::Given(chosen);
     }
     load_step_run(model, false);
+    evidence::restore_close_up(model);
     if let Some(stop) = stop.filter(|stop| *stop < model.player.time_and_event_count()) {
         model.playhead().go_to_event(moment_of(stop));
     }

@@ -4,8 +4,10 @@ use super::*;
 use crate::recording::link::locks::Lock;
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
 use crate::ui::state::activities::lesson::{notes_keys, slide};
+use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::keys::{Focus, KeyPress};
 use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::stage::StageMsg;
 
 fn present(link: Link) -> Model {
     let mut model = new_model();
@@ -62,6 +64,47 @@ fn the_clicker_stops_at_an_answers_reason_and_then_at_the_close_up() {
     assert_eq!(press(Direction::Onward), (1, 0, false, None));
 }
 
+/// Presents the step on ReadIndex, up to its close-up of S1.
+fn present_close_up() -> Model {
+    let mut model = present(Link::lesson("13-reads", Some("readindex")));
+    learn(&mut model, LessonMsg::Next);
+    learn(&mut model, LessonMsg::Skip);
+    update(&mut model, Msg::Page(Direction::Onward));
+    update(&mut model, Msg::Page(Direction::Onward));
+    assert_eq!(model.inside.shown.as_ref().map(|it| it.server.0), Some(1));
+    model
+}
+
+#[test]
+fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
+    let mut model = present_close_up();
+    let step = model.learning.at.step;
+    update(&mut model, Msg::Stage(StageMsg::Inside(InsideMsg::SwitchGuessing)));
+    update(&mut model, Msg::Page(Direction::Back));
+    update(&mut model, Msg::Page(Direction::Onward));
+    assert_eq!((model.learning.at.step, model.inside.uncovered), (step, Some(0)), "the class guesses first");
+    let goes_on = (0..20).any(|_| {
+        update(&mut model, Msg::Page(Direction::Onward));
+        model.learning.at.step == step + 1
+    });
+    assert!(goes_on);
+}
+
+#[test]
+fn a_slide_has_its_own_close_up_again_after_a_what_if() {
+    let describe = |model: &Model| {
+        let shown = model.inside.shown.as_ref().unwrap();
+        (shown.server.0, shown.event.as_ref().map(|event| event.id))
+    };
+    let mut model = present_close_up();
+    let before = describe(&model);
+    enter_line(&mut model, "kill S1");
+    update(&mut model, Msg::SelectNth(1));
+    assert_eq!(describe(&model).0, 2);
+    learn(&mut model, LessonMsg::ComeBack);
+    assert_eq!(describe(&model), before);
+}
+
 #[test]
 fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
     let mut model = present(Link::challenge("elect-s3"));
@@ -83,7 +126,7 @@ fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
 fn a_summary_beside_a_broken_guarantee_says_why_it_is_broken() {
     let explains_picture = |challenge| {
         let points = slide::list_summary(&present(Link::challenge(challenge)).learning);
-        points.iter().any(|point| point.text().starts_with("In the picture"))
+        points.iter().any(|point| point.text().starts_with("The picture shows"))
     };
     assert!(explains_picture("break-the-restriction"));
     assert!(!explains_picture("two-leaders"));
