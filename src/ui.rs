@@ -19,10 +19,6 @@
 //! 4. The page draws the model. `browser.rs` then runs the side effects, and sends each result as another message.
 //!
 //! `page` explains how a frame is drawn, and `state` lists its folders.
-//!
-//! The folder `legacy` has the code that only programs written for earlier releases use, such as the public paths of
-//! release 0.1.0 and the earlier History, which was a strip with a linear time axis. The page draws none of those
-//! views. `Model` still has public fields of their types, such as `window` and `upright`, which get only default values.
 
 pub mod base;
 pub mod browser;
@@ -30,7 +26,3 @@ pub mod draw;
 pub mod page;
 pub mod state;
 pub mod view;
-
-mod legacy;
-#[doc(hidden)]
-pub use legacy::old_paths::*;

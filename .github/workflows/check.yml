@@ -32,7 +32,6 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-          fetch-depth: 0 # for the earlier releases
       # The container runs as root in a folder of the runner's user, and git refuses to work in another user's folder.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Caches the compiled dependencies and tools until a lock file changes.

@@ -8,7 +8,7 @@ use raftarium::raft::message::Message;
 use raftarium::raft::options::Options;
 use raftarium::raft::rules::Rules;
 use raftarium::raft::server::{Durable, Effect, Input, RequestId, Server};
-use raftarium::raft::{Chance, Micros, ServerId, Time};
+use raftarium::raft::{RandomSource, Micros, ServerId, Time};
 
 use crate::work::{COMMAND_BYTES, Core, Tally};
 
@@ -29,7 +29,7 @@ struct Node {
 /// Always draws the shortest timeout. No timer fires by itself here, so any value will do.
 pub struct Shortest;
 
-impl Chance for Shortest {
+impl RandomSource for Shortest {
     fn between(&mut self, low: Micros, _: Micros) -> Micros {
         low
     }

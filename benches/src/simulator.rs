@@ -4,7 +4,7 @@ use raftarium::check::CheckedCluster;
 use raftarium::raft::ServerId;
 use raftarium::sim::cluster::Cluster;
 use raftarium::sim::settings::{Setting, Share};
-use raftarium::sim::statement::{ClientId, How, Operation, Setup, Statement};
+use raftarium::sim::statement::{ClientId, ReadMode, Operation, Setup, Statement};
 use raftarium::store::Command;
 
 use crate::work::Work;
@@ -16,7 +16,7 @@ pub struct Simulate<W> {
     pub load: Load,
 }
 
-/// How busy a simulation is.
+/// ReadMode busy a simulation is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Load {
     /// One client calls ten times a second.
@@ -140,7 +140,7 @@ fn ask(client: ClientId, number: u64) -> Statement {
     };
     let words: Vec<Vec<u8>> = line.split(' ').map(|word| word.as_bytes().to_vec()).collect();
     let command = Command::parse(&words).expect("a command of the store");
-    Statement::Ask { client, operation: Operation { command, at: None, how: How::AsSet, revision: None } }
+    Statement::Ask { client, operation: Operation { command, at: None, how: ReadMode::AsSet, revision: None } }
 }
 
 /// Returns the fault that begins or ends in this second. The pattern repeats every five seconds.

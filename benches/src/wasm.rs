@@ -53,7 +53,7 @@ fn taken() -> usize {
 #[unsafe(no_mangle)]
 pub extern "C" fn record(seconds: u32, compacted: u32, heavy: u32) -> u32 {
     let player = seek::record(seconds.into(), compacted > 0, heavy > 0, Bound { taken, most: 62_000_000 });
-    let copies = player.copies() as u32;
+    let copies = player.keyframe_count() as u32;
     PLAYER.set(Some(player));
     copies
 }

@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Judges a log and shows it. Returns why it can't, or `None` if it is shown.
 #[wasm_bindgen]
 pub fn open(name: String, file: Vec<u8>) -> Option<String> {
-    raftarium::ui::view::message_log::open(name, file).err()
+    raftarium::open_message_log(name, file).err()
 }
 
 fn main() {

@@ -1,7 +1,6 @@
 //! The browser layer: runs the model's side effects and turns global DOM events into messages.
 
 pub(crate) mod address;
-#[doc(hidden)] // internal
 pub mod addresses;
 pub(crate) mod announcer;
 pub(crate) mod article;
@@ -42,13 +41,16 @@ use yew::Callback;
 use crate::raft::ServerId;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::browser::storage::Local;
-use crate::ui::state::activities::lesson::preview::PreviewMsg;
-use crate::ui::state::model::keys::{self, Focus, KeyPress, PhysicalKey};
+use crate::ui::state::model::keys::{self, PhysicalKey};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::lesson_preview::PreviewMsg;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::screen::TextSize;
+use crate::ui::state::model::screen::{Preferences, Screen, Theme};
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::{Model, StartupInput};
@@ -56,8 +58,6 @@ use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_pr
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::shell::typing::WordTracker;
 use crate::ui::state::tools::find::highlight::ATTRIBUTES;
-use crate::ui::state::tools::screen::{Preferences, Screen, Theme};
-use crate::ui::state::tools::sharing::ShareMsg;
 use crate::words::language::current::has_paper_words;
 
 const THEME_KEY: &str = "theme";
@@ -219,16 +219,6 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
             send_all(effects::run_effect(&Local, model, &effect), send)
         }
         SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
-        // An embed shares the browser's history with the article around it.
-        SideEffect::PushAddress(fragment) if model.screen.embedded => {
-            lessons::run(LessonEffect::Address(fragment), send)
-        }
-        SideEffect::PushAddress(fragment) => address::push(&fragment),
-        SideEffect::DropAddress(fragment) => {
-            if current_fragment().starts_with(&fragment) {
-                lessons::run(LessonEffect::Address(String::new()), send);
-            }
-        }
         SideEffect::CloseDrafts => {
             // Dispatching our own event cannot fail.
             let closed = Event::new("close-folder").map(|event| window().dispatch_event(&event));

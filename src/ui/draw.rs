@@ -7,6 +7,3 @@ pub mod glyph;
 pub(crate) mod icons;
 pub(crate) mod measure;
 pub mod motion;
-
-#[doc(hidden)]
-pub use crate::ui::legacy::history::strip;

@@ -22,6 +22,7 @@
 //!   often if the device is slow ([`crate::ui::state::model::time::throttled_frame`]). A server's new role or term shows on
 //!   the ring at once (`state/time/ring_frame.rs`).
 
+pub(crate) mod entry;
 pub(crate) mod frames;
 pub mod panic_backup;
 mod regions;
@@ -42,20 +43,20 @@ use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
-use crate::ui::state::activities::lesson::presenter;
 use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::live::{LiveMsg, Tracking};
 use crate::ui::state::model::msg::{Msg, SideEffect, UserAction};
+use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::model::search::SearchMsg;
+use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
 use crate::ui::state::time::inside;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::tools::console::script_runner;
-use crate::ui::state::tools::find::{highlight, search};
+use crate::ui::state::tools::find::highlight;
 use crate::ui::state::tools::picture::cells;
-use crate::ui::state::tools::runs;
-use crate::ui::state::tools::screen::panes;
 use crate::ui::view;
 use crate::ui::view::guide::narration;
 use crate::ui::view::lesson::ask::turn_to_question;
@@ -158,7 +159,7 @@ impl Component for App {
         let left = Callback::from(move |()| link.get_component().iter().for_each(|app| app.leave()));
         let input = browser::startup_input();
         let memory = presentation::take_tab_memory().filter(|_| !input.embedded);
-        let mut model = Model::start(input, Some(address::choose_first_place()), memory.as_ref());
+        let mut model = Model::start(input, address::choose_first_place(), memory.as_ref());
         browser::earlier_visits::load(&mut model);
         model.screen.wants_paper_words = browser::wants_paper_words();
         model.screen.text_size = browser::load_text_size();
@@ -248,7 +249,7 @@ impl Component for App {
             }
         };
         let passes = matches!(msg, Msg::Tick(_) | Msg::Drag(_) | Msg::Live(LiveMsg::More(_)));
-        let is_asked = matches!(msg, Msg::Notes(presenter::PresenterMsg::Tell));
+        let is_asked = matches!(msg, Msg::Notes(PresenterMsg::Tell));
         changed |= apply(&mut self.model, msg);
         // While a lesson loads, its words aren't known yet.
         if self.model.learning.link.is_none()
@@ -303,7 +304,7 @@ impl Component for App {
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
             // Components keep their texts until their properties change, so other words need new components.
-            <><div key={words} {class} data-panel={panes::find_panel(&self.model).name()} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
+            <><div key={words} {class} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
                 { definitions() }
                 { self.outer_regions.header.clone() }
                     { self.stage() }
@@ -319,7 +320,7 @@ impl Component for App {
         for effect in std::mem::take(&mut self.model.errands) {
             match effect {
                 SideEffect::Search(order) => {
-                    let report = self.send.reform(|message| Msg::Search(search::SearchMsg::Told(message)));
+                    let report = self.send.reform(|message| Msg::Search(SearchMsg::Told(message)));
                     self.worker_handle = WorkerHandle::start(order, &report);
                     if self.worker_handle.is_none() {
                         report.emit(None);
@@ -353,7 +354,7 @@ impl App {
     /// Saves the run as the page closes. It does so directly, because a queued message might never be
     /// handled.
     fn leave(&self) {
-        if runs::needs_saving(&self.model) {
+        if needs_saving(&self.model) {
             browser::run(SideEffect::KeepRun, &self.model, &self.send);
         }
         presentation::save_tab_memory(&self.model);

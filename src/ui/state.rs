@@ -28,11 +28,3 @@ pub(crate) mod shell;
 pub(crate) mod tests;
 pub mod time;
 pub(crate) mod tools;
-
-// The paths of earlier releases.
-pub use crate::ui::state::activities::lesson;
-#[doc(hidden)]
-pub use crate::ui::state::model as types;
-pub use crate::ui::state::model::{caption, keys, msg, notice};
-pub use crate::ui::state::shell::update;
-pub use crate::ui::state::tools::{console, find, picture, screen};

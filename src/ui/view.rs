@@ -63,9 +63,3 @@ mod transcript_tests;
 pub mod transport;
 pub(crate) mod typed_text;
 pub mod why;
-
-#[doc(hidden)]
-pub use crate::ui::legacy::history::view as history;
-
-#[doc(hidden)]
-pub use crate::ui::legacy::rail;

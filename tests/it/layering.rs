@@ -43,7 +43,7 @@ const MODULES: &[(&str, &[&str])] = &[
 ];
 
 /// The files at the top of those crates that belong to no layer. `binding` is the library's interface to JavaScript.
-const WITHOUT_LAYER: [&str; 3] = ["lib", "old_names", "binding"];
+const WITHOUT_LAYER: [&str; 2] = ["lib", "binding"];
 
 /// The layers of the user interface, and which of them each may use.
 const UI_LAYERS: &[(&str, &[&str])] = &[
@@ -157,9 +157,6 @@ fn layers_of_the_user_interface_point_one_way() {
                 "{}: name the layer with `crate::ui::`",
                 file.display()
             );
-            // An item that has moved to `legacy` is re-exported at its earlier path. Only these re-exports may name
-            // `legacy`, so they are removed before the check.
-            let text = text.replace("#[doc(hidden)]\npub use crate::ui::legacy::", "");
             for used in text.split("crate::ui::").skip(1).map(first_word) {
                 assert!(may_use.contains(&used), "{}: {layer} may not use {used}", file.display());
             }
@@ -185,11 +182,7 @@ fn folders_of_the_state_use_only_earlier_ones() {
 #[test]
 fn import_cycles_are_small() {
     for source in source_folders() {
-        let mut imports = imports_in(&source);
-        // The page only re-exports items of `legacy` at their earlier paths, and uses none.
-        for (_, used) in imports.iter_mut().filter(|(module, _)| !module.starts_with("ui::legacy")) {
-            used.retain(|it| !it.starts_with("ui::legacy"));
-        }
+        let imports = imports_in(&source);
         let reach: BTreeMap<&str, BTreeSet<&str>> =
             imports.keys().map(|module| (module.as_str(), reachable(&imports, module))).collect();
         for (module, reached) in &reach {
@@ -254,29 +247,6 @@ fn changes_of_a_field_are_found_in_every_spelling() {
 }
 
 #[test]
-fn the_page_leaves_earlier_layouts_and_addresses_to_the_adapter() {
-    // Each name, and the files that receive it from programs of earlier releases.
-    let names: [(&str, &[&str]); 10] = [
-        ("update::update;", &[]),
-        ("Model::new(", &[]),
-        ("screen.panel", &[]),
-        ("screen.mirrored", &[]),
-        ("screen.rail", &["screen/panes.rs"]),
-        ("Msg::Panel(", &["shell/update.rs"]),
-        ("Msg::Rail(", &["shell/update.rs", "activities/puzzles.rs", "compare_runs/clock.rs"]),
-        ("Msg::StartOver", &["shell/update.rs", "run/assignment.rs"]),
-        ("PushAddress", &["model/msg.rs", "ui/browser.rs"]),
-        ("Effect::Address", &["ui/browser.rs", "browser/lessons.rs"]),
-    ];
-    for (file, text) in files_of_the_page() {
-        for (name, receivers) in names {
-            let may_use = receivers.iter().any(|receiver| file.ends_with(receiver));
-            assert!(may_use || !text.contains(name), "{}: {name}", file.display());
-        }
-    }
-}
-
-#[test]
 fn ui_logic_does_not_depend_on_the_browser() {
     for (file, text) in files_of("ui/state").into_iter().chain(files_of("ui/base")) {
         for banned in ["yew::", "web_sys", "js_sys", "wasm_bindgen", "gloo_", "thread_local!"] {
@@ -307,7 +277,7 @@ fn the_checker_counts_its_own_majorities() {
     }
 }
 
-/// Returns the files of the user interface, without those that only programs of earlier releases use.
+/// Returns the files of the user interface.
 fn files_of_the_page() -> impl Iterator<Item = (PathBuf, String)> {
     UI_LAYERS.iter().flat_map(|(layer, _)| files_of(&format!("ui/{layer}")))
 }
@@ -323,8 +293,7 @@ fn is_changed(code: &str, field: &str) -> bool {
     Regex::new(&assignment).unwrap().is_match(code)
 }
 
-/// Returns the position in [`STATE_FOLDERS`] of a path's folder; `None` for a path outside `ui::state`. Panics at a path
-/// of an earlier release, such as `ui::state::lesson`, which would hide its folder.
+/// Returns the position in [`STATE_FOLDERS`] of a path's folder; `None` for a path outside `ui::state`.
 fn folder_position(path: &str) -> Option<usize> {
     let folder = first_word(path.strip_prefix("ui::state::")?);
     let position = STATE_FOLDERS.iter().position(|name| *name == folder);

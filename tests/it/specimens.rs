@@ -13,7 +13,6 @@ use raftarium::lesson::parcel;
 use raftarium::raft::Time;
 use raftarium::recording::link::{Link, MARK};
 use raftarium::recording::{CORE, Player, Recording};
-use raftarium::words::language::Language;
 
 use crate::listing::list_folder;
 
@@ -118,23 +117,6 @@ fn a_lesson_in_a_link_opens() {
         texts[0].starts_with("---\ntitle: One leader\n") && texts[0].ends_with("leader S1\n```\n"),
         "{texts:?}"
     );
-}
-
-#[test]
-fn an_old_translation_opens_with_all_its_phrases() {
-    for file in [
-        "phrases.txt",
-        "phrases-4f07cb25.txt",
-        "phrases-56727aad.txt",
-        "phrases-f4a55bbd.txt",
-        "phrases-f4dc7ca0.txt",
-        "phrases-ea424b4c.txt",
-        "phrases-616182f5.txt",
-    ] {
-        let phrases = fs::read_to_string(folder().join(file)).expect("a specimen");
-        let language = Language::translation(&phrases).unwrap_or_else(|why| panic!("{file}: {why}"));
-        assert_eq!(language.names().count(), phrases.lines().count(), "{file}");
-    }
 }
 
 #[test]

@@ -1,8 +1,6 @@
 //! Rules for the stylesheets.
 
-use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
 
 use crate::listing::list_folder;
 
@@ -25,7 +23,7 @@ fn no_universal_selector_depends_on_has() {
 /// page's root. With `[style]` inside any `:has`, it does so whenever a mark moves.
 #[test]
 fn has_does_not_watch_what_changes_in_every_frame() {
-    let roots = [".app", ".embedded", ".teaches", ".stacked", ".has-", "[data-panel", ".stage:", ".store"];
+    let roots = [".app", ".embedded", ".teaches", ".stacked", ".has-", ".stage:", ".store"];
     for line in all_styles().lines() {
         for (at, _) in line.match_indices(":has(") {
             let before = without_arguments(&format!("){}", &line[..=at]));
@@ -45,35 +43,6 @@ fn a_selector_with_has_shares_its_rule_with_no_other_kind() {
         let marked = without_arguments(&format!("){}", head.replace(":not(:has(", ":has((")));
         assert!(marked.split(',').all(|selector| selector.contains(":has(")), "{head}");
     }
-}
-
-#[test]
-fn the_legacy_history_has_its_rules_in_a_sheet_that_the_page_does_not_load() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let read = |name: &str| fs::read_to_string(root.join(name)).unwrap();
-    assert!(!read("index.html").contains("legacy.css"));
-    let sheets = read("styles/legacy.css") + &read("styles/base.css");
-    let ends_name = |letter: char| !letter.is_alphanumeric() && letter != '-';
-    let styled: BTreeSet<&str> = sheets.split('.').filter_map(|rest| rest.split(ends_name).next()).collect();
-    let mut classes = literal_classes(&root.join("src/ui/legacy/history"));
-    assert!(classes.contains("reel") && classes.contains("lane-known"), "{classes:?}");
-    classes.retain(|class| !styled.contains(class.as_str()));
-    assert_eq!(classes, BTreeSet::new());
-}
-
-/// Returns the classes that the views in a file or folder spell out.
-fn literal_classes(path: &Path) -> BTreeSet<String> {
-    if path.is_dir() {
-        return list_folder(path).flat_map(|path| literal_classes(&path)).collect();
-    }
-    let code = fs::read_to_string(path).unwrap();
-    let mut classes = BTreeSet::new();
-    for opening in ["class=\"", "classes!(\"", "then_some(\""] {
-        for rest in code.split(opening).skip(1) {
-            classes.extend(rest.split('"').next().unwrap().split(' ').map(String::from));
-        }
-    }
-    classes
 }
 
 fn all_styles() -> String {

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use raftarium::script::line_error::LineError;
 use raftarium::script::session::{LineResult, Session};
 use raftarium::script::statements::STATEMENTS;
 use raftarium::script::{Script, parse_line};
@@ -124,7 +123,7 @@ fn read_chinese() -> Language {
 /// Describes the first mistake of a script; `None` if it has none.
 fn describe_mistake(language: &Language, script: &str) -> Option<String> {
     let (error, line) = Script::parse(script).err()?.errors.remove(0);
-    Some(LineError::in_script(&error, &line).describe_in(language, &line))
+    Some(error.describe_in(language, &line))
 }
 
 #[test]

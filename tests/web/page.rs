@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo_storage::{LocalStorage, Storage};
 use js_sys::{Function, Promise, Reflect};
-use raftarium::ui::app::App;
+use raftarium::App;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

@@ -7,7 +7,7 @@
 //! [`serve`] serves the page, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] and [`long_runs`] test,
 //! [`sections`] runs the tests as [`job`]s and counts them in a [`tally`], [`journeys`] drives the page, [`cases`] runs scripts by the folder,
 //! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures,
-//! [`release`] has the workflows' steps, [`released`] checks against earlier releases, and [`sources`] copies files for that and for packing.
+//! [`release`] has the workflows' steps, [`upgrade`] upgrades clusters of the latest release, and [`sources`] copies files for that and for packing.
 
 mod bench;
 mod browser;
@@ -27,13 +27,13 @@ mod npm;
 mod page;
 mod pins;
 mod release;
-mod released;
 mod sections;
 mod serve;
 mod sources;
 mod tally;
 mod test;
 mod tools;
+mod upgrade;
 
 use std::process::ExitCode;
 
@@ -65,7 +65,6 @@ cargo xtask npm                                     pack the library for JavaScr
 cargo xtask npm --test                              also lint it, install it elsewhere, and test it in Node and Chromium
 cargo xtask npm --lint                              only lint the JavaScript and the stylesheets
 cargo xtask installed [library|crate]               install the library and the command line in the ways that people do, or in one
-cargo xtask released                                type-check the integration tests and `ui` paths of earlier releases
 cargo xtask upgrade [library]                       upgrade a running cluster of the latest release: servers, or the npm package
 cargo xtask release pack [TAG]                      check the tag, try an upgrade, and pack crate, page and npm package into target/release-files/
 cargo xtask release program SYSTEM TARGET           add one system's download, unpack it, and try it
@@ -134,9 +133,8 @@ fn run_task(words: &[&str]) -> Outcome {
         ["installed", "crate"] => {
             installed::test_from_crate(&Browser::find_for_tests()?, journeys::RELEASE_FOLDER)
         }
-        ["released"] => released::check_tests(),
-        ["upgrade"] => released::test_upgrade(),
-        ["upgrade", "library"] => released::test_library_upgrade(),
+        ["upgrade"] => upgrade::test_upgrade(),
+        ["upgrade", "library"] => upgrade::test_library_upgrade(),
         ["release", "pack"] | ["release", "pack", ""] => release::pack(None),
         ["release", "pack", tag] => release::pack(Some(tag)),
         ["release", "program", system, target] => release::build_program(system, target),

@@ -10,7 +10,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use crate::command::{cargo, command, executable_name, output_of, root, run};
-use crate::{Outcome, installed, npm, page, released, tools};
+use crate::{Outcome, installed, npm, page, tools, upgrade};
 
 pub(crate) const FOLDER: &str = "target/release-files";
 const CRATE_FILE: &str = "raftarium.crate";
@@ -23,8 +23,8 @@ const MAX_PAGE_REQUESTS: u32 = 600;
 /// Makes the files that are the same for every system. A run without a tag only rehearses.
 pub(crate) fn pack(tag: Option<&str>) -> Outcome {
     tag.map_or(Ok(()), |tag| check_tag(tag, &installed::version()?))?;
-    match released::has_earlier_release()? {
-        true => released::test_upgrade()?,
+    match upgrade::has_earlier_release()? {
+        true => upgrade::test_upgrade()?,
         false => println!("xtask: Left out: the upgrade, because this history has no earlier release"),
     }
     gather(&installed::package()?, &npm::pack()?)

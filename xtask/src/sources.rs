@@ -39,11 +39,6 @@ pub(crate) fn is_shallow() -> Outcome<bool> {
     Ok(ask_git(&["rev-parse", "--is-shallow-repository"])?.trim() == "true")
 }
 
-/// Lists the hashes of those files and folders that a commit has. Equal lists mean equal contents.
-pub(crate) fn list_hashes(commit: &str, paths: &[&str]) -> Outcome<String> {
-    ask_git(&[&["ls-tree", commit, "--"], paths].concat())
-}
-
 /// Returns git's output, or an error with git's own message.
 fn ask_git(arguments: &[&str]) -> Outcome<String> {
     let output =

@@ -60,7 +60,7 @@ impl Tiers {
                 false,
                 "installing from a git URL: `cargo xtask installed`; all journeys in Firefox: `cargo xtask firefox`",
             ),
-            (false, "format, Clippy, the documentation and the tests of earlier releases: `.ci/run`"),
+            (false, "format, Clippy and the documentation: `.ci/run`"),
         ];
         tiers.into_iter().filter(|(runs, _)| !runs).map(|(_, what)| what).collect()
     }

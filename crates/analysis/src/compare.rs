@@ -20,9 +20,6 @@ pub struct CheckedEvent {
     pub broke: bool,
 }
 
-#[doc(hidden)]
-pub use CheckedEvent as Happened;
-
 /// The result of comparing two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {

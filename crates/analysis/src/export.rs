@@ -92,9 +92,5 @@ pub fn export(recording: &Recording, end: Time, form: Form) -> Result<String, Re
     Ok(lines.into_iter().map(|line| line + "\n").collect())
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use Exporter as Teller;
-
 #[cfg(test)]
 mod tests;

@@ -179,7 +179,3 @@ impl FuzzRun {
         self.recording.acts.push(Timed { at, nth, statement });
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use FuzzRun as Life;

@@ -17,7 +17,7 @@ mod workload;
 
 use crate::check::linearize::Verdict;
 use crate::check::recorded::cell::Value;
-use crate::check::recorded::{Calls, Foresee, order, smallest};
+use crate::check::recorded::{Calls, Lookahead, order, smallest};
 use crate::export::history;
 use crate::script::error::escaped;
 use crate::store::text::quoted;
@@ -151,7 +151,7 @@ impl Judgement {
     }
 
     /// Searches for an order, and records the result.
-    fn check_object<M: Foresee>(&mut self, object: &Object, calls: &Calls<M>, budget: usize) {
+    fn check_object<M: Lookahead>(&mut self, object: &Object, calls: &Calls<M>, budget: usize) {
         let verdict = order(calls, &mut { budget });
         self.verdict = self.verdict.max(verdict);
         match verdict {

@@ -28,16 +28,10 @@ pub mod export;
 pub mod fuzz;
 pub mod search;
 
-#[doc(hidden)] // internal
 pub mod decide;
-#[doc(hidden)] // internal
 pub mod foreign;
-#[doc(hidden)] // internal
 pub mod histories;
-#[doc(hidden)] // internal
 pub mod puzzle;
-
-mod old_names;
 
 #[path = "../../../tests/common/fixture.rs"]
 #[cfg(test)]

@@ -69,7 +69,6 @@ impl Solution {
 /// Returns the earliest term by which these logs can happen. It may be higher than every term in the logs. Returns `None`
 /// if no history is found, or the logs exceed the limits of a table.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-#[doc(hidden)] // internal
 pub fn find_earliest_term(logs: &[Log]) -> Option<usize> {
     let table = Table::read(&Table::of(logs.to_vec()).to_link()).ok()?;
     let Past::Possible(history) = slices::finish(past::search(&table, past::MAX_LATER_TERMS)) else {

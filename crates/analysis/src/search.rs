@@ -191,7 +191,3 @@ impl Search {
         self.best.as_ref().filter(|best| best.length.events <= self.task.actions)
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {SearchStep as Deed, ShrunkCounterexample as Found};

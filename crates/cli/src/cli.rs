@@ -29,7 +29,6 @@ use std::process::ExitCode;
 
 use clap::{Args, Parser, Subcommand};
 
-#[doc(hidden)] // internal
 pub use open::Page;
 
 /// Raftarium: see and understand Raft.
@@ -180,7 +179,6 @@ pub struct Repl {
 }
 
 /// Parses the arguments and runs the subcommand, which may serve this page.
-#[doc(hidden)] // internal
 pub fn run_with_page(page: Page) -> ExitCode {
     open::PAGE.get_or_init(|| page);
     match Arguments::parse().command {

@@ -6,24 +6,19 @@
 //! The feature `texts` adds parsing ([`markdown`], [`read`]), assembling a [`course`] and [checking](check) it. The
 //! page loads [`data`] that was rendered at build time; only its worker parses texts, to preview drafts.
 
-#[doc(hidden)] // internal
 pub mod attempt;
 pub mod challenge;
 pub mod code;
 pub mod data;
 pub mod describe;
-#[doc(hidden)] // internal
 pub mod marks;
-#[doc(hidden)] // internal
 pub mod means;
 #[cfg(feature = "texts")]
-#[doc(hidden)] // internal
 pub mod parcel;
 pub mod pasted;
 pub mod stage;
 mod too_late;
 pub mod verdict;
-#[doc(hidden)] // internal
 pub mod view;
 
 #[cfg(feature = "texts")]
@@ -57,7 +52,6 @@ use crate::script::line::{Claim, Condition};
 use crate::script::{Line, parse_line};
 
 /// The accents that follow their letter as characters of their own. The name of a step keeps them.
-#[doc(hidden)] // internal
 pub const ACCENTS: std::ops::RangeInclusive<char> = '\u{300}'..='\u{36f}';
 
 /// A piece of text with its position in a file. JSON keeps only the text.

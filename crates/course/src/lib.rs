@@ -9,15 +9,10 @@
 
 #![forbid(unsafe_code)]
 
+use raftarium_narration::story;
 use raftarium_raft::raft;
 #[cfg(feature = "texts")]
 use raftarium_sim::examples;
 use raftarium_sim::{check, facts, recording, script, sim, store, words};
 
 pub mod lesson;
-
-mod old_names;
-
-// Programs of earlier releases import these modules from this crate.
-#[doc(hidden)]
-pub use raftarium_narration::{diagram, story, why};

@@ -19,7 +19,6 @@
 use raftarium_raft::raft;
 use raftarium_sim::{check, examples, facts, host, recording, script, sim, store, words};
 
-#[doc(hidden)] // internal
 pub mod diagram;
 pub mod story;
 pub mod why;

@@ -11,37 +11,24 @@
 //! disk. The entry is *saved* when it is committed, and *applied* when a server's store has carried it out.
 
 mod action;
-#[doc(hidden)] // internal
 pub mod advice;
-#[doc(hidden)] // internal
 pub mod answers;
 #[cfg(not(without_audits))]
 #[doc(hidden)]
 pub mod audit;
-#[doc(hidden)] // internal
 pub mod caption;
-#[doc(hidden)] // internal
 pub mod card;
-#[doc(hidden)] // internal
 pub mod clients;
-#[doc(hidden)] // internal
 pub mod colours;
-#[doc(hidden)] // internal
 pub mod commands;
-#[doc(hidden)] // internal
 pub mod data;
-#[doc(hidden)] // internal
 pub mod effects;
-#[doc(hidden)] // internal
 pub mod harm;
 mod headline;
 mod health;
-#[doc(hidden)] // internal
 pub mod inside;
 mod insight;
-#[doc(hidden)] // internal
 pub mod last_action;
-#[doc(hidden)] // internal
 pub mod log;
 mod narration;
 mod news;
@@ -49,37 +36,25 @@ mod next;
 mod outsiders;
 mod portrait;
 mod scene;
-#[doc(hidden)] // internal
 pub mod second_line;
-#[doc(hidden)] // internal
 pub mod sides;
-#[doc(hidden)] // internal
 pub mod tallies;
-#[doc(hidden)] // internal
 pub mod turning;
-#[doc(hidden)] // internal
 pub mod typeface;
-#[doc(hidden)] // internal
 pub mod voters;
 mod writes;
 
-#[doc(hidden)] // internal
 pub use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
-#[doc(hidden)] // internal
 pub use action::{describe_side, redirect_write, write_after};
-#[doc(hidden)] // internal
 pub use insight::{Diagnosis, diagnose};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
-#[doc(hidden)] // internal
 pub use narration::{describe_modified, narrate_after_harm};
 pub use next::{Step, Suggestion, TriedActions, next};
-#[doc(hidden)] // internal
 pub use outsiders::{describe_outsider, outsider_label};
 pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
-#[doc(hidden)] // internal
 pub use writes::number_for_x;
 pub use writes::{first_write, prompt_retry};
 

@@ -35,7 +35,6 @@ pub use chain::find;
 pub(crate) use explanation::explain_outage;
 pub use explanation::{Explanation, RootCause, explain_main_problem};
 pub use ruling::{rules, ruling};
-#[doc(hidden)] // internal
 pub use {explanation::other_remedy, stalls::stop_loss};
 
 /// The thing that a user asks about.
@@ -92,7 +91,6 @@ pub struct Why {
 impl Why {
     /// Returns the rule without which the event would have gone differently. Returns `None` if there is no event or no
     /// rule, or if the event obeys `rule` but would have gone the same way without it.
-    #[doc(hidden)] // internal
     pub fn decisive_rule(&self) -> Option<Rule> {
         self.rule.filter(|_| self.event.is_some() && self.unruled.is_empty())
     }

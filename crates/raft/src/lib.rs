@@ -62,4 +62,3 @@ pub mod replica;
 
 #[cfg(feature = "js")]
 mod binding;
-mod old_names;

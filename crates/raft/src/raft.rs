@@ -117,10 +117,8 @@ pub mod rules;
 pub mod effect;
 pub mod server;
 
-#[doc(hidden)] // internal
 pub mod bulk_bytes;
 mod disk;
-#[doc(hidden)] // internal
 pub mod observation;
 mod step_context;
 
@@ -243,7 +241,3 @@ impl fmt::Display for ServerId {
         if *self == ServerId::LEADER { f.write_str("leader") } else { write!(f, "S{}", self.0) }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {RandomSource as Chance, chunked_vec as pages};

@@ -9,17 +9,11 @@ use raftarium_course::lesson;
 use raftarium_narration::diagram;
 use raftarium_sim::{recording, script, sim, words};
 
-#[doc(hidden)] // internal
 pub mod fallback;
-#[doc(hidden)] // internal
 pub mod folder;
-#[doc(hidden)] // internal
 pub mod hosting;
-#[doc(hidden)] // internal
 pub mod languages;
-#[doc(hidden)] // internal
 pub mod render;
-#[doc(hidden)] // internal
 pub mod text_file;
 
 mod diagrams;

@@ -48,7 +48,6 @@ pub fn read_bytes(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
 }
 
 /// Like [`read_bytes`], but leaves it to the caller to refuse a larger file, of which it returns one byte too many.
-#[doc(hidden)] // internal
 pub fn read_beyond(path: &Path, max_bytes: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read_limit = max_bytes as u64 + 1;

@@ -44,7 +44,6 @@ pub mod backup;
 pub mod client;
 mod processes;
 pub mod supervisor;
-#[doc(hidden)] // internal
 pub mod terminal;
 
 pub use viewer::PageFiles;

@@ -136,12 +136,6 @@ impl CheckedCluster {
 mod faults;
 #[cfg(test)]
 mod naive;
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {
-    CheckedCluster as Watched, InvariantChecker as Witness, MAX_SETTLE_STEPS as MOST_SETTLED,
-    checker as witness,
-};
 
 #[cfg(test)]
 mod tests;

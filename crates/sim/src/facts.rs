@@ -58,7 +58,6 @@ pub use crate::sim::effect::{Effect, NoChange};
 pub use crate::sim::expired::{Expiry, MAX_NAMED_KEYS};
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Refusal, Repeat};
-#[doc(hidden)] // internal
 pub use regions::{RegionDelay, Regions};
 pub use {
     activity::*, changes::*, elections::*, expiry::*, faults::*, keys::*, majority::*, refusals::*,

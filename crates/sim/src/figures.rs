@@ -12,10 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use availability::Availability;
-#[doc(hidden)]
-pub use csv::CSV_HEADER as HEAD;
 pub use csv::{CSV_HEADER, rows};
-#[doc(hidden)] // internal
 pub use outages::Outages;
 pub use spread::Spread;
 
@@ -29,8 +26,6 @@ use crate::sim::packet::Body;
 
 /// Maximum number of buckets. Must be even.
 pub const MAX_BUCKETS: usize = 240;
-#[doc(hidden)]
-pub use MAX_BUCKETS as MOST;
 
 const INITIAL_BUCKET_WIDTH: Micros = Micros::millis(10);
 
@@ -119,7 +114,6 @@ impl Figures {
     }
 
     /// Returns the periods in which no write could be saved.
-    #[doc(hidden)] // internal
     pub fn outages(&self) -> Outages {
         self.outages
     }

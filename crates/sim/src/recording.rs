@@ -18,7 +18,6 @@ mod truncation;
 
 mod keyframes;
 mod notes;
-#[doc(hidden)] // internal
 pub mod observation;
 mod read;
 mod replay;
@@ -45,7 +44,6 @@ pub use moment::Moment;
 pub use origin::{CORE, Origin};
 pub use player::Player;
 pub use read::ReadError;
-#[doc(hidden)] // internal
 pub use replay::Replay;
 
 /// A run: the set-up and the statements with their moments, in order.
@@ -96,7 +94,6 @@ fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
 }
 
 /// Returns the script lines for a set-up.
-#[doc(hidden)] // internal
 pub fn setup_lines(setup: &Setup) -> Vec<Line> {
     let mut lines = vec![Line::Cluster(setup.servers), Line::Seed(setup.seed)];
     let settings = changed_settings(&setup.settings, setup.rules);
@@ -111,7 +108,3 @@ pub fn setup_lines(setup: &Setup) -> Vec<Line> {
     lines.extend(setup.saved.iter().cloned().map(Line::Saved));
     lines
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {ReadError as Unread, timeline as chronicle};

@@ -7,10 +7,9 @@
 //! that make the language ([`statements`], [`settings`], [`fields`]) and what they parse to ([`line`](mod@line));
 //! parsing itself ([`parse`]) and printing.
 
+pub mod cause;
 mod cursor;
 pub mod error;
-#[doc(hidden)] // internal
-pub mod line_error;
 mod measures;
 mod sheet;
 mod suggest;
@@ -41,7 +40,6 @@ pub mod complete;
 pub mod decode;
 pub mod help;
 mod mistake;
-#[doc(hidden)] // internal
 pub mod paste;
 pub mod usage;
 
@@ -64,9 +62,4 @@ pub use run::run;
 pub use session::{LineResult, Session};
 pub use synonyms::{hint, synonyms};
 pub use usage::usage;
-#[doc(hidden)] // internal
 pub use {parse::options::are_options_of_set, synonyms::spell_restart};
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {KnownNames as Known, LineResult as Said, NO_SUGGESTION as NOTHING_NEAR};

@@ -18,10 +18,8 @@ pub mod network;
 
 pub mod act;
 mod calls;
-#[doc(hidden)] // internal
 pub mod changes;
 pub mod cluster;
-#[doc(hidden)] // internal
 pub mod committed;
 mod delivery;
 pub(crate) mod effect;
@@ -29,13 +27,10 @@ pub(crate) mod expired;
 mod expiry;
 pub mod fate;
 mod leader;
-#[doc(hidden)] // internal
 pub mod leaders;
 pub mod load;
 mod lost;
-#[doc(hidden)] // internal
 pub mod observed;
-#[doc(hidden)] // internal
 pub mod parties;
 pub mod real;
 pub mod saved;
@@ -43,10 +38,6 @@ pub mod setup;
 pub mod shared_memory;
 pub mod watch;
 pub mod wire;
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {shared_memory as sharing, watch as watching};
 
 #[cfg(test)]
 mod tests {

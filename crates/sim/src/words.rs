@@ -8,7 +8,6 @@
 //! event.
 
 pub mod language;
-#[doc(hidden)] // internal
 pub mod rule_order;
 
 mod act;
@@ -31,26 +30,19 @@ use crate::sim::event::{EventDetail, Loss};
 use crate::sim::packet::Packet;
 
 pub use act::act;
-#[doc(hidden)]
-pub use caption::main_news as told;
 pub use caption::{Weight, caption, caption_after, caption_in, main_news, weight};
-#[doc(hidden)] // internal
 pub use client::system_label;
 pub use client::{answer, payload};
-#[doc(hidden)] // internal
 pub use grammar::{count_letters, format_rounded_time, gap_after, join_sentences, with_gap};
 pub use grammar::{format_list, format_time, span};
-#[doc(hidden)] // internal
 pub use message::describe_message;
 pub use message::{contents, message_label};
-#[doc(hidden)] // internal
 pub use risk::describe_risk;
 pub use stability::{Concern, concerns, concerns_for_settings};
 pub use status::{
     configuration, has_slow_disk, is_member, modified, no_leader, no_majority, role, role_in, server, state,
     summary, wrong_clock,
 };
-#[doc(hidden)] // internal
 pub use {
     caption::caption_phrase, caption::explain_refusal, stability::describe_timing, status::describe_minority,
     status::name_role, status::name_rules_off,
@@ -74,12 +66,6 @@ struct CitedPhrase {
 /// Describes one effect of an event, in the current language.
 pub fn sentence(news: &EventDetail) -> Sentence {
     describe_detail(news).render()
-}
-
-/// Like [`sentence`], in the given language.
-#[deprecated(since = "0.2.0", note = "use `sentence`")]
-pub fn sentence_in(language: &Language, news: &EventDetail) -> Sentence {
-    describe_detail(news).render_in(language)
 }
 
 fn describe_detail(news: &EventDetail) -> CitedPhrase {
@@ -170,14 +156,6 @@ impl fmt::Display for Sentence {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use rule_citation as cited;
-#[doc(hidden)]
-pub use {
-    concerns_for_settings as judge, format_list as listed, format_time as moment, message_label as named,
-};
 
 #[cfg(test)]
 mod tests;

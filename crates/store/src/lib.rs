@@ -60,5 +60,3 @@
 #![forbid(unsafe_code)]
 
 pub mod store;
-
-mod old_names;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use js_sys::Reflect;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, MouseEvent};
 use yew::Callback;
 
@@ -103,16 +103,6 @@ fn new_fragment(event: &Event) -> Option<String> {
     let address = Reflect::get(event, &"newURL".into()).ok()?.as_string()?;
     let fragment = address.find('#').map_or("", |start| &address[start..]);
     Some(if fragment == "#" { String::new() } else { fragment.into() })
-}
-
-/// Adds an entry to the browser's history, unless the address has this fragment already.
-pub(super) fn push(fragment: &str) {
-    if current_fragment() != fragment {
-        // A sandboxed iframe may refuse, which is harmless.
-        let _ = window()
-            .history()
-            .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(fragment)));
-    }
 }
 
 /// Opens a link without a new entry if it skips the header, leads to a step of the open lesson, or is in an embed.

@@ -11,9 +11,10 @@ use crate::ui::browser::canvas::{self, Canvas};
 use crate::ui::browser::{document, fetching, picture as page};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::shell::film;
 use crate::ui::state::tools::history;
-use crate::ui::state::tools::picture::{self, Format, Title, View, palette, slide};
+use crate::ui::state::tools::picture::{self, Title, palette, slide};
 use crate::words::language::phrase;
 
 /// The family and path of each of the page's fonts.

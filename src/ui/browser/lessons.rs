@@ -1,13 +1,12 @@
 //! Browser access for lessons: fetching files, the address and the date.
 
-use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::Callback;
 
 use crate::ui::browser::fetching::{download_text, read};
-use crate::ui::browser::{address, language};
-use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::browser::language;
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::Msg;
 
@@ -25,12 +24,6 @@ pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
         }
         // `browser::run` passes this one to the storage.
         LessonEffect::Keep(_) => {}
-        LessonEffect::Address(fragment) => {
-            let address = &address::to_url(fragment);
-            let history = web_sys::window().and_then(|window| window.history().ok());
-            // It fails only where a page has no address, as in a test.
-            let _ = history.map(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(address)));
-        }
     }
 }
 

@@ -9,7 +9,7 @@ use yew::Callback;
 use crate::foreign::{self, SERVED_LOG_PATH, SERVED_LOG_PREFIX};
 use crate::ui::browser::{current_fragment, document, fetching};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::runs::RunsMsg;
 
 #[wasm_bindgen]
 extern "C" {

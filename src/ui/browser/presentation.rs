@@ -6,8 +6,9 @@ use web_sys::KeyboardEvent;
 use crate::ui::browser::{address, current_fragment, document, storage, window};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::WhatIfMsg;
-use crate::ui::state::model::keys::{self, Focus, KeyPress};
+use crate::ui::state::model::keys;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::run::storage::load_runs;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 

@@ -8,10 +8,10 @@ use crate::export::history;
 use crate::ui::browser::{fetching, files, message_log, picker};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::tools::runs::RunsMsg;
 use crate::words::language::phrase;
 
 /// Asks the user for a file and opens it.

@@ -6,7 +6,7 @@ use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
 use crate::lesson::json;
-use crate::ui::state::activities::lesson::preview::PreviewMsg;
+use crate::ui::state::model::lesson_preview::PreviewMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::{
     DRAFTS_REQUEST_PREFIX, LOAD_FAILED_MESSAGE, SearchRequest, WorkerReport,

@@ -17,7 +17,7 @@ pub(crate) mod wall;
 
 use yew::prelude::*;
 
-pub use crate::ui::base::term::hue;
+use crate::ui::base::term::hue;
 
 use crate::ui::draw::geometry::{Anchor, Point};
 

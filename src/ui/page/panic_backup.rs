@@ -13,7 +13,7 @@ use crate::raft::Time;
 use crate::recording::{Moment, Recording};
 use crate::ui::browser::files;
 use crate::ui::state::model::Model;
-use crate::ui::state::run::branches::Branches;
+use crate::ui::state::model::branches::Branches;
 use crate::ui::state::run::saved_run;
 
 /// The last known state of the run.

@@ -8,13 +8,14 @@ use crate::story::log::Purpose;
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
 use crate::ui::state::activities::lesson;
-use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, answers};
+use crate::ui::state::activities::lesson::{LessonMsg, answers};
 use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::{Host, Narrator, Picture, Tool};
+use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::set_button::NextSetCommand;
@@ -259,7 +260,6 @@ impl App {
         let logs = logs::Props {
             moment: self.moment(),
             selection: model.selection,
-            fresh: false,
             plain: !has_paper_words(),
             quiz,
             send: self.send.clone(),

@@ -94,9 +94,7 @@ use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::state::model::time::playback::Playback;
 use crate::ui::state::model::time::throttled_frame::ThrottledFrame;
-use crate::ui::state::model::time::vertical::VerticalHistory;
 use crate::ui::state::model::time::viewport::Viewport;
-use crate::ui::state::model::time::window::Window;
 use crate::ui::state::model::transcript::Transcript;
 use crate::ui::state::model::visit::Visit;
 
@@ -141,11 +139,6 @@ pub struct Model {
     pub palette: Rc<Palette>,
     /// What the History shows.
     pub(crate) viewport: Viewport,
-    /// Unused by the page. Kept for programs written against earlier releases, which may draw a history strip with it.
-    pub window: Window,
-    /// Unused by the page. Kept for programs written against earlier releases, which may draw a phone's history list
-    /// with it.
-    pub upright: VerticalHistory,
     /// The run's branches and the undo stack.
     pub branches: Branches,
     /// Whether the message that is being applied has its undo step yet.
@@ -174,8 +167,6 @@ pub struct Model {
     pub notice: Option<Notice>,
     /// The target of a seek that takes several frames.
     pub goal: Option<Time>,
-    /// Has no effect; programs of earlier releases may read it.
-    pub hand_moved: bool,
     /// Whether the user has been warned that this version plays the run differently.
     pub told_of_origin: bool,
     /// Whether the user has been warned about the run's memory use.

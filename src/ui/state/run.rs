@@ -20,9 +20,3 @@ pub mod set_button;
 pub(crate) mod starting_logs;
 pub(crate) mod storage;
 pub mod zone;
-
-// The paths of earlier releases.
-#[doc(hidden)]
-pub use crate::ui::legacy::run_paths::{runs, sharing};
-
-pub use crate::ui::state::time::origins;

@@ -58,17 +58,19 @@ use crate::raft::{ServerId, Time};
 use crate::sim::statement::{ClientId, Statement};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::explain::ExplainMsg;
+use crate::ui::state::model::layout::{Section, Tool};
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::msg::{Msg, SelectableKind, SideEffect, UserAction};
+use crate::ui::state::model::screen::{Dialog, Theme};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::time::playback;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::tools::console::command;
-use crate::ui::state::tools::find::explain::ExplainMsg;
-use crate::ui::state::tools::screen::{Dialog, Panel, Rail, Theme};
 
 /// Plays at 60 frames per second until `holds` is true, for at most ten seconds. Returns the real
 /// microseconds played.
@@ -253,7 +255,7 @@ fn seeks_to_just_before_a_violation() {
 #[test]
 fn invalid_setting_is_reported_in_the_caption() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Rail(Rail::Settings));
+    update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
     update(&mut model, Msg::Try("set loss=20%".into()));
     assert!(!model.telling.told.text.starts_with("Refused"), "{:?}", model.telling.told);
     update(&mut model, Msg::Try("set loss=much".into()));

@@ -9,10 +9,3 @@ pub(crate) mod playhead;
 pub(crate) mod ring_frame;
 pub(crate) mod scrubbing;
 pub(crate) mod seek;
-
-// The paths of earlier releases.
-#[doc(hidden)]
-pub use crate::ui::state::model::time::{lost, playback, throttled_frame};
-
-#[doc(hidden)]
-pub use crate::ui::legacy::history::{picture, vertical, window};

@@ -7,9 +7,9 @@ use crate::raft::rules::{Rule, Rules};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
 use crate::ui::base::paper_rules;
+use crate::ui::state::model::branches::{Branch, BranchMsg, Branches};
+use crate::ui::state::model::compare_runs::CompareMsg;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::run::branches::{Branch, BranchMsg, Branches};
-use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::words::language::phrase;
 use crate::words::rule_order::{self, TAUGHT_RULES};
 

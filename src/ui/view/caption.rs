@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ui::state::model::caption::CaptionText;
+use crate::ui::state::model::explain::ExplainMsg;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::find::explain::ExplainMsg;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 

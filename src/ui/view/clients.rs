@@ -16,7 +16,7 @@ use crate::ui::state::model::console::answer;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::operation_log::{self, OperationEvent, SharedOperationLog};
 use crate::ui::state::model::reads::Comparison;
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::view::open_task::StatementButton;
 use crate::ui::view::reads::ReadComparison;
 use crate::words::language::phrase;

@@ -16,16 +16,13 @@ use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::{ErrorSpan, Line, LineContent};
+use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::transcript::{Item, ItemKey};
-use crate::ui::state::tools::console::editing::Edit;
 use crate::ui::view::console::item::{ItemView, Place};
 use crate::ui::view::stage::{field, move_focus_with_arrows};
 use crate::words::language::{phrase, translate};
-
-#[doc(hidden)]
-pub use crate::ui::legacy::wrappers::Console;
 
 /// The number of older commands whose new answers are pointed out, and of the characters that name each.
 const MAX_NEWS: usize = 3;

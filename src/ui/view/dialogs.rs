@@ -13,9 +13,9 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
 use crate::ui::state::model::layout::{Sheet, Shelf};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::palette::items::Palette;
+use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::find::palette::Palette;
-use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
@@ -23,9 +23,6 @@ use crate::ui::view::header;
 use crate::ui::view::palette::PaletteList;
 use crate::ui::view::{compare_runs, library, main_menu, share};
 use crate::words::language::{phrase, translate};
-
-#[doc(hidden)]
-pub use crate::ui::legacy::wrappers::{Dialogs, DialogsProps as Props};
 
 /// The id of the control by which the visitor left a dialog. It gets the focus when the dialog opens again.
 pub(super) const RETURN_FOCUS_ID: &str = "return-focus";

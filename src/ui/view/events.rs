@@ -15,10 +15,8 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::model::event_list::filter::Filter;
 use crate::ui::state::model::event_list::kind::Kind;
+use crate::ui::state::model::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::find::event_list::{
-    EventList, EventListMsg, ListedRow, RowPosition, ScanStatus,
-};
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::typed_text::TypedText;
 use crate::words::Weight;

@@ -9,8 +9,8 @@ use crate::raft::{Micros, Time};
 use crate::ui::base::clock;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::tools::picture::chart::{self, Chart, HEIGHT, WIDTH};
-use crate::ui::state::tools::screen::Dialog;
 use crate::words::language::phrase;
 use crate::words::span;
 

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::first_screen::stops::heading::{self, Heading};
 use crate::ui::state::first_screen::stops::lecture;
@@ -17,13 +16,14 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::layout::{Host, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stops::Control;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::playing;
-use crate::ui::state::tools::screen::Dialog;
-use crate::ui::state::tools::sharing::ShareMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::compare_runs::what_if;
 use crate::ui::view::demo::{self, DemoLines};
@@ -42,16 +42,12 @@ pub struct Props {
     pub kept: bool,
     /// Whether an assignment locks something.
     pub assigned: bool,
-    /// Has no effect.
-    #[prop_or_default]
-    pub plain: bool,
     pub send: Callback<Msg>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        let flags =
-            |props: &Props| (props.kept, props.assigned, props.plain, is_modified(&props.moment.cluster));
+        let flags = |props: &Props| (props.kept, props.assigned, is_modified(&props.moment.cluster));
         flags(self) == flags(other) && self.run == other.run && self.send == other.send
     }
 }

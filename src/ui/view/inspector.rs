@@ -15,15 +15,12 @@ use yew::prelude::*;
 use crate::story::ServerDescription;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
+use crate::ui::state::model::explain::OpenExplanation;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::operation_log;
-use crate::ui::state::tools::find::explain::OpenExplanation;
 use crate::ui::view::clients::inspector_view;
 use crate::ui::view::why;
 use crate::words::language::phrase;
-
-#[doc(hidden)]
-pub use crate::ui::legacy::wrappers::Inspector;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {

@@ -28,29 +28,27 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::lesson::data::Part;
 use crate::raft::ServerId;
 use crate::recording::link::locks::Locks;
 use crate::script::{Line, parse_line};
 use crate::ui::browser::document;
-use crate::ui::state::activities::lesson::preview::LessonPreview;
 use crate::ui::state::activities::lesson::slide::list_summary;
-use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{LessonState, loading, show, steps};
+use crate::ui::state::activities::lesson::{loading, show, steps};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::layout::Tool;
-use crate::ui::state::model::lesson::data::Part;
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::place::AnswerState;
+use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
 use crate::words::language::{phrase, scenario_text, translate};
-
-#[doc(hidden)]
-pub use crate::ui::legacy::wrappers::Panel;
 
 /// The DOM id of the feedback on an answer or task.
 const VERDICT_ID: &str = "verdict";

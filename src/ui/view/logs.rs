@@ -61,9 +61,6 @@ pub struct Props {
     pub moment: Moment,
     /// What is selected.
     pub selection: Option<Selection>,
-    /// Has no effect; programs written for release 0.1.0 set it.
-    #[prop_or_default]
-    pub fresh: bool,
     /// Whether to use everyday words, and Raft's only where they help.
     #[prop_or_default]
     pub plain: bool,

@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use crate::sim::setup::MAX_SERVERS;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::run::plan::Plan;
 use crate::ui::state::run::presets::PRESETS;
-use crate::ui::state::tools::runs::RunsMsg;
 use crate::words::language::{phrase, translate};
 
 const CLIENT_COUNTS: [u16; 5] = [0, 1, 2, 3, 5];

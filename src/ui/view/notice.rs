@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
-use crate::ui::state::tools::console::script_runner::ScriptRunner;
+use crate::ui::state::model::script_runner::ScriptRunner;
 use crate::ui::view::console::sentence;
 use crate::ui::view::script_runner;
 use crate::words::language::{phrase, translate};

@@ -10,8 +10,10 @@ use crate::ui::base::direction::Direction;
 use crate::ui::browser::{is_for_input_method, language};
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::palette::PaletteMsg;
+use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::find::palette::{Item, Palette, PaletteMsg};
+use crate::ui::state::tools::find::palette::Item;
 use crate::words::language::{phrase, translate};
 
 #[derive(Properties, PartialEq)]

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::screen::TextSize;
+use crate::ui::state::model::screen::{Preferences, Theme};
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::screen::{Preferences, Theme};
 use crate::words::language::phrase;
 
 /// Renders the preferences.

@@ -8,13 +8,13 @@ use std::rc::Rc;
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
+use crate::lesson::data::Lesson;
 use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::storage;
-use crate::ui::state::activities::lesson::LessonState;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::lesson::data::Lesson;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,

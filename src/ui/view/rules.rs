@@ -13,7 +13,7 @@ use crate::sim::statement::Statement;
 use crate::ui::base::paper_rules;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::protected_invariant;
-use crate::ui::state::tools::find::search::{SearchMsg, SearchState};
+use crate::ui::state::model::search::{SearchMsg, SearchState};
 use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
 use crate::words;
 use crate::words::language::{TableText, name_rule, phrase, translate};

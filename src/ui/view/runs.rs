@@ -6,8 +6,8 @@ use yew::prelude::*;
 use crate::ui::browser::picker;
 use crate::ui::browser::run_files::import;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
 use crate::ui::state::model::storage::Pending;
-use crate::ui::state::tools::runs::{Runs, RunsMsg, SavedRunInfo};
 use crate::words::language::{phrase, translate};
 
 /// Renders the dialog's content.

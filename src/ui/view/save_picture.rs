@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::picture::{Format, VIEWS, View, WHOLE_HISTORY};
+use crate::ui::state::model::picture::{Format, View};
+use crate::ui::state::tools::picture::{VIEWS, WHOLE_HISTORY};
 use crate::words::language::{phrase, translate};
 
 /// Renders the dialog's content.

@@ -6,7 +6,7 @@ use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::examples::{EXAMPLES, Example};
 use crate::ui::state::first_screen::stops::{describe_scenario, open_situation};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::tools::scenario::is_figure_8;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::{phrase, scenario_text, translate};

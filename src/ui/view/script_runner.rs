@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::console::script_runner::{ScriptMsg, ScriptRunner};
+use crate::ui::state::model::script_runner::{ScriptMsg, ScriptRunner};
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::guide::narrate;

@@ -31,13 +31,13 @@ use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::{action_list, saved_run};
 use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::time::inside;
 use crate::ui::state::tools::console::command::run_command_line;
-use crate::ui::state::tools::sharing::ShareMsg;
 
 /// The real microseconds of one frame.
 const FRAME: f64 = 100_000.0;

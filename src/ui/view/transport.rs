@@ -11,9 +11,8 @@ use crate::ui::base::direction::Direction;
 use crate::ui::draw::icons;
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::time::playback::{Pace, SPEEDS};
-use crate::ui::state::run::set_button::NextSetCommand;
-use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::transport::reels::Clock;
 use crate::words::language::{phrase, translate};
@@ -124,8 +123,6 @@ fn describe_pace(pace: Pace, slowdown: u32) -> String {
 
 #[derive(Properties, PartialEq)]
 pub struct ActionProps {
-    /// Has no effect.
-    pub next_set: NextSetCommand,
     /// The branch that is open.
     pub branch: AttrValue,
     pub send: Callback<Msg>,

@@ -10,13 +10,13 @@ use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
-use crate::story::advice::{Proposals, Repair};
+use crate::story::advice::Proposals;
 use crate::story::{Diagnosis, Reason};
 use crate::ui::base::clock;
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::explain::{ExplainMsg, OpenExplanation};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::find::explain::{ExplainMsg, OpenExplanation};
 use crate::ui::view::button::button;
 use crate::ui::view::console;
 use crate::why::{Step, Subject, Why, code};
@@ -112,11 +112,6 @@ pub(crate) fn short_answer(explanation: Html, send: &Callback<Msg>) -> Html {
 /// Draws why a leader can't commit, with a button that opens *Why?* about it.
 pub(crate) fn draw_commit_problem(leader: ServerId, reason: &Reason, send: &Callback<Msg>) -> Html {
     draw_problem(reason, repairs::draw_question(Msg::Ask(ExplainMsg::Of(Subject::Role(leader))), send))
-}
-
-/// Draws a reason that a program of an earlier release has passed in, with its remedy as it is.
-pub(crate) fn draw_given_reason(reason: &Reason, send: &Callback<Msg>) -> Html {
-    draw_problem(reason, repairs::draw_all(&[Repair::untried(&reason.advice, reason.remedy.clone())], send))
 }
 
 /// Draws a problem's cause and consequence above its `repairs`.

@@ -167,7 +167,3 @@ fn field_to_json(value: &Field) -> Value {
         Field::Terms(terms) => terms.iter().map(|term| term.0).collect(),
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use with_disabled_rules as marked;

@@ -29,9 +29,5 @@ pub struct RunHistory {
     pub broken: Vec<String>,
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use RunHistory as Told;
-
 #[cfg(test)]
 mod tests;

@@ -6,7 +6,7 @@ use super::edn::{Edn, excerpt};
 use super::objects::{Conflict, NEVER, Object, Operation};
 use super::steps::Action;
 use crate::check::linearize::Model;
-use crate::check::recorded::{Call, Calls, Foresee};
+use crate::check::recorded::{Call, Calls, Lookahead};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Counter;
@@ -93,7 +93,7 @@ impl Model for Counter {
 }
 
 /// A lower value can be read only after a subtraction.
-impl Foresee for Counter {
+impl Lookahead for Counter {
     type Sight = i128;
 
     fn sight<'a>(_: &Option<i128>, answer: &'a Option<i128>) -> Option<&'a i128> {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::check::linearize::Model;
-use crate::check::recorded::Foresee;
+use crate::check::recorded::Lookahead;
 use crate::check::recorded::cell::{Cell, CellAnswer, CellOperation, Value};
 
 /// Registers per chunk. The search keeps many states, and they share the chunks that did not change.
@@ -49,7 +49,7 @@ impl Model for Table {
 }
 
 /// No answer reveals the whole state, so the search cannot look ahead.
-impl Foresee for Table {
+impl Lookahead for Table {
     type Sight = ();
 
     fn sight<'a>(_: &Transaction, _: &'a Vec<CellAnswer>) -> Option<&'a ()> {

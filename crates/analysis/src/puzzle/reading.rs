@@ -54,7 +54,6 @@ impl Table {
     /// # Errors
     /// As for [`Table::read`].
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    #[doc(hidden)] // internal
     pub fn read_as_written(text: &str) -> Result<Table, Phrase> {
         if text.len() > MAX_TEXT_BYTES {
             return Err(phrase!("puzzle.read.long", servers = MAX_SERVERS, entries = MAX_ENTRIES));

@@ -25,7 +25,6 @@ const MAX_RESUMPTIONS: usize = 16;
 
 /// What an attempt is judged by.
 #[derive(Clone, Copy)]
-#[doc(hidden)] // internal
 pub struct Assignment<'a> {
     pub goals: &'a [Goal],
     pub means: &'a Means,
@@ -36,7 +35,6 @@ pub struct Assignment<'a> {
 
 /// The run as the learner has left it.
 #[derive(Clone)]
-#[doc(hidden)] // internal
 pub struct Attempt<'a> {
     assignment: Assignment<'a>,
     pub checked: CheckedCluster,

@@ -9,10 +9,8 @@ mod redundancy;
 mod wording;
 
 pub use attempts::{Attempts, try_attempts};
-#[doc(hidden)] // internal
 pub use guessing::find_guessable_answers;
 pub use redundancy::find_redundant_statements;
-#[doc(hidden)] // internal
 pub use wording::find_unclear_wording;
 
 use super::course::Course;
@@ -92,7 +90,6 @@ fn check_challenge(player: &mut LessonChecker, sheet: &Sheet) {
 }
 
 /// Calls `visit` for each task and challenge, with the run as it is when the learner begins.
-#[doc(hidden)] // internal
 pub fn each_task(course: &Course, mut visit: impl FnMut(&Stage, &Task, Option<&Challenge>)) {
     for lesson in &course.lessons {
         let mut stage = Stage::default();

@@ -173,7 +173,3 @@ pub fn checksum(parts: &[&[u8]]) -> u32 {
     let bytes = parts.iter().flat_map(|part| part.iter().copied().chain([0]));
     bytes.fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use MAX_CODE_BYTES as MOST;

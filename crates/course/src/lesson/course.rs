@@ -29,7 +29,6 @@ pub struct Course {
     pub glossary: Vec<Entry>,
     pub misconceptions: Vec<Entry>,
     /// The sections and rows of the page *Figure 2*.
-    #[doc(hidden)] // internal
     pub figure_2: Vec<Entry>,
     /// The glossary and misconception files that were missing from the folder and came from the built-in course.
     fallback_files: Vec<String>,

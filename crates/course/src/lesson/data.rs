@@ -27,12 +27,10 @@ pub const ALL_CHALLENGES: &str = "challenges.all";
 
 /// The file with the page *Figure 2*. Even the English file is in its language's folder,
 /// whose files are fetched only when they are used.
-#[doc(hidden)] // internal
 pub const FIGURE_2_FILE: &str = "figure-2.page.json";
 
 /// How `index.json` begins on a site that has its owner's lessons in place of the course.
 #[cfg(feature = "texts")]
-#[doc(hidden)] // internal
 pub const OWN_COURSE_START: &str = r#"{"own":true,"#;
 
 /// The table of contents of a course.
@@ -189,7 +187,6 @@ pub struct Definition {
 }
 
 /// The content of [`FIGURE_2_FILE`].
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, Deserialize)]
 #[non_exhaustive]
 pub struct Figure2 {

@@ -37,7 +37,6 @@ pub fn files(course: &Course) -> Vec<(String, String)> {
 }
 
 /// Returns the content of [`data::FIGURE_2_FILE`].
-#[doc(hidden)] // internal
 pub fn figure_2(course: &Course) -> String {
     let scripts = BTreeMap::from_iter(rule_scripts::RULE_SCRIPTS.iter().copied());
     json!({ "texts": definitions(&course.figure_2), "scripts": scripts }).to_string()
@@ -179,7 +178,6 @@ fn render_sheet(sheet: &Sheet) -> data::Sheet {
 }
 
 /// Returns the notes of a script, at which playback pauses.
-#[doc(hidden)] // internal
 pub fn cues(script: &Passage) -> Vec<String> {
     let note = |line| if let Line::Act(Statement::Note(text)) = line { Some(text) } else { None };
     parse_lines(&script.text).filter_map(note).collect()

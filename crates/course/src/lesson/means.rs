@@ -22,13 +22,11 @@ pub struct Means {
 
 impl Means {
     /// Returns the first words of the only statements that are allowed; empty if all are.
-    #[doc(hidden)] // internal
     pub fn list_only(&self) -> &[String] {
         &self.only
     }
 
     /// Checks that a statement is allowed. Each setting of a `set` counts by itself.
-    #[doc(hidden)] // internal
     pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
         let texts = match statement {
             Statement::Note(_) => Vec::new(),
@@ -51,13 +49,11 @@ impl Means {
 }
 
 /// Returns the lines of a script that can be read.
-#[doc(hidden)] // internal
 pub fn parse_lines(script: &str) -> impl Iterator<Item = Line> {
     script.lines().filter_map(|line| parse_line(line).ok().flatten())
 }
 
 /// Returns a solution as a learner sees it, without the author's `expect` lines.
-#[doc(hidden)] // internal
 pub fn strip_expectations(solution: &str) -> String {
     let is_shown = |line: &&str| !matches!(parse_line(line.trim_end()), Ok(Some(Line::Expect(_))));
     solution.split_inclusive('\n').filter(is_shown).collect()
@@ -73,7 +69,6 @@ fn requests(solution: &str) -> impl Iterator<Item = (ClientId, Operation)> {
 /// Returns the client that sends a command without a client: the one that the solution uses. If it uses several, it is
 /// the first that isn't waiting for an answer.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-#[doc(hidden)] // internal
 pub fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
     let mut clients = requests(solution).map(|(client, _)| client);
     let first = clients.next().unwrap_or(ClientId(1));
@@ -82,7 +77,6 @@ pub fn default_client(solution: &str, cluster: &Cluster) -> ClientId {
 
 /// Addresses a command that names no client as the solution does. In a challenge, the server is left to the learner.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-#[doc(hidden)] // internal
 pub fn address(statement: &mut Statement, solution: &str, is_challenge: bool, cluster: &Cluster) {
     let Statement::Ask { client, operation } = statement else { return };
     *client = default_client(solution, cluster);
@@ -93,7 +87,6 @@ pub fn address(statement: &mut Statement, solution: &str, is_challenge: bool, cl
 
 /// Returns the write that a task is about; `None` unless its solution has exactly one `SET`.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-#[doc(hidden)] // internal
 pub fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
     let mut writes =
         requests(solution).filter(|(_, operation)| matches!(operation.command, Command::Set { .. }));
@@ -102,7 +95,6 @@ pub fn only_write(solution: &str) -> Option<(ClientId, Operation)> {
 
 /// Returns whether a task shows *Write*, *Crash* and *Split*, which it does if its solution uses one of them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-#[doc(hidden)] // internal
 pub fn needs_action_buttons(solution: &str) -> bool {
     parse_lines(solution).any(|line| match line {
         Line::Act(Statement::Ask { operation, .. }) => matches!(operation.command, Command::Set { .. }),
@@ -112,7 +104,6 @@ pub fn needs_action_buttons(solution: &str) -> bool {
 
 /// Makes the Write button send the task's write, and returns its command; `None` if the offer stays as it is. In a
 /// challenge, who sends it where is left to the learner.
-#[doc(hidden)] // internal
 pub fn fit_write(offer: &mut Offer, solution: &str, is_challenge: bool) -> Option<Command> {
     let (Action::Write, [Statement::Ask { client, operation }]) = (offer.action, &mut offer.statements[..])
     else {

@@ -6,18 +6,15 @@ use super::course::Files;
 use crate::recording::link::packed::{Format, PackError};
 use crate::words::language::phrase;
 
-#[doc(hidden)] // internal
 pub const MARK: &str = "#own-lesson=";
 const FORMAT: Format = Format { mark: MARK, version: 1, max_bytes: 256 << 10 };
 
 /// Returns the fragment that holds these files, or says that they are too large.
-#[doc(hidden)] // internal
 pub fn encode(files: &Files) -> Result<String, &'static str> {
     FORMAT.pack(&serde_json::json!(files).to_string()).map_err(describe)
 }
 
 /// Returns the files of the link in a text, or why they can't be read. Returns `None` if it has no such link.
-#[doc(hidden)] // internal
 pub fn decode(text: &str) -> Option<Result<Files, &'static str>> {
     let read = |text: Vec<u8>| serde_json::from_slice(&text).map_err(|_| PackError::Damaged);
     Some(FORMAT.unpack(text)?.and_then(read).map_err(describe))
@@ -32,7 +29,6 @@ fn describe(error: PackError) -> &'static str {
 }
 
 /// Returns a lesson's text as a folder with one lesson, or `None` if the text has no front matter with a title.
-#[doc(hidden)] // internal
 pub fn of_text(file_name: &str, text: &str) -> Option<Files> {
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_lesson = lines.next()?.starts_with(['-', '—', '–'])
@@ -42,13 +38,11 @@ pub fn of_text(file_name: &str, text: &str) -> Option<Files> {
 }
 
 /// Turns the name of a file or folder into one that an address can hold.
-#[doc(hidden)] // internal
 pub fn id_of(name: &str) -> String {
     name.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-")
 }
 
 /// Returns the file at `path` with all that it needs: the challenges and scripts that it names, and the two lists.
-#[doc(hidden)] // internal
 pub fn select(files: &Files, path: &str) -> Files {
     let is_main = |other: &str| [path, "glossary.md", "misconceptions.md"].contains(&other);
     let mut chosen: Files = files.clone().into_iter().filter(|(other, _)| is_main(other)).collect();

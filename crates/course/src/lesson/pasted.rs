@@ -52,14 +52,12 @@ pub struct Submission {
 
 impl Submission {
     /// Returns the name of the challenge, with which the code begins.
-    #[doc(hidden)] // internal
     pub fn challenge(&self) -> &str {
         self.code.split('.').next().unwrap_or_default()
     }
 }
 
 /// Who has handed in a submission.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Author {
     /// The submission's row, which all codes of that row share.
@@ -69,7 +67,6 @@ pub struct Author {
 }
 
 /// What a class has handed in.
-#[doc(hidden)] // internal
 #[derive(Debug, Default)]
 pub struct Class {
     pub submissions: Vec<Submission>,
@@ -105,7 +102,6 @@ pub fn submissions(text: &str) -> Vec<Submission> {
 }
 
 /// Returns a text's [`submissions`], and the lines that were skipped or are unclear.
-#[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn read_class(text: &str) -> Class {
     let cell_text = clean_cells(text);
@@ -259,7 +255,6 @@ fn find_codes(text: &str) -> Vec<CodeLine> {
 
 /// Returns the positions of the submissions that share an intact code, in groups. A code that is repeated under one
 /// name, as in a quoted mail, counts once.
-#[doc(hidden)] // internal
 pub fn group_identical(submissions: &[Submission]) -> Vec<Vec<usize>> {
     let mut seen = BTreeSet::new();
     let mut by_code: BTreeMap<&str, Vec<usize>> = BTreeMap::new();

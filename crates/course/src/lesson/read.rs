@@ -90,7 +90,6 @@ pub struct Task {
 }
 
 impl Task {
-    #[doc(hidden)] // internal
     pub fn assignment<'a>(&'a self, challenge: Option<&'a Challenge>) -> Assignment<'a> {
         Assignment { goals: &self.goals, means: &self.means, solution: &self.solution.text, challenge }
     }

@@ -84,7 +84,6 @@ fn source_markup(bracket: &str, shown: &str, language: &Language) -> String {
 }
 
 /// Translates what [`mark_sources`] has marked up.
-#[doc(hidden)] // internal
 pub fn translate_sources(html: &str, language: &Language) -> String {
     let translate = |marked: &str| {
         let (bracket, after) = marked.split_once("\">(")?.1.split_once(")</small>")?;

@@ -157,7 +157,6 @@ impl Stage {
 
     /// Returns an attempt that begins here; `None` if the run hasn't begun.
     #[cfg(feature = "texts")]
-    #[doc(hidden)] // internal
     pub fn begin_attempt<'a>(&self, assignment: Assignment<'a>) -> Option<Attempt<'a>> {
         Some(Attempt::new(assignment, self.session.watched.clone()?, self.session.asker, 0))
     }
@@ -266,7 +265,3 @@ fn into_result(result: LineResult) -> Result<(), String> {
         LineResult::Failed(found) => Err(found),
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use begins_new_run as begins_anew;

@@ -10,7 +10,6 @@ const LABELS: &str = "labels:";
 const SUBJECT: &str = "subject:";
 
 /// The part of the picture that an author gives the room to during one step.
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NamedSubject {
     Ring,
@@ -45,7 +44,6 @@ fn find_value<'a>(block: &'a str, key: &str) -> Option<&'a str> {
 }
 
 /// A value that the ring shows beside each server during one step.
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reading {
     CommitIndex,

@@ -95,7 +95,6 @@ fn write_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
 }
 
 /// Lets the write of a button count on from the writes to x that wait for their turn.
-#[doc(hidden)] // internal
 pub fn write_after<'a>(waiting: impl Iterator<Item = &'a Statement>, mut offer: Offer) -> Offer {
     let number = |statement: &Statement| match statement {
         Statement::Ask { operation, .. } => number_for_x(&operation.command),
@@ -117,7 +116,6 @@ fn write_x(value: u64) -> Command {
 }
 
 /// Sends the write of a button to the leader that the user has chosen, as long as there are two.
-#[doc(hidden)] // internal
 pub fn redirect_write(cluster: &Cluster, mut offer: Offer, chosen: Option<ServerId>) -> Offer {
     if let (Some(leader), [Statement::Ask { operation, .. }]) = (chosen, &mut offer.statements[..]) {
         let scene = Scene::of(cluster);
@@ -130,7 +128,6 @@ pub fn redirect_write(cluster: &Cluster, mut offer: Offer, chosen: Option<Server
 }
 
 /// Returns the first client that has no open request and no automatic load.
-#[doc(hidden)] // internal
 pub fn idle_client(cluster: &Cluster) -> ClientId {
     let is_busy = |id: &ClientId| {
         let waits = cluster.clients.get(id).is_some_and(|client| client.open.is_some());
@@ -140,7 +137,6 @@ pub fn idle_client(cluster: &Cluster) -> ClientId {
 }
 
 /// Returns `to S5` for a write that goes to one side of a split network.
-#[doc(hidden)] // internal
 pub fn describe_side(cluster: &Cluster, write: &Offer) -> Option<Phrase> {
     let [Statement::Ask { operation, .. }] = &write.statements[..] else { return None };
     let target = operation.at.filter(|_| cluster.network.any_cut())?;

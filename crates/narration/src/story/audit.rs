@@ -127,7 +127,6 @@ pub fn play_with_episodes(seed: u64, shown: &mut BTreeSet<&'static str>) -> Resu
 ///
 /// # Errors
 /// If a sentence is false, or if the sitting lacks a size of the cluster, a high term, a snapshot or a step back in time.
-#[doc(hidden)] // internal
 pub fn play_sitting(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
     play_visit(Visitor::new(seed).with_sitting(), seed, shown)
 }
@@ -136,7 +135,6 @@ pub fn play_sitting(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Pla
 ///
 /// # Errors
 /// If the cluster can't be set up.
-#[doc(hidden)] // internal
 pub fn watch_sitting(seed: u64, watch: &mut dyn FnMut(&Player)) -> Result<(), String> {
     let mut visitor = Visitor::new(seed).with_sitting();
     let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };

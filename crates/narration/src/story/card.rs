@@ -30,7 +30,6 @@ pub const SAFETY_TIPS: [&str; 3] = ["card.heal.elected", "card.heal.stays", "car
 
 /// The explanation of an action.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub struct Card {
     pub title: Phrase,
     /// The reason behind the title. It makes sense without the title.
@@ -61,7 +60,6 @@ enum Line {
 
 /// A button that runs one statement.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub struct CardButton {
     pub label: Phrase,
     pub statement: Statement,

@@ -17,7 +17,6 @@ const TERM_COLOURS: [(&str, &str); 10] = [
 ];
 
 /// Returns the fill and text colour of a term. Term 0, before the first election, is grey.
-#[doc(hidden)] // internal
 pub fn term_colours(term: Term) -> (&'static str, &'static str) {
     if term.0 == 0 { ("#82878f", "#15181d") } else { TERM_COLOURS[(term.0 % 10) as usize] }
 }

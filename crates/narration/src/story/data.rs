@@ -19,7 +19,6 @@ use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::store::{self, Bytes, Command, Contents, Store, StoredRecord, shown};
 use crate::words::language::{Phrase, Slot, phrase};
-#[doc(hidden)] // internal
 pub use countdown::describe_countdown;
 use difference::Excerpt;
 
@@ -34,7 +33,6 @@ const MAX_VALUE_LETTERS: [usize; 2] = [120, store::MAX_LENGTH];
 
 /// The data of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Data {
     /// The members. In a split network there is one group for each side.
     pub groups: Vec<Vec<ServerId>>,
@@ -53,7 +51,6 @@ pub struct Data {
 
 /// Whether the stores are the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub enum Agreement {
     Agree,
     /// Some have not applied all saved writes.
@@ -64,7 +61,6 @@ pub enum Agreement {
 
 /// One value of one key.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct DataLine {
     pub key: Bytes,
     /// The value as text; `None` if the key is gone. Of several long values, only the parts that differ.
@@ -81,7 +77,6 @@ pub struct DataLine {
 
 /// Which lines to list.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Sight {
     /// The number of lines that fit.
     pub lines: usize,

@@ -50,7 +50,6 @@ pub fn list_sentences(
 
 /// Says what harm was done, without naming the broken guarantee; `None` if there was no harm.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-#[doc(hidden)] // internal
 pub fn describe_for_beginners(
     cluster: &Cluster,
     violations: &[Violation],

@@ -49,7 +49,6 @@ pub struct Reason {
 
 impl Reason {
     /// Returns whether starting over should be offered too, because no statement brings back what is lost.
-    #[doc(hidden)] // internal
     pub fn needs_new_run(&self, violations: &[Violation]) -> bool {
         let stops_losses = match self.remedy.first() {
             Some(Statement::Mend(rules)) => *rules != [Rule::SessionOnce],
@@ -115,7 +114,6 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
 }
 
 /// Explains the cluster's most serious problem, or its latest news; `None` if there is neither.
-#[doc(hidden)] // internal
 pub fn diagnose(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<Diagnosis> {
     if let Some(removed) = facts::disturber(cluster).filter(|_| violations.is_empty()) {
         return Some(Diagnosis {

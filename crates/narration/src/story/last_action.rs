@@ -16,12 +16,10 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Ends, Operation, Party, Statement};
 
 /// Maximum number of statements that [`LastAction::find`] needs. It bounds the cost in long runs.
-#[doc(hidden)] // internal
 pub const MAX_STATEMENTS: usize = 64;
 
 /// The action that the card speaks of.
 #[derive(Clone, Debug)]
-#[doc(hidden)] // internal
 pub struct LastAction<'a> {
     pub(super) at: Time,
     pub(super) kind: ActionKind<'a>,
@@ -122,7 +120,6 @@ impl<'a> LastAction<'a> {
 ///
 /// A recording doesn't say who issued a statement, so this goes by the statement, its time `at`, and the statements
 /// `before` it, newest first.
-#[doc(hidden)] // internal
 pub fn is_automatic(
     cluster: &Cluster,
     at: Time,

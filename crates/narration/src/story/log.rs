@@ -45,7 +45,6 @@ const NAME_LETTERS: usize = 5;
 const MIN_ROLE_LETTERS: usize = 12;
 const RECEIPT_LETTERS: usize = 2;
 /// The widths of the columns of nextIndex and matchIndex, in characters. The first heading reaches over the receipts.
-#[doc(hidden)] // internal
 pub const NUMBER_LETTERS: [usize; 2] = [3, 6];
 /// The highest index that has room above each box. Of longer indexes, every second one is written.
 const MAX_NARROW_INDEX: u64 = 999;
@@ -59,7 +58,6 @@ const MAX_SEARCHED_REPEATS: u64 = 24;
 /// The columns hold every index from 1 to the highest, each once and in order. The work of making a table depends on its
 /// room and its number of servers, and only logarithmically on the length of the logs.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct LogTable {
     pub columns: Vec<Column>,
     pub margins: Margins,
@@ -78,7 +76,6 @@ pub struct LogTable {
 
 /// What is beside the columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Margins {
     /// The width of the servers' names and roles, in characters; zero for a bare table.
     pub head_letters: usize,
@@ -96,7 +93,6 @@ impl Margins {
 
 /// The logs on one side of a wall.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct LogGroup {
     pub rows: Vec<LogLine>,
     /// The highest index at which one of these logs has a saved entry; zero if none has.
@@ -109,7 +105,6 @@ pub struct LogGroup {
 
 /// The entry that the words under a group of logs are about.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Subject {
     pub index: Index,
     pub term: Term,
@@ -121,7 +116,6 @@ pub struct Subject {
 
 /// The log of one server, or of several that are equal.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct LogLine {
     pub servers: Vec<ServerId>,
     /// Its role or state; empty for a follower in everyday words.
@@ -153,7 +147,6 @@ pub struct LogLine {
 
 /// How strongly an entry is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)] // internal
 pub enum Shade {
     /// Pale, with a dashed border: no leader has committed it.
     Dashed,
@@ -187,7 +180,6 @@ struct Run {
 
 /// The indexes of Figure 2 that point into a log. All are `None` in everyday words.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Pointers {
     /// The server's commitIndex; `None` if it is down.
     pub commit: Option<Index>,
@@ -204,7 +196,6 @@ impl Pointers {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub enum LogCell {
     Missing,
     InSnapshot,
@@ -233,7 +224,6 @@ pub enum LogCell {
 
 /// How much of the logs fits, and in which words.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Room {
     /// The width of the table, in characters.
     pub letters: usize,
@@ -254,7 +244,6 @@ pub struct Room {
 
 /// What the logs are shown for. It only matters for a log of up to twelve entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub enum Purpose {
     /// The table holds still, and keeps the servers' roles.
     #[default]

@@ -64,13 +64,11 @@ pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]
 }
 
 /// Like [`narrate_run`], for a visitor who has gone on since a guarantee was broken or an entry was lost.
-#[doc(hidden)] // internal
 pub fn narrate_after_harm(cluster: &Cluster, events: &[Event]) -> Narration {
     add_trouble(narrate_present(cluster), cluster, &[], events)
 }
 
 /// Returns a headline for a cluster in which a rule is off. The usual headlines assume that all rules are on.
-#[doc(hidden)] // internal
 pub fn describe_modified(cluster: &Cluster) -> String {
     name_leaders(cluster).to_string()
 }

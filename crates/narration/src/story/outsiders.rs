@@ -6,7 +6,6 @@ use crate::sim::cluster::Cluster;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the word beside a server that is no member: it is leaving until its removal is committed.
-#[doc(hidden)] // internal
 pub fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {
     match standing(cluster, id) {
         Standing::Leaving => phrase!("log.leaving"),
@@ -16,7 +15,6 @@ pub fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {
 }
 
 /// Like [`outsider_label`], for the heading of the server's menu.
-#[doc(hidden)] // internal
 pub fn describe_outsider(cluster: &Cluster, id: ServerId) -> Phrase {
     match standing(cluster, id) {
         Standing::Leaving => phrase!("menu.is_leaving"),

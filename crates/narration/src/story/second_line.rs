@@ -11,7 +11,6 @@ use crate::words::language::phrase;
 
 /// The line under the headline.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub struct SecondLine {
     pub topic: Topic,
     /// Empty if there is nothing to say.
@@ -22,7 +21,6 @@ pub struct SecondLine {
 
 /// What the line is about. Of those that apply, it takes the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub enum Topic {
     BrokenGuarantee,
     /// The user has acted while the run is paused.

@@ -33,7 +33,6 @@ pub fn sides(cluster: &Cluster) -> Vec<Side> {
 }
 
 /// Returns whether a server is off, and removed or being removed. It neither joins two sides nor is one.
-#[doc(hidden)] // internal
 pub fn is_gone(cluster: &Cluster, id: ServerId) -> bool {
     cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none())
         && (!words::is_member(cluster, id) || has_left(cluster, id))

@@ -24,7 +24,6 @@ const MAX_ROOMY_VOTERS: usize = 9;
 
 /// The votes and counts of one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Tallies {
     /// The answers in all elections that are under way or were just won.
     pub ballots: Vec<Ballot>,

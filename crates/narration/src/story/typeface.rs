@@ -4,7 +4,6 @@ use crate::store::shown::is_isolate;
 
 /// Estimates the width of a text in the font Inter, semibold, in hundredths of an em. The estimate tends to be too wide
 /// rather than too narrow.
-#[doc(hidden)] // internal
 pub fn text_width(text: &str) -> u32 {
     let width = |letter: char| match letter {
         'i' | 'j' | 'l' | 'í' | 'I' | ' ' | '.' | ',' | ':' | ';' | '’' | '\'' | '!' | '|' => 29,

@@ -18,7 +18,6 @@ const MAX_GROUPS: usize = 3;
 
 /// Servers of which some server needs a majority.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct VoterGroup {
     pub servers: Vec<ServerId>,
     /// Its age and members: `Old: S1–3`.
@@ -31,7 +30,6 @@ pub struct VoterGroup {
 }
 
 /// Returns the groups, oldest first; empty if all running servers count the same voters.
-#[doc(hidden)] // internal
 pub fn voter_groups(cluster: &Cluster) -> Vec<VoterGroup> {
     // A new server has no configuration yet, and that of a removed server is out of date for good.
     let takes_part = |server: &&Server| {

@@ -41,7 +41,6 @@ pub(super) fn latest_value(cluster: &Cluster) -> u64 {
 }
 
 /// Returns the number that a command writes to x; `None` for any other command.
-#[doc(hidden)] // internal
 pub fn number_for_x(command: &Command) -> Option<u64> {
     match command {
         Command::Set { key, value, .. } if **key == *b"x" => std::str::from_utf8(value).ok()?.parse().ok(),

@@ -115,7 +115,3 @@ fn copy_status(machine: &Machine, index: Index, entry: &Entry) -> Copy {
         None => Copy::Missing,
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {EntryStatus as Standing, entry_status as standing};

@@ -123,7 +123,6 @@ pub(crate) fn explain_outage(cluster: &Cluster, events: &[Event]) -> Option<Expl
 ///
 /// The three are only recommended together. With pre-vote and stickiness alone, a leader that has lost its majority
 /// stays in office for as long as the one server that could win still hears it.
-#[doc(hidden)] // internal
 pub fn other_remedy(cluster: &Cluster, remedy: &[Statement]) -> Option<Statement> {
     let options = &cluster.settings.server;
     let joins_servers = |ends: Ends| matches!((ends.from, ends.to), (Party::Server(_), Party::Server(_)));

@@ -14,7 +14,6 @@ use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::span;
 
 /// Returns the statements that set the random loss of messages to zero on all links; empty if no link has such loss.
-#[doc(hidden)] // internal
 pub fn stop_loss(cluster: &Cluster) -> Vec<Statement> {
     let none = || vec![Setting::Loss(Share(0))];
     let common = (cluster.settings.link.loss.0 > 0).then(|| Statement::Set(none()));

@@ -61,7 +61,6 @@ pub(super) fn encode_with(version: u8, checksum: Checksum, value: &impl Serializ
 }
 
 /// Returns the size of the first block, as its head gives it.
-#[doc(hidden)] // internal
 pub fn block_size(bytes: &[u8]) -> Option<usize> {
     let length = u64::from_le_bytes(*bytes.get(1..)?.first_chunk()?);
     usize::try_from(length).ok()?.checked_add(HEAD_BYTES)

@@ -153,7 +153,6 @@ impl Node {
     }
 
     /// Whether this server leads, or has heard its leader within an election timeout.
-    #[doc(hidden)] // internal
     pub fn is_in_touch(&self, uptime: Micros) -> bool {
         let (server, silence) = (&self.host().server, self.time(uptime) - self.heard_leader_at);
         server.is_leader() || server.leader().is_some() && silence < self.settings.server.election_timeout.1

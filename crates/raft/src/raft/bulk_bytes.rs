@@ -9,7 +9,6 @@ pub(crate) fn serialize<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S:
     serializer.serialize_bytes(bytes)
 }
 
-#[doc(hidden)] // internal
 pub fn deserialize<'de, D: Deserializer<'de>, T: From<Vec<u8>>>(deserializer: D) -> Result<T, D::Error> {
     deserializer.deserialize_bytes(BytesVisitor).map(T::from)
 }

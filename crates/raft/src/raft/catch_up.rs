@@ -47,7 +47,6 @@ pub struct CatchUp {
 
 impl CatchUp {
     /// Whether the new servers have caught up.
-    #[doc(hidden)] // internal
     pub fn is_ready(&self) -> bool {
         self.ready
     }

@@ -238,10 +238,6 @@ impl<T: Clone + fmt::Debug> fmt::Debug for ChunkedVec<T> {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use ChunkedVec as Pages;
-
 impl<T: Clone + Serialize> Serialize for ChunkedVec<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq((0..self.len()).map(|index| &self[index]))

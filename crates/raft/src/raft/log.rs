@@ -160,7 +160,6 @@ impl Log {
     }
 
     /// Makes a copy of the entries share memory with them.
-    #[doc(hidden)] // internal
     pub fn share_memory_with_copy(&self, copy: &mut ChunkedVec<Entry>) {
         copy.share_memory_with(&self.entries);
     }

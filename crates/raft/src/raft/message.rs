@@ -202,7 +202,6 @@ impl Display for Field {
 }
 
 /// Formats terms, writing three or more equal ones as `2*3`.
-#[doc(hidden)] // internal
 pub fn print_terms(terms: &[Term]) -> String {
     let runs = terms.chunk_by(|a, b| a == b).flat_map(|run| match run.len() {
         1 | 2 => run.iter().map(Term::to_string).collect(),

@@ -248,7 +248,6 @@ fn record_followup(checks: &mut [Checked], followup: Followup) {
 
 impl Server {
     /// Like [`Server::step`], and returns the checks that the server made.
-    #[doc(hidden)] // internal
     pub fn step_observed(
         &mut self,
         now: Time,
@@ -349,7 +348,6 @@ impl Server {
     }
 
     /// Returns until when stickiness makes this server refuse its vote, on its own clock; `None` if it has heard no leader.
-    #[doc(hidden)] // internal
     pub fn refuses_votes_until(&self) -> Option<Time> {
         let is_sticky = self.options.stickiness && Check::NoLeaderNear.skipped_by(self.rules).is_none();
         Some(

@@ -39,7 +39,6 @@ pub struct Leader {
     /// The last index that it inherited from earlier terms.
     pub(super) inherited: Index,
     /// Compacted entries that it keeps in memory for followers that lag a little.
-    #[doc(hidden)] // internal
     pub compacted: Option<Log>,
     /// The handover in progress (D 3.10).
     pub transfer: Option<Transfer>,

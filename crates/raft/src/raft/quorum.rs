@@ -82,10 +82,6 @@ impl<'a> Quorum<'a> {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use counting_rules as at_work;
-
 #[cfg(test)]
 mod tests {
     use super::*;

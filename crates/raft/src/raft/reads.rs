@@ -176,7 +176,6 @@ impl Server {
     }
 
     /// Returns whether `id` has confirmed this leader for the oldest read that waits; `None` if no read waits for that.
-    #[doc(hidden)] // internal
     pub fn has_confirmed_read(&self, id: ServerId) -> Option<bool> {
         let Role::Leader(leader) = &self.role else { return None };
         let round = leader.reads.first()?.round?;
@@ -184,7 +183,6 @@ impl Server {
     }
 
     /// Returns the index that the leader's oldest read must see; `None` if no read waits, or if it has no index yet.
-    #[doc(hidden)] // internal
     pub fn awaited_read_index(&self) -> Option<Index> {
         let Role::Leader(leader) = &self.role else { return None };
         leader.reads.first()?.index
@@ -266,7 +264,6 @@ impl Server {
 
     /// Returns how long a lease lasts from the start of a round: the minimum election timeout, minus an allowance for
     /// clock drift (D 6.4.1).
-    #[doc(hidden)] // internal
     pub fn lease_length(&self) -> Micros {
         let drift = u64::from(self.options.clock_drift).min(1_000_000);
         Micros(self.options.election_timeout.0.0 * (1_000_000 - drift) / (1_000_000 + drift))
@@ -289,7 +286,6 @@ impl Server {
     }
 
     /// Whether this server leads, and may answer a read without asking anybody.
-    #[doc(hidden)] // internal
     pub fn holds_lease(&self, now: Time) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let endless = !self.rules.keep(Rule::LeaseWithinTimeout);

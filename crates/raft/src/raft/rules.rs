@@ -369,31 +369,26 @@ impl Rules {
     }
 
     /// Returns the setting `quick-retry`.
-    #[doc(hidden)] // internal
     pub fn has_quick_retry(self) -> bool {
         self.has_quick_retry
     }
 
     /// Returns a copy of these rules in which the setting `quick-retry` has the given value.
-    #[doc(hidden)] // internal
     pub fn with_quick_retry(self, on: bool) -> Rules {
         Rules { has_quick_retry: on, ..self }
     }
 
     /// Returns the setting `expiry`.
-    #[doc(hidden)] // internal
     pub fn has_expiry(self) -> bool {
         self.has_expiry
     }
 
     /// Returns a copy of these rules in which the setting `expiry` has the given value.
-    #[doc(hidden)] // internal
     pub fn with_expiry(self, on: bool) -> Rules {
         Rules { has_expiry: on, ..self }
     }
 
     /// Returns a copy in which all rules are switched on. The settings keep their values.
-    #[doc(hidden)] // internal
     pub fn with_all_mended(self) -> Rules {
         Rules { broken: 0, ..self }
     }

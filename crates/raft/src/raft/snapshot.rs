@@ -297,7 +297,6 @@ impl Server {
     }
 
     /// Returns the last index of the snapshot that is arriving, and the number of its bytes so far; `None` if none is.
-    #[doc(hidden)] // internal
     pub fn incoming_snapshot(&self) -> Option<(Index, u64)> {
         let it = self.incoming.as_ref()?;
         let is_needed = it.term == self.current_term && it.last_included_index > self.commit_index;

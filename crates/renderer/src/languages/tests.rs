@@ -127,3 +127,23 @@ fn preparing_keeps_every_translation_and_comment() {
             .contains("expected one of a, figure-2, glossary")
     );
 }
+
+#[test]
+fn the_phrases_of_earlier_releases_reach_the_page_as_far_as_english_still_has_them() {
+    let specimens = [
+        include_str!("../../../../tests/specimens/phrases.txt"),
+        include_str!("../../../../tests/specimens/phrases-4f07cb25.txt"),
+    ];
+    let known: BTreeSet<String> = english_phrases().into_iter().map(|(key, _)| key).collect();
+    let key_of = |line: &str| line.split(' ').next().unwrap().to_owned();
+    for phrases in specimens {
+        let [faults, _] = reports(LESSON, "", phrases);
+        assert_eq!(faults, [""; 0]);
+        let shown: BTreeSet<String> =
+            rendered(LESSON, "", phrases, "de/phrases.txt").lines().map(key_of).collect();
+        let expected: BTreeSet<String> =
+            phrases.lines().map(key_of).filter(|key| known.contains(key)).collect();
+        assert!(!expected.is_empty() && expected.len() < phrases.lines().count());
+        assert_eq!(Vec::from_iter(expected.symmetric_difference(&shown)), [""; 0]);
+    }
+}

@@ -51,7 +51,7 @@ pub(super) fn check_leases(cluster: &Cluster, records: &Records, report: &mut Re
     for (id, machine) in &cluster.machines {
         let Some(server) = machine.host.as_ref().map(|host| &host.server) else { continue };
         let Role::Leader(leader) = &server.role else { continue };
-        let now = machine.clock.shows(cluster.now);
+        let now = machine.clock.local_time(cluster.now);
         let holds = server.options.lease && leader.lease_until.is_some_and(|until| now < until);
         let Some(other) = others.first().map(|other| other.server) else { continue };
         if holds && *latest > server.current_term {

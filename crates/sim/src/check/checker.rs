@@ -444,7 +444,3 @@ fn initial_event() -> Event {
         news: Vec::new(),
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use InvariantChecker as Witness;

@@ -163,7 +163,3 @@ impl ExpectedAnswer {
         })
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {ExpectedAnswer as Told, StoredKey as Kept, StoredValue as Held};

@@ -39,9 +39,5 @@ pub struct Calls<M: Model> {
     pub calls: Vec<Call<M>>,
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use Lookahead as Foresee;
-
 #[cfg(test)]
 mod tests;

@@ -80,7 +80,6 @@ const FIGURE_8: Scenario = Scenario {
 
 /// Two scenarios for Figure 8 of the paper: one ends with the figure's step (d), the other with its step (e). Only the
 /// first is among [`SCENARIOS`].
-#[doc(hidden)] // internal
 pub const FIGURE_8_ENDINGS: &[Scenario; 2] = &[
     FIGURE_8,
     Scenario {

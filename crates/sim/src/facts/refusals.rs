@@ -27,7 +27,6 @@ enum Refused {
 ///
 /// A reply may wait for its sender's disk, so several decisions can come before the first reply is sent. The replies
 /// then leave in the order of their decisions, unless a crash loses them.
-#[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn find_refusal<'a>(events: &'a [Event], packet: &Packet) -> Option<(&'a Event, &'a EventDetail)> {
     let wanted = Some(classify_message(packet)?);
@@ -68,7 +67,6 @@ pub fn find_refusal<'a>(events: &'a [Event], packet: &Packet) -> Option<(&'a Eve
 }
 
 /// Returns the message that arrived in an event, or that the user delivered or otherwise handled in it.
-#[doc(hidden)] // internal
 pub fn find_handled_message(event: &Event) -> Option<&Packet> {
     if let Trigger::Arrival(packet) = &event.trigger { Some(packet) } else { event.handled.as_deref() }
 }

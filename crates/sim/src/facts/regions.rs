@@ -12,7 +12,6 @@ type Latency = (Micros, Micros);
 
 /// A division of the members into two or more groups of near servers, of which at least one has several servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub struct Regions {
     /// The servers of each region in order. The regions are in the order of their first servers.
     pub groups: Vec<Vec<ServerId>>,
@@ -22,7 +21,6 @@ pub struct Regions {
 
 /// How long a message takes between two regions, in either direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub struct RegionDelay {
     /// The positions of the two regions in [`Regions::groups`].
     pub between: (usize, usize),

@@ -11,7 +11,6 @@ const TOTAL_LOSS: Share = Share(1_000_000);
 
 /// The periods in which no write could be saved. The time before the cluster first works isn't one of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub struct Outages {
     /// When writes first became possible; `None` if they never have.
     pub ready_at: Option<Time>,

@@ -14,7 +14,6 @@
 
 pub mod locks;
 mod opening;
-#[doc(hidden)] // internal
 pub mod packed;
 mod pasted;
 
@@ -94,7 +93,6 @@ impl Link {
     }
 
     /// Works like [`encode_with`](Link::encode_with), and also stores the run's name.
-    #[doc(hidden)] // internal
     pub fn encode_named(&self, origin: &Origin, name: Option<&str>) -> String {
         let mut first = opening::write(self.now, self.options, &self.view);
         first.extend(name.map(opening::write_name));
@@ -124,13 +122,11 @@ impl Link {
     }
 
     /// Returns the name of the run in a link; `None` if the link has no name or is invalid.
-    #[doc(hidden)] // internal
     pub fn decode_name(text: &str) -> Option<String> {
         opening::read_name(Link::unpack(text).ok()?.lines().next()?)
     }
 
     /// Returns a lock in a link that this version doesn't know; `None` if there is none or the link is invalid.
-    #[doc(hidden)] // internal
     pub fn decode_unknown_lock(text: &str) -> Option<String> {
         opening::find_unknown_lock(Link::unpack(text).ok()?.lines().next()?)
     }
@@ -164,7 +160,6 @@ impl Link {
 }
 
 /// Fails with advice if an encoded link holds more than a link may, so that nobody could open it.
-#[doc(hidden)] // internal
 pub fn check_size(fragment: &str) -> Result<(), &'static str> {
     match Link::decode(fragment) {
         Err(LinkError::TooLarge) => Err("This run is too large for a link. Send it as a file instead."),
@@ -208,10 +203,6 @@ impl fmt::Display for LinkError {
 }
 
 impl std::error::Error for LinkError {}
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {LinkError as NoLink, MAX_LINK_LENGTH as MOST};
 
 #[cfg(test)]
 mod tests;

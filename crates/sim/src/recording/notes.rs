@@ -9,7 +9,6 @@ use crate::sim::statement::{Refused, Statement};
 
 impl super::Recording {
     /// Returns the moment just after the first note, or `None` if there is no note.
-    #[doc(hidden)] // internal
     pub fn first_note(&self) -> Option<super::Moment> {
         let note = self.acts.iter().find(|act| matches!(act.statement, Statement::Note(_)))?;
         Some(super::Moment { at: note.at, after: Some(note.nth + 1) })

@@ -124,7 +124,6 @@ impl Player {
     }
 
     /// Returns the number of recorded statements that were executed up to now.
-    #[doc(hidden)] // internal
     pub fn executed_statement_count(&self) -> usize {
         self.executed_statements
     }

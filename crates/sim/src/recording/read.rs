@@ -51,7 +51,6 @@ impl Recording {
     }
 
     /// Applies a line to the set-up. Returns false if it is not a valid set-up line.
-    #[doc(hidden)] // internal
     pub fn apply_setup_line(&mut self, line: &Line) -> bool {
         let setup = &mut self.setup;
         match line {

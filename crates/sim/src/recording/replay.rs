@@ -9,14 +9,12 @@ use crate::sim::event::{Event, EventId};
 /// A copy of a run that can only be played forward. It doesn't collect the events that it plays, and playing it doesn't
 /// move the `Player` that it was made from.
 #[derive(Clone, Debug)]
-#[doc(hidden)] // internal
 pub struct Replay {
     pub(super) copy: Player,
 }
 
 impl Player {
     /// Returns a replay that begins at the first keyframe among these events, or else at the last keyframe before them.
-    #[doc(hidden)] // internal
     pub fn replay_from(&self, events: RangeInclusive<EventId>) -> Replay {
         let before = self.keyframes.at_event(*events.start());
         let within = self.keyframes.next_after(*events.start()).filter(|next| next <= events.end());

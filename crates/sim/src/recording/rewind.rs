@@ -221,7 +221,6 @@ impl Player {
     }
 
     /// Ends the recording at the current moment, as a statement would.
-    #[doc(hidden)] // internal
     pub fn end_here(&mut self) {
         self.expand_settle();
         self.discard_future();

@@ -8,7 +8,6 @@ use crate::sim::cluster::Cluster;
 
 impl Recording {
     /// Tries the set-up, so that an impossible one is refused before it replaces an open run.
-    #[doc(hidden)] // internal
     pub fn check_setup(&self) -> Result<(), String> {
         Player::new(self.setup.clone()).map(drop).map_err(|refused| refused.to_string())
     }

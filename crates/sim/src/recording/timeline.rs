@@ -171,7 +171,3 @@ impl Timeline {
         self.turns[self.turns.partition_point(|turn| turn.event <= event)..].iter()
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {Category as Sort, Timeline as Chronicle, Traffic as Busy, TurningPoint as Turn};

@@ -7,8 +7,8 @@ mod command;
 mod offers;
 mod pairs;
 
+use super::Error;
 use super::KnownNames;
-use super::line_error::LineError;
 use super::parse::exact_line;
 use super::text;
 use offers::CandidateSource;
@@ -70,7 +70,7 @@ fn is_valid_with(before: &str, word: &str) -> bool {
     }
     let line = format!("{before}{word}");
     let count = |line: &str| text::words(line).map_or(0, |words| words.len());
-    let is_missing = |error: LineError| error.column > line.chars().count();
+    let is_missing = |error: Error| error.column > line.chars().count();
     // If the word count didn't grow, the word is inside a comment.
     count(&line) > count(before) && exact_line(&line).map_or_else(is_missing, |_| true)
 }

@@ -274,7 +274,6 @@ impl Scene<'_> {
 const MAX_LISTED_KINDS: usize = 6;
 
 /// Describes a violation, for the end of a sentence.
-#[doc(hidden)] // internal
 pub fn describe_violation(violation: &Violation) -> String {
     format!("{} is broken: {}", violation.invariant.id(), violation.text)
 }
@@ -296,7 +295,3 @@ fn list_servers(ids: &[ServerId]) -> String {
 fn sign(comparison: Comparison) -> String {
     if comparison == Comparison::Is { String::new() } else { comparison.to_string() }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {StatementEffects as Deeds, format_outcome as printed};

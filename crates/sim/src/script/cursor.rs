@@ -1,7 +1,7 @@
 //! A cursor over the words of a statement. Its errors include the statement's usage.
 
+use super::Error;
 use super::error::Span;
-use super::line_error::LineError;
 use super::text::Word;
 use super::values::{self, is_arrow};
 use crate::raft::ServerId;
@@ -47,7 +47,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes the next word, or reports that `what` is missing.
-    pub fn next(&mut self, what: &str) -> Result<&'a Word, LineError> {
+    pub fn next(&mut self, what: &str) -> Result<&'a Word, Error> {
         let word = self.peek().ok_or_else(|| self.missing(what))?;
         self.position += 1;
         Ok(word)
@@ -64,8 +64,8 @@ impl<'a> Cursor<'a> {
     pub fn parse_next<T>(
         &mut self,
         what: &str,
-        read: impl FnOnce(&Word) -> Result<T, LineError>,
-    ) -> Result<T, LineError> {
+        read: impl FnOnce(&Word) -> Result<T, Error>,
+    ) -> Result<T, Error> {
         let word = self.next(what)?;
         read(word).map_err(|error| self.with_usage(error))
     }
@@ -74,8 +74,8 @@ impl<'a> Cursor<'a> {
     pub fn parse_remaining<T>(
         &mut self,
         what: &str,
-        read: impl Fn(&Word) -> Result<T, LineError>,
-    ) -> Result<Vec<T>, LineError> {
+        read: impl Fn(&Word) -> Result<T, Error>,
+    ) -> Result<Vec<T>, Error> {
         let mut all = vec![self.parse_next(what, &read)?];
         while self.peek().is_some() {
             all.push(self.parse_next(what, &read)?);
@@ -83,12 +83,12 @@ impl<'a> Cursor<'a> {
         Ok(all)
     }
 
-    pub fn server(&mut self) -> Result<ServerId, LineError> {
+    pub fn server(&mut self) -> Result<ServerId, Error> {
         self.parse_next("a server", values::server)
     }
 
     /// Parses a link: `S1 -> S2` or `S1 - S2`.
-    pub fn ends(&mut self) -> Result<Ends, LineError> {
+    pub fn ends(&mut self) -> Result<Ends, Error> {
         let mut parts = split_at_arrow(self.next("the two ends of a link")?);
         while parts.len() < 3 {
             parts.extend(split_at_arrow(self.next(MISSING_LINK_PART[parts.len() - 1])?));
@@ -104,7 +104,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Parses `S1 -> S2`, where either end is optional. Returns `None` if no link follows.
-    pub fn between(&mut self) -> Result<Option<Between>, LineError> {
+    pub fn between(&mut self) -> Result<Option<Between>, Error> {
         let mut parts: Vec<Word> = Vec::new();
         while let Some(word) = self.peek() {
             let more = [parts.clone(), split_at_arrow(word)].concat();
@@ -127,7 +127,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports that `what` was expected instead of the next word.
-    pub fn expected_here(&self, what: &str) -> LineError {
+    pub fn expected_here(&self, what: &str) -> Error {
         match self.peek() {
             Some(word) => self.with_usage(word.error(format!("expected {what}, found {}", word.name()))),
             None => self.missing(what),
@@ -135,37 +135,37 @@ impl<'a> Cursor<'a> {
     }
 
     /// Checks that no words remain.
-    pub fn expect_end(&self) -> Result<(), LineError> {
+    pub fn expect_end(&self) -> Result<(), Error> {
         self.peek().map_or(Ok(()), |word| Err(self.unexpected(word)))
     }
 
     /// Reports that `what` is missing.
-    pub fn missing(&self, what: &str) -> LineError {
-        LineError::new(self.end, format!("expected {what}: `{}`", self.usage))
+    pub fn missing(&self, what: &str) -> Error {
+        Error::new(self.end, format!("expected {what}: `{}`", self.usage))
     }
 
     /// Reports an unexpected word.
-    pub fn unexpected(&self, word: &Word) -> LineError {
+    pub fn unexpected(&self, word: &Word) -> Error {
         word.error(format!("unexpected {}: `{}`", word.name(), self.usage))
     }
 
     /// Appends the statement's usage to an error.
-    pub fn with_usage(&self, error: LineError) -> LineError {
+    pub fn with_usage(&self, error: Error) -> Error {
         let message = format!("{}: `{}`", error.message, self.usage);
-        LineError { message, ..error }
+        Error { message, ..error }
     }
 }
 
 /// What an error reports as missing if a link ends after its first or second word.
 const MISSING_LINK_PART: [&str; 2] = ["-> or -", "the other end"];
 
-fn ends(from: &Word, arrow: &Word, to: &Word) -> Result<Ends, LineError> {
+fn ends(from: &Word, arrow: &Word, to: &Word) -> Result<Ends, Error> {
     let (from_id, to_id) = (values::party(from)?, values::party(to)?);
     check_ends(from_id, to_id, to)?;
     Ok(Ends { from: from_id, to: to_id, both: arrow.is("-") })
 }
 
-fn check_ends(from: Party, to: Party, word: &Word) -> Result<(), LineError> {
+fn check_ends(from: Party, to: Party, word: &Word) -> Result<(), Error> {
     match (from, to) {
         _ if from == to => Err(word.error(format!("a link has two ends, {to} is both"))),
         (Party::Client(_), Party::Client(_)) => Err(word.error("clients talk to servers only")),

@@ -27,7 +27,6 @@ pub fn decode_or_guess(bytes: Vec<u8>) -> Result<Decoded, String> {
 ///
 /// # Errors
 /// If the bytes are binary data or damaged Unicode.
-#[doc(hidden)] // internal
 pub fn decode_table(bytes: Vec<u8>) -> Result<Decoded, String> {
     let Some(text) = windows_1252(&bytes) else {
         return Ok(Decoded { text: decode_lines(bytes)?, notice: None });

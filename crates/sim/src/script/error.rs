@@ -10,6 +10,8 @@
 
 use std::fmt::Write;
 
+use super::cause::Cause;
+
 /// A range within one line, in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
@@ -33,6 +35,7 @@ pub enum Kind {
 pub struct Error {
     /// What kind of fault it is.
     pub kind: Kind,
+    pub cause: Cause,
     /// The line, from 1.
     pub line: usize,
     /// The first character at fault, from 1.
@@ -58,7 +61,11 @@ impl Error {
     /// Creates a syntax error in line 1.
     pub fn new(span: Span, message: impl Into<String>) -> Error {
         let Span { column, length } = span;
-        Error { kind: Kind::Form, line: 1, column, length, message: message.into() }
+        Error { kind: Kind::Form, cause: Cause::Other, line: 1, column, length, message: message.into() }
+    }
+
+    pub(super) fn caused_by(self, cause: Cause) -> Error {
+        Error { cause, ..self }
     }
 
     /// Marks the error as one of content instead of syntax.

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use super::Error;
+use super::cause::Vocabulary;
 use super::line::{FieldClaim, ServerField, Value};
-use super::line_error::{LineError, Vocabulary};
 use super::names::Names;
 use super::suggest;
 use super::text::Word;
@@ -148,7 +149,7 @@ impl FieldInfo {
         matches!(self.field, ServerField::Next(_) | ServerField::Match(_))
     }
 
-    fn value(&self, value: &Word) -> Result<Value, LineError> {
+    fn value(&self, value: &Word) -> Result<Value, Error> {
         let none = value.is("none");
         match self.values {
             ValueKind::Words(known) => {
@@ -167,7 +168,7 @@ impl FieldInfo {
 }
 
 /// Parses a test of a server field, such as `term>=3`.
-pub(super) fn claim(word: &Word) -> Result<FieldClaim, LineError> {
+pub(super) fn claim(word: &Word) -> Result<FieldClaim, Error> {
     let Some((name, comparison, value)) = word.split_comparison() else {
         return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
     };
@@ -178,7 +179,7 @@ pub(super) fn claim(word: &Word) -> Result<FieldClaim, LineError> {
     Ok(FieldClaim { field, comparison, value: info.value(&value)? })
 }
 
-fn field(name: &Word) -> Result<(&'static FieldInfo, ServerField), LineError> {
+fn field(name: &Word) -> Result<(&'static FieldInfo, ServerField), Error> {
     let (known, argument) = match name.split_once(b'(') {
         Some((known, argument)) => (known, Some(argument)),
         None => (name.clone(), None),

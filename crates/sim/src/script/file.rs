@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use super::cause::Cause;
 use super::error::{Error, Kind, Span, excerpt};
 use super::line::Line;
 use super::names::Names;
@@ -158,7 +159,8 @@ fn parse_wrapped_line(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usiz
 
 fn reject_help(line: Line, text: &str) -> Result<Line, Error> {
     match line {
-        Line::Help(_) => Err(Error::new(statement_span(text), "`help` is for a prompt, not for a script")),
+        Line::Help(_) => Err(Error::new(statement_span(text), "`help` is for a prompt, not for a script")
+            .caused_by(Cause::OnlyForPrompt)),
         line => Ok(line),
     }
 }
@@ -213,8 +215,5 @@ fn late_set_up_error(source: &Source, line: &Line) -> Error {
     let name = line.to_string();
     let name = name.split(' ').next().unwrap_or_default();
     Error::new(source.span(), format!("`{name}` must come before anything happens in a run"))
+        .caused_by(Cause::LateSetUp)
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {MAX_SCRIPT_BYTES as MOST_BYTES, ScriptErrors as Unreadable};

@@ -259,10 +259,3 @@ impl Line {
         matches!(self, Line::Expect(Condition { negated: false, claim: Claim::Refused }))
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use ExpectedFate as FateIs;
-
-#[doc(hidden)]
-pub use {ClaimSubject as Who, DEFAULT_TIME_LIMIT as PATIENCE, ExpectedWatchEvent as Tiding};

@@ -1,6 +1,6 @@
 //! Parses and prints durations and percentages as integers: microseconds and parts per million.
 
-use super::line_error::LineError;
+use super::Error;
 use super::text::Word;
 use crate::raft::Micros;
 use crate::sim::settings::Share;
@@ -11,7 +11,7 @@ use crate::words::language::phrase;
 pub const MAX_DURATION: Micros = Micros::millis(3_600_000);
 
 /// Parses a duration from `min` to `max`. `0` needs no unit.
-pub(super) fn duration(word: &Word, min: Micros, max: Micros) -> Result<Micros, LineError> {
+pub(super) fn duration(word: &Word, min: Micros, max: Micros) -> Result<Micros, Error> {
     let text = word.unquoted_text().unwrap_or_default();
     let found = parse_duration_leniently(&text).or((text == "0").then_some(0));
     check_duration(word, found, min, max)
@@ -49,7 +49,7 @@ pub(super) fn parse_duration_leniently(text: &str) -> Option<u64> {
 }
 
 /// Parses `1..3ms`, `500us..3ms`, or one duration for both ends. The ends may be in either order.
-pub(super) fn range(word: &Word, min: Micros, max: Micros) -> Result<(Micros, Micros), LineError> {
+pub(super) fn range(word: &Word, min: Micros, max: Micros) -> Result<(Micros, Micros), Error> {
     let text = word.unquoted_text().unwrap_or_default();
     let Some((low, high)) = text.split_once("..").or_else(|| text.split_once(['-', '–', '—', '…']))
     else {
@@ -63,7 +63,7 @@ pub(super) fn range(word: &Word, min: Micros, max: Micros) -> Result<(Micros, Mi
     Ok((low.min(high), low.max(high)))
 }
 
-fn check_duration(word: &Word, found: Option<u64>, min: Micros, max: Micros) -> Result<Micros, LineError> {
+fn check_duration(word: &Word, found: Option<u64>, min: Micros, max: Micros) -> Result<Micros, Error> {
     found.map(Micros).filter(|span| (min..=max).contains(span)).ok_or_else(|| {
         let allowed = format!("from {} to {}", print_span(min), print_span(max));
         let text = word.unquoted_text().unwrap_or_default();
@@ -108,7 +108,7 @@ pub(super) fn print_range(low: Micros, high: Micros) -> String {
 }
 
 /// Parses a percentage from `min` to `max`, such as `0.5%`.
-pub(super) fn parse_percentage(word: &Word, min: Share, max: Share) -> Result<Share, LineError> {
+pub(super) fn parse_percentage(word: &Word, min: Share, max: Share) -> Result<Share, Error> {
     let text = word.unquoted_text().unwrap_or_default().replace(',', ".");
     let parts =
         text.strip_suffix('%').and_then(|digits| decimal(digits, 10_000)).filter(|p| *p <= max.0.into());

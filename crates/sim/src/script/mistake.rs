@@ -3,29 +3,16 @@
 //! The parser's message is the most exact description, but only the common messages have a translation. Any other mistake
 //! is described by its [`Cause`], so no mistake stays English.
 
-use super::line_error::{Cause, LineError, Vocabulary};
-use super::parse::parse_lines_with_cause;
+use super::cause::{Cause, Vocabulary};
 use super::settings::SettingInfo;
-use super::{Error, Line, usage};
+use super::{Error, usage};
 use crate::store::text;
 use crate::words::language::{Language, Phrase, current, phrase};
 
 /// The number of characters of the word at fault that are repeated.
 const MAX_WORD_LETTERS: usize = 16;
 
-impl LineError {
-    /// Finds the cause of an error in a script. `line` is the text of the wrong line.
-    pub fn in_script(error: &Error, line: &str) -> LineError {
-        let cause = match parse_lines_with_cause(line).as_deref() {
-            Err(error) => error.cause,
-            // The line is right by itself, but not at its place.
-            Ok([Line::Help(_)]) => Cause::OnlyForPrompt,
-            Ok([line]) if line.is_set_up() => Cause::LateSetUp,
-            Ok(_) => Cause::Other,
-        };
-        LineError::from(error.clone()).caused_by(cause)
-    }
-
+impl Error {
     /// Returns the parser's message, or a description in the current language if that isn't English.
     pub fn translate(&self, line: &str) -> String {
         current::translation()

@@ -46,7 +46,6 @@ impl Names {
     }
 
     /// Like [`Names::check`], but the error doesn't list the servers that were removed from the `cluster`.
-    #[doc(hidden)] // internal
     pub fn check_in(&self, cluster: &Cluster, line: &Line, source: &str) -> Result<(), Error> {
         self.check_and_list(line, source, &|| {
             let mut members = self.clone();

@@ -15,10 +15,10 @@ mod redis;
 pub(super) mod setup;
 pub(super) mod time;
 
+use super::cause::{Cause, Vocabulary};
 use super::cursor::Cursor;
 use super::error::{Error, Span};
 use super::line::Line;
-use super::line_error::{Cause, LineError, Vocabulary};
 use super::statements::{STATEMENTS, StatementInfo};
 use super::suggest;
 use super::synonyms;
@@ -37,10 +37,6 @@ const MAX_LENIENT_LINE_BYTES: usize = 10_000;
 ///
 /// If the exact syntax fails, other spellings are tried: `run 10 ms`, `crash S1`.
 pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
-    Ok(lenient_line(line)?)
-}
-
-fn lenient_line(line: &str) -> Result<Option<Line>, LineError> {
     exact_line(line).or_else(|error| {
         // Code pasted from a chat is often wrapped in backticks.
         let line = line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line);
@@ -59,20 +55,14 @@ fn lenient_line(line: &str) -> Result<Option<Line>, LineError> {
 }
 
 /// Parses a line without trying other spellings.
-pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, LineError> {
+pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, Error> {
     let words = without_prompt(&text::words(line)?);
     if words.is_empty() { Ok(None) } else { statement(&words).map(Some) }
 }
 
 /// Parses a line that may hold several statements, such as `kill S1, S2`.
 pub fn parse_lines(line: &str) -> Result<Vec<Line>, Error> {
-    Ok(parse_lines_with_cause(line)?)
-}
-
-/// Like [`parse_lines`], with an error that has a cause.
-#[doc(hidden)] // internal
-pub fn parse_lines_with_cause(line: &str) -> Result<Vec<Line>, LineError> {
-    lenient_line(line).map(|line| line.into_iter().collect()).or_else(|error| {
+    parse_line(line).map(|line| line.into_iter().collect()).or_else(|error| {
         if line.len() > MAX_LENIENT_LINE_BYTES {
             return Err(error);
         }
@@ -129,7 +119,7 @@ fn before_comment(words: &[Word]) -> Option<Vec<Word>> {
 }
 
 /// Adds a hint to the error if a `#` may have turned a value into a comment.
-fn add_comment_hint(error: LineError, line: &str) -> LineError {
+fn add_comment_hint(error: Error, line: &str) -> Error {
     match text::comment(line) {
         Some(comment)
             if !line.contains("# ")
@@ -141,17 +131,17 @@ fn add_comment_hint(error: LineError, line: &str) -> LineError {
                 error.message
             );
             let cause = if error.cause == Cause::Other { Cause::CutByComment } else { error.cause };
-            LineError { message, cause, ..error }
+            Error { message, cause, ..error }
         }
         _ => error,
     }
 }
 
 /// Parses a statement from its words.
-pub(super) fn statement(words: &[Word]) -> Result<Line, LineError> {
+pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
     // Other spellings are tried on parts of a line, of which one may be empty.
     let Some((first, rest)) = words.split_first() else {
-        return Err(LineError::new(Span { column: 1, length: 1 }, "expected a statement"));
+        return Err(Error::new(Span { column: 1, length: 1 }, "expected a statement"));
     };
     let end = end_of(words);
     if let Some((client, command)) = ask::split_client(first) {
@@ -178,7 +168,7 @@ fn is_settings_statement(first: &Word, rest: &[Word]) -> bool {
     first.is("set") && rest.first().is_some_and(|word| word.split_once(b'=').is_some())
 }
 
-fn unknown_statement(word: &Word, rest: &[Word]) -> LineError {
+fn unknown_statement(word: &Word, rest: &[Word]) -> Error {
     if let Ok(Party::Client(id)) = values::party(word) {
         return word.error(format!("put a colon after the client, as in `{id}: GET x`"));
     }
@@ -187,7 +177,7 @@ fn unknown_statement(word: &Word, rest: &[Word]) -> LineError {
     }
     if let Some(ours) = synonyms::translate(word, rest) {
         let message = format!("unknown statement {}; that is `{ours}`", word.name());
-        return LineError { cause: Cause::Synonym, ..word.error(message) };
+        return Error { cause: Cause::Synonym, ..word.error(message) };
     }
     let statements = STATEMENTS.iter().map(|info| info.name);
     let known: Vec<&str> = statements.chain(USAGES.iter().map(|usage| usage.name)).collect();
@@ -199,7 +189,3 @@ fn end_of(words: &[Word]) -> Span {
     let last = words.last().map_or(Span { column: 1, length: 0 }, |word| word.span);
     Span { column: last.column + last.length, length: 1 }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use NO_SUGGESTION as NOTHING_NEAR;

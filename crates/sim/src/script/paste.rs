@@ -18,7 +18,6 @@ mod transcript;
 mod windows;
 
 use super::line::Line;
-use super::line_error::LineError;
 use super::parse::{ask, parse_line};
 use super::synonyms;
 use super::text::{self, Word};
@@ -357,7 +356,7 @@ fn read_transaction(
         match parse_line(command) {
             Ok(line) => commands.extend(line.map(|line| line.to_string())),
             Err(error) => {
-                let reason = LineError::in_script(&error, command).translate(command);
+                let reason = error.translate(command);
                 first_error = first_error.or(Some(Problem { number, reason, ..Problem::default() }))
             }
         }

@@ -5,9 +5,9 @@ use std::fmt::{self, Display, Formatter};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD_NO_PAD as BASE64;
 
+use super::Error;
 use super::cursor::Cursor;
 use super::line::Line;
-use super::line_error::LineError;
 use super::measures::{self, print_span};
 use super::parse::ask;
 use super::parse::time::MAX_TIME;
@@ -24,7 +24,7 @@ use crate::store::Limits;
 const KINDS: &str =
     "timer, arrival, lost, late, written, request, refused, start, skip, digest, compact, propose or off";
 
-type Parser = fn(&mut Cursor) -> Result<Line, LineError>;
+type Parser = fn(&mut Cursor) -> Result<Line, Error>;
 
 /// Returns the usage and the parser for a first word. Nobody types these lines, so help and completion omit them.
 pub(super) fn parser_for(word: &Word) -> Option<(&'static str, Parser)> {
@@ -35,7 +35,7 @@ pub(super) fn parser_for(word: &Word) -> Option<(&'static str, Parser)> {
 }
 
 /// `saved S1 BYTES`
-fn saved(words: &mut Cursor) -> Result<Line, LineError> {
+fn saved(words: &mut Cursor) -> Result<Line, Error> {
     let server = server(words)?;
     words.parse_next("the saved state", |word| {
         let saved = Saved { server, bytes: bytes(word)?.into() };
@@ -45,7 +45,7 @@ fn saved(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// `real timer S1 280us ? write 906us`
-fn real(words: &mut Cursor) -> Result<Line, LineError> {
+fn real(words: &mut Cursor) -> Result<Line, Error> {
     let kind = words.next(KINDS)?;
     let event = match kind.unquoted_text().unwrap_or_default().to_ascii_lowercase().as_str() {
         "timer" => RealEvent::Timer(server(words)?, durations(words)?),
@@ -80,7 +80,7 @@ fn real(words: &mut Cursor) -> Result<Line, LineError> {
     Ok(Line::Act(event.into()))
 }
 
-fn request(words: &mut Cursor) -> Result<RealEvent, LineError> {
+fn request(words: &mut Cursor) -> Result<RealEvent, Error> {
     let (server, sequence) = (server(words)?, number(words, i64::MAX as u64)?);
     let first = words.next("a request such as `c1: SET x 1`")?;
     let wrong = || first.error("expected a request such as `c1: SET x 1`");
@@ -93,7 +93,7 @@ fn request(words: &mut Cursor) -> Result<RealEvent, LineError> {
     Ok(RealEvent::Request { server, client, sequence, operation })
 }
 
-fn durations(words: &mut Cursor) -> Result<Durations, LineError> {
+fn durations(words: &mut Cursor) -> Result<Durations, Error> {
     let mut durations = Durations::default();
     while words.peek().is_some() {
         if words.keyword("?") {
@@ -107,27 +107,27 @@ fn durations(words: &mut Cursor) -> Result<Durations, LineError> {
     Ok(durations)
 }
 
-fn server(words: &mut Cursor) -> Result<ServerId, LineError> {
+fn server(words: &mut Cursor) -> Result<ServerId, Error> {
     words.parse_next("a server", |word| match values::server(word)? {
         ServerId::LEADER => Err(word.error("expected a server such as S1")),
         id => Ok(id),
     })
 }
 
-fn number(words: &mut Cursor, max: u64) -> Result<u64, LineError> {
+fn number(words: &mut Cursor, max: u64) -> Result<u64, Error> {
     words.parse_next("a number", |word| values::number(word, 0, max))
 }
 
-fn duration(word: &Word) -> Result<Micros, LineError> {
+fn duration(word: &Word) -> Result<Micros, Error> {
     measures::duration(word, Micros(0), MAX_TIME)
 }
 
-fn message_id(word: &Word) -> Result<MessageId, LineError> {
+fn message_id(word: &Word) -> Result<MessageId, Error> {
     let number = word.unquoted_text().and_then(|text| text.strip_prefix('m')?.parse().ok());
     number.map(MessageId).ok_or_else(|| word.error("expected a message such as m17"))
 }
 
-fn bytes(word: &Word) -> Result<Vec<u8>, LineError> {
+fn bytes(word: &Word) -> Result<Vec<u8>, Error> {
     BASE64.decode(word.bytes()).map_err(|_| word.error("these bytes are damaged or incomplete"))
 }
 

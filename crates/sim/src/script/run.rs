@@ -106,7 +106,6 @@ pub fn run(script: &Script, observer: &mut dyn Observer) -> Report {
 }
 
 /// Runs one case. Returns the session at its end, and the statements that it executed.
-#[doc(hidden)] // internal
 pub fn run_case(
     script: &Script,
     case: &Case,
@@ -117,7 +116,6 @@ pub fn run_case(
 }
 
 /// Like [`run_case`], but stops at the line that takes the run to `max_events`, and returns that line's number.
-#[doc(hidden)] // internal
 pub fn run_case_within(
     script: &Script,
     case: &Case,
@@ -240,7 +238,3 @@ impl Runner<'_> {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {NoObserver as Nobody, Observer as Audience};

@@ -15,7 +15,6 @@ use crate::sim::event::Event;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{ClientId, Given, Party, Refused, Setup, Statement};
 
-#[doc(hidden)] // internal
 pub use parts::LineProgress;
 
 /// A run in progress.
@@ -70,7 +69,6 @@ impl Session {
     }
 
     /// Reports the first unknown name in a line. `source` is the line's text.
-    #[doc(hidden)] // internal
     pub fn check_names(&self, line: &Line, source: &str) -> Result<(), super::error::Error> {
         match &self.watched {
             Some(watched) => self.names().check_in(&watched.cluster, line, source),
@@ -147,7 +145,6 @@ impl Session {
     }
 
     /// Like [`Session::record`], and subtracts the line's events from a budget. The line fails once that is used up.
-    #[doc(hidden)] // internal
     pub fn record_within(
         &mut self,
         line: &Line,
@@ -207,7 +204,6 @@ impl Session {
     }
 
     /// Returns why a script fails at the line `text`, which has just had this result; `None` if it doesn't fail.
-    #[doc(hidden)] // internal
     pub fn find_failure(&self, text: &str, result: LineResult, is_refusal_expected: bool) -> Option<String> {
         match result {
             LineResult::Done | LineResult::Held => None,
@@ -360,7 +356,3 @@ impl Session {
         observer(event, self.checked());
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {EventCallback as Eyes, LineResult as Said};

@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use super::line_error::{Cause, LineError, Vocabulary};
+use super::Error;
+use super::cause::{Cause, Vocabulary};
 use super::measures::{self, MAX_DURATION, print_range, print_share, print_span};
 use super::suggest;
 use super::text::Word;
@@ -226,13 +227,11 @@ const fn link_row(
 
 impl SettingInfo {
     /// Returns the summary in the current language.
-    #[doc(hidden)] // internal
     pub fn describe(&self) -> &'static str {
         translate_row(&format!("setting.{}", self.name), self.summary)
     }
 
     /// Returns what the current language calls a setting. In English, that is the name to type.
-    #[doc(hidden)] // internal
     pub fn translate_name(name: &'static str) -> &'static str {
         translate_row(&format!("setting.{name}.name"), name)
     }
@@ -248,12 +247,6 @@ impl SettingInfo {
     pub(super) fn find_by_prefix(name: &str) -> Option<&'static SettingInfo> {
         let begins = |info: &&SettingInfo| info.name.starts_with(&name.to_ascii_lowercase());
         SettingInfo::named(name).or_else(|| SETTINGS.iter().filter(|_| !name.is_empty()).find(begins))
-    }
-
-    /// Returns whether there are only a few values to choose from.
-    #[deprecated(since = "0.2.0", note = "use `choices`")]
-    pub fn is_choice(&self) -> bool {
-        matches!(self.values, ValueKind::Switch(_) | ValueKind::Choice(_))
     }
 
     /// Returns the values that are allowed.
@@ -309,7 +302,7 @@ impl SettingInfo {
         }
     }
 
-    fn read(&self, value: &Word) -> Result<Setting, LineError> {
+    fn read(&self, value: &Word) -> Result<Setting, Error> {
         match self.values {
             ValueKind::Switch(make) => match () {
                 () if ["on", "true", "yes", "1"].iter().any(|on| value.is(on)) => Ok(make(true)),
@@ -331,7 +324,7 @@ impl SettingInfo {
 }
 
 /// Parses `NAME=VALUE`, for a link or for the whole run.
-pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, LineError> {
+pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
     let known = || SETTINGS.iter().filter(|info| info.of_link || !of_link).map(|info| info.name);
     let Some((name, value)) = word.split_once(b'=') else {
         return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
@@ -356,19 +349,17 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, LineError> 
     info.read(&value).map_err(|error| {
         let meant = error.message.rfind(" (").map_or("", |at| &error.message[at..]);
         let message = format!("{} takes {}, found {}{meant}", info.name, info.allowed(), value.name());
-        LineError { message, cause: Cause::WrongValue { setting: info.name }, ..error }.of_content()
+        Error { message, cause: Cause::WrongValue { setting: info.name }, ..error }.of_content()
     })
 }
 
 /// Returns the settings that differ from their defaults.
-#[doc(hidden)] // internal
 pub fn changed_settings(settings: &Settings, rules: Rules) -> Vec<Setting> {
     let (all, usual) = (all(settings, rules), all(&Settings::default(), Rules::default()));
     all.into_iter().zip(usual).filter(|(is, usual)| is != usual).map(|(is, _)| is).collect()
 }
 
 /// Returns every setting with its value, in the order of the table.
-#[doc(hidden)] // internal
 pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
     let Settings { server, link, .. } = settings;
     [
@@ -411,7 +402,6 @@ impl fmt::Display for Setting {
 }
 
 /// Returns the name and the value as a script writes them.
-#[doc(hidden)] // internal
 pub fn name_and_value(setting: Setting) -> (&'static str, String) {
     match setting {
         Setting::ElectionTimeout(low, high) => ("election-timeout", print_range(low, high)),
@@ -459,7 +449,7 @@ mod tests {
     use super::*;
     use crate::script::text::words;
 
-    fn parse(text: &str) -> Result<Setting, LineError> {
+    fn parse(text: &str) -> Result<Setting, Error> {
         setting(&words(text).unwrap()[0], false)
     }
 

@@ -3,9 +3,9 @@
 //! Store commands are in [`crate::store::USAGES`], settings in [`SETTINGS`](super::settings::SETTINGS), and rules in
 //! [`crate::raft::rules::RULES`].
 
+use super::Error;
 use super::cursor::Cursor;
 use super::line::Line;
-use super::line_error::LineError;
 use super::parse::{fault, load, membership, message, setup, time};
 use crate::sim::statement::Statement;
 use crate::words::language::translate_row;
@@ -24,7 +24,7 @@ pub struct StatementInfo {
     pub chapter: Chapter,
     /// The kinds of argument, for completion.
     pub(super) arguments: &'static [ArgumentKind],
-    pub(super) parse: fn(&mut Cursor) -> Result<Line, LineError>,
+    pub(super) parse: fn(&mut Cursor) -> Result<Line, Error>,
 }
 
 /// The chapters of the reference.
@@ -516,7 +516,6 @@ pub const STATEMENTS: &[StatementInfo] = &[
 
 impl StatementInfo {
     /// Returns the summary in the current language.
-    #[doc(hidden)] // internal
     pub fn describe(&self) -> &'static str {
         translate_row(&format!("statement.{}", self.name), self.summary)
     }

@@ -2,12 +2,13 @@
 
 use strsim::osa_distance;
 
-use super::line_error::{Cause, LineError, Vocabulary};
+use super::Error;
+use super::cause::{Cause, Vocabulary};
 use super::text::Word;
 
 /// Reports an unknown word after the words `problem`, with the closest known one: `unknown kind raed; did you mean read?`
 /// Lists all known words if none is close.
-pub(super) fn unknown(word: &Word, what: Vocabulary, problem: &str, known: &[&'static str]) -> LineError {
+pub(super) fn unknown(word: &Word, what: Vocabulary, problem: &str, known: &[&'static str]) -> Error {
     unknown_or_advise(word, what, problem, known, &format!("expected one of {}", known.join(", ")))
 }
 
@@ -18,13 +19,13 @@ pub(super) fn unknown_or_advise(
     problem: &str,
     known: &[&'static str],
     advice: &str,
-) -> LineError {
+) -> Error {
     let meant = nearest(&word.unquoted_text().unwrap_or_default(), known);
     let message = match meant {
         Some(meant) => format!("{problem} {}; did you mean {meant}?", word.name()),
         None => format!("{problem} {}; {advice}", word.name()),
     };
-    LineError { cause: Cause::Unknown { what, meant }, ..word.error(message) }
+    Error { cause: Cause::Unknown { what, meant }, ..word.error(message) }
 }
 
 fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {

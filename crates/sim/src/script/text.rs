@@ -10,8 +10,8 @@ mod reader;
 
 use std::rc::Rc;
 
+use super::Error;
 use super::error::Span;
-use super::line_error::LineError;
 use crate::sim::packet::Comparison;
 
 /// One word: its bytes, and which of them were quoted.
@@ -128,7 +128,7 @@ impl Word {
     }
 
     /// Returns the text, or an error if it is not UTF-8.
-    pub fn text(&self) -> Result<String, LineError> {
+    pub fn text(&self) -> Result<String, Error> {
         String::from_utf8(self.bytes()).map_err(|_| self.error("this is not UTF-8 text"))
     }
 
@@ -138,8 +138,8 @@ impl Word {
     }
 
     /// Creates an error that points at this word.
-    pub fn error(&self, message: impl Into<String>) -> LineError {
-        LineError::new(self.span, message)
+    pub fn error(&self, message: impl Into<String>) -> Error {
+        Error::new(self.span, message)
     }
 
     /// Returns the part before the first `#` outside quotes. `None` if there is no `#`.

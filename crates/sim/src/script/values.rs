@@ -2,7 +2,7 @@
 //!
 //! Each error says what was expected. Each value has one printed form.
 
-use super::line_error::LineError;
+use super::Error;
 use super::text::Word;
 use crate::raft::{ServerId, Term};
 use crate::sim::setup::MAX_SERVERS;
@@ -16,7 +16,7 @@ pub const MAX_NUMBER: u64 = 1_000_000_000_000;
 pub const MAX_ENTRIES: usize = 10_000;
 
 /// Parses a server, such as `S3`.
-pub(super) fn server(word: &Word) -> Result<ServerId, LineError> {
+pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
     match parse_party(word, "a server such as S1")? {
         Party::Server(id) => Ok(id),
         Party::Client(id) => Err(word.error(format!("{id} is a client; expected a server such as S1"))),
@@ -24,11 +24,11 @@ pub(super) fn server(word: &Word) -> Result<ServerId, LineError> {
 }
 
 /// Parses a server or a client, such as `S3` or `c1`.
-pub(super) fn party(word: &Word) -> Result<Party, LineError> {
+pub(super) fn party(word: &Word) -> Result<Party, Error> {
     parse_party(word, "a server such as S1 or a client such as c1")
 }
 
-fn parse_party(word: &Word, expected: &str) -> Result<Party, LineError> {
+fn parse_party(word: &Word, expected: &str) -> Result<Party, Error> {
     if word.is("leader") {
         return Ok(ServerId::LEADER.into());
     }
@@ -74,7 +74,7 @@ fn split_letter_and_number(word: &Word) -> Option<(char, Option<u32>)> {
 }
 
 /// Parses an integer from `min` to `max`.
-pub(super) fn number(word: &Word, min: u64, max: u64) -> Result<u64, LineError> {
+pub(super) fn number(word: &Word, min: u64, max: u64) -> Result<u64, Error> {
     let text =
         word.unquoted_text().filter(|text| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit()));
     let found = text.as_ref().and_then(|text| text.parse().ok()).filter(|n| (min..=max).contains(n));
@@ -85,7 +85,7 @@ pub(super) fn number(word: &Word, min: u64, max: u64) -> Result<u64, LineError> 
 }
 
 /// Parses `S1,S2,S3` or `none`.
-pub(super) fn servers(word: &Word) -> Result<Vec<ServerId>, LineError> {
+pub(super) fn servers(word: &Word) -> Result<Vec<ServerId>, Error> {
     if word.is("none") {
         return Ok(Vec::new());
     }
@@ -93,7 +93,7 @@ pub(super) fn servers(word: &Word) -> Result<Vec<ServerId>, LineError> {
 }
 
 /// Parses `true` or `false`.
-pub(super) fn boolean(word: &Word) -> Result<bool, LineError> {
+pub(super) fn boolean(word: &Word) -> Result<bool, Error> {
     match () {
         () if word.is("true") => Ok(true),
         () if word.is("false") => Ok(false),
@@ -102,7 +102,7 @@ pub(super) fn boolean(word: &Word) -> Result<bool, LineError> {
 }
 
 /// Parses `1,1,2`, `1,2*99` or `none`.
-pub(super) fn terms(word: &Word) -> Result<Vec<Term>, LineError> {
+pub(super) fn terms(word: &Word) -> Result<Vec<Term>, Error> {
     let mut terms = Vec::new();
     if word.is("none") {
         return Ok(terms);
@@ -118,7 +118,7 @@ pub(super) fn terms(word: &Word) -> Result<Vec<Term>, LineError> {
 }
 
 /// Parses a term with an optional count: `2` or `2*99`.
-pub(super) fn repeated_term(word: &Word) -> Result<(Term, usize), LineError> {
+pub(super) fn repeated_term(word: &Word) -> Result<(Term, usize), Error> {
     let term = |word: &Word| {
         number(word, 1, MAX_NUMBER).map(Term).map_err(|_| {
             word.error(format!("expected the terms of entries such as 1,1,2 or 2*99, found {}", word.name()))
@@ -164,7 +164,7 @@ mod tests {
         }
     }
 
-    fn terms_error(text: &str) -> LineError {
+    fn terms_error(text: &str) -> Error {
         terms(&word(text)).unwrap_err()
     }
 

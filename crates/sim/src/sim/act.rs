@@ -124,7 +124,6 @@ impl Cluster {
     /// Tries a statement on a copy of the cluster, and returns the rule that refuses it. Returns `None` if the statement
     /// is accepted, or refused for another reason.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    #[doc(hidden)] // internal
     pub fn find_refusing_rule(&self, statement: &Statement) -> Option<Rule> {
         let statement = self.resolve_leader(statement).ok()?;
         let mut copy = self.clone();
@@ -183,7 +182,3 @@ impl Cluster {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use MAX_SETTLE_STEPS as MOST_SETTLED;

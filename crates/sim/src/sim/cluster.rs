@@ -47,7 +47,6 @@ pub struct Cluster {
     pub network: Network,
     pub(super) seed: u64,
     /// The number of servers at the start and the `given` lines; `None` if there are no such lines.
-    #[doc(hidden)] // internal
     pub given: Option<(u16, Arc<[Given]>)>,
     /// `None` unless real servers are being replayed.
     pub(super) replay: Option<Box<Replay>>,

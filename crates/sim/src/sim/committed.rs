@@ -31,7 +31,6 @@ const MIN_DETAILED_INDEXES: u64 = 128;
 /// A record of the entries that have ever been committed. It only observes the run, and never affects what
 /// happens.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)] // internal
 pub struct Committed {
     /// The index and the term of the last committed entry. Term zero means that the term is unknown, because a snapshot
     /// had already replaced the entry.
@@ -54,7 +53,6 @@ pub struct Committed {
 
 /// An entry that was committed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub struct CommittedEntry {
     pub index: Index,
     pub term: Term,
@@ -75,7 +73,6 @@ impl CommittedEntry {
 
 /// Whether an entry is committed, or still can be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub enum Commitment {
     Committed,
     Open,
@@ -250,7 +247,6 @@ impl Committed {
 
 impl Cluster {
     /// Returns the entries that have been committed in this run, even if every server that knew it has crashed since.
-    #[doc(hidden)] // internal
     pub fn committed(&self) -> &Committed {
         &self.committed
     }
@@ -273,7 +269,6 @@ impl Cluster {
 
     /// Returns whether a committed entry has disappeared from all logs, or a later leader has committed another in its
     /// place and no leader holds it any more. That can happen only if a rule is switched off, or if disks lose data.
-    #[doc(hidden)] // internal
     pub fn has_lost_committed_entry(&self) -> bool {
         let is_kept = |&(index, term): &(Index, Term)| {
             let mut logs = self.machines.values().map(Machine::log);

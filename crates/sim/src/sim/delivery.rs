@@ -184,7 +184,6 @@ fn serve_with_expiry(host: &mut Host, request: Request, path: ReadPath, call: &m
 
 impl ClientRequest {
     /// Chooses how the request is served if it is a read.
-    #[doc(hidden)] // internal
     pub fn read_path(&self, reads: Reads) -> ReadPath {
         match (self.operation.how, reads) {
             (ReadMode::Local, _) | (ReadMode::AsSet, Reads::Local) => ReadPath::Local,

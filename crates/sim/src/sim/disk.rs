@@ -124,7 +124,6 @@ impl Disk {
     }
 
     /// Returns what the disk would hold after a crash. That is less than `durable` if the disk forgets.
-    #[doc(hidden)] // internal
     pub fn after_a_crash(&self) -> &Durable {
         self.contents_before_fault.as_ref().unwrap_or(&self.durable)
     }

@@ -166,7 +166,3 @@ impl Event {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use EventDetail as News;

@@ -20,7 +20,6 @@ const MAX_KEPT_EXPIRIES: usize = 512;
 
 impl Statement {
     /// Returns whether this is `set expiry=on` and nothing else, which the page records by itself.
-    #[doc(hidden)] // internal
     pub fn switches_expiry_on(&self) -> bool {
         matches!(self, Statement::Set(settings) if settings[..] == [Setting::Expiry(true)])
     }

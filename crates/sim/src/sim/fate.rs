@@ -127,20 +127,17 @@ impl Cluster {
 
     /// Whether a copy of a request is left that a leader could commit. Terms never decrease along a log, so an entry
     /// that is older than the last applied one can't follow it.
-    #[doc(hidden)] // internal
     pub fn can_commit_request(&self, id: ClientId, sequence: u64) -> bool {
         let applied_term = self.committed().term(self.highest_applied);
         self.pending_requests(applied_term.unwrap_or_default()).any(|asked| asked == (id.0, sequence))
     }
 
     /// Whether a request is in a message, an unapplied entry or a pending write.
-    #[doc(hidden)] // internal
     pub fn holds_request(&self, id: ClientId, sequence: u64) -> bool {
         self.pending_requests(Term(0)).any(|asked| asked == (id.0, sequence))
     }
 
     /// Returns the messages that are in flight, or wait at a paused or blocked server.
-    #[doc(hidden)] // internal
     pub fn packets_under_way(&self) -> impl Iterator<Item = &Packet> {
         let flying = self.network.in_flight.values().map(|flight| &flight.packet);
         let queued = self.machines.values().flat_map(|machine| &machine.inbox).filter_map(InboxItem::packet);
@@ -186,7 +183,6 @@ fn unapplied(from: Index, entries: &[Entry], applied: Index) -> impl Iterator<It
 }
 
 /// Returns the client and the sequence number of an entry's command.
-#[doc(hidden)] // internal
 pub fn request_in_entry(entry: &Entry) -> Option<RequestKey> {
     match &entry.payload {
         Payload::Command(bytes) => client_and_sequence(bytes),

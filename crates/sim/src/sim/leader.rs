@@ -23,7 +23,6 @@ impl Cluster {
 
 impl Statement {
     /// Replaces `leader` with this server, or fails if it is needed and `None`.
-    #[doc(hidden)] // internal
     pub fn with_leader(&self, leader: Option<ServerId>) -> Result<Statement, Refused> {
         let (mut named, mut says_leader) = (self.clone(), false);
         // `partition leader | S1 S2 S3` separates the leader from the others, whichever it is.

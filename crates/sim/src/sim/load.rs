@@ -164,7 +164,3 @@ impl Cluster {
         self.end_event(Some(cause), Trigger::Load(id));
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {MAX_KEYS as MOST_KEYS, MAX_RATE as MOST_RATE};

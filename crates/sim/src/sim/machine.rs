@@ -73,7 +73,6 @@ impl Machine {
     }
 
     /// Returns the log in the server's memory or, after a crash, on its disk.
-    #[doc(hidden)] // internal
     pub fn log(&self) -> &Log {
         self.host.as_ref().map_or(&self.disk.durable.log, |host| &host.server.log)
     }
@@ -96,7 +95,3 @@ impl Machine {
         Some((self.clock.simulation_time(server.election_deadline), server.election_timeout))
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use InboxItem as Arrived;

@@ -84,7 +84,6 @@ impl Network {
     }
 
     /// Iterates over the links that have settings of their own, one direction at a time.
-    #[doc(hidden)] // internal
     pub fn own_settings(&self) -> impl Iterator<Item = (Ends, &LinkSettings)> {
         self.links.iter().filter_map(|(&(from, to), link)| {
             Some((Ends { from, to, both: false }, link.custom_settings.as_ref()?))
@@ -92,7 +91,6 @@ impl Network {
     }
 
     /// Returns whether a message is held, or a `hold` that hasn't been released will hold future ones.
-    #[doc(hidden)] // internal
     pub fn holds_any(&self) -> bool {
         let is_in_force = |(at, hold): (usize, &Hold)| {
             let is_released =
@@ -121,7 +119,6 @@ impl Network {
     }
 
     /// Iterates over the cut links of servers and clients, one direction at a time.
-    #[doc(hidden)] // internal
     pub fn cuts(&self) -> impl Iterator<Item = (Party, Party)> {
         self.links.iter().filter(|(_, link)| link.cut).map(|(ends, _)| *ends)
     }

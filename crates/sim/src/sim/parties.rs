@@ -6,7 +6,6 @@ use crate::raft::ServerId;
 use crate::raft::message::Field;
 
 /// Callbacks for each server and client in a statement. They may change the ids.
-#[doc(hidden)] // internal
 pub struct Visitor<'a> {
     pub server: &'a mut dyn FnMut(&mut ServerId),
     pub client: &'a mut dyn FnMut(&mut ClientId),
@@ -14,7 +13,6 @@ pub struct Visitor<'a> {
 
 impl Statement {
     /// Visits each server that the statement names.
-    #[doc(hidden)] // internal
     pub fn each_server(&mut self, server: &mut dyn FnMut(&mut ServerId)) {
         Visitor { server, client: &mut |_| {} }.statement(self);
     }

@@ -112,7 +112,6 @@ impl RealEvent {
 
 impl Statement {
     /// Returns whether a leader appends the entry that lets overdue keys expire.
-    #[doc(hidden)] // internal
     pub fn is_expiry(&self) -> bool {
         matches!(self, Statement::Real(event) if event.is_expiry())
     }

@@ -63,7 +63,6 @@ impl Process {
 
 /// A state without what follows from its disk, which makes it less than half as large.
 #[derive(Serialize, Deserialize)]
-#[doc(hidden)] // internal
 pub struct Reduced {
     clock: Time,
     /// The process has neither a log nor a snapshot here.

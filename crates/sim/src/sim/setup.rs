@@ -136,7 +136,3 @@ fn entry(term: Term, command: Option<&Command>) -> Entry {
     });
     Entry { term, stamp: Time(0), payload }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use MAX_SERVERS as MOST_SERVERS;

@@ -263,19 +263,6 @@ impl Statement {
             _ => None,
         }
     }
-
-    /// Whether the statement asks a leader to change the cluster's membership.
-    #[deprecated(since = "0.2.0", note = "match on the statement")]
-    pub fn is_membership_change(&self) -> bool {
-        matches!(
-            self,
-            Statement::Add { .. }
-                | Statement::Promote { .. }
-                | Statement::Demote { .. }
-                | Statement::Remove { .. }
-                | Statement::Reconfigure { .. }
-        )
-    }
 }
 
 impl Setup {
@@ -335,7 +322,3 @@ impl fmt::Display for Refused {
 }
 
 impl std::error::Error for Refused {}
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use ReadMode as How;

@@ -110,7 +110,3 @@ impl Cluster {
         self.clients.get_mut(&id)?.watches.iter_mut().find(|watch| watch.number == number)
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use WatchEvent as Heard;

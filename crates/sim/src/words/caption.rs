@@ -65,14 +65,12 @@ pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
 }
 
 /// Like [`caption_after`], but returns the phrase and its section, so that the page can choose the wording.
-#[doc(hidden)] // internal
 pub fn caption_phrase(before: &[Event], event: &Event) -> (Phrase, Option<&'static str>) {
     let CitedPhrase { phrase, section } = describe_after(before, event);
     (phrase, section)
 }
 
 /// Describes a refusal with its reason, given what [`crate::facts::find_refusal`] has found.
-#[doc(hidden)] // internal
 pub fn explain_refusal((event, news): (&Event, &EventDetail)) -> Phrase {
     describe_combined(event, news).unwrap_or_else(|| describe_detail(news)).phrase
 }

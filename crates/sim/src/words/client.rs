@@ -19,7 +19,6 @@ pub fn payload(payload: &Payload) -> String {
 }
 
 /// Returns the short label of an entry that a real server wrote by itself, or `None` for any other entry.
-#[doc(hidden)] // internal
 pub fn system_label(payload: &Payload) -> Option<String> {
     let label = match system_command(payload)? {
         SystemCommand::Disks(_) => phrase!("entry.disks"),

@@ -12,25 +12,21 @@ pub fn format_list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
 }
 
 /// Returns how many Latin letters are as wide as a text. A Chinese, Japanese or Korean character takes the room of two.
-#[doc(hidden)] // internal
 pub fn count_letters(text: &str) -> usize {
     text.chars().filter(|c| !is_isolate(*c)).map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
 /// Returns the space that separates a text from the next one. It is empty after a Chinese full stop or colon, which include it.
-#[doc(hidden)] // internal
 pub fn gap_after(text: &str) -> &'static str {
     if text.ends_with(['。', '！', '？', '：', '；', '）']) { "" } else { " " }
 }
 
 /// Returns a text and the [gap after](gap_after) it.
-#[doc(hidden)] // internal
 pub fn with_gap(text: &str) -> String {
     [text, gap_after(text)].concat()
 }
 
 /// Joins sentences, with spaces where their script has them.
-#[doc(hidden)] // internal
 pub fn join_sentences<T: Display>(sentences: impl IntoIterator<Item = T>) -> String {
     let text: String = sentences.into_iter().map(|sentence| with_gap(&sentence.to_string())).collect();
     text.trim_end().into()

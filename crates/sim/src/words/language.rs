@@ -26,224 +26,8 @@ use std::sync::LazyLock;
 
 use crate::raft::rules::Rule;
 
-/// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: &[&str] = &[
-    "reply.not_leader",
-    "scenarios.interfere",
-    "story.refused",
-    "script.step_through",
-    "script.again",
-    "console.time_left",
-    "field.for_example",
-    "console.try.kill",
-    "console.try.get",
-    "console.try.set",
-    "console.welcome",
-    "found.crashes.restarts",
-    "fault.scenario",
-    "log.entry.folded",
-    "log.part",
-    "message.setting_takes",
-    "cause.timeout",
-    "helps.loss",
-    "top.modified_raft_raftarium",
-    "figure_2.progress",
-    "helps.follows",
-    "log.key.crown",
-    "log.terms.some",
-    "log.newer",
-    "log.older",
-    "lesson.come_back",
-    "card.switch_on",
-    "card.removed.status",
-    "card.transfer.text",
-    "log.receipts.short",
-    "caption.broken",
-    "figure_2.known",
-    "decide.had_mix_up",
-    "decide.not_begun",
-    "decide.begun",
-    "decide.mastered",
-    "decide.known",
-    "task.actions",
-    "menu.clear",
-    "ask.wrong",
-    "decide.wrong",
-    "message.turning_point",
-    "notes.title",
-    "story.gives_way",
-    "story.revives",
-    "story.revives.paused",
-    "story.split.resumes",
-    "story.crash.resumes",
-    "story.split.revives",
-    "story.crash.revives",
-    "story.broken.rule.past",
-    "story.broken.rule",
-    "compare.without",
-    "decide.no_harm",
-    "inside.then.adopt",
-    "inside.then.stand",
-    "decide.circles",
-    "inside.then.follow",
-    "inside.then.delete",
-    "inside.then.append",
-    "inside.then.note",
-    "inside.then.back_up",
-    "inside.then.commit",
-    "inside.then.drop_log",
-    "inside.timer",
-    "inside.log",
-    "paper.inside.log",
-    "inside.disk.same",
-    "inside.memory.gone",
-    "task.youve_left",
-    "task.off_the_way",
-    "script.case",
-    "course.saved_browser",
-    "course.export",
-    "course.import",
-    "puzzle.stop_presenting",
-    "puzzle.onward",
-    "inspector.close",
-    "log.receipts.of",
-    "paper.log.receipts.of",
-    "log.needs.of",
-    "inspector.inspector",
-    "card.next",
-    "card.start",
-    "card.add.joins",
-    "card.add.joins.detail",
-    "card.add.copies",
-    "card.add.copies.detail",
-    "card.add.votes",
-    "card.add.votes.later",
-    "card.add.votes.done",
-    "card.add.votes.unsaved",
-    "paper.card.add.votes.unsaved",
-    "card.transfer.copies.detail",
-    "card.transfer.asks",
-    "card.transfer.asks.detail",
-    "card.transfer.leads",
-    "card.transfer.leads.detail",
-    "card.step.copied",
-    "card.step.saving",
-    "paper.card.step.saving",
-    "card.step.saved",
-    "paper.card.step.saved",
-    "card.step.applied",
-    "card.nowhere",
-    "card.copies",
-    "card.applied",
-    "card.saving.older",
-    "card.saving.no_leader",
-    "card.saving.joint",
-    "card.saved.receipts",
-    "paper.card.saved.receipts",
-    "card.turn",
-    "card.turn.text",
-    "card.turn.scenarios",
-    "scenarios.featured",
-    "history.whole_run",
-    "story.question.verdict",
-    "health.rules.some",
-    "scenarios.endings",
-    "scenarios.next_step",
-    "scenarios.previous_step",
-    "editor.type",
-    "task.goal",
-    "task.turn",
-    "ask.turn",
-    "course.lecturers",
-    "lesson.do_what",
-    "lesson.return",
-    "lesson.back_step",
-    "lesson.next",
-    "lesson.last_step",
-    "lesson.previous_step",
-    "lesson.steps",
-    "lesson.next_step",
-    "lesson.log_data",
-    "lesson.speakers_notes",
-    "lesson.list_all",
-    "lesson.step",
-    "lesson.play_pause",
-    "lesson.lesson",
-    "rail.close_panel",
-    "rail.add_server",
-    "rail.measure",
-    "rail.change",
-    "rail.console",
-    "rail.learn",
-    "rail.name",
-    "new_run.any_number",
-    "runs.save_picture",
-    "runs.new_run_with",
-    "runs.new_run",
-    "look.presenter_view",
-    "look.all_marks",
-    "look.about",
-    "look.all_keys",
-    "dialog.help_console",
-    "dialog.cancel",
-    "dialog.share",
-    "dialog.about_raftarium",
-    "dialog.save_picture",
-    "dialog.new_run",
-    "dialog.runs",
-    "dialog.menu",
-    "dialog.why",
-    "dialog.scenarios",
-    "dialog.appearance_shortcuts",
-    "dock.start_over",
-    "dock.presenting_next",
-    "dock.slide",
-    "top.add_server",
-    "dock.inspector",
-    "dock.console",
-    "dock.data",
-    "dock.lesson",
-    "dock.panel",
-    "dock.panels",
-    "why.close",
-    "why.close.key",
-    "why.close.escape",
-    "notes.next",
-    "notes.number",
-    "scenarios.start",
-    "scenarios.step",
-    "scenarios.skip",
-    "seat.add.short",
-    "card.explain",
-    "reply.none",
-    "card.read.failed",
-    "card.transfer.failed",
-    "card.transfer.to",
-    "card.stays.status",
-    "card.add.given_up",
-    "card.add.interrupted",
-    "result.given_up.why",
-    "result.given_up",
-    "result.not_leader",
-    "result.silent",
-    "helps.checkquorum",
-    "helps.prevote",
-    "committed.saved",
-    "lesson.clock_switched",
-    "voters.copies",
-    "voters.counted_by",
-    "voters.majority",
-    "log.receipts.joint",
-    "puzzle.read.pairs",
-    "puzzle.field.stale",
-    "card.removed.text",
-];
-
-#[doc(hidden)] // internal
 pub use messages::translate;
-#[doc(hidden)] // internal
 pub use rule_names::name_rule;
-#[doc(hidden)] // internal
 pub use tables::TableText;
 pub(crate) use tables::translate_row;
 
@@ -271,7 +55,6 @@ pub enum Slot {
 }
 
 /// Builds a [`Phrase`]: `phrase!("vote.granted", s = server, term = term)`.
-#[doc(hidden)] // internal
 #[macro_export]
 macro_rules! phrase {
     ($name:literal $(, $slot:ident = $value:expr)* $(,)?) => {
@@ -281,7 +64,6 @@ macro_rules! phrase {
         }
     };
 }
-#[doc(hidden)] // internal
 pub use phrase;
 
 /// The phrases of one language.
@@ -304,9 +86,6 @@ pub struct ParseError {
     pub line: usize,
     pub message: String,
 }
-
-#[doc(hidden)]
-pub use ParseError as Misread;
 
 /// The beginning of the names of the scenarios' phrases.
 const SCENARIO_PREFIX: &str = "scenario.";
@@ -343,9 +122,7 @@ impl Language {
             // because a translation may have a twin that English no longer has.
             let everyday = name.strip_prefix(paper::PREFIX).unwrap_or(name);
             let Some(known) = ENGLISH.parts(everyday).map(slot_names) else {
-                match RETIRED_PHRASES.contains(&everyday)
-                    || TableText::all().any(|text| text.entry().0 == name)
-                {
+                match TableText::all().any(|text| text.entry().0 == name) {
                     true => continue,
                     false => return error_at(line, format!("English has no phrase {name}")),
                 }
@@ -394,7 +171,6 @@ impl Language {
 
     /// Renders a phrase in the paper's words if `has_paper_words` is set, and otherwise in everyday words. It ignores
     /// which of the two wordings the page has selected.
-    #[doc(hidden)] // internal
     pub fn render_in_words(&self, phrase: &Phrase, has_paper_words: bool) -> String {
         let mut rendered = String::new();
         for part in self.parts_in_words(phrase.name, has_paper_words).unwrap_or_default() {
@@ -469,7 +245,6 @@ fn append(text: &mut String, mut part: &str) {
 
 impl Phrase {
     /// Returns the text of a phrase that has no slots, in the current language.
-    #[doc(hidden)] // internal
     pub fn text(&self) -> &'static str {
         match Language::current().parts(self.name) {
             Some([Part::Text(text)]) => text,
@@ -483,7 +258,6 @@ impl Phrase {
 }
 
 /// Returns a scenario's title, description or note in the current language, and any other text as it is.
-#[doc(hidden)] // internal
 pub fn scenario_text(english: &str) -> &str {
     let is_changed = current::translation().is_some() || current::has_paper_words();
     if is_changed { Language::current().translate_scenario(english) } else { english }
@@ -496,7 +270,6 @@ fn caption_name(english: &str) -> String {
 }
 
 /// Returns the name under which the page finds the translation of a note in a lesson's script.
-#[doc(hidden)] // internal
 pub fn note_name(english: &str) -> String {
     format!("note.{}", english.replace('=', "").trim())
 }
@@ -512,7 +285,6 @@ fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
 }
 
 /// Returns the name and the English of everything that a language's `phrases.txt` may translate.
-#[doc(hidden)] // internal
 pub fn english_phrases() -> Vec<(String, String)> {
     let files = [FIRST_ENGLISH_FILE, STAGE_ENGLISH_FILE, LATER_ENGLISH_FILE, paper::PAPER_ENGLISH_FILE];
     let lines = files.into_iter().flat_map(phrase_lines);
@@ -650,10 +422,6 @@ impl Slot {
         Slot::List(items.into_iter().map(|item| item.to_string()).collect())
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use current as spoken;
 
 #[cfg(test)]
 mod tests;

@@ -19,7 +19,6 @@ pub(super) fn describe_send(packet: &Packet) -> CitedPhrase {
 }
 
 /// Says in one sentence what a message carries. `entries` names those of an AppendEntries, and is empty otherwise.
-#[doc(hidden)] // internal
 pub fn describe_message(packet: &Packet, entries: Vec<String>) -> String {
     let what = match packet.message() {
         Some(Message::AppendEntries(m)) if !entries.is_empty() => {

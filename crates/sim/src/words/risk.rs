@@ -20,7 +20,6 @@ enum Harm {
 }
 
 /// Describes the worst harm that the rules that are off allow; `None` if all rules are on.
-#[doc(hidden)] // internal
 pub fn describe_risk(rules: Rules) -> Option<Phrase> {
     rules.broken().map(Harm::without).min().map(Harm::describe)
 }

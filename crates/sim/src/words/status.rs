@@ -40,7 +40,6 @@ pub fn role_in(cluster: &Cluster, id: ServerId) -> &'static str {
 }
 
 /// Returns a server's role in the visitor's language. A removed server is called so even after it is switched off.
-#[doc(hidden)] // internal
 pub fn name_role(cluster: &Cluster, id: ServerId) -> String {
     let is_removed = cluster.machines.contains_key(&id) && !is_member(cluster, id);
     translate(if is_removed { "removed" } else { role_in(cluster, id) })
@@ -68,7 +67,6 @@ pub fn modified(rules: Rules) -> Option<String> {
 }
 
 /// Like [`modified`], with the rules' names instead of their ids.
-#[doc(hidden)] // internal
 pub fn name_rules_off(rules: Rules) -> Option<String> {
     rules.are_modified().then(|| list_rules_off(rules))
 }
@@ -178,7 +176,6 @@ pub fn no_majority(cluster: &Cluster) -> Option<String> {
 }
 
 /// Like [`no_majority`], but returns the phrase.
-#[doc(hidden)] // internal
 pub fn describe_minority(cluster: &Cluster) -> Option<Phrase> {
     let best = facts::best_minority(cluster)?;
     let needed = best.needed();

@@ -17,7 +17,6 @@ const MAX_COMPARED_ITEMS: usize = 64;
 /// items, a change copies only a path in a tree, and large collections are compared by a fingerprint of 128 bits.
 /// No answer of the store depends on a fingerprint, and none is stored.
 #[derive(Clone, Default)]
-#[doc(hidden)] // internal
 pub struct Items {
     map: RedBlackTreeMapSync<Bytes, Bytes>,
     /// The exclusive or of [`fingerprint`] over all items, which doesn't depend on the order of changes. It is boxed,

@@ -155,19 +155,16 @@ impl Store {
     }
 
     /// Like [`Store::get`], but copies nothing.
-    #[doc(hidden)] // internal
     pub fn stored(&self, key: &[u8]) -> Option<&StoredRecord> {
         self.records.get(key).map(Arc::as_ref)
     }
 
     /// Like [`Store::records`], but copies nothing.
-    #[doc(hidden)] // internal
     pub fn all_stored(&self) -> impl Iterator<Item = (&[u8], &StoredRecord)> {
         self.records.iter().map(|(key, record)| (key.as_slice(), record.as_ref()))
     }
 
     /// Like [`Store::records_with_prefix`], but copies nothing.
-    #[doc(hidden)] // internal
     pub fn stored_with_prefix<'a>(
         &'a self,
         prefix: &'a [u8],
@@ -177,7 +174,6 @@ impl Store {
     }
 
     /// Iterates over the keys from `first` on, sorted.
-    #[doc(hidden)] // internal
     pub fn keys_from<'a>(&'a self, first: &[u8]) -> impl Iterator<Item = &'a Bytes> + use<'a> {
         self.records.range(first.to_vec()..).map(|(key, _)| key)
     }

@@ -9,8 +9,6 @@ use super::{Bytes, Command, CommandError, Error, Limits, text};
 
 /// Maximum number of commands in a `MULTI`.
 pub const MAX_COMMANDS: usize = 100;
-#[doc(hidden)]
-pub use MAX_COMMANDS as MOST;
 
 /// The commands that are not allowed in a `MULTI`.
 const FORBIDDEN_COMMANDS: [&str; 4] = ["MULTI", "HISTORY", "WATCH", "UNWATCH"];
@@ -80,7 +78,6 @@ pub(super) fn refused(part: &Command, error: Error) -> Error {
 }
 
 /// Removes the remark by which an error names the part that failed. Returns false if `part` isn't that one.
-#[doc(hidden)] // internal
 pub fn remove_part(error: &mut Error, part: &Command) -> bool {
     let length = error.sentence.strip_suffix(&name_part(part)).map(str::len);
     length.map(|length| error.sentence.truncate(length)).is_some()

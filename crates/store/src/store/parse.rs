@@ -277,14 +277,12 @@ impl<'a> Words<'a> {
 
 impl CommandError {
     /// Returns the message without the store's syntax at its end.
-    #[doc(hidden)] // internal
     pub fn without_usage(&self) -> &str {
         self.message.rsplit_once(": `").map_or(&self.message, |(why, _)| why)
     }
 }
 
 /// Puts the name that a client sent at the beginning of a message. Returns `None` if no command's name is there.
-#[doc(hidden)] // internal
 pub fn rename_command(message: &str, sent: &str) -> Option<String> {
     let (name, rest) = message.strip_prefix('`')?.split_once('`')?;
     Usage::of(name.as_bytes()).map(|_| format!("`{sent}`{rest}"))

@@ -66,13 +66,11 @@ pub enum Code {
 
 impl Response {
     /// Returns whether a text is a printed [`Response::Error`].
-    #[doc(hidden)] // internal
     pub fn is_printed_error(text: &str) -> bool {
         text.starts_with(ERROR_PREFIX)
     }
 
     /// Returns an upper bound of its encoded size, in bytes.
-    #[doc(hidden)] // internal
     pub fn size(&self) -> usize {
         const MAX_HEAD_BYTES: usize = 12;
         const MAX_LENGTH_BYTES: usize = 3;
@@ -94,7 +92,6 @@ impl Response {
 
 impl Error {
     /// Creates the error that replaces an answer of `size` bytes, which the leader can't forward.
-    #[doc(hidden)] // internal
     pub fn unforwarded(is_read: bool, size: usize, leader: impl fmt::Display) -> Error {
         let done = if is_read { "the read was done" } else { TRANSACTION_DONE };
         let sentence = format!(
@@ -106,7 +103,6 @@ impl Error {
     }
 
     /// Returns whether the error only replaces the answer of a transaction that was committed.
-    #[doc(hidden)] // internal
     pub fn is_committed(&self) -> bool {
         self.code == Code::TooLong && self.sentence.starts_with(TRANSACTION_DONE)
     }
@@ -117,7 +113,6 @@ impl Error {
     }
 
     /// Puts the name that a client sent, such as `SADD`, in the place of the store's in the sentence above.
-    #[doc(hidden)] // internal
     pub fn rename_command(&mut self, command: &str, sent: &str) {
         let [old, new] = [command, sent].map(|name| format!(", {name} needs a "));
         if self.code == Code::WrongType

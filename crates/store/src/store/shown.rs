@@ -42,7 +42,6 @@ pub fn assignment(name: &[u8], value: &str, room: usize, others: &[Bytes]) -> St
 
 /// Prints a whole command for a picture or a sentence: a plain write as `x = 1`, and any other command as it is typed.
 /// Of a very long value, only as much is read as [`abridge`] could ever keep.
-#[doc(hidden)] // internal
 pub fn name(whole_command: &Command) -> String {
     match whole_command {
         Command::Set { key, value: bytes, ttl: None } => {
@@ -57,7 +56,6 @@ pub fn name(whole_command: &Command) -> String {
 ///
 /// Words end at spaces, and after each Chinese or Japanese character. An isolate that is open at the cut is closed. If the
 /// first word is a path that doesn't fit, its first parts are left out too: `…/version = …`.
-#[doc(hidden)] // internal
 pub fn abridge(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
     match fits(printed) {
         true => Some(printed.into()),
@@ -99,7 +97,6 @@ fn leave_out_words(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String>
 }
 
 /// Like [`abridge`], for a room of this many characters. If no word fits, only `…` is left.
-#[doc(hidden)] // internal
 pub fn abridge_to(printed: &str, room: usize) -> String {
     abridge(printed, &|short| count_chars(short) <= room).unwrap_or_else(|| "…".into())
 }

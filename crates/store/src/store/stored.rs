@@ -13,7 +13,6 @@ use super::{Bytes, Items, Kind, Record, Value};
 
 /// The store's form of a [`Value`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[doc(hidden)] // internal
 pub enum Contents {
     String(Bytes),
     Hash(Items),
@@ -22,7 +21,6 @@ pub enum Contents {
 
 /// The store's form of a [`Record`].
 #[derive(Debug)]
-#[doc(hidden)] // internal
 pub struct StoredRecord {
     pub value: Contents,
     pub revision: u64,

@@ -25,9 +25,6 @@ pub struct KeyChange {
     pub value: Option<Value>,
 }
 
-#[doc(hidden)]
-pub use KeyChange as Told;
-
 /// The changes to watched keys within a range of revisions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Report {
@@ -103,10 +100,6 @@ impl fmt::Display for KeyChange {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use WatchTarget as Watched;
 
 #[cfg(test)]
 mod tests {

@@ -11,11 +11,12 @@ use crate::store::shown;
 use crate::story::commands::{name_answer, name_request};
 use crate::story::log::name_range;
 use crate::ui::base::label::{command_label, compact, entry_label};
+use crate::ui::base::term::hue;
 use crate::ui::draw::geometry::flight::WORD_HEIGHT;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{Point, Size};
-use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, FLAG, RECEIPT, hue, px, svg_translate_and_scale};
+use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, FLAG, RECEIPT, px, svg_translate_and_scale};
 use crate::words::count_letters;
 use crate::words::language::{Phrase, phrase};
 

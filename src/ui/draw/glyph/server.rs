@@ -3,15 +3,13 @@
 
 use yew::prelude::*;
 
-#[doc(hidden)]
-pub use crate::ui::legacy::labelled_server::server;
-
 use crate::raft::{ServerId, Term};
 use crate::story::log::name_term;
+use crate::ui::base::term::hue;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{PRESENTED_FONT, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::votes::Votes;
-use crate::ui::draw::glyph::{hue, px, svg_translate, svg_translate_and_scale};
+use crate::ui::draw::glyph::{px, svg_translate, svg_translate_and_scale};
 use crate::words::language::phrase;
 
 /// The visible state of a server.

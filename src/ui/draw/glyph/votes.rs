@@ -1,8 +1,5 @@
 //! The numbers of a candidate's votes. They are drawn as a [`count`](super::count).
 
-#[doc(hidden)]
-pub use crate::ui::legacy::pips::pips;
-
 /// The votes of a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Votes {

@@ -31,22 +31,18 @@ pub(crate) mod subject;
 pub mod sync;
 pub(crate) mod update;
 
-// The paths of earlier releases.
-#[doc(hidden)]
-pub use crate::ui::state::model::lesson::{data, link, place, progress, requests, stage};
-
 use std::rc::Rc;
 
-pub use crate::ui::state::activities::lesson::loading::LoadState;
 pub(crate) use crate::ui::state::activities::lesson::loading::reload;
+pub use crate::ui::state::activities::lesson::opening::on_run_replaced;
 pub(crate) use crate::ui::state::activities::lesson::opening::request_index;
-pub use crate::ui::state::activities::lesson::opening::{on_run_replaced, open};
-pub use crate::ui::state::activities::lesson::update::{LessonMsg, update};
-pub use crate::ui::state::model::lesson::place::{AnswerState, SolutionState, StepState};
+pub use crate::ui::state::activities::lesson::update::update;
+pub use crate::ui::state::model::lesson::LessonMsg;
+pub use crate::ui::state::model::lesson::LoadState;
 
 use crate::ui::state::model::Model;
 
-pub use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::LessonState;
 
 /// Returns the lessons' state for modification.
 fn state_mut(model: &mut Model) -> &mut LessonState {

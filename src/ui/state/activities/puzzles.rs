@@ -3,6 +3,7 @@
 use std::pin::pin;
 use std::rc::Rc;
 
+use crate::lesson::data::{Lesson, Part, Step};
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
@@ -11,7 +12,6 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move};
 use crate::ui::state::model::bookmark::PuzzleBookmark;
 use crate::ui::state::model::keys;
-use crate::ui::state::model::lesson::data::{Lesson, Part, Step};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::parameters::trim_to_word;
@@ -263,7 +263,6 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     match msg {
         Msg::Show(Dialog::NewRun | Dialog::Branches | Dialog::Health)
         | Msg::Explain
-        | Msg::Rail(_)
         | Msg::Toggle(_)
         | Msg::Say(_)
         | Msg::Do(_)

@@ -6,6 +6,7 @@ use crate::sim::statement::Statement;
 use crate::story;
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::demo::{Backdrop, DemoMsg, Draft, Mark, hash_last_line};
 use crate::ui::state::model::event_list::EventListMsg;
 use crate::ui::state::model::lesson::requests::names_client;
@@ -14,7 +15,7 @@ use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::Mistake;
 use crate::ui::state::model::stops::Control;
 use crate::ui::state::run::autosave;
-use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::run::branches;
 use crate::ui::state::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
 use crate::ui::state::run::demo::{
     self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner,

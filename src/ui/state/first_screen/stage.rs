@@ -27,13 +27,14 @@ use crate::sim::statement::Statement;
 use crate::story::{self, Action, Scene};
 use crate::ui::state::activities::decide;
 use crate::ui::state::activities::lesson;
-use crate::ui::state::activities::story::{go, go_to_stop, resume};
+use crate::ui::state::activities::story::{go_to_stop, resume};
 use crate::ui::state::commands::queue;
 use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::first_screen::demo_editor as editor;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{HistoryEntry, Move};
+use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::layout::{Section, Tool};
 use crate::ui::state::model::lesson::requests::names_client;
 use crate::ui::state::model::msg::{Msg, SideEffect};
@@ -44,7 +45,7 @@ use crate::ui::state::time::inside;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::tools::console::command::{self, page_commands};
-use crate::ui::state::tools::console::editing::{self, Edit};
+use crate::ui::state::tools::console::editing;
 use crate::ui::state::tools::console::{mistakes, pasting};
 use crate::ui::state::tools::find::palette;
 use crate::ui::state::tools::lecture;
@@ -145,17 +146,12 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
                 run_pressed_line(model, &format!("add {server}"));
             }
         }
-        StageMsg::Cancel(statement) => {
-            let newest = model.stage.queue.commands().rfind(|waiting| waiting.statement == statement);
-            newest.map(|waiting| waiting.id).into_iter().for_each(|id| commands::cancel(model, id));
-        }
         StageMsg::CancelWaiting(id) => commands::cancel(model, id),
         StageMsg::SendNow(id) => {
             commands::send_now(model, id);
             guide::resume(&mut playhead!(model), &mut model.screen);
         }
         StageMsg::RunRest => pasting::run_rest(model, run_line),
-        StageMsg::ClearAway(_) => model.selection = None,
         StageMsg::AskName => {
             editing::edit(model, Edit::Draft(NAME_COMMAND.into()));
             model.stage.asks_name = true;
@@ -187,7 +183,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
         StageMsg::Demo(msg) => editor::update(model, msg),
         StageMsg::Lecture(msg) => lecture::update(model, *msg),
         StageMsg::WhatIf(msg) => comparison::update(model, *msg),
-        StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
+        StageMsg::ResumeStory => resume(model),
         StageMsg::SwitchProse => Rc::make_mut(&mut model.learning).at.is_prose_switched ^= true,
         StageMsg::SetHomework => screen::open_homework_form(model),
         StageMsg::Blank => model.is_blank ^= true,
@@ -204,7 +200,6 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
         StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
         StageMsg::EditLogs => log_editor::open(model),
         StageMsg::LogEditor(msg) => log_editor::update(model, msg),
-        StageMsg::Step(direction) => go(model, direction),
         StageMsg::OpenEnding(id) => scenario::open_ending(model, id),
         StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
         StageMsg::Languages(languages) => {

@@ -87,7 +87,6 @@ pub(crate) enum Move {
 }
 
 /// What the page stores in an entry of the browser's history.
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HistoryEntry {
     pub(crate) place: PlaceId,

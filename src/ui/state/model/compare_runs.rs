@@ -13,7 +13,6 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stretch::Stretch;
-use crate::ui::state::model::time::picture::parts::Picture;
 use crate::ui::state::model::time::stop_search::StopSearch;
 
 /// Two runs that are shown at the same time.
@@ -30,8 +29,6 @@ pub struct RunComparison {
     /// The shared playhead.
     pub at: Time,
     pub comparison: Comparison,
-    /// Both pictures are always empty. The field remains because programs written for earlier releases may read it.
-    pub pictures: [Rc<Picture>; 2],
     /// What is shown of the runs.
     pub(crate) view: ComparedView,
     /// Where the runs wait, or where they last waited.
@@ -192,7 +189,6 @@ pub enum CompareMsg {
 }
 
 /// An action on the compared clusters. A number is the index of the run in whose ring the action began.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum WhatIfMsg {

@@ -182,7 +182,6 @@ impl Round {
 }
 
 /// A user action in *Be a server* or among the missed questions, or the arrival of the bank.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum PracticeMsg {

@@ -68,7 +68,6 @@ pub(crate) enum Mark {
 }
 
 /// A line that is being reworded or inserted.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Draft {
     /// The position that the line will have in the recording.
@@ -83,7 +82,6 @@ pub struct Draft {
 }
 
 /// An action in the list of a demo's lines. A number is a line's position in the recording.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum DemoMsg {

@@ -17,7 +17,6 @@ pub enum ExplainMsg {
     Go(EventId),
     /// Shows what would have happened without this rule.
     WhatIfNot(Rule),
-    Close,
 }
 
 /// An answer to "Why?".

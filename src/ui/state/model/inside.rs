@@ -37,7 +37,6 @@ pub(crate) struct Viewpoint {
     pub message: Option<MessageId>,
 }
 
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum InsideMsg {
     /// Goes to the server's next or previous decision, or covers or uncovers one check.

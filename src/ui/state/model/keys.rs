@@ -20,7 +20,7 @@ use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
 
-pub use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::press::{Focus, KeyPress};
 
 /// An action that a shortcut or the palette can run.
 #[derive(Clone, Debug, PartialEq)]

@@ -58,7 +58,6 @@ pub(crate) enum Narrator {
 }
 
 /// A tool at the side of the picture. At most one is open.
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Tool {
@@ -110,7 +109,6 @@ impl Tool {
 }
 
 /// A part of a tool that is drawn only on request.
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Section {
@@ -151,7 +149,6 @@ pub(crate) enum Sheet {
 }
 
 /// A tab of the library.
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Shelf {

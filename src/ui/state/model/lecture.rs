@@ -105,7 +105,6 @@ pub(crate) struct NamedRun {
 }
 
 /// An action on a lecture.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum LectureMsg {

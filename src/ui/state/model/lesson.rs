@@ -16,6 +16,8 @@ use serde::{Deserialize, Serialize};
 use crate::decide::Bank;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
+use crate::lesson::data::{AnswerMethod, Step};
+use crate::lesson::data::{Lesson, Part, Sheet, Task};
 use crate::lesson::marks::{Concern, Marks};
 use crate::lesson::means::Means;
 use crate::lesson::pasted::{Author, Submission};
@@ -24,7 +26,7 @@ use crate::lesson::view::View;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::decide::PracticeMsg;
-use crate::ui::state::model::lesson::data::{Definitions, Index, Lesson, Part, Sheet, Task};
+use crate::ui::state::model::lesson::data::{Definitions, Index};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{AnswerState, StepState};
 use crate::ui::state::model::lesson::progress::{Practice, Progress};
@@ -51,8 +53,6 @@ pub struct LessonState {
     pub at: StepState,
     /// The open explanation: `glossary` or `misconceptions`, and the entry's name.
     pub aside: Option<(&'static str, String)>,
-    /// Has no effect, because the list of stops keeps its own state. Programs of earlier releases may read it.
-    pub listed: bool,
     pub progress: Progress,
     /// The outcome of the last import of progress.
     pub said: String,
@@ -164,7 +164,6 @@ pub(crate) struct Results {
 }
 
 /// An action in the list of marks.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum MarksMsg {
@@ -215,7 +214,7 @@ impl LessonState {
     }
 
     /// Returns the open step.
-    pub fn step(&self) -> Option<&data::Step> {
+    pub fn step(&self) -> Option<&Step> {
         self.lesson.as_ref().and_then(|lesson| lesson.steps.get(self.at.step))
     }
 
@@ -344,7 +343,7 @@ impl LessonState {
     /// Returns whether the open question is answered by pressing servers.
     pub(crate) fn asks_for_servers(&self) -> bool {
         let Some(Part::Ask(ask)) = self.step().map(|step| &step.part) else { return false };
-        self.is_asking() && matches!(ask.by, data::AnswerMethod::Server | data::AnswerMethod::Servers)
+        self.is_asking() && matches!(ask.by, AnswerMethod::Server | AnswerMethod::Servers)
     }
 
     /// Returns whether the open lesson is the run of a log puzzle. Such a lesson has no name, no address and no progress.
@@ -371,8 +370,6 @@ pub enum LessonMsg {
     Back,
     /// Goes to the step with this index.
     Step(usize),
-    /// Toggles the list of steps.
-    List,
     /// Skips to the end of the playback.
     Skip,
     /// Answers with this choice. `None` shows the answer without a guess.
@@ -401,8 +398,6 @@ pub enum LessonMsg {
     Retry,
     /// Copies a challenge's result code.
     CopyCode,
-    /// Downloads the progress as a file.
-    Export,
     /// Merges a progress file, or reports why it couldn't be read.
     Import(Result<String, String>),
     /// Adds a server to the answer, or removes it.

@@ -21,7 +21,7 @@ use crate::ui::state::model::place::SeekTarget;
 use crate::ui::state::model::press::KeyPress;
 use crate::ui::state::model::puzzles::PuzzleMsg;
 use crate::ui::state::model::runs::RunsMsg;
-use crate::ui::state::model::screen::{Dialog, Panel, Preferences, Rail};
+use crate::ui::state::model::screen::{Dialog, Preferences};
 use crate::ui::state::model::script_runner::ScriptMsg;
 use crate::ui::state::model::search::worker::SearchRequest;
 use crate::ui::state::model::sharing::ShareMsg;
@@ -115,10 +115,6 @@ pub enum Msg {
     Edit(Edit),
     /// Focuses the command line.
     GoToCommand,
-    /// Opens a tab of the left rail.
-    Rail(Rail),
-    /// Switches the panel on a phone.
-    Panel(Panel),
     /// Hides or shows both side panes.
     Fold,
     /// Toggles between light and dark.
@@ -182,8 +178,6 @@ pub enum Msg {
     Beside(Beside),
     /// An action in the Share dialog.
     Share(ShareMsg),
-    /// The URL's fragment has changed to this.
-    Linked(String),
     /// An action on the open script.
     Lines(ScriptMsg),
     /// An update to the preview of draft lessons.
@@ -212,9 +206,6 @@ pub enum Msg {
     List(EventListMsg),
     /// Sets the hovered item from a DOM attribute and its value, or clears it.
     PointAt(Option<(&'static str, String)>),
-    /// Sets or clears the hovered item.
-    #[deprecated(since = "0.2.0", note = "send `PointAt`")]
-    Point(Option<Selection>),
     /// A "Why?" question.
     Ask(ExplainMsg),
     /// Creates, opens, saves or exports a run.
@@ -233,20 +224,14 @@ pub enum Msg {
     Unsaved(String),
     /// One of the three buttons under the ring was pressed.
     Act(Action),
-    /// Leaves whatever is open and starts a fresh cluster.
-    StartOver,
     /// Returns from a scenario to the run before.
     LeaveScenario,
-    /// Goes to a scenario's next note, and plays on from there.
-    SkipToNote,
     /// Shows the short answer to *Why?* for the whole cluster.
     Explain,
     /// Runs the statements that fix a problem, and resumes playback.
     Remedy(Vec<Statement>),
     /// Opens a pane, or closes it.
     Toggle(Pane),
-    /// Closes a pane.
-    Close(Pane),
     /// A report from the real cluster, or an action in its status bar.
     Live(LiveMsg),
     /// A character was typed outside the command line, at this time of the page in milliseconds.
@@ -325,10 +310,6 @@ pub enum SideEffect {
     KeepPanes,
     /// Start the next visit with a fresh cluster, unless a run is saved until then.
     OpenNoRun,
-    /// Go to this fragment, so that the browser's Back button returns to the current one.
-    PushAddress(String),
-    /// Remove this fragment from the address, if it is still there.
-    DropAddress(String),
     /// Subscribe to the real cluster's recording, closing any earlier connection.
     Connect { after_millis: u32 },
     /// Send a statement to the real cluster.

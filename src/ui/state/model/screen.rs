@@ -6,25 +6,18 @@ use crate::ui::state::model::layout::{Section, Sheet, Shelf, Tool};
 use crate::ui::state::model::panes::{Pane, Panes};
 
 /// Which tool and dialog are open, and how the page looks.
-///
-/// `rail`, `panel` and the side panes in `open` describe the open tool in the terms of earlier releases. A program may
-/// read and change them; `update` keeps them in step with the tool.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Screen {
     /// The user's preferences.
     pub look: Preferences,
     /// Whether the system uses a dark theme.
     pub dark_system: bool,
-    /// The left rail's tab.
-    pub rail: Rail,
     /// Whether the open tool is hidden.
     pub folded: bool,
     /// Whether the presenter view is on.
     pub present: bool,
     /// Whether the page is embedded in another page.
     pub embedded: bool,
-    /// The panel under the ring on a phone.
-    pub panel: Panel,
     pub dialog: Option<Dialog>,
     /// Whether servers are being put into groups, for a partition.
     pub parting: bool,
@@ -37,8 +30,6 @@ pub struct Screen {
     shelf: Shelf,
     /// While presenting, the tool that comes back afterwards.
     tool_before_presenting: Option<Tool>,
-    /// The values that `update` last gave to `rail` and `open`.
-    pub(crate) mirrored: (Rail, Panes),
     /// Whether a small screen shows the logs beside a tool, rather than the ring.
     pub(crate) prefers_logs: bool,
     /// Whether the command field runs each line exactly as it is written.
@@ -64,7 +55,6 @@ pub struct Screen {
 }
 
 /// A language of the site.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LanguageChoice {
     pub code: String,
@@ -100,7 +90,6 @@ pub enum Theme {
 }
 
 /// The size of the text in the presenter view, where the browser's zoom has little effect.
-#[doc(hidden)] // internal
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TextSize {
     #[default]
@@ -118,40 +107,6 @@ impl TextSize {
             TextSize::Largest => 1.3,
         }
     }
-}
-
-/// The tabs of the left rail.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rail {
-    /// Lessons and challenges.
-    Learn,
-    Console,
-    Events,
-    Faults,
-    Settings,
-    /// Charts of the run's measurements.
-    Figures,
-    /// Switches that turn Raft's rules off.
-    Rules,
-    /// The clients' operations.
-    Clients,
-}
-
-/// What a phone shows under the ring.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    /// The logs.
-    Logs,
-    /// The History, which is shown instead of the ring and the logs.
-    History,
-    /// The inspector.
-    Server,
-    /// The left rail.
-    Rail,
-    /// The left rail's Learn tab.
-    Learn,
-    /// The legend of the symbols.
-    Legend,
 }
 
 /// The modal dialogs.
@@ -176,8 +131,6 @@ pub enum Dialog {
     Scenarios,
     /// Term, leader, majority and the guarantees that are checked.
     Health,
-    /// The short answer to *Why?*.
-    Why,
     /// The header's overflow menu on a phone.
     Menu,
 }
@@ -187,11 +140,9 @@ impl Screen {
         Screen {
             look,
             dark_system,
-            rail: Rail::Console,
             folded: false,
             present: false,
             embedded: false,
-            panel: Panel::Logs,
             dialog: None,
             parting: false,
             open: Panes::default(),
@@ -199,7 +150,6 @@ impl Screen {
             section: None,
             shelf: Shelf::Scenarios,
             tool_before_presenting: None,
-            mirrored: (Rail::Console, Panes::default()),
             prefers_logs: false,
             runs_lines_exactly: false,
             hides_menu: false,
@@ -273,7 +223,7 @@ impl Screen {
             Dialog::Palette | Dialog::Keys => Some(Sheet::Search),
             Dialog::Menu | Dialog::Look | Dialog::About => Some(Sheet::Menu),
             Dialog::Beside => Some(Sheet::Comparison),
-            Dialog::NewRun | Dialog::Branches | Dialog::Health | Dialog::Why => None,
+            Dialog::NewRun | Dialog::Branches | Dialog::Health => None,
         }
     }
 
@@ -369,29 +319,5 @@ impl TextSize {
 
     pub(crate) fn smaller(self) -> TextSize {
         if self == TextSize::Largest { TextSize::Large } else { TextSize::Normal }
-    }
-}
-
-impl Panel {
-    /// Returns the name used in the DOM.
-    pub fn name(self) -> &'static str {
-        match self {
-            Panel::Logs => "logs",
-            Panel::History => "history",
-            Panel::Server => "server",
-            Panel::Rail => "rail",
-            Panel::Learn => "learn",
-            Panel::Legend => "legend",
-        }
-    }
-
-    /// Returns the panel that shows a pane on a phone.
-    pub(crate) fn of(pane: Pane) -> Panel {
-        match pane {
-            Pane::Console => Panel::Rail,
-            Pane::History => Panel::History,
-            Pane::Inspector => Panel::Server,
-            Pane::Legend => Panel::Legend,
-        }
     }
 }

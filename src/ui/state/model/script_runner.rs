@@ -39,8 +39,6 @@ pub(crate) struct ScriptProgress {
     pub failures: Vec<(usize, String)>,
     /// Whether the run opens as a story after the last line, if it has captions.
     pub opens_story: bool,
-    /// The script that has ended in the open story; `None` if the story isn't from a script.
-    pub behind_story: Option<Rc<ScriptRunner>>,
     /// The latest file that didn't open, as the visitor has corrected it so far.
     pub draft: Option<ScriptDraft>,
 }
@@ -71,8 +69,6 @@ pub struct Cases {
 /// A user action on the open script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScriptMsg {
-    /// Starts the script afresh, as a new run. The earlier run stays saved.
-    Again,
     /// Runs the next line.
     Next,
     /// Runs all remaining lines.

@@ -7,7 +7,6 @@ use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
-use crate::ui::base::direction::Direction;
 use crate::ui::state::model::activity::HistoryEntry;
 use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::decide::PracticeMsg;
@@ -146,25 +145,17 @@ pub enum StageMsg {
     /// Runs the commands of a button, one on each line.
     Run(String),
     /// Lets time pass until the visitor's requests have their answers.
-    #[doc(hidden)] // internal
     SkipToAnswers,
     /// Shows the red line again after it has shrunk to a mark.
     ReopenAlarm,
     /// Adds the next server.
     AddServer,
-    /// Takes a command out of the queue. Of several equal ones, it takes the newest.
-    Cancel(Statement),
     /// Takes the command with this id out of the queue.
-    #[doc(hidden)] // internal
     CancelWaiting(usize),
     /// Runs the waiting command with this id without waiting any longer.
-    #[doc(hidden)] // internal
     SendNow(usize),
     /// Runs the lines that are offered in place of a refused paste.
-    #[doc(hidden)] // internal
     RunRest,
-    /// Only closes the server's menu, because a server that was removed and switched off gives up its seat by itself.
-    ClearAway(ServerId),
     /// Begins the command that stores the visitor's name.
     AskName,
     /// Sends further commands to this leader.
@@ -172,7 +163,6 @@ pub enum StageMsg {
     /// Switches between the paper's words and everyday ones.
     SwitchWords,
     /// Shows all actions of the selection, or only the main ones.
-    #[doc(hidden)] // internal
     ExpandMenu(bool),
     /// Opens the tool *Settings*.
     ShowNetwork,
@@ -183,92 +173,58 @@ pub enum StageMsg {
     /// Opens the log editor with the present logs.
     EditLogs,
     /// An action in the log editor.
-    #[doc(hidden)] // internal
     LogEditor(LogEditorMsg),
     /// Replays a recent repair of a follower's log with the setting `back-up=entry`, so that the leader lowers
     /// nextIndex by one entry at a time.
     RepairByEntry,
-    /// Goes to the next or previous stop of the run.
-    Step(Direction),
     /// Opens the ending of Figure 8 that has this id.
     OpenEnding(&'static str),
-    /// Returns to the scenario that the user has changed, at the step at which they interfered.
-    BackToScenario,
     /// Shows this entry of the glossary, as plain text.
     Define(String),
     /// The site's languages have loaded, for the palette.
-    #[doc(hidden)] // internal
     Languages(Vec<LanguageChoice>),
     /// Chooses the language with this code. The palette's view handles this message, because changing the language
     /// reloads the page.
-    #[doc(hidden)] // internal
     ChooseLanguage(String),
-    #[doc(hidden)] // internal
     OpenTool(Tool),
-    #[doc(hidden)] // internal
     OpenSection(Section),
-    #[doc(hidden)] // internal
     OpenLibrary(Shelf),
     /// Opens the story of a script that goes wrong without this rule of Figure 2.
-    #[doc(hidden)] // internal
     RunWithout(Rule, String),
     /// Switches between the ring and the logs, where a tool leaves room for only one.
-    #[doc(hidden)] // internal
     SwapPicture,
     /// Lets time pass quickly until a key's deadline, which is at this time.
-    #[doc(hidden)] // internal
     SkipToDeadline(Time),
-    #[doc(hidden)] // internal
     StopSkip,
     /// Shows the logs that a phone has folded in a lesson, until the step ends.
-    #[doc(hidden)] // internal
     UnfoldLogs,
     /// Switches whether the field runs each line exactly as it is written.
-    #[doc(hidden)] // internal
     SwitchExactness,
     /// Goes to the stop of a scenario, a situation or a run with notes. The beginning is stop 0.
-    #[doc(hidden)] // internal
     GoToStop(usize),
     /// Leaves the lesson or the puzzles for the user's own run.
-    #[doc(hidden)] // internal
     LeaveCourse,
-    #[doc(hidden)] // internal
     Inside(InsideMsg),
-    #[doc(hidden)] // internal
     Practice(PracticeMsg),
-    #[doc(hidden)] // internal
     Lecture(Box<LectureMsg>),
-    #[doc(hidden)] // internal
     WhatIf(Box<WhatIfMsg>),
-    #[doc(hidden)] // internal
     Storage(StorageMsg),
-    #[doc(hidden)] // internal
     Demo(DemoMsg),
-    #[doc(hidden)] // internal
     Marks(MarksMsg),
     /// Returns from a "what if" to the story.
-    #[doc(hidden)] // internal
     ResumeStory,
     /// Shows or hides the prose of a presented step.
-    #[doc(hidden)] // internal
     SwitchProse,
     /// Opens the form *Set homework*.
-    #[doc(hidden)] // internal
     SetHomework,
     /// Blanks the presenter view, or shows it again.
-    #[doc(hidden)] // internal
     Blank,
     /// Chooses the size of the presenter view's text.
-    #[doc(hidden)] // internal
     SetTextSize(TextSize),
-    #[doc(hidden)] // internal
     EnlargeText,
-    #[doc(hidden)] // internal
     ShrinkText,
     /// Starts over with the playing cluster of a first visit.
-    #[doc(hidden)] // internal
     OpeningScreen,
     /// The browser has gone to this fragment, and to this entry of its history. A link has no entry yet.
-    #[doc(hidden)] // internal
     Arrive(String, Option<HistoryEntry>),
 }

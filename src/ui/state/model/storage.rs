@@ -72,7 +72,6 @@ pub(crate) struct Backup {
 }
 
 /// A report from the storage, or an action on all that it holds.
-#[doc(hidden)] // internal
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum StorageMsg {

@@ -6,6 +6,3 @@ pub(crate) mod room;
 pub(crate) mod stop_search;
 pub mod throttled_frame;
 pub(crate) mod viewport;
-
-#[doc(hidden)]
-pub use crate::ui::legacy::history::{picture, vertical, window};

@@ -64,20 +64,16 @@ pub(crate) struct AddressBar {
     pub covers: usize,
     /// Whether the page has loaded with a cover that has no entry yet, such as the list of `#lessons`.
     pub began_covered: bool,
-    /// Whether the browser reports the entry that it has gone to. Programs of earlier releases report only the address.
-    pub has_entries: bool,
     /// Whether the browser's current entry has yet to get its `HistoryEntry`.
     pub is_unmarked: bool,
     pub changes: Vec<HistoryChange>,
 }
 
 impl Visit {
-    /// Begins a visit whose places have ids from `first` on. With `None`, the browser's history has only addresses.
-    pub fn new(first: Option<PlaceId>) -> Visit {
-        let id = first.unwrap_or_default();
+    /// Begins a visit whose places have ids from `id` on.
+    pub fn new(id: PlaceId) -> Visit {
         let entry = HistoryEntry::new(id, 0);
-        let bar =
-            AddressBar { entry, has_entries: first.is_some(), is_unmarked: true, ..AddressBar::default() };
+        let bar = AddressBar { entry, is_unmarked: true, ..AddressBar::default() };
         Visit { here: Place { id, ..Place::default() }, latest_id: id, bar, ..Visit::default() }
     }
 

@@ -1,9 +1,5 @@
 //! Translates buttons and shortcuts into statements.
 
-#[doc(hidden)]
-pub use crate::ui::legacy::single_statement::{statement, statement_for_server};
-pub use crate::ui::state::run::action_list::has_slow_clock;
-
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;

@@ -107,8 +107,7 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
             | RunsMsg::Open(_)
             | RunsMsg::Opened { .. },
         ) => Some(Lock::Settings),
-        Msg::StartOver
-        | Msg::Stage(
+        Msg::Stage(
             StageMsg::FreshCluster(_)
             | StageMsg::OpenEnding(_)
             | StageMsg::OpeningScreen

@@ -21,7 +21,7 @@ use crate::ui::state::model::queue::Queue;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::undo::{load_state, redo, undo};
 
-pub use crate::ui::state::model::branches::{Branch, BranchMsg, Branches};
+use crate::ui::state::model::branches::{Branch, BranchMsg, Branches};
 use crate::ui::state::model::branches::{UndoStep, branch, unique_name};
 use crate::words::language::{phrase, translate};
 

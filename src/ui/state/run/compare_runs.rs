@@ -21,7 +21,7 @@ use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::time::playback::Pause;
 use crate::words::language::{Phrase, Slot, phrase};
 
-pub use crate::ui::state::model::compare_runs::{CompareMsg, RunComparison};
+use crate::ui::state::model::compare_runs::{CompareMsg, RunComparison};
 pub(crate) use crate::ui::state::run::compare_runs::clock::intercept;
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
@@ -203,7 +203,6 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
         until,
         at,
         comparison,
-        pictures: Default::default(),
         view: if model.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
         stop: ComparedStop::Beginning,
         searches: None,

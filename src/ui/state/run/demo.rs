@@ -12,11 +12,13 @@ use std::rc::Rc;
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Player, Timed};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::branches::Branches;
 use crate::ui::state::model::branches::UndoStep;
 use crate::ui::state::model::demo::{Demo, Mark};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
-use crate::ui::state::run::branches::{self, BranchMsg, tree, undo};
+use crate::ui::state::run::branches::{self, tree, undo};
 use crate::ui::state::run::demo::lines::{MAX_EDITED_EVENTS, Take};
 use crate::ui::state::time::notes;
 use crate::words::language::phrase;
@@ -134,7 +136,7 @@ pub(crate) fn adopt_what_if(model: &mut Model, story: u32, left_at: Time) {
 }
 
 /// Lets the branch `story` go on with the open branch's run, and removes the open branch.
-fn close_what_if(branches: &mut branches::Branches, story: u32) {
+fn close_what_if(branches: &mut Branches, story: u32) {
     let what_if = std::mem::replace(&mut branches.open, story);
     tree::remove_branch(Rc::make_mut(&mut branches.all), what_if);
 }

@@ -7,10 +7,10 @@ use crate::raft::Time;
 use crate::recording::{Moment, Origin, ReadError, Recording};
 use crate::store::duration;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::Branches;
 use crate::ui::state::model::demo::{MARK_COMMENT, NO_ENDING_COMMENT};
 use crate::ui::state::model::runs::{TextHash, hash_text};
 use crate::ui::state::model::time::playback::SPEEDS;
-use crate::ui::state::run::branches::Branches;
 
 /// What the first line begins with.
 const HEADER_PREFIX: &str = "# A run of Raftarium, left at ";

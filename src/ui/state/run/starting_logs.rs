@@ -11,12 +11,12 @@ use crate::store::decode_command;
 use crate::story::sides::is_gone;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move};
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::log_editor::StartingLogs;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
-use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::words::language::{phrase, translate};
 

@@ -15,11 +15,11 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::article::{Article, ArticleMsg};
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::screen::Theme;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::assignment;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::console::command;
-use crate::ui::state::tools::screen::Theme;
 
 /// The number of events after a seek among which answers are looked for.
 const MAX_REPORTED_EVENTS: usize = 2_000;

@@ -9,11 +9,12 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::script_runner::ScriptMsg;
 use crate::ui::state::model::stops::Stops;
 use crate::ui::state::run::compare_runs;
 use crate::ui::state::shell::article;
 use crate::ui::state::time::inside;
-use crate::ui::state::tools::console::script_runner::{self, ScriptMsg};
+use crate::ui::state::tools::console::script_runner;
 use crate::ui::state::tools::lecture::playing;
 
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the

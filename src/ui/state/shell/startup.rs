@@ -39,8 +39,6 @@ use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::shell::visit::address;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 use crate::ui::state::time::inside;
-use crate::ui::state::time::vertical::VerticalHistory;
-use crate::ui::state::time::window::Window;
 use crate::ui::state::tools::history;
 use crate::ui::state::tools::runs;
 
@@ -48,12 +46,8 @@ impl Model {
     /// Creates the model as the page loads. It opens the place that the tab remembers, or else the URL, or else the last
     /// saved run, or else a new cluster of five servers.
     ///
-    /// The places of this visit get ids from `first_place` on. It is `None` if the browser's history keeps only addresses.
-    pub(crate) fn start(
-        input: StartupInput,
-        first_place: Option<PlaceId>,
-        memory: Option<&TabMemory>,
-    ) -> Model {
+    /// The places of this visit get ids from `first_place` on.
+    pub(crate) fn start(input: StartupInput, first_place: PlaceId, memory: Option<&TabMemory>) -> Model {
         let mut model = Model::blank();
         model.visit = Visit::new(first_place);
         model.playback.still = input.still;
@@ -118,8 +112,6 @@ impl Model {
             searching: Rc::default(),
             palette: Rc::default(),
             viewport: Viewport::default(),
-            window: Window::default(),
-            upright: VerticalHistory::default(),
             branches: Branches::default(),
             beside: None,
             said_beside: String::new(),
@@ -135,7 +127,6 @@ impl Model {
             step_scope: StepScope::default(),
             notice: None,
             goal: None,
-            hand_moved: false,
             is_large: false,
             told_of_origin: false,
             screen: Screen::new(Preferences::default(), false),

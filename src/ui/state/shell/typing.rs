@@ -4,14 +4,16 @@
 
 use crate::script::{self, KnownNames};
 use crate::ui::state::activities::live::orders;
-use crate::ui::state::model::keys::{self, KeyPress};
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::keys;
 use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::press::KeyPress;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{LastKey, Model};
 use crate::ui::state::run::autosave;
+use crate::ui::state::run::autosave::{needs_saving, schedule_save};
 use crate::ui::state::tools::console::command::page_commands;
-use crate::ui::state::tools::console::editing::{self, Edit};
-use crate::ui::state::tools::runs;
+use crate::ui::state::tools::console::editing;
 
 /// Longest pause between two letters of a word, in milliseconds.
 const MAX_PAUSE: f64 = 500.0;
@@ -96,9 +98,9 @@ fn type_text(model: &mut Model, text: &str, now: f64) {
 fn undo_shortcut(model: &mut Model, before: Model) {
     let mut after = std::mem::replace(model, before);
     // If only the shortcut made the run worth saving, the saved copy goes too.
-    let is_saved_by_mistake = runs::needs_saving(&after)
+    let is_saved_by_mistake = needs_saving(&after)
         && !model.runs.has(&after.runs.name)
-        && !(runs::needs_saving(model) && autosave::has_changes(model));
+        && !(needs_saving(model) && autosave::has_changes(model));
     if is_saved_by_mistake {
         model.runs.seen.set(None);
     }
@@ -113,7 +115,7 @@ fn undo_shortcut(model: &mut Model, before: Model) {
     model.trails.0.borrow_mut().sync(model.player.events());
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
     model.visit.keep_browser_of(after.visit);
-    runs::schedule_save(model);
+    schedule_save(model);
     if is_saved_by_mistake {
         model.errands.push(SideEffect::ForgetRun(after.runs.name));
     }

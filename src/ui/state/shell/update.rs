@@ -13,8 +13,7 @@ use crate::sim::event::EventId;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{self, LessonState, preview};
+use crate::ui::state::activities::lesson::{self, preview};
 use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::activities::live::{self, Handover, orders, tracking};
 use crate::ui::state::activities::{decide, puzzles, story};
@@ -24,25 +23,36 @@ use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::HistoryEntry;
 use crate::ui::state::model::branches::StepScope;
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::event_list::EventList;
+use crate::ui::state::model::explain::ExplainMsg;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::{Sheet, Tool};
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::live::LiveMsg;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::palette::PaletteMsg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::reads;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::{Skip, StageMsg};
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::run::{assignment, branches, compare_runs, expiry, origins};
+use crate::ui::state::run::autosave::schedule_save;
+use crate::ui::state::run::{assignment, branches, compare_runs, expiry};
 use crate::ui::state::shell::visit::{address, reload};
 use crate::ui::state::shell::{article, next, typing};
 use crate::ui::state::time::inside;
+use crate::ui::state::time::origins;
 use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::console::{editing, script_runner};
-use crate::ui::state::tools::find::event_list::{self, EventList};
+use crate::ui::state::tools::find::event_list;
 use crate::ui::state::tools::find::palette::ChosenAction;
 use crate::ui::state::tools::find::selection::{
     changes_highlights, find_by_attribute, find_in_history, resume_after_message, select, select_next,
@@ -51,12 +61,9 @@ use crate::ui::state::tools::find::selection::{
 use crate::ui::state::tools::find::{explain, palette, search};
 use crate::ui::state::tools::history;
 use crate::ui::state::tools::lecture::playing;
-use crate::ui::state::tools::screen::{self, Dialog, panes};
+use crate::ui::state::tools::screen::{self, panes};
 use crate::ui::state::tools::{runs, scenario, sharing};
 use crate::why::Subject;
-
-#[doc(hidden)]
-pub use crate::ui::legacy::adapter::update;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
 /// render.
@@ -360,8 +367,6 @@ fn dispatch(model: &mut Model, msg: Msg) {
         }
         Msg::PointAt(at) => model.pointed = find_by_attribute(model, at),
         Msg::Hover { x, y } => model.pointed = find_in_history(model, x, y),
-        #[allow(deprecated)]
-        Msg::Point(at) => model.pointed = at,
         Msg::List(browse) => event_list::update(model, browse),
         Msg::Ask(request) => explain::update(model, request),
         Msg::Runs(change) => runs::change(model, change),
@@ -380,7 +385,6 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(request) => compare_runs::update(model, request),
         Msg::Share(share) => sharing::update(model, share),
-        Msg::Linked(fragment) => arrive(model, &fragment, None),
         Msg::Learn(LessonMsg::Leave) => lesson::opening::return_to_list(model),
         Msg::Learn(learn) => update_course(model, |model| lesson::update(model, learn)),
         Msg::Page(direction) => {
@@ -408,8 +412,8 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::SelectNth(place) => select_nth(&mut playhead!(model), &mut model.screen, place),
         Msg::SelectNext(kind) => select_next(model, kind),
         Msg::Grasp(held) => model.playback.held = held,
-        Msg::Edit(editing::Edit::Paste(text)) => stage::paste(model, text),
-        Msg::Edit(editing::Edit::Copy) => editing::copy(model, &model.transcript.to_text()),
+        Msg::Edit(Edit::Paste(text)) => stage::paste(model, text),
+        Msg::Edit(Edit::Copy) => editing::copy(model, &model.transcript.to_text()),
         Msg::Edit(edit) => editing::edit(model, edit),
         Msg::GoToCommand => screen::go_to_command(&mut model.errands, &model.screen, &model.learning),
         Msg::Palette(change) => apply_palette_input(model, change),
@@ -427,12 +431,10 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Pinch { apart, x } => scrubbing::pinch(&mut model.playhead(), apart, x),
         Msg::LookAt(part) => scrubbing::center_on(&mut model.playhead(), part),
         Msg::Whole => scrubbing::toggle_whole_run(&mut model.playhead()),
-        Msg::Rail(rail) => panes::open_rail(model, rail),
-        Msg::Panel(panel) => panes::open_panel(model, panel),
         Msg::Fold => model.screen.folded = !model.screen.folded,
         Msg::Show(Dialog::Palette) => palette::open(model),
         Msg::Show(Dialog::Picture) => {
-            sharing::update(model, sharing::ShareMsg::Show);
+            sharing::update(model, ShareMsg::Show);
             screen::open_dialog(model, Dialog::Picture);
         }
         Msg::Show(dialog) => screen::open_dialog(model, dialog),
@@ -450,13 +452,10 @@ fn dispatch(model: &mut Model, msg: Msg) {
             screen::escape(&mut model.screen, &mut model.selection, &mut model.errands);
         }
         Msg::Act(action) => stage::press_button(model, action),
-        Msg::StartOver => guide::start_over(model, None, runs::NewPace::AsBefore),
         Msg::LeaveScenario => scenario::leave(model),
-        Msg::SkipToNote => story::go(model, Direction::Onward),
         Msg::Explain => guide::explain(model),
         Msg::Remedy(statements) => guide::apply_remedy(model, statements),
         Msg::Toggle(pane) => panes::toggle(&mut model.screen, &mut model.selection, pane),
-        Msg::Close(pane) => panes::close(model, pane),
         Msg::Live(msg) => update_live(model, msg),
         Msg::Stage(msg) => update_stage(model, msg),
         Msg::Puzzle(msg) => puzzles::update(model, msg),
@@ -478,9 +477,7 @@ fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
 fn update_live(model: &mut Model, msg: LiveMsg) {
     match live::update(model, msg) {
         Some(Handover::Simulate(all)) => all.into_iter().for_each(|one| _ = statements::simulate(model, one)),
-        Some(Handover::Explain(event)) => {
-            explain::update(model, explain::ExplainMsg::Of(Subject::Event(event)))
-        }
+        Some(Handover::Explain(event)) => explain::update(model, ExplainMsg::Of(Subject::Event(event))),
         None => {}
     }
 }
@@ -497,7 +494,7 @@ fn update_stage(model: &mut Model, msg: StageMsg) {
 /// Goes to an address. That may put another model in place, which [`prepare`] hasn't seen.
 fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEntry>) {
     address::arrive(model, fragment, entry);
-    prepare(model, &Msg::Linked(fragment.into()));
+    prepare(model, &Msg::Stage(StageMsg::Arrive(fragment.into(), entry)));
 }
 
 fn apply_from_handler(model: &mut Model, msg: Msg) {
@@ -505,7 +502,7 @@ fn apply_from_handler(model: &mut Model, msg: Msg) {
 }
 
 /// Applies input to the palette and then runs the chosen action, if any.
-fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
+fn apply_palette_input(model: &mut Model, change: PaletteMsg) {
     let Some(ChosenAction { msg, focus }) =
         palette::apply_input(&mut model.palette, &mut model.screen, change)
     else {
@@ -549,7 +546,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
 fn is_from_visitor(msg: &Msg) -> bool {
     let is_reply = matches!(
         msg,
-        Msg::Runs(runs::RunsMsg::Kept(_))
+        Msg::Runs(RunsMsg::Kept(_))
             | Msg::Learn(LessonMsg::Loaded { .. })
             | Msg::Closed(_)
             | Msg::Live(
@@ -633,7 +630,7 @@ fn tick(model: &mut Model, wall: f64) {
         }
         model.telling.age(wall);
         if guide::tick(&mut model.playhead(), wall) {
-            runs::schedule_save(model);
+            schedule_save(model);
         }
         sync_with_player(model);
     }
@@ -645,6 +642,6 @@ fn export_figures(model: &Model) -> SideEffect {
     let rows = figures::rows(&figures).map(|row| row + "\n");
     let modified = if model.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
     let name = format!("{}{modified} figures.csv", model.runs.name);
-    let text = format!("{}\n{}", figures::HEAD, rows.collect::<String>());
+    let text = format!("{}\n{}", figures::CSV_HEADER, rows.collect::<String>());
     SideEffect::HandOver { name, text }
 }

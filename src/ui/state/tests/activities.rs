@@ -22,15 +22,15 @@ use crate::story::Action;
 use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::compare_runs::CompareMsg;
 use crate::ui::state::model::layout::{Narrator, Tool};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::puzzles::PuzzleMsg;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::shell::visit::address;
-use crate::ui::state::tools::runs::RunsMsg;
-use crate::ui::state::tools::sharing::ShareMsg;
 use tab::Tab;
 
 const NEXT: Msg = Msg::Page(Direction::Onward);

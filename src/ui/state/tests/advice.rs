@@ -13,6 +13,7 @@ use crate::ui::state::first_screen::stage::{answers, menu};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::transcript::Answer;
 use crate::ui::state::tools::find::palette;
 use crate::words;
 
@@ -209,7 +210,7 @@ fn no_leader_is_promised_while_a_change_waits_for_the_repair() {
 }
 
 /// Returns the answer under the field to the newest command.
-fn newest_answer(model: &Model) -> answers::Answer {
+fn newest_answer(model: &Model) -> Answer {
     answers::latest(model).remove(0)
 }
 

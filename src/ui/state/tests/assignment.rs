@@ -3,6 +3,8 @@
 use super::*;
 use crate::recording::link::Link;
 use crate::recording::link::locks::Locks;
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::runs::RunsMsg;
 
 /// Opens a link with the given locks.
 fn model_with_locks(locks: &str) -> Model {
@@ -34,7 +36,7 @@ fn locked_actions_are_announced_and_refused() {
         );
     }
     assert_eq!(model.player.recording(), &before);
-    update(&mut model, Msg::Runs(crate::ui::state::tools::runs::RunsMsg::New));
+    update(&mut model, Msg::Runs(RunsMsg::New));
     assert_eq!(model.player.recording(), &before);
     assert!(notice(&model).contains("Locked"), "{}", notice(&model));
     command::run_command_line(&mut model, "SET x 1");
@@ -44,8 +46,8 @@ fn locked_actions_are_announced_and_refused() {
 #[test]
 fn locked_console_ignores_input_but_buttons_work() {
     let mut model = model_with_locks("console");
-    update(&mut model, Msg::Edit(crate::ui::state::tools::console::editing::Edit::Type("kill S1".into())));
-    update(&mut model, Msg::Edit(crate::ui::state::tools::console::editing::Edit::Enter));
+    update(&mut model, Msg::Edit(Edit::Type("kill S1".into())));
+    update(&mut model, Msg::Edit(Edit::Enter));
     assert!(model.player.recording().acts.is_empty());
     update(&mut model, Msg::SelectNth(0));
     update(&mut model, Msg::Do(UserAction::CrashOrStart));

@@ -4,13 +4,13 @@ use super::*;
 use crate::recording::Recording;
 use crate::recording::link::Link;
 use crate::sim::statement::Setup;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::compare_runs::CompareMsg;
 use crate::ui::state::model::lecture::item::Item;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::sharing::{LinkOption, ShareMsg};
 use crate::ui::state::model::time::playback::Pace;
-use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::tools::runs::RunsMsg;
-use crate::ui::state::tools::sharing::{LinkOption, ShareMsg};
 
 fn fork(model: &mut Model, fork: BranchMsg) {
     update(model, Msg::Fork(fork));
@@ -307,13 +307,13 @@ fn invalid_link_shows_an_error_and_keeps_the_run() {
     let (mut model, _) = model_with_two_branches();
     let before = saved_run::write(&model);
     for fragment in ["#run=AnYg", "#run=AQ", "#run=%%%"] {
-        update(&mut model, Msg::Linked(fragment.into()));
+        update(&mut model, Msg::linked(fragment.into()));
         let text = model.notice.as_ref().map(|notice| notice.text.starts_with("This "));
         assert_eq!(text, Some(true), "{fragment}");
         assert_eq!(saved_run::write(&model), before);
     }
     model.notice = None;
-    update(&mut model, Msg::Linked("#play".into()));
+    update(&mut model, Msg::linked("#play".into()));
     assert_eq!(model.notice, None);
 }
 

@@ -2,15 +2,16 @@
 
 use super::*;
 use crate::ui::state::activities::lesson::notes_keys::{message_for_word, word_for_key};
+use crate::ui::state::model::compare_runs::CompareMsg;
+use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::keys::{
-    Focus, KeyPress, is_typed_text, message_in_comparison, message_while_presenting, name_blank_key,
+    is_typed_text, message_in_comparison, message_while_presenting, name_blank_key,
 };
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::ui::state::tools::console::editing::Edit;
-use crate::ui::state::tools::runs::RunsMsg;
 
 pub(super) fn key(key: &str, on: Focus) -> KeyPress {
     KeyPress { key: key.into(), shift: false, command: false, on, letters: true }

@@ -10,11 +10,13 @@ use crate::recording::Timed;
 use crate::story::{self, Action};
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::guide;
-use crate::ui::state::first_screen::stage::answers::{self, Answer};
+use crate::ui::state::first_screen::stage::answers;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::event_list::kind::note_of;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::tools::console::editing::Edit;
-use crate::ui::state::tools::find::event_list::{EventListMsg, note_of};
+use crate::ui::state::model::transcript::Answer;
 
 const REQUESTS: &[&str] = &["SET x 1", "SET x 2", "INCR n", "GET x", "HSET h a:1", "c1: SET y 3"];
 const CHANGES: &[&str] = &["add S4", "remove S3", "transfer S2", "add S5 S6"];

@@ -7,11 +7,12 @@ use crate::recording::link::locks::Locks;
 use crate::sim::event::Trigger;
 use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::model::compare_runs::WhatIfMsg;
+use crate::ui::state::model::compare_runs::{CompareMsg, RunComparison};
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::run::compare_runs::{CompareMsg, RunComparison, bookmark};
+use crate::ui::state::run::compare_runs::bookmark;
 use crate::ui::state::time::notes;
-use crate::ui::state::tools::runs::RunsMsg;
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
 const BACK: Msg = Msg::Page(Direction::Back);

@@ -45,7 +45,7 @@ pub(crate) fn show_each_kind_of_case() -> Vec<Rc<Replayed>> {
     let mut model = open("#decide");
     let firsts = Topic::ALL.map(|topic| BANK.cases().iter().find(|case| case.topic == topic).unwrap());
     let show = |number| {
-        update(&mut model, Msg::Linked(format!("#case={number}")));
+        update(&mut model, Msg::linked(format!("#case={number}")));
         round(&model).shown.clone().unwrap()
     };
     firsts.into_iter().flat_map(|case| [case.number, case.twin_number()]).map(show).collect()

@@ -9,10 +9,10 @@ use crate::ui::state::first_screen::demo_editor as editor;
 use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::demo::{DemoMsg, Draft};
 use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::time::notes::{self, slide};
-use crate::ui::state::tools::runs::RunsMsg;
-use crate::ui::state::tools::sharing::ShareMsg;
 
 const SCRIPT: [&str; 9] = [
     "run 400ms",

@@ -88,9 +88,9 @@ const DIALOGS: &[(Msg, Chooser)] = &[
     (Msg::Stage(StageMsg::EditLogs), Visitor::edit_logs),
     (Msg::Puzzle(PuzzleMsg::Show), Visitor::solve_puzzle),
     (Msg::Stage(StageMsg::ShowNetwork), Visitor::change_network),
-    (Msg::Rail(Rail::Settings), Visitor::change_setting),
-    (Msg::Rail(Rail::Rules), Visitor::change_rule),
-    (Msg::Rail(Rail::Events), Visitor::browse_events),
+    (Msg::Stage(StageMsg::OpenSection(Section::AllSettings)), Visitor::change_setting),
+    (Msg::Stage(StageMsg::OpenTool(Tool::Rules)), Visitor::change_rule),
+    (Msg::Stage(StageMsg::OpenTool(Tool::Events)), Visitor::browse_events),
     (Msg::GoToCommand, Visitor::edit_line),
     (Msg::SelectNth(0), Visitor::press_menu),
     (Msg::Show(Dialog::Palette), Visitor::use_palette),
@@ -156,7 +156,7 @@ impl Visitor {
             PuzzleMsg::Onward,
         ];
         let solved = open.unsolved.clone().map(|table| PuzzleMsg::Solved(Solution::of(table).into()));
-        let others = [Msg::Page(self.pick_direction()), Msg::Linked(format!("#puzzle={}", self.below(9)))];
+        let others = [Msg::Page(self.pick_direction()), Msg::linked(format!("#puzzle={}", self.below(9)))];
         self.pick(own.into_iter().chain(solved).map(Msg::Puzzle).chain(others))
     }
 
@@ -210,7 +210,7 @@ impl Visitor {
             EventListMsg::Forget(event),
             EventListMsg::Write,
         ];
-        let why = [ExplainMsg::Selected, ExplainMsg::Told, ExplainMsg::Go(event), ExplainMsg::Close];
+        let why = [ExplainMsg::Selected, ExplainMsg::Told, ExplainMsg::Go(event)];
         let others = [Msg::Explain, Msg::ReadKey(text), Msg::Compare];
         self.pick(list.map(Msg::List).into_iter().chain(why.map(Msg::Ask)).chain(others))
     }
@@ -276,7 +276,6 @@ impl Visitor {
             RunsMsg::Tell(self.pick([Form::JsonLines, Form::ShiViz, Form::Tla])?),
         ];
         let script = [
-            ScriptMsg::Again,
             ScriptMsg::Next,
             ScriptMsg::Rest,
             ScriptMsg::Case(self.below(2)),
@@ -325,7 +324,7 @@ impl Visitor {
             ShareMsg::Lock(lock),
             ShareMsg::SaveLesson,
         ];
-        let link = Msg::Linked(self.type_text(&[&model.sharing.fragment]));
+        let link = Msg::linked(self.type_text(&[&model.sharing.fragment]));
         self.pick(own.map(Msg::Share).into_iter().chain([link]))
     }
 

@@ -1,7 +1,8 @@
 //! Tests of editing on the command line.
 
 use super::*;
-use crate::ui::state::tools::console::editing::{Edit, edit};
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::tools::console::editing::edit;
 
 fn type_in(model: &mut Model, text: &str) -> Vec<String> {
     update(model, Msg::Edit(Edit::Type(text.into())));

@@ -4,10 +4,11 @@ use super::*;
 use crate::raft::Term;
 use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::event_list::filter::Filter;
 use crate::ui::state::model::event_list::kind::Kind;
-use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::tools::find::event_list::{EventListMsg, ListedRow, RowPosition, ScanStatus};
+use crate::ui::state::model::event_list::{EventListMsg, ListedRow, RowPosition, ScanStatus};
+use crate::ui::state::model::runs::RunsMsg;
 
 /// Builds a run with a write and a crash, and opens the event list.
 fn with_event_list() -> Model {
@@ -15,7 +16,7 @@ fn with_event_list() -> Model {
     for line in ["SET x 1", "run 300ms", "kill S5", "run 100ms"] {
         command::run_command_line(&mut model, line);
     }
-    update(&mut model, Msg::Rail(Rail::Events));
+    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Events)));
     model
 }
 
@@ -134,7 +135,7 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     assert!(text.contains("note \"watch \\\"this\\\"\""), "{text}");
     let mut again = new_model();
     update(&mut again, Msg::Runs(runs_change(text)));
-    update(&mut again, Msg::Rail(Rail::Events));
+    update(&mut again, Msg::Stage(StageMsg::OpenTool(Tool::Events)));
     filter(&mut again, Filter { kind: Some(Kind::Notes), ..Filter::default() });
     assert_eq!(texts(&again), ["watch \"this\""]);
 
@@ -191,6 +192,6 @@ fn adding_and_deleting_a_note_can_be_undone() {
     assert!(noted(&model));
 }
 
-fn runs_change(text: String) -> crate::ui::state::tools::runs::RunsMsg {
-    crate::ui::state::tools::runs::RunsMsg::Opened { name: "noted".into(), text: Ok(text) }
+fn runs_change(text: String) -> RunsMsg {
+    RunsMsg::Opened { name: "noted".into(), text: Ok(text) }
 }

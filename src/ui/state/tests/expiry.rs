@@ -15,8 +15,8 @@ use crate::story::last_action::is_automatic;
 use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::model::compare_runs::CompareMsg;
 use crate::ui::state::model::press::Focus;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::runs::RunsMsg;
 use crate::ui::state::tools::screen::message_for_escape;
 
 fn enter_all(model: &mut Model, lines: &[&str]) {

@@ -4,7 +4,6 @@ use super::*;
 use crate::raft::rules::Rule;
 use crate::sim::statement::{ClientId, Ends};
 use crate::ui::state::first_screen::stage::menu;
-use crate::ui::state::model::panes::Pane;
 use crate::why::Subject;
 
 fn ask(model: &mut Model, msg: ExplainMsg) {
@@ -55,7 +54,7 @@ fn closing_the_answer_resumes_only_a_run_that_it_paused() {
         assert!(model.asked.is_none(), "{messages:?}");
         model.playback.playing
     };
-    for close in [Msg::Ask(ExplainMsg::Close), Msg::Escape, Msg::Close(Pane::Inspector)] {
+    for close in [Msg::Escape, Msg::Stage(StageMsg::CloseDialog)] {
         assert!(plays_after(true, std::slice::from_ref(&close)), "{close:?}");
         assert!(!plays_after(false, std::slice::from_ref(&close)), "{close:?}");
         assert!(!plays_after(true, &[Msg::Step(Direction::Onward), close]), "stepping pauses too");

@@ -3,7 +3,7 @@
 use super::*;
 use crate::recording::{Player, Recording};
 use crate::story::turning::stops::Position;
-use crate::ui::state::run::compare_runs::CompareMsg;
+use crate::ui::state::model::compare_runs::CompareMsg;
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
 const BACK: Msg = Msg::Page(Direction::Back);

@@ -7,11 +7,11 @@ use super::*;
 use crate::recording::{Player, Recording};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::shell::film::{self, FRAME_TIME, Film, Medium, Shot};
 use crate::ui::state::shell::update::apply;
 use crate::ui::state::tools::picture::find_fragment;
-use crate::ui::state::tools::runs::RunsMsg;
 
 fn stories() -> [Model; 2] {
     [RunsMsg::Scenario("split-brain"), RunsMsg::Opened { name: "Demo".into(), text: Ok(demo()) }].map(|msg| {
@@ -81,8 +81,11 @@ fn only_a_story_has_stops_and_a_caption_for_its_picture() {
 
 #[test]
 fn a_mistake_is_filmed_from_its_first_caption_to_its_harm() {
-    let mut model =
-        Model::start(StartupInput { fragment: "#case=3".into(), ..StartupInput::default() }, None, None);
+    let mut model = Model::start(
+        StartupInput { fragment: "#case=3".into(), ..StartupInput::default() },
+        Default::default(),
+        None,
+    );
     apply(&mut model, super::decide::deliver_bank());
     for msg in [PracticeMsg::Answer(true), PracticeMsg::Watch] {
         apply(&mut model, Msg::Stage(StageMsg::Practice(msg)));

@@ -4,9 +4,10 @@ use super::*;
 use crate::story::{self, Action, Step};
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::lesson::progress::FILE_HEADER;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::sharing::ShareMsg;
+use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::plan::Plan;
-use crate::ui::state::tools::runs::{self, RunsMsg};
-use crate::ui::state::tools::sharing::ShareMsg;
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     for line in lines {
@@ -32,11 +33,11 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
     assert_eq!((statements(&model), guide::suggestion(&model)), (vec!["SET a 5 @S1".into()], None));
     watch(&mut model, 20);
     assert_eq!((statements(&model).len(), guide::suggestion(&model)), (1, Some(ServerId(1))));
-    assert!(!runs::needs_saving(&model), "the next visit starts fresh");
+    assert!(!needs_saving(&model), "the next visit starts fresh");
     assert_eq!(card(&model), None);
     update(&mut model, Msg::Seek(Time(220_000)));
     update(&mut model, Msg::Act(Action::Crash));
-    assert!(guide::suggestion(&model).is_none() && runs::needs_saving(&model));
+    assert!(guide::suggestion(&model).is_none() && needs_saving(&model));
 }
 
 #[test]
@@ -45,7 +46,7 @@ fn only_a_first_visit_gets_the_example_and_is_told_so() {
     watch(&mut first, 12);
     let line = guide::second_line::choose(&first, &story::narrate(&first.frame.cluster), None, &[]);
     assert!(line.text.starts_with("We wrote a = 5 as an example"), "{line:?}");
-    update(&mut first, Msg::StartOver);
+    update(&mut first, Msg::Stage(StageMsg::OpeningScreen));
     let progress = format!("{FILE_HEADER}\nstep a b seen\n");
     let returning = Model::in_new_tab(StartupInput { progress, ..StartupInput::default() });
     for mut model in [first, returning] {
@@ -173,7 +174,7 @@ fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::PlayOrPause);
     update(&mut model, Msg::Act(Action::Crash));
-    update(&mut model, Msg::StartOver);
+    update(&mut model, Msg::Stage(StageMsg::OpeningScreen));
     assert!(statements(&model).is_empty() && console_lines(&model).is_empty() && model.playback.playing);
     assert_eq!((model.runs.name.as_str(), model.guide.tried.latest), ("Run 2", None));
 }

@@ -9,14 +9,14 @@ use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::explain::ExplainMsg;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::palette::PaletteMsg;
 use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::tools::console::command::run_command_line;
-use crate::ui::state::tools::find::palette::PaletteMsg;
 use crate::ui::state::tools::history;
-use crate::ui::state::tools::screen::Dialog;
-use crate::ui::state::tools::sharing::ShareMsg;
 use crate::ui::view::diagram::highlights::collect;
 
 /// Returns a paused model with the History open, after running an election and then the command lines in `lines`.

@@ -1,9 +1,9 @@
-//! The layout: one tool at a time, menus that rearrange nothing, the stops, and the public fields of earlier releases.
+//! The layout: one tool at a time, menus that rearrange nothing, and the stops.
 
 use super::*;
 use crate::ui::state::first_screen::stage::{log_editor, menu};
 use crate::ui::state::first_screen::stops;
-use crate::ui::state::model::layout::{Narrator, Picture, Section, Tool};
+use crate::ui::state::model::layout::{Narrator, Picture, Tool};
 use crate::ui::state::model::log_editor::LogEditorMsg;
 use crate::ui::state::model::msg::SelectableKind;
 use crate::ui::state::model::panes::{Pane, Panes};
@@ -19,7 +19,7 @@ fn of_several_remembered_panes_the_first_opens_and_the_last_tool_is_remembered()
     let mut model = visit_with("inspector legend");
     assert_eq!(model.layout().tool, Some(Tool::Inside));
     update(&mut model, Msg::Toggle(Pane::Legend));
-    assert_eq!(model.panes().write(), "legend");
+    assert_eq!(model.screen.tool(), Some(Tool::Legend));
     assert!(model.errands.contains(&SideEffect::KeepPanes));
     assert_eq!(visit_with(&model.screen.panes_to_save().write()).layout().tool, Some(Tool::Legend));
 }
@@ -43,24 +43,6 @@ fn presenting_puts_the_tool_away_and_brings_it_back() {
     assert_eq!(model.layout().tool, None);
     update(&mut model, Msg::Present);
     assert_eq!((model.layout().tool, model.layout().picture), (Some(Tool::Commands), Picture::History));
-}
-
-#[test]
-fn a_program_opens_and_closes_tools_through_the_public_fields() {
-    use crate::ui::legacy::adapter::update;
-
-    let mut model = Model::new(StartupInput::default());
-    model.screen.rail = Rail::Faults;
-    model.screen.open.set(Pane::Console, true);
-    update(&mut model, Msg::Tick(0.0));
-    assert_eq!((model.layout().tool, model.screen.section()), (Some(Tool::Settings), Some(Section::Faults)));
-    model.screen.open = Panes::default();
-    update(&mut model, Msg::Tick(0.0));
-    assert_eq!(model.layout().tool, None);
-
-    update(&mut model, Msg::Show(Dialog::Branches));
-    assert_eq!((model.layout().tool, model.layout().sheet), (Some(Tool::Branches), None));
-    assert_eq!(model.screen.dialog, Some(Dialog::Branches));
 }
 
 #[test]
@@ -120,7 +102,7 @@ fn the_list_the_buttons_and_the_clicker_go_through_the_same_stops() {
 #[test]
 fn the_editor_changes_a_puzzles_table_and_starts_a_run_from_it() {
     let mut model = new_model();
-    update(&mut model, Msg::Linked("#logs=1,2/1/1".into()));
+    update(&mut model, Msg::linked("#logs=1,2/1/1".into()));
     assert_eq!(model.layout().tool, Some(Tool::Editor));
     let edit = |msg| Msg::Stage(StageMsg::LogEditor(msg));
     update(&mut model, edit(LogEditorMsg::SetTerm { server: 1, index: 2, term: 2 }));

@@ -5,8 +5,8 @@ use super::*;
 use crate::recording::link::packed::Format;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lecture::NamedRun;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::tools::lecture::link::decode;
-use crate::ui::state::tools::runs::RunsMsg;
 
 fn named(name: &str, text: &str) -> NamedRun {
     NamedRun { name: name.into(), text: text.into() }
@@ -34,7 +34,7 @@ fn a_link_and_a_file_offer_the_runs_with_their_names_in_their_order() {
     let (start, end) = link.split_at(60);
     let mailed = format!("Here it is:\r\n> https://example.org/{start}\r\n> {end}\r\n\r\n-- Me");
     for msg in
-        [Msg::Linked(link), Msg::Runs(RunsMsg::Opened { name: "Playlist.txt".into(), text: Ok(mailed) })]
+        [Msg::linked(link), Msg::Runs(RunsMsg::Opened { name: "Playlist.txt".into(), text: Ok(mailed) })]
     {
         let mut model = new_model();
         update(&mut model, msg);
@@ -73,7 +73,7 @@ fn a_damaged_or_oversized_playlist_is_refused_with_its_cause() {
         (pack(1, &serde_json::json!(vec![["a", ""]; 51]).to_string()), "at most 50 runs"),
     ] {
         let mut model = new_model();
-        update(&mut model, Msg::Linked(text));
+        update(&mut model, Msg::linked(text));
         let notice = model.notice.map(|notice| notice.text).unwrap_or_default();
         assert!(notice.contains(cause), "{cause}: {notice}");
         assert_eq!((model.lecture.received, model.screen.dialog), (None, None));

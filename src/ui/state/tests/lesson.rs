@@ -20,15 +20,15 @@ use std::sync::OnceLock;
 use super::*;
 use crate::cli::lesson::read;
 use crate::lesson::course::{Course, Files};
+use crate::lesson::data::{AnswerMethod, Part};
 use crate::lesson::json;
 use crate::ui::state::activities::lesson;
-use crate::ui::state::activities::lesson::loading::LoadState;
-use crate::ui::state::model::lesson::data::{AnswerMethod, Part};
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::model::lesson::progress::{Progress, StepOutcome};
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::words::{self, Weight};
 
 /// The course as the page loads it.

@@ -18,15 +18,15 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::live::adapt_suggestion;
 use crate::ui::state::activities::live::banner::{Banner, DisplayMode};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::keys::{Focus, KeyPress};
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::live::{LiveMsg, Reply};
 use crate::ui::state::model::msg::{Msg, SideEffect};
-use crate::ui::state::run::branches::BranchMsg;
+use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::tools::console::command::run_command_line;
-use crate::ui::state::tools::runs::RunsMsg;
-use crate::ui::state::tools::sharing::ShareMsg;
 
 /// A page and its cluster. It does what the browser and the cluster's routes would do.
 struct LiveFixture {
@@ -339,7 +339,7 @@ fn files_links_and_scenarios_send_nothing() {
     let script = other.model.player.recording().to_script(other.model.now) + "kill S1\nSET x 1\n";
     other.send(Msg::Share(ShareMsg::Show));
     let begin = Msg::Runs(RunsMsg::Begin { name: None, script: script.clone(), play: true });
-    let links = [other.model.sharing.fragment, "#scenario=crash".into()].map(Msg::Linked);
+    let links = [other.model.sharing.fragment, "#scenario=crash".into()].map(Msg::linked);
     for msg in [file("kill S1\nSET x 1\n"), file(&script), begin].into_iter().chain(links) {
         let mut page = LiveFixture::new();
         page.send(msg);
@@ -450,7 +450,7 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
 fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulation() {
     let mut page = LiveFixture::new();
     page.send(Msg::Share(ShareMsg::Show));
-    for msg in [file(&saved_run::write(&page.model)), Msg::Linked(page.model.sharing.fragment.clone())] {
+    for msg in [file(&saved_run::write(&page.model)), Msg::linked(page.model.sharing.fragment.clone())] {
         let mut model = new_model();
         update(&mut model, msg);
         assert_eq!(

@@ -10,8 +10,8 @@ use super::*;
 use crate::facts::{self, ChangeState};
 use crate::story::{self, sides::sides};
 use crate::ui::state::first_screen::guide;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::run::branches::BranchMsg;
 
 /// Returns a paused cluster in which S1 was elected, after these lines were typed.
 fn after(servers: u16, lines: &str) -> Model {

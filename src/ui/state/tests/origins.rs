@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::recording::{CORE, DigestTrail, Origin};
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::tools::runs::RunsMsg;
 
 /// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
 fn as_other_version(text: &str, trail: DigestTrail) -> String {
@@ -70,7 +71,7 @@ fn each_branch_keeps_its_origin() {
     assert_eq!(again.notice, None);
     assert!(saved_run::write(&again).contains(&format!("#| # Core {} ", CORE + 1)));
     let left = again.branches.all.iter().find(|branch| branch.id != again.branches.open).unwrap().id;
-    update(&mut again, Msg::Fork(crate::ui::state::run::branches::BranchMsg::Open(left)));
+    update(&mut again, Msg::Fork(BranchMsg::Open(left)));
     assert!(again.player.is_foreign());
     assert_eq!(again.notice, None, "it plays alike");
 }

@@ -6,8 +6,8 @@ use crate::raft::rules::Rule;
 use crate::ui::base::paper_rules::VARIABLES;
 use crate::ui::state::model::figure_2::ROWS;
 use crate::ui::state::model::keys::ACTIONS;
-use crate::ui::state::tools::find::palette::PaletteMsg;
-use crate::ui::state::tools::picture::{Format, View};
+use crate::ui::state::model::palette::PaletteMsg;
+use crate::ui::state::model::picture::{Format, View};
 
 fn open(model: &mut Model, typed: &str) -> Vec<String> {
     update(model, Msg::Show(Dialog::Palette));
@@ -75,7 +75,7 @@ fn the_names_of_the_literature_find_scenarios_settings_and_rules() {
 fn focus_moves_to_the_opened_panel() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "show the rules");
-    assert_eq!(model.rail(), Rail::Rules);
+    assert_eq!(model.screen.tool(), Some(Tool::Rules));
     assert!(model.errands.contains(&SideEffect::FocusRail));
     run_first_match(&mut model, "show the console");
     assert!(model.errands.contains(&SideEffect::FocusCommand));
@@ -85,7 +85,7 @@ fn focus_moves_to_the_opened_panel() {
 fn palette_drafts_statements_and_shows_help() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "partition S1 S2");
-    assert_eq!((model.talk.input.as_str(), model.rail()), ("partition ", Rail::Console));
+    assert_eq!((model.talk.input.as_str(), model.screen.tool()), ("partition ", None));
     assert!(model.errands.contains(&SideEffect::FocusCommand));
     run_first_match(&mut model, "help on transfer");
     assert!(console_lines(&model).last().is_some_and(|text| text.contains("transfer S2")));

@@ -1,37 +1,31 @@
 //! Starts a model as the page does, and reads what the page would show in its frame and its address bar.
 
 use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
-use crate::ui::state::model::panes::{Pane, Panes};
-use crate::ui::state::model::screen::{Panel, Rail};
+use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::tools::screen::panes::{find_open, find_panel};
+
+impl Msg {
+    /// Returns what the browser reports when the visitor follows a link to this fragment.
+    pub(crate) fn linked(fragment: String) -> Msg {
+        Msg::Stage(StageMsg::Arrive(fragment, None))
+    }
+}
 
 impl Model {
     pub(crate) fn in_new_tab(input: StartupInput) -> Model {
-        Model::start(input, Some(PlaceId::default()), None)
+        Model::start(input, PlaceId::default(), None)
     }
 
     pub(crate) fn at_address(fragment: &str) -> Model {
         Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
     }
 
-    /// Returns the tab that corresponds to the open tool or lesson. Without either, only the command field is there.
-    pub(super) fn rail(&self) -> Rail {
-        find_open(self).and_then(|(_, rail)| rail).unwrap_or(Rail::Console)
-    }
-
-    pub(super) fn panel(&self) -> Panel {
-        find_panel(self)
-    }
-
-    /// Returns the panes that correspond to the picture and the open tool.
-    pub(super) fn panes(&self) -> Panes {
-        let mut panes = Panes::default();
-        panes.set(Pane::History, self.screen.open.has(Pane::History));
-        if let Some((pane, _)) = find_open(self) {
-            panes.set(pane, true);
-        }
-        panes
+    /// Returns whether a lesson or the list of lessons is in sight, with no tool beside it.
+    pub(super) fn shows_only_course(&self) -> bool {
+        let has_lesson = self.learning.link.is_some() && self.screen.tool().is_none();
+        has_lesson || self.screen.shelf() == Some(Shelf::Lessons)
     }
 
     /// Returns whether the page has added an entry with this address to the browser's history.

@@ -69,11 +69,11 @@ fn going_back_from_a_run_keeps_the_guess() {
     let before = model.puzzles.as_ref().unwrap().mode.clone();
     update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Loss(0))));
     assert!(!model.shows_puzzles());
-    update(&mut model, Msg::Linked("#puzzle=20".into()));
+    update(&mut model, Msg::linked("#puzzle=20".into()));
     assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().mode == before);
     update(&mut model, Msg::PlayOrPause);
     assert!(!model.playback.playing, "shortcuts don't reach the run behind the puzzle");
-    update(&mut model, Msg::Linked(String::new()));
+    update(&mut model, Msg::linked(String::new()));
     assert!(model.puzzles.is_none() && model.playback.playing);
 }
 

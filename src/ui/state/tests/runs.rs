@@ -1,10 +1,10 @@
 //! Tests of saving, closing and opening runs.
 
 use super::*;
+use crate::ui::state::model::runs::{RunsMsg, SavedRunInfo};
+use crate::ui::state::model::script_runner::ScriptMsg;
 use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::tools::console::script_runner::ScriptMsg;
-use crate::ui::state::tools::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
 
 fn change(model: &mut Model, change: RunsMsg) {
     update(model, Msg::Runs(change));
@@ -110,10 +110,10 @@ fn opening_a_script_runs_its_lines() {
     assert_eq!(model.runs.name, "story");
     let end = model.now;
 
-    update(&mut model, Msg::Lines(ScriptMsg::Again));
+    let mut model = super::script_runner::opened_before_first_line(text);
     let next = |model: &Model| model.stepping.as_ref().unwrap().next().cloned();
     assert_eq!((next(&model), model.now), (Some((4, "timeout S1".into())), Time(0)));
-    assert_eq!((statements(&model).len(), &*model.runs.name), (0, "story 2"));
+    assert_eq!(statements(&model), [""; 0]);
     update(&mut model, Msg::Lines(ScriptMsg::Next));
     assert_eq!(next(&model), Some((5, "run 100ms".into())));
     update(&mut model, Msg::Page(crate::ui::base::direction::Direction::Onward));
@@ -162,16 +162,6 @@ fn run_names_are_unique() {
 
 #[test]
 fn run_saved_by_another_tab_is_not_overwritten() {
-    let runs = Runs {
-        name: "Mine".into(),
-        kept: vec![SavedRunInfo { name: "Mine".into(), size: 3, modified: false }],
-        ..Runs::default()
-    };
-    assert_eq!(runs.place(None), "Mine");
-    assert_eq!(runs.place(Some("theirs")), "Mine 2");
-    runs.seen.set(Some(hash_text("ours")));
-    assert_eq!(runs.place(Some("ours")), "Mine");
-    assert_eq!(runs.place(Some("theirs")), "Mine 2");
     let mut model = new_model();
     let name = model.runs.name.clone();
     change(&mut model, RunsMsg::Moved("Mine 2".into()));

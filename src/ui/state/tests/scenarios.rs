@@ -4,9 +4,10 @@ use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::story::Action;
 use crate::ui::state::first_screen::stops::{heading, of_notes};
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::sharing::ShareMsg;
+use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::time::notes::slide;
-use crate::ui::state::tools::runs::{self, RunsMsg};
-use crate::ui::state::tools::sharing::ShareMsg;
 
 /// How long a scenario may play from one caption to the next.
 const MAX_STEP_SECONDS: u32 = 15;
@@ -25,7 +26,7 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
             watch(&mut model, MAX_STEP_SECONDS);
             assert_eq!((slide(&model).number, model.playback.playing), (number, false), "{}", scenario.id);
         }
-        assert!(!runs::needs_saving(&model));
+        assert!(!needs_saving(&model));
         update(&mut model, Msg::Share(ShareMsg::Show));
         assert_eq!(model.sharing.fragment, scenario.fragment());
     }
@@ -37,9 +38,9 @@ fn the_back_button_returns_to_the_run_before() {
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
     assert!(model.has_pushed("#scenario=slow-disk"));
-    update(&mut model, Msg::Linked("#scenario=crash).".into()));
+    update(&mut model, Msg::linked("#scenario=crash).".into()));
     assert_eq!(model.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
-    update(&mut model, Msg::Linked(String::new()));
+    update(&mut model, Msg::linked(String::new()));
     assert_eq!((statements(&model), model.runs.name.as_str()), (vec!["kill S1".into()], "Run 1"));
     assert_eq!((model.unmodified_scenario(), model.playback.slowdown()), (None, 100));
 }

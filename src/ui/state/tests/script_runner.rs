@@ -3,8 +3,10 @@
 use super::*;
 use crate::recording::Recording;
 use crate::script::Script;
-use crate::ui::state::tools::console::script_runner::{ScriptMsg, is_running};
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::script_runner::ScriptMsg;
+use crate::ui::state::tools::console::script_runner::is_running;
 
 /// Builds a script that sends a request every millisecond, much faster than they are answered.
 fn long_script(asks: usize) -> String {
@@ -15,6 +17,16 @@ fn long_script(asks: usize) -> String {
 pub(super) fn opened(text: &str) -> Model {
     let mut model = new_model();
     update(&mut model, Msg::Runs(RunsMsg::Opened { name: "long".into(), text: Ok(text.into()) }));
+    model
+}
+
+/// Opens a script, and stops it before the first line after its set-up.
+pub(super) fn opened_before_first_line(text: &str) -> Model {
+    let mut model = new_model();
+    let script = crate::ui::state::tools::console::script_runner::read_case(text, 0).unwrap();
+    model.begin(script.setup.clone()).unwrap();
+    model.playback.pause(playback::Pause::Waiting);
+    model.stepping = Some(std::rc::Rc::new(script));
     model
 }
 
@@ -62,7 +74,7 @@ fn user_action_stops_a_script_and_it_can_resume() {
     // The last lines are undone one by one, and all batches before them in one step.
     let mut undone = 0;
     while model.branches.can_undo_and_redo().0 && model.now > before {
-        update(&mut model, Msg::Fork(crate::ui::state::run::branches::BranchMsg::Undo));
+        update(&mut model, Msg::Fork(BranchMsg::Undo));
         undone += 1;
     }
     assert!((2..=100).contains(&undone) && model.now <= before, "{undone}");

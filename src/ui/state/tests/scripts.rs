@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
-use super::script_runner::{opened, run_to_end};
+use super::script_runner::{opened, opened_before_first_line, run_to_end};
 use super::stage::enter;
 use super::*;
 use crate::listing::list_folder;
@@ -14,13 +14,14 @@ use crate::recording::Recording;
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, parse_lines};
 use crate::ui::state::activities::lesson::subject;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::script_runner::ScriptMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::time::notes;
-use crate::ui::state::tools::console::script_runner::ScriptMsg;
 use crate::ui::state::tools::script_link::describe_wrong_lines;
 
 /// The spellings of the manual, each as a text and its replacement.
@@ -67,11 +68,11 @@ fn read_outcome(model: &Model, failures: Option<String>) -> Outcome {
     (player.recording().clone(), model.latest, failures, player.checked().witness.violations().len())
 }
 
-/// Checks a script with one case as a file, started again, and as a link.
+/// Checks a script with one case as a file, stopped before its first line, and as a link.
 fn check_everywhere(text: &str) -> Outcome {
     let expected = run_in_library(text);
     let mut file = opened(text);
-    for pass in ["opened", "repeated"] {
+    for pass in ["opened", "stopped"] {
         run_to_end(&mut file);
         let outcome = read_outcome(&file, describe_wrong_lines(&file.script.failures));
         assert!(
@@ -81,13 +82,13 @@ fn check_everywhere(text: &str) -> Outcome {
             statements(&file)
         );
         assert!(file.branches.all.is_empty(), "{text}");
-        update(&mut file, Msg::Lines(ScriptMsg::Again));
+        file = opened_before_first_line(text);
         update(&mut file, Msg::Lines(ScriptMsg::Rest));
     }
     // A link's work is limited.
     if text.len() < 64 << 10 && file.player.timeline().last().0 < 100_000 {
         let mut link = new_model();
-        update(&mut link, Msg::Linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
+        update(&mut link, Msg::linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
         assert!(
             read_outcome(&link, link.notice.clone().map(|it| it.text)) == expected,
             "{:?}\n{text}",
@@ -184,15 +185,13 @@ fn a_new_leader_is_awaited_however_the_old_one_goes() {
 }
 
 #[test]
-fn a_file_with_captions_is_a_story_and_starting_again_keeps_its_saved_run() {
-    let mut model =
-        opened("run 400ms\ncaption First we wait\nkill S1\nkill S1\nexpect refused\nrun 1s\nnote \"Done\"\n");
+fn a_file_with_captions_is_a_story_and_can_be_stepped_through() {
+    let text = "run 400ms\ncaption First we wait\nkill S1\nkill S1\nexpect refused\nrun 1s\nnote \"Done\"\n";
+    let model = opened(text);
     assert_eq!(model.layout().narrator, Some(Narrator::Notes));
     assert_eq!((notes::slide(&model).text.as_deref(), model.now), (Some("First we wait"), Time(400_000)));
-    let earlier = SideEffect::KeepText { name: model.runs.name.clone(), text: saved_run::write(&model) };
-    update(&mut model, Msg::Lines(ScriptMsg::Again));
+    let mut model = opened_before_first_line(text);
     assert_eq!((model.layout().narrator, model.latest), (Some(Narrator::Script), Time(0)));
-    assert!(model.errands.contains(&earlier) && model.runs.name == "long 2", "{}", model.runs.name);
     for executed in [0, 1, 2, 2, 2, 2, 3] {
         update(&mut model, Msg::Page(Direction::Onward));
         assert_eq!(model.player.executed_statement_count(), executed);
@@ -206,14 +205,13 @@ proptest::proptest! {
     #[test]
     fn no_branch_records_a_line_twice(moves in proptest::collection::vec((0..7u8, 0..100u64), 4..16)) {
         let lines = Vec::from_iter((1..=6).map(|n| format!("INCR n{n}\nrun 20ms\n")));
-        let mut model = opened(&format!("timeout S1\n{}", lines.concat()));
-        update(&mut model, Msg::Lines(ScriptMsg::Again));
+        let mut model = opened_before_first_line(&format!("timeout S1\n{}", lines.concat()));
         for (kind, percent) in moves {
             let msg = match kind {
                 0..=2 => Msg::Lines(ScriptMsg::Next),
                 3 => Msg::Seek(Time(model.latest.0 * percent / 100)),
                 4 => Msg::Try(["heal", "run 30ms"][percent as usize % 2].into()),
-                5 => Msg::Fork(crate::ui::state::run::branches::BranchMsg::Open(percent as u32 % 2)),
+                5 => Msg::Fork(BranchMsg::Open(percent as u32 % 2)),
                 _ => Msg::Lines(ScriptMsg::Stop),
             };
             update(&mut model, msg);
@@ -243,21 +241,18 @@ fn a_story_names_the_lines_of_its_script_that_failed() {
 
 #[test]
 fn a_script_goes_on_in_the_branch_that_the_visitor_has_begun() {
-    let mut model = opened("run 1ms\nrun 1ms\nkill S1\nexpect S2 state=running\n");
-    update(&mut model, Msg::Lines(ScriptMsg::Again));
+    let mut model = opened_before_first_line("run 1ms\nrun 1ms\nkill S1\nexpect S2 state=running\n");
     update(&mut model, Msg::Lines(ScriptMsg::Next));
     enter(&mut model, "kill S2");
     update(&mut model, Msg::Lines(ScriptMsg::Rest));
     assert_eq!((statements(&model).join("; "), model.script.failures.len()), ("kill S2; kill S1".into(), 1));
-    update(&mut model, Msg::Lines(ScriptMsg::Again));
-    assert_eq!(statements(&model), [""; 0]);
 }
 
 #[test]
 fn all_wrong_lines_are_named_with_the_spelling_that_works() {
     let text = "SET x 1\nrun until committed\nisolate leader\nkill S9";
     let mut link = new_model();
-    update(&mut link, Msg::Linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
+    update(&mut link, Msg::linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
     for model in [opened(text), link] {
         let notice = model.notice.unwrap().text;
         for part in ["Line 2", "reply OK", "Line 3", "partition leader | S1", "Line 4", "S9"] {

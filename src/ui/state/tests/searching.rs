@@ -6,10 +6,11 @@ use crate::ui::state::activities::story::failure;
 use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::search::worker::{BestRun, SearchRequest, WorkerReport};
+use crate::ui::state::model::search::{SearchMsg, SearchStatus};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::playhead;
-use crate::ui::state::tools::find::search::{SearchMsg, SearchStatus};
 
 fn step(model: &mut Model, step: SearchMsg) {
     update(model, Msg::Search(step));
@@ -73,10 +74,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     let spanish = "Aquí habría intervenido la regla: ";
     let text = Ok(saved_run::write(&model).replace("Here is the mistake: ", spanish));
     assert!(text.as_ref().is_ok_and(|text: &String| text.contains(spanish)));
-    update(
-        &mut reopened,
-        Msg::Runs(crate::ui::state::tools::runs::RunsMsg::Opened { name: "Demo".into(), text }),
-    );
+    update(&mut reopened, Msg::Runs(RunsMsg::Opened { name: "Demo".into(), text }));
     for model in [&mut model, &mut reopened] {
         let mut tools = Vec::new();
         for number in 2..=notes::slide(model).count {
@@ -141,14 +139,11 @@ fn result_does_not_replace_an_unsaved_run() {
     step(&mut model, SearchMsg::Runs(100));
     step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
     let best = best_result(sent_request(&mut model));
-    update(
-        &mut model,
-        Msg::Runs(crate::ui::state::tools::runs::RunsMsg::Kept(Err("It does not fit.".into()))),
-    );
+    update(&mut model, Msg::Runs(RunsMsg::Kept(Err("It does not fit.".into()))));
     status_after(&mut model, WorkerReport::Found(best));
     step(&mut model, SearchMsg::Take);
     assert!(matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. }))));
-    update(&mut model, Msg::Runs(crate::ui::state::tools::runs::RunsMsg::Kept(Ok(Vec::new()))));
+    update(&mut model, Msg::Runs(RunsMsg::Kept(Ok(Vec::new()))));
     step(&mut model, SearchMsg::Take);
     assert_eq!(model.runs.name, "Without “a majority elects”");
 }

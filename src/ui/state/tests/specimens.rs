@@ -12,8 +12,9 @@ use serde_json::Value;
 
 use super::*;
 use crate::recording::link::Link;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::lesson::progress::Progress;
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::runs::RunsMsg;
 
 fn specimen(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens").join(name);
@@ -45,7 +46,7 @@ fn a_run_opens_with_its_branches() {
         assert_eq!(found, [("Main", 6), ("remove S5", 8), ("set sessions=off", 5)]);
         assert_eq!((model.branches.name(), model.latest), ("set sessions=off", Time(latest)));
         let main = model.branches.all[0].id;
-        update(&mut model, Msg::Fork(crate::ui::state::run::branches::BranchMsg::Open(main)));
+        update(&mut model, Msg::Fork(BranchMsg::Open(main)));
         assert_eq!((model.player.recording().acts.len(), model.latest), (6, Time(4_800_000)));
     }
 }

@@ -5,10 +5,11 @@ use crate::facts::{is_member, seated_servers};
 use crate::story::Action;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::{answers, menu, network, transcript};
+use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::{Help, StageMsg};
-use crate::ui::state::tools::console::editing::Edit;
-use crate::ui::state::tools::sharing::ShareMsg;
+use crate::ui::state::model::transcript::Answer;
 
 /// Returns a playing model whose first leader, S1, has saved its first entry.
 pub(super) fn settled() -> Model {
@@ -25,7 +26,7 @@ pub(super) fn enter(model: &mut Model, line: &str) {
 
 /// Returns the answers as `SET x 1 → OK. Saved. [GET x]`.
 pub(super) fn replies(model: &Model) -> Vec<String> {
-    let print = |answer: answers::Answer| {
+    let print = |answer: Answer| {
         let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));
         let parts = [answer.command, "→".into(), answer.result, answer.detail, offer];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
@@ -83,7 +84,7 @@ fn each_type_is_written_and_offers_its_read() {
     }
     enter(&mut model, "GET nothing");
     await_reply(&mut model, "GET nothing → No such key.");
-    assert!(model.panes().iter().next().is_none(), "no pane has opened");
+    assert_eq!((model.screen.tool(), model.shows_history()), (None, false));
 }
 
 #[test]
@@ -336,7 +337,7 @@ fn details_opens_the_inspector_in_the_place_of_the_menu() {
     };
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
     update(&mut model, Msg::Toggle(Pane::Inspector));
-    assert_eq!((labels(&model), model.panes().write()), (None, "inspector".into()));
+    assert_eq!((labels(&model), model.screen.tool()), (None, Some(Tool::Inside)));
 }
 
 #[test]

@@ -7,16 +7,17 @@ use crate::examples::scenarios::SCENARIOS;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::first_screen::stops::heading;
 use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::compare_runs::CompareMsg;
 use crate::ui::state::model::event_list::EventListMsg;
-use crate::ui::state::model::keys::{Focus, KeyPress, message_while_presenting};
+use crate::ui::state::model::keys::message_while_presenting;
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::Item;
+use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::runs::{RunsMsg, SavedRunInfo};
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::time::notes::slide;
-use crate::ui::state::tools::runs::{RunsMsg, SavedRunInfo};
-use crate::ui::state::tools::sharing::ShareMsg;
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
 const BACK: Msg = Msg::Page(Direction::Back);
@@ -111,7 +112,7 @@ fn a_saved_run_opens_as_its_link_does() {
     assert_eq!(place(&saved), "<b>Crash ü (1, 3) one");
     let layout = saved.layout();
     update(&mut saved, Msg::Share(ShareMsg::Show));
-    let linked = opened(Msg::Linked(saved.sharing.fragment.clone()));
+    let linked = opened(Msg::linked(saved.sharing.fragment.clone()));
     assert_eq!((place(&linked), linked.now, linked.layout()), (place(&saved), saved.now, layout));
 }
 

@@ -1,8 +1,8 @@
 //! Tests that the console's transcript matches the playhead.
 
 use super::*;
-use crate::ui::state::tools::console::editing::Edit;
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::runs::RunsMsg;
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| assert!(command::run_command_line(model, line), "{line}"));

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::script::{self, KnownNames};
-use crate::ui::state::model::keys::{Focus, KeyPress};
+use crate::ui::state::model::press::{Focus, KeyPress};
 
 /// Presses keys, this many milliseconds apart.
 fn type_keys(model: &mut Model, text: &str, pause: f64) {

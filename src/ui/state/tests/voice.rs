@@ -9,7 +9,7 @@ use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::guide::alarm;
 use crate::ui::state::first_screen::guide::second_line::{self, ShownLine};
 use crate::ui::state::first_screen::stops::heading;
-use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::model::runs::RunsMsg;
 
 const FRAME_MS: f64 = 100.0;
 

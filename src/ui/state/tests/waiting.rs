@@ -10,10 +10,10 @@ use super::stage::enter;
 use super::*;
 use crate::ui::state::commands::queue::write_waiting;
 use crate::ui::state::first_screen::stage::{answers, skip};
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::transcript::Content;
-use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::tools::runs::RunsMsg;
 
 fn enter_all(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| enter(model, line));

@@ -5,16 +5,18 @@ use super::*;
 use crate::examples::EXAMPLES;
 use crate::recording::link::locks::Lock;
 use crate::story::Action;
+use crate::ui::state::activities::story;
 use crate::ui::state::first_screen::guide::awaits_play;
 use crate::ui::state::first_screen::stage::network::{self, Choice};
 use crate::ui::state::first_screen::stage::{faults, repair};
 use crate::ui::state::model::log_editor::LogEditorMsg;
+use crate::ui::state::model::palette::PaletteMsg;
+use crate::ui::state::model::runs::{RunsMsg, SavedRunInfo};
 use crate::ui::state::model::screen::LanguageChoice;
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::starting_logs;
 use crate::ui::state::time::notes::slide;
-use crate::ui::state::tools::find::palette::PaletteMsg;
-use crate::ui::state::tools::runs::{self, RunsMsg, SavedRunInfo};
 
 fn paused() -> Model {
     let mut model = settled();
@@ -53,7 +55,7 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
         |model| enter(model, "cluster 3"),
         |model| _ = update(model, Msg::Act(Action::Write)),
         |model| _ = update(model, Msg::Remedy(vec![Statement::Kill(ServerId(2))])),
-        |model| _ = update(model, Msg::StartOver),
+        |model| _ = update(model, Msg::Stage(StageMsg::OpeningScreen)),
         |model| send(model, StageMsg::AddServer),
     ];
     let (paused, mut stepped) = (paused(), settled());
@@ -135,7 +137,7 @@ fn everything_that_is_not_normal_is_listed_and_undone_by_one_press() {
 fn start_over_keeps_the_size_of_a_fresh_cluster() {
     let mut model = settled();
     let three = choice(&model, "Start over", "3").msg.unwrap();
-    for msg in [three, Msg::StartOver] {
+    for msg in [three, Msg::Stage(StageMsg::OpeningScreen)] {
         update(&mut model, msg);
         assert_eq!(model.frame.cluster.machines.len(), 3);
     }
@@ -281,12 +283,12 @@ fn every_situation_opens_at_its_beginning_and_steps_both_ways() {
     for example in EXAMPLES.iter().filter(|example| example.title != "A crowd") {
         let mut model = new_model();
         open_situation(&mut model, example.title);
-        assert!(model.player.events().is_empty() && !model.playback.playing && !runs::needs_saving(&model));
+        assert!(model.player.events().is_empty() && !model.playback.playing && !needs_saving(&model));
         model.playback.still = true;
         let count = slide(&model).count;
-        (0..count).for_each(|_| send(&mut model, StageMsg::Step(Direction::Onward)));
+        (0..count).for_each(|_| story::go(&mut model, Direction::Onward));
         assert_eq!((slide(&model).number, model.now), (count, model.latest), "{}", example.title);
-        (0..count).for_each(|_| send(&mut model, StageMsg::Step(Direction::Back)));
+        (0..count).for_each(|_| story::go(&mut model, Direction::Back));
         assert!(model.player.events().is_empty(), "{}", example.title);
     }
 }
@@ -298,7 +300,7 @@ fn another_candidate_can_stand_in_figure_7_and_the_situation_opens_fresh_again()
     press_menu(&mut model, 3, "Time out");
     assert_eq!((statements(&model), &model.notice), (vec!["timeout S3".into()], &None));
     model.runs.kept.push(SavedRunInfo { name: "Figure 7".into(), size: 1, modified: false });
-    update(&mut model, Msg::StartOver);
+    update(&mut model, Msg::Stage(StageMsg::OpeningScreen));
     update(&mut model, Msg::Show(Dialog::Palette));
     assert_eq!(first_found(&mut model, "Figure 7"), "Situation: Figure 7");
 }
@@ -327,14 +329,14 @@ fn a_repair_that_jumped_can_be_watched_again_entry_by_entry() {
 #[test]
 fn figure_8_changes_its_ending_at_picture_c_and_steps_back() {
     let mut model = new_model();
-    update(&mut model, Msg::Panel(Panel::Server));
+    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
     update(&mut model, Msg::Runs(RunsMsg::Scenario("figure-8")));
-    assert_eq!(model.panel(), Panel::Logs);
+    assert_eq!((model.screen.tool(), model.shows_history()), (None, false));
     send(&mut model, StageMsg::OpenEnding("figure-8-e"));
     assert!(slide(&model).text.unwrap().starts_with("(c)"));
-    (0..4).for_each(|_| _ = update(&mut model, Msg::SkipToNote));
+    (0..4).for_each(|_| story::go(&mut model, Direction::Onward));
     assert!(slide(&model).text.unwrap().starts_with("(e)") && !model.playback.playing);
-    send(&mut model, StageMsg::Step(Direction::Back));
+    story::go(&mut model, Direction::Back);
     assert_eq!((slide(&model).number, model.playback.playing), (6, false));
 }
 

@@ -9,7 +9,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::palette::items::Item;
 use crate::words::language::{Phrase, phrase};
 
-pub use crate::ui::state::model::place::SeekTarget;
+use crate::ui::state::model::place::SeekTarget;
 
 /// Returns a "Go to" item for each reading of `typed`. A bare number has several.
 pub fn items(typed: &str) -> Vec<Item> {

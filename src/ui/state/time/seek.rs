@@ -14,11 +14,12 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console as state;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::place::SeekTarget;
 use crate::ui::state::model::time::lost::{LostMark, list_current_losses, lost_in};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::model::time::stop_search::{PressKind, StopSearch, WaitingPress};
 use crate::ui::state::time::origins;
-use crate::ui::state::time::places::{self, SeekTarget};
+use crate::ui::state::time::places;
 use crate::ui::state::time::playhead::Playhead;
 use crate::words::language::phrase;
 

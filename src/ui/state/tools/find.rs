@@ -6,9 +6,3 @@ pub mod highlight;
 pub mod palette;
 pub mod search;
 pub(crate) mod selection;
-
-// The paths of earlier releases.
-#[doc(hidden)]
-pub use crate::ui::state::model::search::worker;
-#[doc(hidden)]
-pub use crate::ui::state::model::{fate, operation_log, reads};

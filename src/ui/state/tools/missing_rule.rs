@@ -4,8 +4,9 @@ use crate::raft::rules::Rule;
 use crate::recording::Recording;
 use crate::ui::state::activities::story::failure::{by_hand, write_story};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::time::notes;
-use crate::ui::state::tools::runs::{self, RunsMsg};
+use crate::ui::state::tools::runs;
 use crate::words::language::{Phrase, name_rule, phrase};
 
 /// Adds captions to a script that switches the rule off, and opens it at the first of them.

@@ -7,7 +7,6 @@ pub mod charts;
 pub mod logs;
 pub mod palette;
 pub(crate) mod portable;
-pub mod sides;
 pub(crate) mod slide;
 pub(crate) mod stage;
 
@@ -18,7 +17,7 @@ use crate::ui::state::model::decide::Source;
 use crate::ui::state::tools::picture::palette::Palette;
 use crate::words;
 
-pub use crate::ui::state::model::picture::{Format, View};
+use crate::ui::state::model::picture::View;
 
 /// A drawing without a title, and its size.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,8 +5,8 @@ pub(crate) mod file_kind;
 pub(crate) mod opening;
 pub(crate) mod storage_reports;
 
-pub(crate) use crate::ui::state::run::autosave::may_leave;
-pub use crate::ui::state::run::autosave::{branch_off, needs_saving, schedule_save};
+use crate::ui::state::run::autosave::may_leave;
+use crate::ui::state::run::autosave::{needs_saving, schedule_save};
 pub use crate::ui::state::tools::runs::opening::resume;
 
 use crate::export::{self, Form};
@@ -26,7 +26,7 @@ use crate::ui::state::tools::runs::opening::{on_text_loaded, start_from_script};
 use crate::ui::state::tools::scenario;
 use crate::words::language::{phrase, translate};
 
-pub use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, hash_text};
+use crate::ui::state::model::runs::{Runs, RunsMsg};
 
 /// Applies a user action or a storage result to the runs.
 pub fn change(model: &mut Model, change: RunsMsg) {

@@ -8,12 +8,12 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move, Story};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::assignment;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::{BEGINNING, sync_with_player};
-use crate::ui::state::tools::runs::RunsMsg;
-use crate::ui::state::tools::screen::Dialog;
 use crate::words::language::{phrase, scenario_text};
 
 /// The number of notes up to the picture (c) of Figure 8.

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use crate::ui::base::selection::Selection;
 use crate::ui::state::activities::lesson;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::RunComparison;
 use crate::ui::state::model::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::press::Focus;
@@ -23,7 +23,7 @@ use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::Playhead;
 use crate::words::language::{current, phrase};
 
-pub use crate::ui::state::model::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
+use crate::ui::state::model::screen::{Dialog, Preferences, Screen, Theme};
 
 impl Model {
     pub(crate) fn layout(&self) -> Layout {
@@ -166,7 +166,6 @@ pub(crate) fn open_dialog(model: &mut Model, dialog: Dialog) {
         Dialog::NewRun => model.screen.open_section(Section::NewRun),
         Dialog::Health => model.screen.open_section(Section::Health),
         Dialog::Branches => model.screen.open_tool(Tool::Branches),
-        Dialog::Why => model.screen.open_tool(Tool::Why),
         Dialog::Scenarios => model.screen.open_library(Shelf::Scenarios),
         Dialog::Keys
         | Dialog::Look

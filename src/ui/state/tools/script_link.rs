@@ -6,7 +6,6 @@ use crate::raft::Time;
 use crate::recording::Recording;
 use crate::script::Script;
 use crate::script::file::ScriptErrors;
-use crate::script::line_error::LineError;
 use crate::script::run::{NoObserver, Report, run_case_within};
 use crate::ui::state::model::parameters::skip_entity;
 use crate::words::language::{phrase, translate};
@@ -101,11 +100,7 @@ pub(super) fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, St
 
 /// Names all lines of a script that can't be read.
 pub(crate) fn describe_errors(all: &ScriptErrors) -> String {
-    let lines = Vec::from_iter(
-        all.errors
-            .iter()
-            .map(|(error, text)| (error.line, LineError::in_script(error, text).translate(text))),
-    );
+    let lines = Vec::from_iter(all.errors.iter().map(|(error, text)| (error.line, error.translate(text))));
     describe_wrong_lines(&lines).unwrap_or_default()
 }
 

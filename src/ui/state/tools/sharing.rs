@@ -10,16 +10,17 @@ use crate::sim::event::EventId;
 use crate::ui::state::activities::decide;
 use crate::ui::state::activities::lesson::preview;
 use crate::ui::state::activities::lesson::subject;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::activities::{lesson, live, puzzles};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Move;
 use crate::ui::state::model::figure_2;
 use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::link::Link as Goal;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::runs::Runs;
+use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::time::playback::{Pause, SPEEDS};
 use crate::ui::state::run::embed::SIZES;
 use crate::ui::state::run::saved_run::SavedRun;
@@ -33,11 +34,10 @@ use crate::ui::state::tools::route::{Route, SharedRun, Target};
 use crate::ui::state::tools::runs::{self, NewPace};
 use crate::ui::state::tools::scenario;
 use crate::ui::state::tools::screen;
-use crate::ui::state::tools::screen::Dialog;
 use crate::ui::state::tools::script_link::{self, ScriptLink};
 use crate::words::language::{phrase, translate};
 
-pub use crate::ui::state::model::sharing::{LinkOption, ShareMsg, Sharing};
+use crate::ui::state::model::sharing::{ShareMsg, Sharing};
 
 /// Applies a user action to the Share dialog.
 pub fn update(model: &mut Model, share: ShareMsg) {

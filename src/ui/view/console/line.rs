@@ -10,13 +10,10 @@ use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::is_for_input_method;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::console::command::page_commands;
-use crate::ui::state::tools::console::editing::Edit;
 use crate::words::language::phrase;
-
-#[doc(hidden)]
-pub use crate::ui::legacy::wrappers::CommandLine;
 
 /// Maximum height of the input, in lines.
 const MAX_ROWS: usize = 6;

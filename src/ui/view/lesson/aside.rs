@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::activities::lesson::LessonState;
-use crate::ui::state::activities::lesson::loading::LoadState;
-use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::{button, prose};
 use crate::words::language::{phrase, translate};

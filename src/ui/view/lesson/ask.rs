@@ -3,9 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::lesson::data::{AnswerMethod, Ask, Choice};
 use crate::ui::browser::{document, is_for_input_method};
-use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Choice};
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::place::{AnswerState, StepState};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::guide::narration::read_on;

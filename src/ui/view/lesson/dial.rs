@@ -3,11 +3,11 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::lesson::data::Dial;
 use crate::script::settings::name_and_value;
 use crate::script::{Line, parse_line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::ui::state::model::lesson::data::Dial;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::run_line;
 use crate::words::language::{phrase, translate};

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::activities::lesson::LessonState;
-use crate::ui::state::activities::lesson::preview::{LessonPreview, PreviewMsg};
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson_preview::{LessonPreview, PreviewMsg};
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 

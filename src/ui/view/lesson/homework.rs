@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::{clipboard, shared_url};
-use crate::ui::state::activities::lesson::{LessonState, homework};
+use crate::ui::state::activities::lesson::homework;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::IndexEntry;
 use crate::ui::state::model::lesson::link::print_homework;
 use crate::ui::state::run::assignment::append_locks;

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlAnchorElement};
 use yew::prelude::*;
 
-use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::msg::Msg;
 
 /// Opens glossary entries in place, and external pages and scenarios in a new tab. The browser handles other links.

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::activities::lesson::LessonState;
-use crate::ui::state::activities::lesson::loading::LoadState;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::data::{Index, IndexEntry};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::progress::Progress;

@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use crate::decide::Mastery;
-use crate::ui::state::activities::lesson::{LessonState, LoadState};
+use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::Review;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};

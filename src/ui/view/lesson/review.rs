@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::lesson::data::Part;
 use crate::ui::browser::lessons::today;
-use crate::ui::state::activities::lesson::{LessonMsg, LessonState, LoadState};
+use crate::ui::state::activities::lesson::{LessonMsg, LoadState};
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::Review;
-use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::prose;

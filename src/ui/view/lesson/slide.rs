@@ -3,8 +3,8 @@
 
 use yew::prelude::*;
 
+use crate::lesson::data::{AnswerMethod, Ask, Part, Task};
 use crate::ui::state::activities::lesson::slide;
-use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Part, Task};
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::lesson::data::Task;
 use crate::lesson::describe::describe;
 use crate::lesson::means::{needs_action_buttons, parse_lines, strip_expectations};
 use crate::lesson::{Challenge, Grade};
@@ -9,10 +10,9 @@ use crate::recording::link::locks::Lock;
 use crate::script::{Line, print_span};
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::controls::label_delivery;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::layout::Section;
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::data::Task;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{SolutionState, StepState};
 use crate::ui::state::model::lesson::requests::delivery_statements;

@@ -1,12 +1,12 @@
 //! Tests of what the built-in lessons write beside the servers and beside the cross.
 
 use super::{ask, readings};
+use crate::lesson::data::Part;
 use crate::raft::ServerId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::state::activities::lesson::LessonMsg;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::shell::update::apply;

@@ -44,7 +44,7 @@ pub fn view(level: Level) -> Html {
 }
 
 fn sample_run() -> Model {
-    let mut model = Model::start(StartupInput::default(), None, None);
+    let mut model = Model::start(StartupInput::default(), Default::default(), None);
     apply(&mut model, Msg::PlayOrPause);
     for line in SCRIPT {
         apply(&mut model, Msg::Try(line.into()));

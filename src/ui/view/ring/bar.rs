@@ -2,9 +2,6 @@
 
 use yew::prelude::*;
 
-#[doc(hidden)]
-pub use crate::ui::legacy::scene_buttons::selection_buttons;
-
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Ends, Statement};

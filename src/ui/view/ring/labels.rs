@@ -14,6 +14,7 @@ use crate::facts::{Activity, Countdown};
 use crate::raft::ServerId;
 use crate::story::tallies::{Ballot, Count, Delivery, Subject, Tallies};
 use crate::story::voters::VoterGroup;
+use crate::ui::base::term::hue;
 use crate::ui::draw::geometry::layout::Layout;
 use crate::ui::draw::geometry::placement::{Need, Place, Request};
 use crate::ui::draw::geometry::rect::Rect;
@@ -22,7 +23,7 @@ use crate::ui::draw::geometry::{Anchor, Plan, Point, Size, TIMER_RADIUS};
 use crate::ui::draw::glyph::count::{CountMark, Detail};
 use crate::ui::draw::glyph::label::{self, Line};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, has_room_for_term, short_term};
-use crate::ui::draw::glyph::{hue, px, svg_translate};
+use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::view::ring::scene::Scene;
 use crate::words::language::phrase;
 

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends, Party};
-use crate::store::Bytes;
 use crate::ui::draw::geometry::layout::card_size;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TAG_SIZE, TIMER_RADIUS};
@@ -84,9 +83,6 @@ pub struct ServersProps {
     pub plan: Rc<Plan>,
     pub selected: Option<ServerId>,
     pub groups: Option<Groups>,
-    /// Has no effect; terms are always drawn.
-    #[prop_or_default]
-    pub plain: bool,
 }
 
 /// Draws all servers, and their groups' letters while a partition is edited.
@@ -144,9 +140,6 @@ pub struct ClientsProps {
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
-    /// Has no effect; a key is shown whole, or not at all.
-    #[prop_or_default]
-    pub keys: Vec<Bytes>,
     /// Each client's answer in a few characters, for a card that has room for no more.
     #[prop_or_default]
     pub answers: Vec<String>,

@@ -10,7 +10,7 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::{Room, Traveller};
 use crate::ui::draw::geometry::{Lane, Plan, Size, progress};
 use crate::ui::draw::glyph::link::LinkMark;
-use crate::ui::draw::glyph::message::{EntryLabel, Form, hue_of, lost, lost_word_box};
+use crate::ui::draw::glyph::message::{Form, hue_of, lost, lost_word_box};
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::view::ring::scenery::{Scenery, place_barriers};
@@ -33,12 +33,6 @@ pub struct LossesProps {
     /// The links, so that a message can stop at a cut.
     #[prop_or_default]
     pub links: Rc<Vec<LinkMark>>,
-    /// Has no effect; a lost message has no words of its own.
-    #[prop_or_default]
-    pub plain: bool,
-    /// Has no effect, like `plain`.
-    #[prop_or_default]
-    pub labels: Vec<EntryLabel>,
     /// The boxes of the labels and of the messages in flight, while the picture stands still; `None` while it moves.
     #[prop_or_default]
     pub taken: Option<Vec<Rect>>,

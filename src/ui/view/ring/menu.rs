@@ -5,9 +5,6 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-#[doc(hidden)]
-pub use crate::ui::legacy::{context_menu::open_handler, scene_buttons::menu};
-
 use crate::ui::view::ring::Props;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::touch::selection_under;

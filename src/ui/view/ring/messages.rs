@@ -8,12 +8,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-pub use crate::ui::view::ring::losses::{Losses, LossesProps};
-
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::Party;
-use crate::store::Bytes;
 use crate::ui::draw::geometry::flight::{Flight, sidestep};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::{MAX_RESTING, Room, Traveller};
@@ -59,15 +56,9 @@ pub struct FlightsProps {
     /// Timers whose arcs are drawn on the canvas. In real time that saves repainting the ring in every frame.
     #[prop_or_default]
     pub timers: Vec<TimerMark>,
-    /// Has no effect; a message looks the same with everyday words as with the paper's words.
-    #[prop_or_default]
-    pub plain: bool,
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
-    /// Has no effect; a key is shown whole, or not at all.
-    #[prop_or_default]
-    pub keys: Vec<Bytes>,
     /// The box of each message that is drawn in full, while the picture stands still; empty while it moves.
     #[prop_or_default]
     pub resting_places: Vec<Rect>,

@@ -10,7 +10,6 @@ use yew::prelude::*;
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
-use crate::store::Bytes;
 use crate::store::shown;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
@@ -24,7 +23,8 @@ use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::hints::Hints;
 use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers};
-use crate::ui::view::ring::messages::{Flights, FlightsProps, Losses};
+use crate::ui::view::ring::losses::Losses;
+use crate::ui::view::ring::messages::{Flights, FlightsProps};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Scenery, Split, place_barriers};
 use crate::ui::view::ring::wording::Wording;
@@ -97,9 +97,6 @@ pub struct Props {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
-    /// Has no effect; a key is shown whole, or not at all.
-    #[prop_or_default]
-    pub keys: Vec<Bytes>,
     /// Each client's answer in a few characters, for a card that has room for no more.
     #[prop_or_default]
     pub answers: Vec<String>,
@@ -156,7 +153,7 @@ pub fn Picture(props: &Props) -> Html {
             </svg>
             // Above the messages, so that none hides a server's name.
             <svg class="air" aria-hidden="true">
-                <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} {plain} groups={groups.clone()} />
+                <Servers servers={scene.servers.clone()} plan={plan.clone()} selected={server} groups={groups.clone()} />
             </svg>
             <svg class="air" aria-hidden="true">
                 <Hints servers={scene.servers.clone()} plan={plan.clone()} />
@@ -182,9 +179,7 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
         playing: props.playing,
         carried: props.carried,
         timers: scene.timers.iter().filter(|mark| props.blink > Micros(0) && mark.runs).copied().collect(),
-        plain: props.wording.plain,
         labels: props.labels.clone(),
-        keys: Vec::new(),
         resting_places: Vec::new(),
         crashed: scene.crashed_ids(),
     };

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::find::search::{
+use crate::ui::state::model::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
 };
 use crate::ui::view::drop_down::DropDown;

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::event_list::{EventList, RowPosition};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::find::event_list::{EventList, RowPosition};
 use crate::ui::view::events::{self, Events};
 
 const REFRESH_INTERVAL_MS: f64 = 1_000.0;

@@ -18,6 +18,7 @@ use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::answer::describe_call;
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::transcript::Answer;
 use crate::ui::view::ring::labels::tests::lay_out;
 use crate::why::{self, Subject};
 
@@ -111,7 +112,7 @@ fn field(model: &Model) -> Vec<String> {
         let offers = mistake.offer.iter().chain(&mistake.alternative).map(|offer| format!("[{offer}]"));
         return vec![join(offers, " "), mistake.reason.clone()];
     }
-    let print = |answer: answers::Answer| {
+    let print = |answer: Answer| {
         let took = if answer.took.is_empty() { answer.took } else { format!("({})", answer.took) };
         let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));
         join([answer.command, "→".into(), answer.result.replace('\n', ", "), answer.detail, took, offer], " ")

@@ -162,7 +162,7 @@ impl StepParser {
                     if value.is_null() { None } else { Some(to_store_value(&parse_stored_key(value)?.held)) };
                 let (revision, key) =
                     (number_field(parsed, "revision")?, parse_bytes(field(parsed, "key")?)?);
-                WatchEvent::Change(store::Told { revision, key, value })
+                WatchEvent::Change(store::KeyChange { revision, key, value })
             }
         };
         Ok(Step::Heard { watch, heard: Arc::new(heard) })

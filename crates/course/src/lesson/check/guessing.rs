@@ -34,7 +34,6 @@ const HABITS: [(&str, Habit); 11] = [
 
 /// Returns a warning for each question whose options differ in form, and for each habit, such as always choosing the
 /// shortest option, that beats chance in the course as a whole.
-#[doc(hidden)] // internal
 pub fn find_guessable_answers(course: &Course) -> Vec<Fault> {
     let steps = course.lessons.iter().flat_map(|lesson| &lesson.steps);
     let all: Vec<&Ask> =

@@ -21,7 +21,6 @@ const REFERENCES: [&str; 9] = [
 
 /// Returns a warning for each question or goal whose first sentence refers to the prose, and for each explanation that
 /// begins with "Yes" or "No".
-#[doc(hidden)] // internal
 pub fn find_unclear_wording(course: &Course) -> Vec<Fault> {
     let mut warnings = Vec::new();
     for step in course.lessons.iter().flat_map(|lesson| &lesson.steps) {

@@ -20,7 +20,6 @@ impl Fault {
     }
 
     /// Returns whether the fault only says that no lesson uses a word or a misconception. Such a course still works.
-    #[doc(hidden)] // internal
     pub fn is_unused_entry(&self) -> bool {
         self.message.starts_with(UNUSED_ENTRY)
     }

@@ -51,7 +51,6 @@ impl Layers<'_> {
     }
 
     /// Like `background`, for a picture that ends at `end`. Leaves out the labels that the end would cut.
-    #[doc(hidden)] // internal
     pub fn background_until(&self, from: i32, to: i32, end: i32) -> String {
         let Layers { figure, paint, .. } = self;
         let (clients, ribbon) = (figure.style.clients_at, self.ribbon_width());
@@ -94,7 +93,6 @@ impl Layers<'_> {
     }
 
     /// Like `foreground_from`, for a picture that also ends at a position. Leaves out the labels that the end would cut.
-    #[doc(hidden)] // internal
     pub fn foreground_within(&self, visible: Option<(i32, i32)>) -> String {
         let (edge, end) = visible.unwrap_or((0, i32::MAX));
         let edge = if edge > 0 { edge } else { i32::MIN };

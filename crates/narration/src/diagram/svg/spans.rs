@@ -15,7 +15,6 @@ const NOTE_INDENTS: [usize; 2] = [50, 200];
 
 /// Turns the positions of a table into pixels.
 #[derive(Clone, Copy)]
-#[doc(hidden)] // internal
 pub struct Ruler<'a> {
     pub table: &'a LogTable,
     /// The left edge of the first column, in pixels.

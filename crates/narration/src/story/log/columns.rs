@@ -34,7 +34,6 @@ const MIN_LETTERS_FOR_NUMBERS: [usize; 2] = [46, 70];
 
 /// One index, or a past of several.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Column {
     /// The last index.
     pub index: Index,
@@ -74,7 +73,6 @@ impl Column {
 }
 
 /// Names a range of indexes or terms: `7` or `1–6`.
-#[doc(hidden)] // internal
 pub fn name_range(first: u64, last: u64) -> String {
     if first == last { last.to_string() } else { format!("{first}–{last}") }
 }

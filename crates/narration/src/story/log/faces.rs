@@ -13,7 +13,6 @@ const FLAG_LETTERS: usize = 2;
 
 /// What is drawn on an entry.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Face {
     /// The term, as [`name_term`] writes it. With a rule off, `t3'` is another entry of term 3.
     pub term: String,
@@ -41,14 +40,12 @@ impl Face {
 
 /// Puts the one letter before a number that says that it is a term: `t3`. Returns `None` in a language that needs a whole
 /// word for that.
-#[doc(hidden)] // internal
 pub fn mark_as_term(number: &str) -> Option<String> {
     let marked = phrase!("label.term.short", term = number).to_string();
     (marked.chars().count() <= number.chars().count() + 1).then_some(marked)
 }
 
 /// Writes a term as every box of a log has it: `t3`, or `3` in a language that has no letter for it.
-#[doc(hidden)] // internal
 pub fn name_term(term: Term) -> String {
     let number = term.to_string();
     mark_as_term(&number).unwrap_or(number)

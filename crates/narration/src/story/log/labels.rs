@@ -22,7 +22,6 @@ const MAX_RING_LETTERS: usize = 16;
 const MAX_SEARCHED_ENTRIES: usize = 16;
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub enum Label {
     /// Nothing but the term.
     Blank,
@@ -32,7 +31,6 @@ pub enum Label {
 }
 
 /// Returns the name by which an entry and a line of the data are matched.
-#[doc(hidden)] // internal
 pub fn key_name(key: &[u8]) -> String {
     text::escaped(&key[..key.len().min(MAX_KEY_BYTES)])
 }
@@ -92,7 +90,6 @@ pub(in crate::story) fn command_label(own: &Log, index: Index) -> Option<String>
 }
 
 /// Returns the labels of the configurations that these messages carry, which depend on the entries before them.
-#[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn label_changes<'a>(
     cluster: &Cluster,
@@ -129,7 +126,6 @@ fn describe_change(old: &Configuration, new: &Configuration) -> Option<Phrase> {
 }
 
 /// Names a configuration's members: `S1–3`, with a learner `S1–3 (S4)`, or in a joint change `S1–3 → S3–5`.
-#[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn name_members(Configuration { voters, outgoing, learners }: &Configuration) -> String {
     let old = outgoing.as_ref().map(|old| format!("{} → ", name_servers(old))).unwrap_or_default();

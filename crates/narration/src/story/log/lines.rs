@@ -33,7 +33,6 @@ const MIN_LETTERS_FOR_BOTH: usize = 50;
 
 /// One entry in words.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct EntryLine {
     pub index: Index,
     pub term: Term,
@@ -53,7 +52,6 @@ pub struct EntryLine {
 
 /// The lines that fit under a table.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Listing {
     /// The lines, oldest first.
     pub lines: Vec<EntryLine>,
@@ -87,7 +85,6 @@ impl EntryLine {
 
     /// Returns its words with a line break at the end of each row of `letters`, which also has the text `beside`. Where
     /// whole words would take a further row, there is no break, and the words fill their rows.
-    #[doc(hidden)] // internal
     pub fn break_at_spaces(&self, letters: usize, beside: &str) -> String {
         let width = self.measure_room(1, letters, beside);
         let rows = shown::wrap(&self.words, &|row| count_letters(row) <= width);

@@ -7,7 +7,6 @@ use crate::raft::{Index, Term};
 
 /// A lost entry. A past shows only the last of its lost entries.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct LostCell {
     pub index: Index,
     pub term: Term,

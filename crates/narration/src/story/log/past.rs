@@ -32,7 +32,6 @@ const MAX_STRIPES: u64 = 12;
 
 /// A part of a past, in which all indexes are equally wide.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Band {
     pub first: Index,
     pub last: Index,
@@ -41,7 +40,6 @@ pub struct Band {
 
 /// Entries of one log that are drawn as one shape.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Span {
     pub first: Index,
     pub last: Index,
@@ -56,7 +54,6 @@ pub struct Span {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub enum Fill {
     Snapshot,
     /// Entries of one term, in its colour.

@@ -12,7 +12,6 @@ use crate::words::language::{Phrase, phrase};
 
 /// One server's answer to a candidate.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Ballot {
     pub voter: ServerId,
     pub candidate: ServerId,
@@ -29,7 +28,6 @@ pub struct Ballot {
 
 /// Whether an answer has reached the candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub enum Delivery {
     /// The answer is in flight, or waits at a paused candidate.
     OnItsWay,

@@ -28,7 +28,6 @@ const MIN_STALL: Micros = Micros::millis(100);
 
 /// What a candidate or leader has collected towards its majority.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct Count {
     pub server: ServerId,
     pub term: Term,
@@ -45,7 +44,6 @@ pub struct Count {
 
 /// What may be concluded from a count of receipts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
 pub enum Outlook {
     /// The entry will be saved if the user changes nothing.
     WillSave,
@@ -78,7 +76,6 @@ impl Outlook {
 
 /// What is counted.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub enum Subject {
     Votes,
     PreVotes,
@@ -96,7 +93,6 @@ pub enum Subject {
 
 /// The count among one set of voters.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub struct CountRow {
     pub voters: BTreeSet<ServerId>,
     /// The voters whose vote or receipt has arrived. Those that made the majority come first.

@@ -29,7 +29,6 @@ pub(super) struct KnownDisks {
 
 impl Admin {
     /// Returns the servers that the instruction would make members.
-    #[doc(hidden)] // internal
     pub fn new_members(&self) -> BTreeSet<ServerId> {
         match self {
             Admin::Change(Change::Add { server, .. }) => [*server].into(),
@@ -43,13 +42,11 @@ impl Admin {
 
 impl Node {
     /// Returns the disk that the cluster has agreed on for a name, or `None` if this server knows of none.
-    #[doc(hidden)] // internal
     pub fn agreed_disk(&self, id: ServerId) -> Option<u64> {
         self.disks.agreed.get(&id.0).copied()
     }
 
     /// Whether to take a frame from a disk that calls itself `from`. `is_agreed` is set if its own log says so.
-    #[doc(hidden)] // internal
     pub fn admit(&mut self, from: ServerId, disk: u64, is_agreed: bool) -> bool {
         if is_agreed && self.is_alone_without(from) {
             let id = self.current.server;
@@ -82,7 +79,6 @@ impl Node {
 
     /// Appends an entry with the disks of these servers, unless this server doesn't lead or the entry would leave out
     /// a member. The first such entry begins log format 2, so check first that all of them can read that.
-    #[doc(hidden)] // internal
     pub fn record_disks(&mut self, servers: &BTreeSet<ServerId>, uptime: Micros) {
         let disks: Disks =
             servers.iter().filter_map(|id| Some((id.0, self.contacts.get(id)?.disk_id))).collect();
@@ -94,7 +90,6 @@ impl Node {
     }
 
     /// Notes where a server is, unless something newer is known or the name belongs to another disk.
-    #[doc(hidden)] // internal
     pub fn add_contact(&mut self, id: ServerId, contact: Contact) {
         let is_newer = |known: &Contact| known.disk_id == contact.disk_id && known.starts < contact.starts;
         let may_have_name = self.agreed_disk(id).is_none_or(|disk| disk == contact.disk_id);

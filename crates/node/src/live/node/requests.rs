@@ -29,13 +29,11 @@ pub(super) struct Asked {
 
 impl Node {
     /// Refuses new requests, and gives up the open ones that take longer than `patience`.
-    #[doc(hidden)] // internal
     pub fn close_gateway(&mut self, why: Failure, patience: crate::raft::Micros) {
         self.gateway.close(why, self.current.at + patience);
     }
 
     /// Returns why new requests are refused, or `None` if they are taken.
-    #[doc(hidden)] // internal
     pub fn refusal(&self) -> Option<Failure> {
         self.gateway.refusal()
     }

@@ -1,7 +1,7 @@
 use super::tests::command;
 use super::*;
 use crate::check::changes::Changes;
-use crate::store::{Code, Error, Told, Value};
+use crate::store::{Code, Error, KeyChange, Value};
 
 /// Returns a history with these commands applied and revisions kept from `oldest` on.
 fn history_after(commands: &[&str], oldest: u64) -> History {
@@ -39,7 +39,7 @@ fn receive(history: &mut History, reported: &str) -> Option<String> {
         (revision, pair) => {
             let (key, value) = pair.map_or((&change[1..], None), |(key, value)| (key, Some(value)));
             let value = value.map(|value| Value::String(value.into()));
-            WatchEvent::Change(Told { revision: revision.parse().unwrap(), key: key.into(), value })
+            WatchEvent::Change(KeyChange { revision: revision.parse().unwrap(), key: key.into(), value })
         }
     };
     record_step(history, Step::Heard { watch: (2, 1), heard: heard.into() })

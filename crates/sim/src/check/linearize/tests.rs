@@ -42,7 +42,7 @@ impl Model for Number {
     }
 }
 
-/// Has only what release 0.1.0 required, with a `Sight` that has no order. That must keep compiling.
+/// Has only the required methods, so that the search runs without its shortcuts.
 impl Lookahead for Number {
     type Sight = f32;
 

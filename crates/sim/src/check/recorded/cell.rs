@@ -130,7 +130,3 @@ impl Lookahead for Cell {
         }
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {CellAnswer as Said, CellOperation as Deed};

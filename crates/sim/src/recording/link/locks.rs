@@ -85,7 +85,6 @@ impl Locks {
 
     /// Parses a list of names from a link, in any case and with any punctuation. Also returns the first unknown name, which
     /// is empty if the list is. Hints and solutions are then locked too, because that name may have meant them.
-    #[doc(hidden)] // internal
     pub fn read_cautiously(list: &str) -> (Locks, Option<String>) {
         let mut locks = Locks::default();
         let mut unknown = None;

@@ -73,10 +73,6 @@ fn remaining_cut(part: &Part, healed: Ends) -> Option<Part> {
     }
 }
 
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use record_statement as take;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -127,7 +127,3 @@ fn kind_of_detail(news: &EventDetail) -> Option<Kind> {
         _ => None,
     }
 }
-
-// The names of release 0.1.0.
-#[doc(hidden)]
-pub use {Category as Sort, TurningPoint as Turn};

@@ -1,10 +1,10 @@
 //! Parses store commands with their client, target server and read mode.
 
 use super::{options, redis};
+use crate::script::Error;
 use crate::script::cursor::Cursor;
 use crate::script::error::Span;
 use crate::script::line::Line;
-use crate::script::line_error::LineError;
 use crate::script::text::{self, Word};
 use crate::script::values;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
@@ -21,18 +21,18 @@ pub fn split_client(word: &Word) -> Option<(Word, Word)> {
 }
 
 /// Parses a command that follows a client's name.
-pub fn client_command(client: &Word, words: &[Word], end: Span, limits: Limits) -> Result<Line, LineError> {
+pub fn client_command(client: &Word, words: &[Word], end: Span, limits: Limits) -> Result<Line, Error> {
     let Party::Client(id) = values::party(client)? else {
         return Err(client.error("expected a client such as c1"));
     };
     if words.is_empty() {
-        return Err(LineError::new(end, "expected a store command such as `SET x 1`"));
+        return Err(Error::new(end, "expected a store command such as `SET x 1`"));
     }
     ask(id, words, end, limits)
 }
 
 /// Parses a command and its `@` suffixes.
-pub fn ask(client: ClientId, words: &[Word], end: Span, limits: Limits) -> Result<Line, LineError> {
+pub fn ask(client: ClientId, words: &[Word], end: Span, limits: Limits) -> Result<Line, Error> {
     let split = words.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(words.len());
     let (asked, suffixes) = words.split_at(split);
     let command_end = suffixes.first().map_or(end, |word| word.span);
@@ -59,7 +59,7 @@ pub fn ask(client: ClientId, words: &[Word], end: Span, limits: Limits) -> Resul
 const ADDRESS_USAGE: &str = "GET x [@S3 [local | follower]] [@5]";
 
 /// Parses the suffixes `@S3`, `@S3 local` and `@5` into the operation.
-fn parse_address(words: &mut Cursor, operation: &mut Operation) -> Result<(), LineError> {
+fn parse_address(words: &mut Cursor, operation: &mut Operation) -> Result<(), Error> {
     let word = words.next("@S3")?;
     let Some((before, name)) = word.split_once(b'@').filter(|(before, _)| before.bytes().is_empty()) else {
         return Err(words.unexpected(word));
@@ -84,7 +84,7 @@ fn parse_target_server(
     word: &Word,
     name: &Word,
     operation: &mut Operation,
-) -> Result<(), LineError> {
+) -> Result<(), Error> {
     if operation.at.is_some() || operation.revision.is_some() {
         return Err(words.unexpected(word));
     }
@@ -98,14 +98,14 @@ fn parse_target_server(
     how.map_or(Ok(()), |word| require_read_only(words, word, operation))
 }
 
-fn require_read_only(words: &Cursor, word: &Word, operation: &Operation) -> Result<(), LineError> {
+fn require_read_only(words: &Cursor, word: &Word, operation: &Operation) -> Result<(), Error> {
     let name = operation.command.name();
     let error = || word.error(format!("{} is for commands that read, {name} writes", word.name()));
     if operation.command.reads_only() { Ok(()) } else { Err(words.with_usage(error())) }
 }
 
 /// Parses a command in our syntax or in that of Redis.
-pub fn command(words: &[Word], end: Span, limits: Limits) -> Result<Command, LineError> {
+pub fn command(words: &[Word], end: Span, limits: Limits) -> Result<Command, Error> {
     let parsed = parse_native_command(words, end, limits).or_else(|error| match redis::translate(words) {
         None => Err(error),
         Some(ours) => parse_native_command(&ours?, end, limits),
@@ -114,7 +114,7 @@ pub fn command(words: &[Word], end: Span, limits: Limits) -> Result<Command, Lin
 }
 
 /// Calls the store's parser, and maps its error to a position.
-fn parse_native_command(words: &[Word], end: Span, limits: Limits) -> Result<Command, LineError> {
+fn parse_native_command(words: &[Word], end: Span, limits: Limits) -> Result<Command, Error> {
     if let [first, body @ .., last] = words
         && first.is("multi")
         && last.is("exec")
@@ -138,9 +138,8 @@ fn parse_native_command(words: &[Word], end: Span, limits: Limits) -> Result<Com
         _ => {}
     }
     let bytes: Vec<Bytes> = arguments.iter().map(|(bytes, _)| bytes.clone()).collect();
-    Command::parse_within(&bytes, limits).map_err(|error| {
-        LineError::new(arguments.get(error.word).map_or(end, |(_, span)| *span), error.message)
-    })
+    Command::parse_within(&bytes, limits)
+        .map_err(|error| Error::new(arguments.get(error.word).map_or(end, |(_, span)| *span), error.message))
 }
 
 /// One of a command's words, and where it is in the line.
@@ -181,7 +180,7 @@ fn pair(word: &Word) -> Bytes {
 }
 
 /// Converts a Redis pattern such as `user:*` to a prefix.
-fn prefix(pattern: &Word) -> Result<Option<Argument>, LineError> {
+fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
     let text = pattern.unquoted_text().unwrap_or_default();
     match text.trim_end_matches('*') {
         _ if pattern.is_quoted() => Ok(Some((pattern.value(), pattern.span))),
@@ -194,11 +193,11 @@ fn prefix(pattern: &Word) -> Result<Option<Argument>, LineError> {
 }
 
 /// Parses the commands between `MULTI` and `EXEC`. A quoted `;` does not separate them.
-fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, LineError> {
+fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Error> {
     let parts = text::split_at_semicolons(body);
     let spans: Vec<Span> = parts.iter().map(|part| part.first().map_or(exec, |word| word.span)).collect();
     if let Some(nth) = parts.iter().position(Vec::is_empty) {
-        return Err(LineError::new(
+        return Err(Error::new(
             spans[nth],
             "expected a store command here, as in `MULTI SET x 1; INCR n EXEC`",
         ));
@@ -206,11 +205,11 @@ fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Lin
     let ends = spans.iter().skip(1).copied().chain([exec]);
     let commands = parts.iter().zip(ends).map(|(part, end)| command(part, end, limits));
     Command::multi(commands.collect::<Result<_, _>>()?)
-        .map_err(|(nth, message)| LineError::new(spans[nth], message))
+        .map_err(|(nth, message)| Error::new(spans[nth], message))
 }
 
 /// Parses a text as one command.
-pub fn parse_command_text(line: &str) -> Result<Command, LineError> {
+pub fn parse_command_text(line: &str) -> Result<Command, Error> {
     let words = text::words(line)?;
     command(&words, Span { column: 1, length: 1 }, Limits::SCRIPT)
 }

@@ -3,10 +3,11 @@
 use crate::check::invariants::Invariant;
 use crate::raft::rules::{RULES, Rule};
 use crate::raft::{Micros, ServerId};
+use crate::script::Error;
+use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
 use crate::script::fields;
 use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply};
-use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::suggest;
 use crate::script::text::{self, Word};
 use crate::script::values;
@@ -16,14 +17,14 @@ use crate::store::duration;
 use super::message;
 
 /// Parses a claim with an optional `not`.
-pub fn condition(words: &mut Cursor) -> Result<Condition, LineError> {
+pub fn condition(words: &mut Cursor) -> Result<Condition, Error> {
     let negated = words.keyword("not");
     let claim = claim(words)?;
     words.expect_end()?;
     Ok(Condition { negated, claim })
 }
 
-fn claim(words: &mut Cursor) -> Result<Claim, LineError> {
+fn claim(words: &mut Cursor) -> Result<Claim, Error> {
     let first = words.next("a condition")?;
     if let Some(claim) = one_word_claim(first) {
         return Ok(claim);
@@ -62,14 +63,11 @@ fn one_word_claim(word: &Word) -> Option<Claim> {
     }
 }
 
-fn unknown_condition(word: &Word) -> LineError {
+fn unknown_condition(word: &Word) -> Error {
     if ["committed", "commit", "saved"].iter().any(|it| word.is(it)) {
         let meant = "reply OK";
         let error = word.error(format!("unknown condition {}; did you mean {meant}?", word.name()));
-        return LineError {
-            cause: Cause::Unknown { what: Vocabulary::Condition, meant: Some(meant) },
-            ..error
-        };
+        return Error { cause: Cause::Unknown { what: Vocabulary::Condition, meant: Some(meant) }, ..error };
     }
     let known =
         ["S1", "leader", "all", "reply", "sent", "fired", "refused", "safe", "violated", "linearizable"];
@@ -77,7 +75,7 @@ fn unknown_condition(word: &Word) -> LineError {
 }
 
 /// Parses `leader`, `leader S2` or `leader commit>=3`.
-fn leader(words: &mut Cursor) -> Result<Claim, LineError> {
+fn leader(words: &mut Cursor) -> Result<Claim, Error> {
     let claims = |word: &Word| word.is("holds") || word.is("lacks") || word.split_comparison().is_some();
     if words.peek().is_some_and(claims) {
         return server_claim(ClaimSubject::One(ServerId::LEADER), words);
@@ -86,7 +84,7 @@ fn leader(words: &mut Cursor) -> Result<Claim, LineError> {
     Ok(Claim::Leader(who))
 }
 
-fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, LineError> {
+fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, Error> {
     match () {
         () if words.keyword("holds") => Ok(Claim::Holds(who, words.parse_next("what it holds", item)?)),
         () if words.keyword("lacks") => Ok(Claim::Lacks(who, words.parse_next("what it lacks", item)?)),
@@ -94,14 +92,14 @@ fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, LineErro
     }
 }
 
-fn fate(word: &Word) -> Result<ExpectedFate, LineError> {
+fn fate(word: &Word) -> Result<ExpectedFate, Error> {
     let known = ExpectedFate::ALL.map(|(_, name)| name);
     let found = ExpectedFate::ALL.iter().find(|(_, name)| word.is(name)).map(|(is, _)| *is);
     found.ok_or_else(|| suggest::unknown(word, Vocabulary::Other, "unknown fate", &known))
 }
 
 /// Parses watch events: `x=1 -y`, or `none`.
-fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, LineError> {
+fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, Error> {
     if words.keyword("none") {
         return Ok(Vec::new());
     }
@@ -116,7 +114,7 @@ fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, LineError
 }
 
 /// Parses `x=1`, `h.k=v`, `s/v`, or a key alone.
-fn item(word: &Word) -> Result<Item, LineError> {
+fn item(word: &Word) -> Result<Item, Error> {
     let (path, value) = match word.split_once(b'=') {
         Some((path, value)) => (path, Some(value.value())),
         None => (word.clone(), None),
@@ -148,7 +146,7 @@ pub const ERROR_CODES: [&str; 9] = [
 ];
 
 /// Parses an answer, or several separated by `;`.
-fn reply(words: &mut Cursor) -> Result<Reply, LineError> {
+fn reply(words: &mut Cursor) -> Result<Reply, Error> {
     let parts = text::split_at_semicolons(words.rest());
     let end = words.next_span();
     if let [one] = parts.as_slice() {
@@ -164,7 +162,7 @@ fn reply(words: &mut Cursor) -> Result<Reply, LineError> {
     each.collect::<Result<_, _>>().map(Reply::Each)
 }
 
-fn one_reply(words: &mut Cursor) -> Result<Reply, LineError> {
+fn one_reply(words: &mut Cursor) -> Result<Reply, Error> {
     let first = words.next("an answer")?;
     if first.is_quoted() {
         return value_list(first, words);
@@ -191,7 +189,7 @@ fn number_or_duration(text: &str) -> Option<Reply> {
     text.parse().ok().map(Reply::Count).or_else(span)
 }
 
-fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, LineError> {
+fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, Error> {
     let mut all = vec![first.value()];
     while words.peek().is_some() {
         all.push(words.parse_next("a value in quotes", |word| match word.is_quoted() {
@@ -202,7 +200,7 @@ fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, LineError> {
     Ok(Reply::Values(all))
 }
 
-fn error_code(words: &mut Cursor) -> Result<Reply, LineError> {
+fn error_code(words: &mut Cursor) -> Result<Reply, Error> {
     if words.peek().is_none() {
         return Ok(Reply::Error(None));
     }
@@ -214,7 +212,7 @@ fn error_code(words: &mut Cursor) -> Result<Reply, LineError> {
     })
 }
 
-fn fired(words: &mut Cursor) -> Result<Claim, LineError> {
+fn fired(words: &mut Cursor) -> Result<Claim, Error> {
     let rule = words.parse_next("a rule", rule)?;
     if !words.keyword("at") {
         return Err(words.expected_here("`at` and a server"));
@@ -223,7 +221,7 @@ fn fired(words: &mut Cursor) -> Result<Claim, LineError> {
 }
 
 /// Parses a rule id.
-pub fn rule(word: &Word) -> Result<Rule, LineError> {
+pub fn rule(word: &Word) -> Result<Rule, Error> {
     let found = RULES.iter().find(|info| word.is(info.id)).map(|info| info.rule);
     found.ok_or_else(|| {
         let known: Vec<&str> = RULES.iter().map(|info| info.id).collect();
@@ -238,7 +236,7 @@ pub fn rule(word: &Word) -> Result<Rule, LineError> {
     })
 }
 
-fn invariant(word: &Word) -> Result<Invariant, LineError> {
+fn invariant(word: &Word) -> Result<Invariant, Error> {
     let found = Invariant::ALL.into_iter().find(|invariant| word.is(invariant.id()));
     found.ok_or_else(|| {
         let known = Invariant::ALL.map(Invariant::id);

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use super::condition::rule;
 use crate::raft::rules::Rule;
 use crate::raft::{Micros, ServerId};
+use crate::script::Error;
+use crate::script::cause::Cause;
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::{Cause, LineError};
 use crate::script::measures::MAX_DURATION;
 use crate::script::text::Word;
 use crate::script::{measures, settings, values};
@@ -19,13 +20,13 @@ const MIN_CLOCK_RATE: Share = Share(10_000);
 const MAX_CLOCK_RATE: Share = Share(10_000_000);
 
 /// `set NAME=VALUE …`
-pub fn set(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn set(words: &mut Cursor) -> Result<Line, Error> {
     let all = words.parse_remaining("NAME=VALUE", |word| settings::setting(word, false))?;
     Ok(Line::Act(Statement::Set(all)))
 }
 
 /// `break RULE …` and `mend RULE …`
-pub fn rules(words: &mut Cursor, make: fn(Vec<Rule>) -> Statement) -> Result<Line, LineError> {
+pub fn rules(words: &mut Cursor, make: fn(Vec<Rule>) -> Statement) -> Result<Line, Error> {
     let switchable = |word: &Word| match rule(word)? {
         rule if rule.info().breaks.is_some() => Ok(rule),
         rule => Err(word
@@ -37,17 +38,17 @@ pub fn rules(words: &mut Cursor, make: fn(Vec<Rule>) -> Statement) -> Result<Lin
 }
 
 /// Parses a statement that takes one server, such as `kill S1`.
-pub fn server(words: &mut Cursor, make: fn(ServerId) -> Statement) -> Result<Line, LineError> {
+pub fn server(words: &mut Cursor, make: fn(ServerId) -> Statement) -> Result<Line, Error> {
     Ok(Line::Act(make(words.server()?)))
 }
 
 /// `timeout S3`, `timeout c1`
-pub fn timeout(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn timeout(words: &mut Cursor) -> Result<Line, Error> {
     words.parse_next("a server or a client", values::party).map(|party| Line::Act(Statement::Timeout(party)))
 }
 
 /// `clock S1 50%`, `clock S1 +5s`, `clock S1 -5s`
-pub fn clock(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn clock(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
     let statement = words.parse_next("a speed such as 50%, or a jump such as +5s", |word| {
         let back = word.starts_with_unquoted(b'-');
@@ -64,7 +65,7 @@ pub fn clock(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// `disk S1 100..200ms`, `disk S1 usual`, `disk S1 full`, `disk S1 blocks 500ms`
-pub fn disk(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn disk(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
     let expected = "how long a write takes, such as 200ms, or usual, fails, full, forgets or blocks";
     let statement = words.parse_next(expected, |word| {
@@ -88,7 +89,7 @@ pub fn disk(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// `partition S1 S2 | S3 S4 S5`
-pub fn partition(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
     let parts: Vec<Word> = words.rest().iter().flat_map(Word::split_operators).collect();
     if parts.is_empty() {
         return Err(words.missing("the servers of a group"));
@@ -120,25 +121,25 @@ pub fn partition(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// `cut S1 -> S2`
-pub fn cut(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn cut(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::Act(Statement::Cut(words.ends()?)))
 }
 
 /// `heal`, `heal S1 - S2`
-pub fn heal(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn heal(words: &mut Cursor) -> Result<Line, Error> {
     let ends = if words.peek().is_some() { Some(words.ends()?) } else { None };
     Ok(Line::Act(Statement::Heal(ends)))
 }
 
 /// `link S1 -> S2 latency=100ms loss=20%`
-pub fn link(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn link(words: &mut Cursor) -> Result<Line, Error> {
     let ends = words.ends()?;
     let all = words.parse_remaining("NAME=VALUE", |word| settings::setting(word, true))?;
     Ok(Line::Act(Statement::Link(ends, all)))
 }
 
 /// `settle`, `settle S1 S2 c1`
-pub fn settle(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn settle(words: &mut Cursor) -> Result<Line, Error> {
     let mut among: Vec<Party> = Vec::new();
     while words.peek().is_some() {
         among.push(words.parse_next("a server or a client", values::party)?);
@@ -147,6 +148,6 @@ pub fn settle(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// `note "text"`
-pub fn note(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn note(words: &mut Cursor) -> Result<Line, Error> {
     words.parse_next("a text in quotes", Word::text).map(|text| Line::Act(Statement::Note(text)))
 }

@@ -1,8 +1,9 @@
 //! Load generators: `load c2 rate=20/s mix=get:4,set:1 keys=3`.
 
+use crate::script::Error;
+use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::suggest;
 use crate::script::text::Word;
 use crate::script::values;
@@ -13,7 +14,7 @@ use crate::sim::statement::{Party, Statement};
 const MAX_WEIGHT: u64 = 1_000;
 
 /// `load c2 rate=20/s mix=get:4,set:1`, `load c2 off`
-pub fn load(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn load(words: &mut Cursor) -> Result<Line, Error> {
     let client = words.parse_next("a client", |word| match values::party(word)? {
         Party::Client(id) => Ok(id),
         Party::Server(_) => Err(word.error("expected a client such as c1")),
@@ -37,7 +38,7 @@ pub fn load(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// Applies one `NAME=VALUE`, and returns the name.
-fn apply_option(word: &Word, load: &mut Load) -> Result<&'static str, LineError> {
+fn apply_option(word: &Word, load: &mut Load) -> Result<&'static str, Error> {
     let expected = || word.error(format!("expected rate=, mix=, keys= or off, found {}", word.name()));
     let (name, value) = word.split_once(b'=').ok_or_else(expected)?;
     match () {
@@ -64,7 +65,7 @@ fn apply_option(word: &Word, load: &mut Load) -> Result<&'static str, LineError>
 }
 
 /// Parses `get:4,set:1`. The default weight is 1.
-fn mix(word: &Word) -> Result<Vec<(Kind, u32)>, LineError> {
+fn mix(word: &Word) -> Result<Vec<(Kind, u32)>, Error> {
     let mut all: Vec<(Kind, u32)> = Vec::new();
     for part in word.split(b',') {
         let (name, weight) = match part.split_once(b':') {
@@ -80,7 +81,7 @@ fn mix(word: &Word) -> Result<Vec<(Kind, u32)>, LineError> {
     Ok(all)
 }
 
-fn kind(word: &Word) -> Result<Kind, LineError> {
+fn kind(word: &Word) -> Result<Kind, Error> {
     let known = Kind::ALL.map(|(_, name)| name);
     let found = Kind::ALL.iter().find(|(_, name)| word.is(name)).map(|(kind, _)| *kind);
     found.ok_or_else(|| suggest::unknown(word, Vocabulary::Other, "unknown kind", &known))

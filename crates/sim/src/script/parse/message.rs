@@ -2,9 +2,10 @@
 
 use crate::raft::Micros;
 use crate::raft::message::{Field, FieldKind, KINDS};
+use crate::script::Error;
+use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::measures::{self, MAX_DURATION};
 use crate::script::suggest;
 use crate::script::text::Word;
@@ -16,7 +17,7 @@ use crate::sim::statement::{Ends, HandMade, Party, Statement};
 type Kind = (&'static str, &'static [(&'static str, FieldKind)]);
 
 /// Parses `m17`, `S1 -> S2 AppendEntries term=2`, or any part of that.
-pub fn pattern(words: &mut Cursor) -> Result<Pattern, LineError> {
+pub fn pattern(words: &mut Cursor) -> Result<Pattern, Error> {
     if let Some(id) = words.peek().and_then(values::message_number) {
         words.next("a message")?;
         return Ok(Pattern::Number(MessageId(id)));
@@ -35,7 +36,7 @@ pub fn pattern(words: &mut Cursor) -> Result<Pattern, LineError> {
 }
 
 /// Parses an optional `count<=3`.
-pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, LineError> {
+pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, Error> {
     let test = words.peek().filter(|word| is_count(word)).and_then(Word::split_comparison);
     let Some((_, comparison, value)) = test else { return Ok(None) };
     words.next("count")?;
@@ -52,12 +53,12 @@ fn is_count(word: &Word) -> bool {
 }
 
 /// Parses a statement that takes a pattern, such as `hold MSG`.
-pub fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, LineError> {
+pub fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, Error> {
     pattern(words).map(make).map(Line::Act)
 }
 
 /// `delay MSG 20ms`
-pub fn delay(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn delay(words: &mut Cursor) -> Result<Line, Error> {
     let which = pattern(words)?;
     let by = words.parse_next("how much later, such as 20ms", |word| {
         measures::duration(word, Micros(0), MAX_DURATION)
@@ -66,19 +67,19 @@ pub fn delay(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// Parses `release MSG`, or `release` for all messages.
-pub fn release(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn release(words: &mut Cursor) -> Result<Line, Error> {
     let which = if words.peek().is_some() { Some(pattern(words)?) } else { None };
     Ok(Line::Act(Statement::Release(which)))
 }
 
 /// `send S2 -> S1 RequestVote term=5`
-pub fn send(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn send(words: &mut Cursor) -> Result<Line, Error> {
     let first = words.peek().map(|word| word.span);
     let ends = words.ends()?;
     let Ends { from: Party::Server(from), to: Party::Server(to), both: false } = ends else {
         let span = first.expect("ends have a first word");
         return Err(
-            words.with_usage(LineError::new(span, "a message made by hand goes from one server to another"))
+            words.with_usage(Error::new(span, "a message made by hand goes from one server to another"))
         );
     };
     let kind = words.parse_next("a message", |word| {
@@ -94,11 +95,7 @@ pub fn send(words: &mut Cursor) -> Result<Line, LineError> {
     Ok(Line::Act(Statement::Send(HandMade { from, to, kind: kind.0, fields })))
 }
 
-fn given_field(
-    word: &Word,
-    kind: Kind,
-    before: &[(&str, Field)],
-) -> Result<(&'static str, Field), LineError> {
+fn given_field(word: &Word, kind: Kind, before: &[(&str, Field)]) -> Result<(&'static str, Field), Error> {
     let test = field_test(word, Some(kind))?;
     match test.comparison {
         _ if before.iter().any(|(name, _)| *name == test.name) => {
@@ -109,7 +106,7 @@ fn given_field(
     }
 }
 
-fn kind(word: &Word) -> Result<Kind, LineError> {
+fn kind(word: &Word) -> Result<Kind, Error> {
     let text = word.unquoted_text().unwrap_or_default();
     let found = all_kinds().find(|(name, _)| name.eq_ignore_ascii_case(&text));
     found.copied().ok_or_else(|| {
@@ -119,7 +116,7 @@ fn kind(word: &Word) -> Result<Kind, LineError> {
 }
 
 /// Parses `term>=2`. The field must exist in this kind of message, or in any kind if `of` is `None`.
-fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, LineError> {
+fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, Error> {
     let Some((name, comparison, value)) = word.split_comparison() else {
         return Err(word.error(format!("expected FIELD=VALUE, found {}", word.name())));
     };
@@ -131,7 +128,7 @@ fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, LineError> {
     Ok(FieldTest { name: known, comparison, value })
 }
 
-fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), LineError> {
+fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), Error> {
     let text = name.unquoted_text().unwrap_or_default();
     let kinds = all_kinds().filter(|kind| of.is_none_or(|of| of.0 == kind.0));
     let fields: Vec<(&str, FieldKind)> = kinds.flat_map(|(_, fields)| fields.iter().copied()).collect();
@@ -144,7 +141,7 @@ fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), Lin
     })
 }
 
-fn field_value(value: &Word, kind: FieldKind, name: &str) -> Result<Field, LineError> {
+fn field_value(value: &Word, kind: FieldKind, name: &str) -> Result<Field, Error> {
     match kind {
         // Accept `c2` as well as `2`.
         FieldKind::Number if name == "clientId" && values::is_party(value) => match values::party(value)? {

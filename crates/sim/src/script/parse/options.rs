@@ -1,6 +1,7 @@
 //! Recognises the options of Redis's commands, so that an option that the store lacks isn't taken for a value.
 
-use crate::script::line_error::{Cause, LineError};
+use crate::script::Error;
+use crate::script::cause::Cause;
 use crate::script::text::Word;
 
 /// The options of `SET` that the store has, and those that it lacks. `GET` works only as the sole option.
@@ -27,7 +28,6 @@ fn is_option_of_set(word: &str) -> bool {
 
 /// Returns whether the words after the value of a `SET` are meant as options, and not as more of the value: either they are
 /// all options and their arguments, or one option is in capitals. So `SET todo please get milk` has no options.
-#[doc(hidden)] // internal
 pub fn are_options_of_set(words: &[&str]) -> bool {
     if words.iter().any(|word| is_option_of_set(word) && *word == word.to_uppercase()) {
         return true;
@@ -52,7 +52,7 @@ pub(super) fn has_options_of_set(words: &[Word]) -> bool {
 
 /// Returns the error for a refused command that has an option which the store lacks; `None` if it has no such option.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn find_missing(words: &[Word]) -> Option<LineError> {
+pub(super) fn find_missing(words: &[Word]) -> Option<Error> {
     let (name, rest) = words.split_first()?;
     let (_, arguments, missing, usage) = MISSING_OPTIONS.iter().find(|(command, ..)| name.is(command))?;
     let options = rest.get(*arguments..).filter(|it| !matches!(it, [only] if only.is("get")))?;
@@ -61,5 +61,5 @@ pub(super) fn find_missing(words: &[Word]) -> Option<LineError> {
         return None;
     }
     let message = format!("the store has no option {} here: `{usage}`", option.name());
-    Some(LineError { cause: Cause::MissingOption { usage }, ..option.error(message) })
+    Some(Error { cause: Cause::MissingOption { usage }, ..option.error(message) })
 }

@@ -3,8 +3,8 @@
 //! This only happens after our own syntax has failed. For an unsupported command, the error names the closest one.
 
 use super::options::has_options_of_set;
+use crate::script::Error;
 use crate::script::error::Span;
-use crate::script::line_error::LineError;
 use crate::script::measures;
 use crate::script::settings::SettingInfo;
 use crate::script::text::Word;
@@ -78,7 +78,7 @@ pub fn is_command(word: &Word) -> bool {
 }
 
 /// Translates a Redis command, or returns `None` if it is not one.
-pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, LineError>> {
+pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let (first, rest) = words.split_first()?;
     let (_, form) = COMMANDS.iter().find(|(name, _)| first.is(name))?;
     let name = |name: &str| Word::typed(name, first.span);
@@ -115,7 +115,7 @@ fn multi(first: &Word, commands: impl Iterator<Item = Vec<Word>>) -> Vec<Word> {
     [vec![typed("MULTI")], parts.join(&typed(";")), vec![typed("EXEC")]].concat()
 }
 
-fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, LineError>> {
+fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let typed = |text: &str| Word::typed(text, first.span);
     let name = first.unquoted_text()?.to_ascii_lowercase();
     Some(Ok(match (name.as_str(), rest) {
@@ -166,7 +166,7 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Li
 }
 
 /// Translates the options of `SET`: `EX 10`, `PX 500`, `NX`, `XX`.
-fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Result<Vec<Word>, LineError>> {
+fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let typed = |text: &str| Word::typed(text, first.span);
     let (mut time, mut only): (Option<Vec<Word>>, Option<&Word>) = (None, None);
     let mut rest = options;

@@ -2,9 +2,10 @@
 
 use super::ask;
 use crate::raft::{Index, ServerId, Term};
+use crate::script::Error;
+use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::suggest;
 use crate::script::text::Word;
 use crate::script::values::{self, MAX_ENTRIES, MAX_NUMBER};
@@ -13,23 +14,23 @@ use crate::sim::statement::{Given, GivenEntries};
 use crate::store::Command;
 
 /// `case "name"`
-pub fn case(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn case(words: &mut Cursor) -> Result<Line, Error> {
     words.parse_next("a name", Word::text).map(Line::Case)
 }
 
 /// `cluster 5`
-pub fn cluster(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn cluster(words: &mut Cursor) -> Result<Line, Error> {
     let servers = words.parse_next("how many servers", |word| values::number(word, 1, MAX_SERVERS.into()))?;
     Ok(Line::Cluster(servers as u16))
 }
 
 /// `seed 42`
-pub fn seed(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn seed(words: &mut Cursor) -> Result<Line, Error> {
     words.parse_next("a number", |word| values::number(word, 0, u64::MAX)).map(Line::Seed)
 }
 
 /// `given S1 term=6 log=1,1,4 vote=S2 commit=2`
-pub fn given(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn given(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.parse_next("a server", numbered_server)?;
     let mut given = Given { server, term: None, vote: None, snapshot: None, log: Vec::new(), commit: None };
     let mut seen = Vec::new();
@@ -47,7 +48,7 @@ pub fn given(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// Parses a server. `leader` is refused, because there is none before the start.
-fn numbered_server(word: &Word) -> Result<ServerId, LineError> {
+fn numbered_server(word: &Word) -> Result<ServerId, Error> {
     match values::server(word)? {
         ServerId::LEADER => Err(word.error("no server leads at the beginning; expected a server such as S1")),
         id => Ok(id),
@@ -57,14 +58,14 @@ fn numbered_server(word: &Word) -> Result<ServerId, LineError> {
 /// The fields of `given`.
 pub const GIVEN_FIELDS: [&str; 5] = ["term", "vote", "log", "commit", "snapshot"];
 
-fn split_given_field(word: &Word) -> Result<(&'static str, Word), LineError> {
+fn split_given_field(word: &Word) -> Result<(&'static str, Word), Error> {
     let (name, value) = word.split_once(b'=').unwrap_or((word.clone(), word.clone()));
     let found = GIVEN_FIELDS.into_iter().find(|known| name.is(known) && word.split_once(b'=').is_some());
     let unknown = || suggest::unknown(&name, Vocabulary::Other, "`given` has no field", &GIVEN_FIELDS);
     Ok((found.ok_or_else(unknown)?, value))
 }
 
-fn apply_field(given: &mut Given, name: &str, value: &Word) -> Result<(), LineError> {
+fn apply_field(given: &mut Given, name: &str, value: &Word) -> Result<(), Error> {
     match name {
         "term" => given.term = Some(Term(values::number(value, 0, MAX_NUMBER)?)),
         "vote" if value.is("none") => given.vote = None,
@@ -77,7 +78,7 @@ fn apply_field(given: &mut Given, name: &str, value: &Word) -> Result<(), LineEr
 }
 
 /// Parses `5:2`, the last index and term of a snapshot.
-fn snapshot(value: &Word) -> Result<(Index, Term), LineError> {
+fn snapshot(value: &Word) -> Result<(Index, Term), Error> {
     let Some((index, term)) = value.split_once(b':') else {
         return Err(value.error(format!("expected INDEX:TERM such as 5:2, found {}", value.name())));
     };
@@ -85,7 +86,7 @@ fn snapshot(value: &Word) -> Result<(Index, Term), LineError> {
 }
 
 /// `1,1,4`, `2*99`, `"1:SET x 1"`
-fn log(given: &mut Given, value: &Word) -> Result<(), LineError> {
+fn log(given: &mut Given, value: &Word) -> Result<(), Error> {
     if value.is("none") {
         return Ok(());
     }
@@ -102,7 +103,7 @@ fn log(given: &mut Given, value: &Word) -> Result<(), LineError> {
 }
 
 /// `2*99`, `"1:SET x 1"`
-fn entries(part: &Word) -> Result<GivenEntries, LineError> {
+fn entries(part: &Word) -> Result<GivenEntries, Error> {
     if !part.is_quoted() {
         let (term, times) = values::repeated_term(part)?;
         return Ok(GivenEntries { term, command: None, times });
@@ -115,7 +116,7 @@ fn entries(part: &Word) -> Result<GivenEntries, LineError> {
 }
 
 /// Parses a quoted entry: `"2:SET x 1"`.
-fn command_entry(part: &Word) -> Result<(Term, Command), LineError> {
+fn command_entry(part: &Word) -> Result<(Term, Command), Error> {
     let text = part.text()?;
     let (term, command) =
         text.split_once(':').ok_or_else(|| part.error("expected an entry such as \"1:SET x 1\""))?;

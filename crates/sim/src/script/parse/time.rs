@@ -3,9 +3,9 @@
 use super::condition::condition;
 use super::statement;
 use crate::raft::{Micros, Time};
+use crate::script::Error;
 use crate::script::cursor::Cursor;
 use crate::script::line::Line;
-use crate::script::line_error::LineError;
 use crate::script::measures::{self, MAX_DURATION};
 use crate::script::text::Word;
 use crate::script::values;
@@ -16,7 +16,7 @@ pub const MAX_TIME: Micros = Micros(1_000_000_000_000);
 pub const MAX_STEPS: u64 = 1_000_000;
 
 /// `run 500ms`, `run until CONDITION within 5s`
-pub fn run(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn run(words: &mut Cursor) -> Result<Line, Error> {
     if !words.keyword("until") {
         let span = words.parse_next("a duration such as 500ms, or `until`", |word| {
             measures::duration(word, Micros(0), MAX_DURATION)
@@ -42,7 +42,7 @@ pub fn run(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// `step`, `step 10`
-pub fn step(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn step(words: &mut Cursor) -> Result<Line, Error> {
     if words.peek().is_none() {
         return Ok(Line::Step(1));
     }
@@ -50,7 +50,7 @@ pub fn step(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// `at 1500ms/2 STATEMENT`
-pub fn at(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn at(words: &mut Cursor) -> Result<Line, Error> {
     let (time, nth) = words.parse_next("a moment such as 1500ms", parse_time)?;
     let inner = words.rest();
     let line = match inner.first() {
@@ -61,7 +61,7 @@ pub fn at(words: &mut Cursor) -> Result<Line, LineError> {
 }
 
 /// Parses the statement or expectation after `at TIME`.
-fn timed_line(first: &Word, words: &[Word]) -> Result<Line, LineError> {
+fn timed_line(first: &Word, words: &[Word]) -> Result<Line, Error> {
     let refused = || first.error(format!("`{}` cannot follow `at`", first.name()));
     // Refuse a nested `at` before parsing it, to bound the recursion.
     match if first.is("at") { Err(refused()) } else { statement(words) }? {
@@ -70,7 +70,7 @@ fn timed_line(first: &Word, words: &[Word]) -> Result<Line, LineError> {
     }
 }
 
-fn parse_time(word: &Word) -> Result<(Time, Option<u32>), LineError> {
+fn parse_time(word: &Word) -> Result<(Time, Option<u32>), Error> {
     let (time, nth) = word.split_once(b'/').map_or((word.clone(), None), |(time, nth)| (time, Some(nth)));
     let time = measures::duration(&time, Micros(0), MAX_TIME)?;
     let nth = nth.map(|nth| values::number(&nth, 0, MAX_STEPS)).transpose()?;
@@ -78,12 +78,12 @@ fn parse_time(word: &Word) -> Result<(Time, Option<u32>), LineError> {
 }
 
 /// `expect CONDITION`
-pub fn expect(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn expect(words: &mut Cursor) -> Result<Line, Error> {
     condition(words).map(Line::Expect)
 }
 
 /// `help`, `help STATEMENT`
-pub fn help(words: &mut Cursor) -> Result<Line, LineError> {
+pub fn help(words: &mut Cursor) -> Result<Line, Error> {
     let about = words.rest().iter().map(Word::text).collect::<Result<Vec<_>, _>>()?;
     Ok(Line::Help((!about.is_empty()).then(|| about.join(" "))))
 }

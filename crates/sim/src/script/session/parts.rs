@@ -14,14 +14,12 @@ pub enum LineProgress {
 
 impl Session {
     /// Like [`Session::record`], but stops if a `run` or an `at` takes more than `max_events`.
-    #[doc(hidden)] // internal
     pub fn begin_line(&mut self, line: &Line, acts: &mut Vec<Timed>, max_events: u64) -> LineProgress {
         self.start_line(line);
         self.continue_line(line.clone(), acts, max_events)
     }
 
     /// Runs the next part of an unfinished line.
-    #[doc(hidden)] // internal
     pub fn continue_line(&mut self, mut rest: Line, acts: &mut Vec<Timed>, max_events: u64) -> LineProgress {
         for _ in 0..max_events {
             if !self.passes_next_event(&rest) {

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use super::quotes::{is_opening, json_end, quotation_at};
 use super::{Word, WordByte};
+use crate::script::Error;
 use crate::script::error::Span;
-use crate::script::line_error::LineError;
 
 /// Returns the words of a line.
-pub fn words(line: &str) -> Result<Vec<Word>, LineError> {
+pub fn words(line: &str) -> Result<Vec<Word>, Error> {
     Reader::new(line).words()
 }
 
@@ -39,7 +39,7 @@ impl Reader {
     }
 
     /// Reads all words, up to the end or the comment.
-    fn words(&mut self) -> Result<Vec<Word>, LineError> {
+    fn words(&mut self) -> Result<Vec<Word>, Error> {
         let mut words = Vec::new();
         while let Some(word) = self.word()? {
             words.push(word);
@@ -47,7 +47,7 @@ impl Reader {
         Ok(words)
     }
 
-    fn word(&mut self) -> Result<Option<Word>, LineError> {
+    fn word(&mut self) -> Result<Option<Word>, Error> {
         while self.peek().is_some_and(|c| c.is_whitespace() || is_zero_width(c)) {
             self.position += 1;
         }
@@ -76,7 +76,7 @@ impl Reader {
     }
 
     /// Reads a quotation or a JSON value. Returns false if none starts here.
-    fn quotation(&mut self, opening: char, word: &mut Word) -> Result<bool, LineError> {
+    fn quotation(&mut self, opening: char, word: &mut Word) -> Result<bool, Error> {
         let is_mark = opening == '"' || is_opening(opening);
         if !is_mark || opening != '"' && self.searched > MAX_SEARCHED_CHARS {
             return Ok(false);
@@ -115,7 +115,7 @@ impl Reader {
     }
 
     /// Reads up to the closing `"`, or up to a curly one if there is no other.
-    fn read_double_quoted(&mut self, word: &mut Word) -> Result<(), LineError> {
+    fn read_double_quoted(&mut self, word: &mut Word) -> Result<(), Error> {
         let opening = self.position;
         loop {
             let column = self.position + 1;
@@ -126,14 +126,14 @@ impl Reader {
                 Some(c) => word.push(c, true, column),
             }
         }
-        let error = LineError::new(at(opening), "this quote does not close");
+        let error = Error::new(at(opening), "this quote does not close");
         let end = quotation_at(&self.line, opening - 1).ok_or(error)?.to;
         word.letters.retain(|letter| letter.column <= end);
         self.position = end + 1;
         Ok(())
     }
 
-    fn escape(&mut self, column: usize, word: &mut Word) -> Result<(), LineError> {
+    fn escape(&mut self, column: usize, word: &mut Word) -> Result<(), Error> {
         match self.next() {
             Some(c @ ('"' | '\\' | '\'' | '“' | '”' | '„' | '«' | '»')) => word.push(c, true, column),
             Some('n') => word.push('\n', true, column),
@@ -181,8 +181,8 @@ impl Reader {
         u8::try_from(high * 16 + low).ok()
     }
 
-    fn error_at(&self, column: usize, message: &str) -> LineError {
-        LineError::new(at(column).to(at(self.position)), message)
+    fn error_at(&self, column: usize, message: &str) -> Error {
+        Error::new(at(column).to(at(self.position)), message)
     }
 
     fn peek(&self) -> Option<char> {

@@ -123,7 +123,6 @@ impl Cluster {
 
 impl Refused {
     /// Explains why a server refused an instruction.
-    #[doc(hidden)] // internal
     pub fn by_server(id: ServerId, why: &ChangeRefusal) -> Refused {
         Refused(explain(id, why))
     }

@@ -35,7 +35,6 @@ pub(super) const VERSIONS: &[&str] = &[
 
 impl Phrase {
     /// Returns a sentence about an event in the wording that the page has selected.
-    #[doc(hidden)] // internal
     pub fn in_selected_words(mut self) -> Phrase {
         if !current::has_paper_words() {
             self.use_everyday_words();

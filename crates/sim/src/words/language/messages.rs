@@ -13,14 +13,12 @@ pub(super) const MESSAGE_PREFIX: &str = "message.";
 const MAX_MESSAGE_BYTES: usize = 1_000;
 
 /// Returns a message in the current language, and any other text as it is.
-#[doc(hidden)] // internal
 pub fn translate(english: &str) -> String {
     current::translation().map_or_else(|| english.into(), |language| language.translate_message(english))
 }
 
 impl Language {
     /// Like [`translate`], in this language. Of several phrases that fit, the one with the most words of its own wins.
-    #[doc(hidden)] // internal
     pub fn translate_message(&self, english: &str) -> String {
         self.translate_parts(english, &mut true)
     }

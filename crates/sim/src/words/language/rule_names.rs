@@ -4,7 +4,6 @@ use super::{Slot, TableText};
 use crate::raft::rules::Rule;
 
 /// Returns a rule's name in the current language, in quotation marks.
-#[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn name_rule(rule: Rule) -> String {
     let translated = TableText::RuleName(rule).text();
@@ -13,7 +12,6 @@ pub fn name_rule(rule: Rule) -> String {
 
 impl Slot {
     /// Creates a list of the names of rules, in the current language.
-    #[doc(hidden)] // internal
     pub fn rule_names(rules: &[Rule]) -> Slot {
         Slot::list(rules.iter().copied().map(name_rule))
     }

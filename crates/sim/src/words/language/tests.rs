@@ -198,8 +198,7 @@ fn a_scenario_is_translated_by_its_english_text() {
 }
 
 #[test]
-fn a_translation_may_have_a_retired_phrase_but_no_unknown_one() {
-    assert!(Language::translation("voters.majority = Mehrheit: {needed}").is_ok());
-    assert!(Language::translation("paper.card.removed.text = {spare}\npaper.goes_on = {s}").is_ok());
+fn a_translation_may_have_a_twin_that_english_lacks_but_no_unknown_phrase() {
+    assert!(Language::translation("paper.goes_on = {s}").is_ok());
     assert!(Language::translation("voters.minority = Minderheit").is_err());
 }

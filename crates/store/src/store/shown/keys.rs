@@ -28,7 +28,6 @@ fn shorten_among(key: &[u8], room: usize, others: &[Bytes]) -> String {
 
 /// The names of many keys, as [`key`] prints them among each other. The keys are compared only once for each room, so a
 /// table that names all of them takes hardly longer than one name.
-#[doc(hidden)] // internal
 pub struct KeyNames<'a> {
     keys: &'a [Bytes],
     by_room: RefCell<Vec<(usize, Names<'a>)>>,

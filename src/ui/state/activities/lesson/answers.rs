@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use crate::lesson::data::{AnswerMethod, Ask, Part};
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::steps::{self, Sequel, predict};
 use crate::ui::state::activities::lesson::{show, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Part};
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::words::language::phrase;
 

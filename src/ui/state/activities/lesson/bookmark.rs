@@ -1,10 +1,10 @@
 //! Keeps the stop within a step over a reload: the cue point, the answer, the solution and the learner's actions.
 
+use crate::lesson::data::Part;
 use crate::story::turning::stops::moment_of;
 use crate::ui::state::activities::lesson::{show, state_mut, steps, sync};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::StepBookmark;
-use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::model::stretch::StretchKind;
 use crate::ui::state::run::saved_run;

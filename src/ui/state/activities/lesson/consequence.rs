@@ -3,17 +3,17 @@
 //! A copy of the run is played ahead to choose a pace that is easy to watch and never takes long. A further action
 //! during playback happens at the moment on screen.
 
+use crate::lesson::data::{Sheet, Task};
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
 use crate::script::{Line, parse_line};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{ClientId, Statement};
-use crate::ui::state::activities::lesson::show::Stretch;
 use crate::ui::state::activities::lesson::sync::count_actions;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::data::{Sheet, Task};
 use crate::ui::state::model::lesson::stage::Moment;
+use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::stretch::{StretchKind, preview_events};
 use crate::ui::state::model::time::playback::{Pause, Playback};
 use crate::ui::state::time::playhead::Playhead;

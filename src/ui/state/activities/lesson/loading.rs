@@ -3,14 +3,15 @@
 use std::rc::Rc;
 
 use crate::lesson::data::{ALL_CHALLENGES, OWN_COURSE_START};
-use crate::ui::state::activities::lesson::{LessonState, results, review, state_mut, steps};
+use crate::ui::state::activities::lesson::{results, review, state_mut, steps};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::lesson::link::is_safe_name;
 use crate::ui::state::model::msg::SideEffect;
 
-pub use crate::ui::state::model::lesson::LoadState;
+use crate::ui::state::model::lesson::LoadState;
 
 /// Requests a file, preferring the drafts if they have it.
 pub(crate) fn fetch(model: &mut Model, file: &str) {

@@ -1,10 +1,11 @@
 //! The keys that the window with the speaker's notes passes on to the presentation. Each travels as a word.
 
 use crate::ui::base::direction::Direction;
-use crate::ui::state::model::keys::{self, Focus, KeyPress};
+use crate::ui::state::model::keys;
 use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::stage::StageMsg;
 
 /// The words for the keys that have no [`PresenterMsg`].

@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use crate::recording::Player;
-use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
-use crate::ui::state::activities::lesson::{LessonState, state_mut, steps};
+use crate::ui::state::activities::lesson::loading::fetch;
+use crate::ui::state::activities::lesson::{state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move};
 use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::StepState;
 use crate::ui::state::model::time::playback::Pause;

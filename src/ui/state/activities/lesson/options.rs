@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use crate::lesson::data::Part;
 use crate::lesson::means::parse_lines;
 use crate::lesson::stage::begins_new_run;
 use crate::raft::rules::Rule;
@@ -11,7 +12,6 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::place::Assumptions;
 use crate::ui::state::model::lesson::stage::{earlier_scripts, reveal_or_solution};
 

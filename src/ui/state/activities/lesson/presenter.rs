@@ -3,12 +3,12 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ui::state::activities::lesson::slide;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::{phrase, scenario_text};
 
-pub use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::model::presenter::PresenterMsg;
 
 /// What the notes window shows about the current step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

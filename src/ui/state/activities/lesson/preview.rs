@@ -11,16 +11,16 @@ use serde_json::{Value, json};
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::ui::state::activities::lesson;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move};
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::data;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::notice::Notice;
 use crate::words::language::phrase;
 
-pub use crate::ui::state::model::lesson_preview::{LessonPreview, PreviewMsg};
+use crate::ui::state::model::lesson_preview::{LessonPreview, PreviewMsg};
 
 /// Handles a message about the drafts.
 pub fn update(model: &mut Model, draft: PreviewMsg) {

@@ -12,12 +12,6 @@ use crate::ui::state::model::storage::Request;
 use crate::ui::state::run::storage::backup;
 use crate::words::language::{phrase, translate};
 
-/// Downloads the progress alone, for programs of earlier releases. The page saves a backup instead.
-pub(crate) fn export(errands: &mut Vec<SideEffect>, learning: &LessonState) {
-    let text = learning.progress.write();
-    errands.push(SideEffect::HandOver { name: "raftarium progress.txt".into(), text });
-}
-
 /// Merges a backup or a progress file into the visitor's work, or says why the file is refused.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn import(model: &mut Model, text: &Result<String, String>) {

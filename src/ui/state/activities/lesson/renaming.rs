@@ -5,11 +5,11 @@
 //! same choice comes true.
 
 use crate::lesson::Goal;
+use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::stage::begins_new_run;
 use crate::raft::ServerId;
 use crate::recording::Player;
 use crate::ui::state::activities::lesson::show;
-use crate::ui::state::model::lesson::data::{Lesson, Part, Step};
 use crate::ui::state::model::lesson::stage;
 use crate::words::language::phrase;
 

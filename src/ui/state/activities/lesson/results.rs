@@ -6,11 +6,12 @@ use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::marks::{Concern, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{Author, Class, Submission, read_class};
 use crate::lesson::verdict::verify_code;
-use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
+use crate::ui::state::activities::lesson::loading::fetch;
 use crate::ui::state::activities::lesson::{opening, state_mut, student_solution};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::{LessonState, MarksMsg, Results};
 use crate::ui::state::model::msg::SideEffect;
 

@@ -2,13 +2,15 @@
 
 use std::rc::Rc;
 
-use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
+use crate::lesson::data::Part;
+use crate::ui::state::activities::lesson::loading::fetch;
 use crate::ui::state::activities::lesson::renaming::rename_servers;
 use crate::ui::state::activities::lesson::{opening, state_mut, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move};
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::Review;
-use crate::ui::state::model::lesson::data::{self, Part};
+use crate::ui::state::model::lesson::data;
 use crate::ui::state::model::lesson::link::Link;
 
 /// Loads the review question and the challenge for `day`. The missed questions rotate daily.

@@ -4,7 +4,6 @@ use crate::recording::Player;
 use crate::sim::event::Event;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::stage::Moment;
-pub use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::stretch::{self, step_towards};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::time::playhead::Playhead;

@@ -3,6 +3,7 @@
 
 use std::mem::discriminant;
 
+use crate::lesson::data::{Choice, Part};
 use crate::lesson::means::parse_lines;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
@@ -11,7 +12,6 @@ use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::data::{Choice, Part};
 use crate::ui::state::model::lesson::place::{AnswerState, Explanation, SolutionState};
 use crate::ui::state::model::stretch::is_note;
 use crate::words::language::{Phrase, phrase};
@@ -149,7 +149,7 @@ pub(super) fn is_attempt(learning: &LessonState, statement: &Statement) -> bool 
     let Some(task) = learning.unsolved_task() else { return false };
     let is_alike = |line| matches!(line, Line::Act(act) if discriminant(&act) == discriminant(statement));
     let fits = match &learning.sheet {
-        Some(sheet) => sheet.challenge.allows(statement).is_ok(),
+        Some(sheet) => sheet.challenge.check_allowed(statement).is_ok(),
         None => parse_lines(&task.solution).any(is_alike),
     };
     fits && task.means.check_allowed(statement).is_ok()

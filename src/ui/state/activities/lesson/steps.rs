@@ -2,28 +2,30 @@
 
 use std::rc::Rc;
 
+use crate::lesson::data::{Lesson, Part, Sheet};
 use crate::lesson::stage::begins_new_run;
 use crate::recording::Player;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::story::turning::stops::{Position, moment_of};
 use crate::ui::base::direction::Direction;
-use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
+use crate::ui::state::activities::lesson::loading::fetch;
 use crate::ui::state::activities::lesson::opening::{adopt_run, go_on_to, leave, mark_stop, show_list};
 use crate::ui::state::activities::lesson::progress_file::save;
-use crate::ui::state::activities::lesson::show::{self, Stretch};
+use crate::ui::state::activities::lesson::show;
 use crate::ui::state::activities::lesson::sync::has_left_script;
-use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{
-    LessonState, answers, evidence, options, slide, state_mut, subject,
-};
+use crate::ui::state::activities::lesson::{answers, evidence, options, slide, state_mut, subject};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
-use crate::ui::state::model::lesson::data::{self, Lesson, Part, Sheet};
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::LoadState;
+use crate::ui::state::model::lesson::data;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{AnswerState, Explanation, SolutionState, StepState};
 use crate::ui::state::model::lesson::progress::StepOutcome;
 use crate::ui::state::model::lesson::stage::{self, StagedRun};
 use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::saved_run;
@@ -105,7 +107,6 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         // `update` handles these.
         LessonMsg::Show
         | LessonMsg::Open(_)
-        | LessonMsg::List
         | LessonMsg::Hint
         | LessonMsg::Leave
         | LessonMsg::Explain(..)
@@ -122,7 +123,6 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         | LessonMsg::ShowResults(_)
         | LessonMsg::JudgeNext
         | LessonMsg::CopyResultLink
-        | LessonMsg::Export
         | LessonMsg::Import(_) => Sequel::Nothing,
     };
     carry_out(model, sequel);
@@ -291,7 +291,8 @@ pub fn open_step(model: &mut Model, step: usize) {
     let learning = state_mut(model);
     (learning.at, learning.sheet) =
         (StepState { step, begins_new_run, earlier, ..StepState::default() }, None);
-    (learning.trouble, learning.aside, learning.listed) = (None, None, false);
+    learning.trouble = None;
+    learning.aside = None;
     let here = &lesson.steps[step];
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
     if !learning.is_generated() {

@@ -4,6 +4,7 @@
 //! the subject in a comment, such as `# Subject: logs terms`, or `# Subject 3: ring` for the stops from the third caption on.
 
 use crate::lesson::Goal;
+use crate::lesson::data::{Part, Step, Task};
 use crate::lesson::means::parse_lines;
 use crate::lesson::view::{NamedSubject, Reading};
 use crate::raft::Index;
@@ -15,10 +16,9 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
 use crate::store::Command;
 use crate::story::data::{Agreement, Data, Sight};
-use crate::ui::state::activities::lesson::LessonState;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Story};
-use crate::ui::state::model::lesson::data::{Part, Step, Task};
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::place::{AnswerState, Subject};
 use crate::ui::state::time::notes;
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::lesson::code::Code;
+use crate::lesson::data::Part;
 use crate::lesson::means::parse_lines;
 use crate::lesson::{Goal, Grade};
 use crate::raft::Micros;
@@ -12,13 +13,11 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::opening::{adopt_run, mark_stop};
 use crate::ui::state::activities::lesson::progress_file::save;
-use crate::ui::state::activities::lesson::{
-    LessonState, answers, consequence, evidence, outlook, slide, state_mut,
-};
+use crate::ui::state::activities::lesson::{answers, consequence, evidence, outlook, slide, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::event_list::kind::note_of;
 use crate::ui::state::model::layout::Tool;
-use crate::ui::state::model::lesson::data::Part;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::model::lesson::progress::StepOutcome;
 use crate::ui::state::model::msg::SideEffect;

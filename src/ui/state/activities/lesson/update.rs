@@ -8,7 +8,7 @@ use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::time::playhead::playhead;
 
-pub use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonMsg;
 
 /// Handles a message.
 pub fn update(model: &mut Model, learn: LessonMsg) {
@@ -18,11 +18,9 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Loaded { file, text } => loading::on_fetched(model, &file, text),
         LessonMsg::Retry => loading::retry(model),
         LessonMsg::Leave => opening::leave(model),
-        LessonMsg::List => state_mut(model).listed ^= true,
         LessonMsg::Explain(list, name) => loading::open_definition(model, list, name),
         LessonMsg::CloseAside => state_mut(model).aside = None,
         LessonMsg::Hint => state_mut(model).at.hints += 1,
-        LessonMsg::Export => progress_file::export(&mut model.errands, &model.learning),
         LessonMsg::Import(text) => progress_file::import(model, &text),
         LessonMsg::CopyCode => {
             model.errands.extend(result_code(&model.learning).map(SideEffect::Copy));

@@ -30,7 +30,7 @@ use crate::why;
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase, translate};
 
-pub(crate) use crate::ui::state::model::transcript::Answer;
+use crate::ui::state::model::transcript::Answer;
 
 /// The number of answers under the field.
 const MAX_ANSWERS: usize = 2;

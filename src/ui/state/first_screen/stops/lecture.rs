@@ -1,12 +1,12 @@
 //! Puts the open activity's stops into the list of a lecture's items.
 
+use crate::lesson::data::Part;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::first_screen::demo_editor as editor;
 use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lesson::LoadState;
-use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::puzzles::Disclosure;

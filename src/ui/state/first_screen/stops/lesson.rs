@@ -1,12 +1,12 @@
 //! Lists the steps of the open lesson or challenge as stops.
 
+use crate::lesson::data::Part;
 use crate::ui::base::direction::Direction;
-use crate::ui::state::activities::lesson::{
-    AnswerState, LessonMsg, LessonState, LoadState, homework, slide, steps,
-};
+use crate::ui::state::activities::lesson::{LessonMsg, LoadState, homework, slide, steps};
 use crate::ui::state::model::lecture::LectureMsg;
-use crate::ui::state::model::lesson::data::Part;
+use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::lesson::progress::StepOutcome;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;

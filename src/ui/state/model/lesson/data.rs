@@ -4,10 +4,8 @@ pub(crate) mod read;
 
 use std::collections::BTreeMap;
 
-pub use crate::ui::state::model::lesson::data::read::{definitions, index, lesson, passage, sheet};
+pub use crate::ui::state::model::lesson::data::read::{definitions, index, lesson, sheet};
 use crate::ui::state::model::lesson::progress::{Progress, StepOutcome};
-
-pub use crate::lesson::data::{AnswerMethod, Ask, Choice, Dial, Lesson, Part, Sheet, Step, Task};
 
 /// The list of lessons and challenges.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

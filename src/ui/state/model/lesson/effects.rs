@@ -7,6 +7,4 @@ pub enum LessonEffect {
     Fetch(String),
     /// Save this progress, merged with what other tabs have saved.
     Keep(String),
-    /// Replace the address's fragment.
-    Address(String),
 }

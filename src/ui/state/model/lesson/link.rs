@@ -1,6 +1,6 @@
 //! A link to a lesson, a step of it, or a challenge: `#lesson=02-leader-election&step=nobody-leads-yet`.
 
-use crate::ui::state::model::lesson::data::Lesson;
+use crate::lesson::data::Lesson;
 use crate::ui::state::model::parameters::{Parameters, is_id_letter, trim_to_id};
 
 /// The address of a lesson, step or challenge.

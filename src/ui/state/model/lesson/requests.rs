@@ -1,5 +1,6 @@
 //! The client requests in a step's script, so that the picture and the Write button match the step's text.
 
+use crate::lesson::data::{Part, Task};
 use crate::lesson::means::{self, parse_lines};
 use crate::raft::ServerId;
 use crate::script::Line;
@@ -9,7 +10,6 @@ use crate::store::Command;
 use crate::story::Offer;
 use crate::ui::base::label::command_label;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::data::{Part, Task};
 use crate::ui::state::model::lesson::place::SolutionState;
 use crate::words::language::phrase;
 

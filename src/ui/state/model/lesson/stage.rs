@@ -1,13 +1,13 @@
 //! Builds a step's run: everything that earlier steps did, followed by the stretch to show.
 
 use crate::lesson::Stage;
+use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::stage::begins_new_run;
 use crate::raft::Time;
 use crate::recording::Recording;
 use crate::script::{Line, parse_line};
 use crate::sim::statement::Statement;
 use crate::ui::state::model::lesson::data::read::passage;
-use crate::ui::state::model::lesson::data::{Lesson, Part, Step};
 
 /// A time, and the number of events that have happened at that time.
 pub type Moment = (Time, u32);

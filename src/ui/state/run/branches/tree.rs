@@ -3,7 +3,7 @@
 use crate::raft::Time;
 use crate::recording::{Recording, Timed};
 use crate::sim::statement::Statement;
-use crate::ui::state::run::branches::{Branch, Branches};
+use crate::ui::state::model::branches::{Branch, Branches};
 
 impl Branches {
     /// Returns the branches in depth-first order, each with its depth.

@@ -14,7 +14,6 @@ use crate::ui::state::model::last_statement::last_event_id;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
-use crate::ui::state::model::screen::Rail;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::time::playback::Playback;
@@ -34,7 +33,7 @@ pub(crate) fn intercept(beside: &mut Option<Rc<RunComparison>>, playback: &Playb
         both.play_or_pause();
     } else if matches!(msg, Msg::Toggle(Pane::History)) {
         both.toggle(ComparedView::Histories);
-    } else if matches!(msg, Msg::Stage(StageMsg::OpenTool(Tool::Figures)) | Msg::Rail(Rail::Figures)) {
+    } else if matches!(msg, Msg::Stage(StageMsg::OpenTool(Tool::Figures))) {
         both.toggle(ComparedView::Results);
     } else if matches!(msg, Msg::Stage(StageMsg::ResumeStory)) && both.what_if.is_some() {
         both.resume();

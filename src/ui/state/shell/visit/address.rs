@@ -17,7 +17,6 @@ use crate::ui::state::activities::lesson::results::VERIFY_FRAGMENT;
 use crate::ui::state::activities::live;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, Move, Story};
-use crate::ui::state::model::bookmark::Kind;
 use crate::ui::state::model::decide::Source;
 use crate::ui::state::model::figure_2;
 use crate::ui::state::model::layout::Shelf;
@@ -80,19 +79,18 @@ pub(crate) fn count_covers(model: &Model) -> usize {
 pub(crate) fn sync(model: &mut Model) {
     let is_embedded = model.screen.embedded;
     let place = model.visit.here.id;
-    if model.visit.bar.has_entries && std::mem::take(&mut model.visit.bar.is_unmarked) {
+    if std::mem::take(&mut model.visit.bar.is_unmarked) {
         let bar = &mut model.visit.bar;
         bar.changes.push(HistoryChange::Replace(bar.entry, None));
     }
     if model.visit.bar.entry.place != place {
         let address = of_place(model);
-        let AddressBar { entry, has_entries, .. } = model.visit.bar;
+        let entry = model.visit.bar.entry;
         // The current entry is reused if it leads nowhere, or only to a cover that has been closed.
-        let is_cover = entry.is_cover && has_entries;
         let left = model.visit.find(entry.place).map(|left| &left.bookmark);
         // A lecture has one entry, which also serves a case's mistake and a puzzle's run.
         let stays_in_lecture = model.lecture.is_on() && left.is_some_and(|left| left.is_in_lecture);
-        let is_needed = !stays_in_lecture && left.is_some_and(|left| !is_cover || left.is_covered);
+        let is_needed = !stays_in_lecture && left.is_some_and(|left| !entry.is_cover || left.is_covered);
         // An embed shares the browser's history with the article around it.
         model.visit.bar.write(HistoryEntry::new(place, 0), address, is_needed && !is_embedded);
         model.visit.bar.covers = 0;
@@ -105,7 +103,7 @@ pub(crate) fn sync(model: &mut Model) {
         bar.covers = 0;
     }
     let is_newly_covered = covers > std::mem::replace(&mut bar.covers, covers);
-    if is_newly_covered && bar.has_entries && covers > bar.entry.covers() && !is_embedded {
+    if is_newly_covered && covers > bar.entry.covers() && !is_embedded {
         for count in bar.entry.covers() + 1..=covers {
             bar.write(HistoryEntry::new(place, count), address.clone(), true);
         }
@@ -284,12 +282,4 @@ pub(crate) fn accept(model: &mut Model, fragment: &str) {
     }
     model.visit.bar.address = derive(model);
     model.visit.bar.covers = count_covers(model);
-}
-
-/// Returns the entry of the latest own run or puzzle that was left at this address. It is for programs that can't tell
-/// Back from a link, and is `None` while an own run is open.
-pub(crate) fn guess_entry(model: &Model, fragment: &str) -> Option<HistoryEntry> {
-    let mut left = model.visit.left.iter().map(|left| &left.bookmark);
-    let found = left.rfind(|it| it.address == fragment && (it.kind.is_own() || it.kind == Kind::Puzzles))?;
-    (!model.activity().is_own()).then_some(HistoryEntry::new(found.id, usize::from(found.is_covered)))
 }

@@ -71,10 +71,6 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         puzzles: _,
         round: _,
         last_key: _,
-        hand_moved: _,
-        // Only programs of earlier releases use these, and they have measured them.
-        window,
-        upright,
     } = from;
     to.locks = *locks;
     to.drafts = drafts.take();
@@ -106,8 +102,6 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     // The views are drawn again when this number changes, so it must never repeat.
     to.reading.edition = reading.edition + 1;
     to.viewport.keep_size_of(viewport);
-    to.window = take(window);
-    to.upright = take(upright);
 }
 
 /// Copies the progress, the loaded lists and the pasted result codes.

@@ -3,8 +3,8 @@
 use super::*;
 use crate::ui::state::activities::story::find_way_back;
 use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::explain::ExplainMsg;
 use crate::ui::state::model::presenter::PresenterMsg;
-use crate::ui::state::tools::find::explain::ExplainMsg;
 
 /// Returns the activities that narrate a run, each at a stop, with reduced motion so that *Next* arrives at once.
 fn list_narrations() -> Vec<(&'static str, Tab)> {
@@ -34,7 +34,7 @@ fn find_next_button(model: &Model) -> Option<Msg> {
 #[test]
 fn opening_and_closing_panels_in_any_order_keeps_play_or_pause() {
     let why = [Msg::Explain, Msg::Stage(StageMsg::CloseDialog)];
-    let cause = [Msg::Ask(ExplainMsg::Told), Msg::Ask(ExplainMsg::Close)];
+    let cause = [Msg::Ask(ExplainMsg::Told), Msg::Stage(StageMsg::CloseDialog)];
     let share = [Msg::Share(ShareMsg::Show), Msg::CloseDialog];
     for is_playing in [true, false] {
         for [open, close] in [&why, &cause] {

@@ -3,8 +3,9 @@
 use super::*;
 use crate::long_runs::sized;
 use crate::recording::link::locks::Locks;
-use crate::ui::state::activities::lesson::{AnswerState, SolutionState, show};
-use crate::ui::state::tools::runs;
+use crate::ui::state::activities::lesson::show;
+use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
+use crate::ui::state::run::autosave::needs_saving;
 
 /// Returns each activity after it has been used, with the entrance's name.
 fn list_used_tabs(seed: u64) -> Vec<(&'static str, Tab)> {
@@ -31,7 +32,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
     let destinations: Vec<_> = list_entrances().into_iter().map(fresh).collect();
     for (first, used) in (0..sized(1, 6)).flat_map(list_used_tabs) {
         let left = describe_fully(&used);
-        let saved = runs::needs_saving(&used.model).then(|| saved_run::write(&used.model));
+        let saved = needs_saving(&used.model).then(|| saved_run::write(&used.model));
         for (second, expected, fresh_tab) in destinations.iter().filter(|it| !continues(first, it.0.name)) {
             let pair = format!("from {first} to {}", second.name);
             let mut tab = used.clone();
@@ -268,29 +269,5 @@ fn a_late_file_changes_no_place_and_its_lesson_loads_on_return() {
         assert_eq!(describe(&tab.model), before, "{}", second.name);
         tab.go_back();
         assert_eq!(describe(&tab.model), describe(&Tab::open(QUESTION).model), "{}", second.name);
-    }
-}
-
-#[test]
-fn the_adapter_for_earlier_programs_does_what_the_page_does() {
-    use crate::ui::legacy::adapter::update;
-
-    for entrance in list_entrances() {
-        let mut tab = Tab::open("");
-        let mut model = Model::new(StartupInput::default());
-        entrance.enter(&mut tab);
-        for msg in entrance.link.iter().cloned().map(Msg::Linked).chain(entrance.presses.clone()) {
-            update(&mut model, msg);
-            lesson::serve_requested_files(&mut model);
-            if model.round.is_some() {
-                update(&mut model, decide::deliver_bank());
-            }
-        }
-        for msg in [NEXT, Msg::Toggle(Pane::Legend), Msg::Act(Action::Crash), Msg::Tick(90_000.0), BACK] {
-            tab.send(msg.clone());
-            update(&mut model, msg);
-            lesson::serve_requested_files(&mut model);
-            assert_eq!(describe(&model), describe(&tab.model), "{}", entrance.name);
-        }
     }
 }

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use super::*;
 use crate::ui::state::activities::lesson::progress_file;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::lecture::{LectureMsg, NamedRun};
 use crate::ui::state::model::lesson::progress::FILE_HEADER;
 use crate::ui::state::model::storage::StorageMsg;
-use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::storage::Storage;
 use crate::ui::state::tests::lecture_link::pack_first_format;
 use crate::ui::state::tools::runs::file_kind::FileKind;

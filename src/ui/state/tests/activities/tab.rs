@@ -10,12 +10,12 @@ use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress, load_runs};
 use crate::ui::state::shell::update::apply;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 use crate::ui::state::tests::decide;
 use crate::ui::state::tests::lesson::files;
-use crate::ui::state::tools::runs;
 
 pub(super) struct Tab {
     pub model: Model,
@@ -86,7 +86,7 @@ impl Tab {
             left_open: load_last_open(&*self.storage),
             ..StartupInput::default()
         };
-        self.model = Model::start(input, Some(PlaceId(1_000 * self.loads)), memory.as_ref());
+        self.model = Model::start(input, PlaceId(1_000 * self.loads), memory.as_ref());
         self.send(Msg::Still(false));
     }
 
@@ -101,7 +101,7 @@ impl Tab {
 
     /// Reloads the page, after `change` has changed what the tab has stored.
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
-        if runs::needs_saving(&self.model) {
+        if needs_saving(&self.model) {
             // A page that is closing handles no replies.
             effects::run_effect(&*self.storage, &self.model, &SideEffect::KeepRun);
         }

@@ -96,9 +96,9 @@ fn too_many_actions_fail_a_goal_until_the_past_is_changed() {
 #[test]
 fn a_solved_task_closes_the_tool() {
     let mut model = lesson("make-one-lead");
-    update(&mut model, Msg::Panel(Panel::Server));
-    assert_eq!(model.panel(), Panel::Server);
+    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+    assert_eq!(model.screen.tool(), Some(Tool::Inside));
     enter_line(&mut model, "timeout S4");
     update(&mut model, Msg::Learn(LessonMsg::Skip));
-    assert_eq!(model.panel(), Panel::Learn);
+    assert!(model.shows_only_course());
 }

@@ -3,17 +3,18 @@
 use super::*;
 use crate::lesson::parcel;
 use crate::recording::link::Link as RunLink;
-use crate::ui::state::activities::lesson::preview::PreviewMsg;
 use crate::ui::state::first_screen::guide::awaits_play;
 use crate::ui::state::first_screen::stage::way_on;
 use crate::ui::state::first_screen::stops::heading::{self, Heading};
-use crate::ui::state::model::keys::{Focus, KeyPress, message_for};
+use crate::ui::state::model::keys::message_for;
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::{Item, Subject};
+use crate::ui::state::model::lesson_preview::PreviewMsg;
 use crate::ui::state::model::plan;
+use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::shell::visit::address;
 use crate::ui::state::time::notes;
-use crate::ui::state::tools::sharing::ShareMsg;
 
 /// Has the name of one of ours, and a challenge whose name leads to another address.
 const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n---\n## First\nA [term](glossary:term).\n\
@@ -77,7 +78,7 @@ fn the_plans_are_those_of_the_manual() {
 #[test]
 fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
     let mut model = new_model();
-    send(&mut model, Msg::Linked("#plan=90".into()));
+    send(&mut model, Msg::linked("#plan=90".into()));
     assert!(model.screen.present);
     let stops = stops(90);
     for (position, stop) in stops.iter().enumerate() {
@@ -106,7 +107,7 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
 #[test]
 fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
     let mut model = new_model();
-    send(&mut model, Msg::Linked(stops(45)[12].append_to("#plan=45")));
+    send(&mut model, Msg::linked(stops(45)[12].append_to("#plan=45")));
     let offered = |model: &Model| (model.learning.at.is_improvised, way_on(model).map(|(label, _)| label));
     while model.learning.is_asking() {
         press_in_field(&mut model, "PageDown");
@@ -121,7 +122,7 @@ fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
     let crash_and_press = |server: &str| {
         let mut model = new_model();
         model.playback.still = true;
-        send(&mut model, Msg::Linked(stops(45)[11].append_to("#plan=45")));
+        send(&mut model, Msg::linked(stops(45)[11].append_to("#plan=45")));
         learn(&mut model, LessonMsg::Skip);
         enter_line(&mut model, &format!("kill {server}"));
         press_in_field(&mut model, "PageDown");
@@ -148,7 +149,7 @@ fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
 #[test]
 fn a_plan_lists_its_topics_and_times() {
     let mut model = new_model();
-    send(&mut model, Msg::Linked("#plan=90".into()));
+    send(&mut model, Msg::linked("#plan=90".into()));
     let Heading { items, topics, .. } = heading::of(&model).unwrap();
     let above =
         |position| Vec::from_iter(topics.iter().filter(|it| it.0 == position).map(|it| it.1.as_str()));
@@ -162,14 +163,14 @@ fn a_plan_lists_its_topics_and_times() {
 fn a_plan_survives_a_reload_and_a_detour() {
     let (mut model, stops) = (new_model(), stops(45));
     let address = stops[5].append_to("#plan=45");
-    send(&mut model, Msg::Linked(address.clone()));
+    send(&mut model, Msg::linked(address.clone()));
     assert_eq!(address::derive(&model), address);
-    send(&mut model, Msg::Linked("#lesson=03-split-votes".into()));
+    send(&mut model, Msg::linked("#lesson=03-split-votes".into()));
     for stop in [&stops[5], &stops[4]] {
         press_in_field(&mut model, "PageUp");
         assert_eq!(model.learning.link.as_ref(), Some(stop));
     }
-    send(&mut model, Msg::Linked("#plan=60".into()));
+    send(&mut model, Msg::linked("#plan=60".into()));
     assert!(model.notice.unwrap().text.contains("#plan=45"));
 }
 
@@ -181,7 +182,7 @@ fn own_link() -> String {
 fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
     let file =
         |name: &str, text: &str| Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text.into()) });
-    for arrival in [Msg::Linked(own_link()), file("01-one-server.md", OWN_LESSON), file("a.txt", &own_link())]
+    for arrival in [Msg::linked(own_link()), file("01-one-server.md", OWN_LESSON), file("a.txt", &own_link())]
     {
         let mut model = new_model();
         send(&mut model, arrival);
@@ -201,11 +202,11 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
 #[test]
 fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addresses() {
     let mut model = new_model();
-    send(&mut model, Msg::Linked("#lesson=02-leader-election".into()));
+    send(&mut model, Msg::linked("#lesson=02-leader-election".into()));
     let progress = model.learning.progress.write();
-    send(&mut model, Msg::Linked("#live".into()));
+    send(&mut model, Msg::linked("#live".into()));
     assert!(model.live.is_some());
-    let effects = send(&mut model, Msg::Linked(own_link() + "&lesson=01-one-server&step=second"));
+    let effects = send(&mut model, Msg::linked(own_link() + "&lesson=01-one-server&step=second"));
     assert_eq!((model.live.is_none(), model.learning.at.step), (true, 1));
     for effect in effects {
         assert!(!matches!(&effect, SideEffect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
@@ -214,7 +215,7 @@ fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addres
             "{effect:?}"
         );
     }
-    send(&mut model, Msg::Linked("#live".into()));
+    send(&mut model, Msg::linked("#live".into()));
     assert!(model.drafts.is_none() && model.learning.lesson.is_none());
     assert_eq!(model.learning.progress.write(), progress);
 }
@@ -229,7 +230,7 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
     assert_eq!(model.sharing.digest.unwrap().1.at, RunLink::decode(&model.sharing.fragment).unwrap().now.at);
     let mut reader = new_model();
     reader.playback.still = true;
-    send(&mut reader, Msg::Linked(model.sharing.fragment));
+    send(&mut reader, Msg::linked(model.sharing.fragment));
     for text in ["one", "two"] {
         assert_eq!((notes::slide(&reader).text.as_deref(), notes::are_told(&reader)), (Some(text), true));
         press_in_field(&mut reader, "PageDown");
@@ -269,7 +270,7 @@ fn open_own(steps: &[&str], place: &str) -> Model {
     };
     let link = parcel::encode(&steps.iter().enumerate().map(lesson).collect()).unwrap();
     let mut model = new_model();
-    send(&mut model, Msg::Linked(link + place));
+    send(&mut model, Msg::linked(link + place));
     model
 }
 

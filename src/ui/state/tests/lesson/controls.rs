@@ -81,7 +81,8 @@ fn a_task_offers_no_action_that_it_would_refuse() {
     let mut model = open(Link::lesson("01-one-server", Some("lose-one")));
     learn(&mut model, LessonMsg::Skip);
     assert_eq!(list_menu(&mut model, 2), ["Crash", "Time out", "Send it a write"]);
-    let cuts_off = |item: &palette::items::Item| item.hint.starts_with("partition S");
+    let cuts_off =
+        |item: &crate::ui::state::model::palette::items::Item| item.hint.starts_with("partition S");
     assert!(!palette::items::all(&model).iter().any(cuts_off));
     learn(&mut model, LessonMsg::TakeOver);
     assert!(list_menu(&mut model, 3).contains(&"Cut off".to_string()));
@@ -133,7 +134,8 @@ fn the_close_up_waits_for_the_learner_after_an_answer() {
 #[test]
 fn help_explains_each_statement_that_a_task_is_limited_to() {
     let mut links = Vec::new();
-    for lesson in files().values().filter_map(|text| lesson::data::lesson(text).ok()) {
+    for lesson in files().values().filter_map(|text| crate::ui::state::model::lesson::data::lesson(text).ok())
+    {
         let tasks = lesson.steps.iter().filter(|step| matches!(step.part, Part::Do(_) | Part::Challenge(_)));
         links.extend(tasks.map(|step| Link::lesson(&lesson.id, Some(&step.id))));
     }

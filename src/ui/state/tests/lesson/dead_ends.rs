@@ -47,7 +47,7 @@ fn a_detour_gets_no_advice_to_reset() {
 
 #[test]
 fn no_solution_passes_through_a_dead_end() {
-    for listed in lesson::data::index(&files()["index.json"]).unwrap().challenges {
+    for listed in crate::ui::state::model::lesson::data::index(&files()["index.json"]).unwrap().challenges {
         let mut model = play(Link::challenge(&listed.id), &[]);
         for line in model.learning.task().unwrap().solution.clone().lines() {
             assert_eq!(model.learning.at.outlook.dead_end, None, "{}, before {line}", listed.id);
@@ -102,7 +102,10 @@ fn the_next_challenge_leads_through_all_of_them() {
     {
         learn(&mut model, LessonMsg::Open(Link::challenge(&next)));
     }
-    assert_eq!(seen.len(), lesson::data::index(&files()["index.json"]).unwrap().challenges.len());
+    assert_eq!(
+        seen.len(),
+        crate::ui::state::model::lesson::data::index(&files()["index.json"]).unwrap().challenges.len()
+    );
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::ui::state::activities::lesson::homework;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::lesson::link::read_homework;
 use crate::ui::state::model::parameters::Parameters;
-use crate::ui::state::tools::sharing::ShareMsg;
+use crate::ui::state::model::sharing::ShareMsg;
 
 const LINK: &str = "#homework=everybody-wins,vote-for-both";
 
@@ -27,7 +27,7 @@ fn homework_leads_through_its_challenges_and_back_to_a_skipped_one() {
     assert_eq!(press_next(&mut model), None);
     let codes = homework::list_codes(&model.learning);
     assert!(matches!(codes[..], [code] if code.starts_with("everybody-wins.")), "{codes:?}");
-    update(&mut model, Msg::Linked("#challenge=everybody-wins".into()));
+    update(&mut model, Msg::linked("#challenge=everybody-wins".into()));
     assert_eq!(model.learning.homework_position(), None);
 }
 

@@ -1,10 +1,10 @@
 //! Tests the ways out of panes, lessons and scenarios.
 
 use super::*;
-use crate::ui::state::model::keys::{Focus, KeyPress};
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::sharing::ShareMsg;
 
 fn press_escape(model: &mut Model, on: Focus) {
     let press = KeyPress { key: "Escape".into(), shift: false, command: false, on, letters: true };
@@ -26,7 +26,7 @@ fn escape_closes_the_dialog_then_the_pane_then_the_presentation() {
     ] {
         press_escape(&mut model, focus);
         assert_eq!(model.screen.dialog, None);
-        assert_eq!((model.panes().has(Pane::Console), model.screen.present), expected);
+        assert_eq!((model.screen.tool() == Some(Tool::Commands), model.screen.present), expected);
     }
 }
 
@@ -34,10 +34,10 @@ fn escape_closes_the_dialog_then_the_pane_then_the_presentation() {
 fn escape_never_leaves_a_lesson() {
     let mut model = lesson("why-a-majority");
     update(&mut model, Msg::Present);
-    update(&mut model, Msg::Rail(Rail::Settings));
+    update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
     for is_presenting in [true, false, false] {
         press_escape(&mut model, Focus::Page);
-        assert_eq!((model.rail(), model.screen.present), (Rail::Learn, is_presenting));
+        assert_eq!((model.shows_only_course(), model.screen.present), (true, is_presenting));
         assert!(model.learning.is_staged());
     }
 }
@@ -49,22 +49,22 @@ fn go_to_address(model: &mut Model, fragment: &str) {
 }
 
 #[test]
-fn back_returns_to_the_rail_from_before_and_forward_opens_the_address_again() {
-    for rail in [None, Some(Rail::Learn), Some(Rail::Settings)] {
+fn back_returns_to_the_tool_or_list_from_before_and_forward_opens_the_address_again() {
+    for opening in [Msg::Dismiss, Msg::Learn(LessonMsg::Show), Msg::Stage(StageMsg::OpenTool(Tool::Settings))]
+    {
         for (msg, address) in [
             (Msg::Learn(LessonMsg::Open(Link::challenge("elect-s3"))), "#challenge=elect-s3"),
             (Msg::Runs(RunsMsg::Scenario("crash")), "#scenario=crash"),
         ] {
             let mut model = new_model();
-            if let Some(rail) = rail {
-                update(&mut model, Msg::Rail(rail));
-            }
+            update(&mut model, opening.clone());
+            let before = (model.screen.tool(), model.screen.shelf());
             update(&mut model, msg);
             assert!(model.has_pushed(address), "{address}");
             serve_requested_files(&mut model);
             let name = model.runs.name.clone();
             go_to_address(&mut model, "");
-            assert_eq!(model.panes().has(Pane::Console).then(|| model.rail()), rail, "{address}");
+            assert_eq!((model.screen.tool(), model.screen.shelf()), before, "{address}");
             go_to_address(&mut model, address);
             assert_eq!(model.runs.name, name);
         }
@@ -94,7 +94,7 @@ fn back_ends_a_lecture_plan_and_shows_the_list() {
     for address in ["#lessons", "#plan=45", "#lessons"] {
         go_to_address(&mut model, address);
     }
-    assert_eq!((&model.learning.link, model.screen.present, model.rail()), (&None, false, Rail::Learn));
+    assert_eq!((&model.learning.link, model.screen.present, model.shows_only_course()), (&None, false, true));
 }
 
 #[test]

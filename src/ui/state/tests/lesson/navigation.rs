@@ -49,7 +49,7 @@ fn lesson_keys_open_the_list_if_no_lesson_is_open() {
     for learn in [LessonMsg::Next, LessonMsg::Back] {
         update(&mut model, Msg::Escape);
         update(&mut model, Msg::Learn(learn));
-        assert_eq!((model.rail(), model.player.recording()), (Rail::Learn, &run));
+        assert_eq!((model.shows_only_course(), model.player.recording()), (true, &run));
     }
 }
 
@@ -84,10 +84,10 @@ fn a_link_opens_its_step_and_an_empty_one_leaves() {
     let fragment = "#lesson=02-leader-election&step=why-a-majority".to_string();
     let mut model = open_address(&fragment);
     assert_eq!(model.learning.at.step, 2);
-    assert_eq!((model.rail(), model.panel()), (Rail::Learn, Panel::Learn));
-    update(&mut model, Msg::Linked("#lesson=02-leader-election&step=question-1".into()));
+    assert!(model.shows_only_course());
+    update(&mut model, Msg::linked("#lesson=02-leader-election&step=question-1".into()));
     assert_eq!(model.learning.at.step, 5);
-    update(&mut model, Msg::Linked(String::new()));
+    update(&mut model, Msg::linked(String::new()));
     assert_eq!(model.learning.link, None);
 }
 
@@ -99,7 +99,7 @@ fn locks_stay_in_force_in_the_list() {
     let list = "#lessons&locks=solutions".to_string();
     assert!(model.has_pushed(&list));
     let again = Model::at_address(&list);
-    assert_eq!((again.locks, again.rail()), (model.locks, Rail::Learn));
+    assert_eq!((again.locks, again.shows_only_course()), (model.locks, true));
 }
 
 #[test]

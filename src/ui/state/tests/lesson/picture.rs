@@ -101,7 +101,8 @@ fn the_view_of_a_challenges_step_appears_with_the_goal() {
 #[test]
 fn the_write_button_solves_every_task_that_asks_for_a_write() {
     let mut solved = 0;
-    for lesson in files().values().filter_map(|text| lesson::data::lesson(text).ok()) {
+    for lesson in files().values().filter_map(|text| crate::ui::state::model::lesson::data::lesson(text).ok())
+    {
         for step in &lesson.steps {
             let Part::Do(task) = &step.part else { continue };
             if !task.solution.contains("SET ") {
@@ -151,7 +152,8 @@ fn only_beginner_tasks_keep_the_plain_headline() {
 #[test]
 fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
     let mut solutions = Vec::new();
-    for lesson in files().values().filter_map(|text| lesson::data::lesson(text).ok()) {
+    for lesson in files().values().filter_map(|text| crate::ui::state::model::lesson::data::lesson(text).ok())
+    {
         for step in &lesson.steps {
             let Part::Do(task) = &step.part else { continue };
             if strip_expectations(&task.solution).lines().all(|line| ["release", "settle"].contains(&line)) {

@@ -1,8 +1,8 @@
 //! The table of result codes.
 
 use super::*;
+use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::tools::console::command::run_command_line;
-use crate::ui::state::tools::sharing::ShareMsg;
 
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {

@@ -5,8 +5,8 @@ use crate::recording::link::locks::Lock;
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
 use crate::ui::state::activities::lesson::{notes_keys, slide};
 use crate::ui::state::model::inside::InsideMsg;
-use crate::ui::state::model::keys::{Focus, KeyPress};
 use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::stage::StageMsg;
 
 fn present(link: Link) -> Model {

@@ -18,7 +18,7 @@ fn open_file(name: &str) -> Msg {
 fn a_playlist_arrives_from_its_link_and_from_its_file() {
     let link = specimen("f4a55bbd/playlist-link.txt");
     let fragment = link[link.find('#').unwrap()..].trim();
-    for msg in [Msg::Linked(fragment.into()), open_file("playlist.txt")] {
+    for msg in [Msg::linked(fragment.into()), open_file("playlist.txt")] {
         let mut model = new_model();
         update(&mut model, msg);
         let [first, second] = &model.lecture.received.as_ref().unwrap().runs[..] else {

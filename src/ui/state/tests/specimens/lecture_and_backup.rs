@@ -19,7 +19,7 @@ fn check_items(items: &[Item]) {
 fn a_lecture_arrives_from_its_link_and_from_its_file() {
     let link = specimen("f4dc7ca0/lecture-link.txt");
     let fragment = link[link.find('#').unwrap()..].trim();
-    for msg in [Msg::Linked(fragment.into()), open_file("lecture.txt")] {
+    for msg in [Msg::linked(fragment.into()), open_file("lecture.txt")] {
         let mut model = new_model();
         update(&mut model, msg);
         let lecture = model.lecture.received.as_ref().unwrap();

@@ -6,16 +6,17 @@ use super::specimen;
 use crate::raft::{ServerId, Time};
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
-use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, SolutionState};
+use crate::ui::state::activities::lesson::LessonMsg;
 use crate::ui::state::model::activity::PlaceId;
+use crate::ui::state::model::event_list::kind::note_of;
+use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::model::lesson::progress::StepOutcome;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::shell::visit::reload::TabMemory;
 use crate::ui::state::tests::lesson::serve_requested_files;
-use crate::ui::state::tools::find::event_list::note_of;
-use crate::ui::state::tools::runs::RunsMsg;
 
 /// The number of times that *Back* may be pressed to leave a short "what if".
 const MAX_PRESSES: usize = 5;
@@ -49,7 +50,7 @@ pub(super) fn reload(name: &str) -> Model {
         entry,
         runs: runs.collect(),
     });
-    let mut model = Model::start(input, Some(PlaceId::default()), memory.as_ref());
+    let mut model = Model::start(input, PlaceId::default(), memory.as_ref());
     serve_requested_files(&mut model);
     model
 }

@@ -7,9 +7,10 @@ use std::rc::Rc;
 
 use crate::raft::{Micros, Time};
 use crate::recording::{Moment, Player};
+use crate::script::Error;
+use crate::script::cause::{Cause, Vocabulary};
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
-use crate::script::line_error::{Cause, LineError, Vocabulary};
-use crate::script::parse::parse_lines_with_cause;
+use crate::script::parse::parse_lines;
 use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
@@ -30,7 +31,7 @@ use crate::ui::state::tools::console::mistakes;
 use crate::ui::state::tools::find::palette;
 use crate::words::language::phrase;
 
-pub use crate::ui::state::model::last_statement::LastStatement;
+use crate::ui::state::model::last_statement::LastStatement;
 use crate::ui::state::model::last_statement::MAX_STATEMENT_EVENTS;
 
 /// Runs a line exactly as it is written, or prints its error. Returns whether it succeeded.
@@ -101,7 +102,7 @@ fn find_only_statement(lines: &[Line]) -> Option<Statement> {
 /// Prints the line that the user probably meant. If there is no such line, prints the parser's error message. For an
 /// unknown command, also names the palette item that best matches the text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn report_mistake(model: &mut Model, text: &str, error: LineError) {
+fn report_mistake(model: &mut Model, text: &str, error: Error) {
     let correction = describe_correction(mistakes::of_syntax(&model.player.checked().cluster, text, &error));
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
     let similar = (is_unknown && correction.is_none()).then(|| palette::best_match(model, text)).flatten();
@@ -130,15 +131,15 @@ pub(crate) fn without_slash(text: &str) -> &str {
 }
 
 /// Parses a line, and checks that the servers and clients that it names exist.
-pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, LineError> {
-    let (lines, known) = (parse_lines_with_cause(text)?, known_names(cluster));
+pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, Error> {
+    let (lines, known) = (parse_lines(text)?, known_names(cluster));
     lines.iter().try_for_each(|line| known.check_in(cluster, line, text))?;
     Ok(lines)
 }
 
 /// Returns whether a line begins with `expect refused`, in any spelling.
 pub(super) fn expects_refusal(text: &str) -> bool {
-    parse_lines_with_cause(text).is_ok_and(|lines| lines.first().is_some_and(Line::expects_refusal))
+    parse_lines(text).is_ok_and(|lines| lines.first().is_some_and(Line::expects_refusal))
 }
 
 fn execute(model: &mut Model, line: Line) {

@@ -14,7 +14,7 @@ use crate::ui::state::tools::console::pasting;
 use crate::ui::state::tools::screen::{go_to_command, go_to_console};
 use crate::words;
 
-pub use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::editing::Edit;
 
 /// Applies an edit to the command line. Lines that it runs are run exactly as they are written.
 pub fn edit(model: &mut Model, edit: Edit) {

@@ -1,6 +1,7 @@
 //! Guesses which command the user meant by a line with a mistake. All command fields use this module.
 
-use crate::script::line_error::{Cause, LineError, Vocabulary};
+use crate::script::Error;
+use crate::script::cause::{Cause, Vocabulary};
 use crate::script::settings::SettingInfo;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
@@ -17,12 +18,12 @@ const MIN_MISSPELT_SETTING: usize = 5;
 type Correction = (String, String);
 
 /// Explains a line that doesn't parse. A correction is offered only if it parses itself.
-pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
+pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
     offer_correction(cluster, line, error, &describe(line, error))
 }
 
 /// Finds what was meant. `reason` is given unless the correction has one of its own.
-fn offer_correction(cluster: &Cluster, line: &str, error: &LineError, reason: &str) -> Mistake {
+fn offer_correction(cluster: &Cluster, line: &str, error: &Error, reason: &str) -> Mistake {
     let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
     let is_setting = rest.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name.trim()).is_some());
     let corrections = match first.to_lowercase().as_str() {
@@ -47,7 +48,7 @@ fn offer_correction(cluster: &Cluster, line: &str, error: &LineError, reason: &s
 }
 
 /// Like [`of_syntax`], for a field that doesn't take `help`, and so must not recommend it.
-pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
+pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
     let reason = match error.cause {
         Cause::Unknown { what, .. } if !matches!(what, Vocabulary::Other) => {
             phrase!("mistake.unknown.other", word = error.quote_word(line)).to_string()
@@ -58,7 +59,7 @@ pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &Line
 }
 
 /// Says what is wrong with a line. The parser's message is used where it says more than the cause.
-fn describe(line: &str, error: &LineError) -> String {
+fn describe(line: &str, error: &Error) -> String {
     match error.cause {
         Cause::Unknown { what: Vocabulary::Other, meant: None } => error.translate(line),
         Cause::Unknown { .. } | Cause::MissingOption { .. } => error.describe_cause(line).to_string(),
@@ -180,7 +181,7 @@ fn hash_with_equals(arguments: &str) -> Option<Correction> {
 }
 
 /// Replaces the word at fault with the one that the parser suggests.
-fn misspelt(line: &str, error: &LineError, reason: &str) -> Option<Correction> {
+fn misspelt(line: &str, error: &Error, reason: &str) -> Option<Correction> {
     let Cause::Unknown { meant: Some(meant), .. } = error.cause else { return None };
     let before: String = line.chars().take(error.column - 1).collect();
     let after: String = line.chars().skip(error.column - 1 + error.length).collect();

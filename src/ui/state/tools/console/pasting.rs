@@ -4,9 +4,9 @@ mod plan;
 
 use std::rc::Rc;
 
+use crate::script::Error;
 use crate::script::Line;
-use crate::script::line_error::LineError;
-use crate::script::parse::parse_lines_with_cause;
+use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
 use crate::store::text::cut;
 use crate::ui::state::commands::queue;
@@ -76,10 +76,10 @@ fn find_unknown_name(model: &Model, text: &str) -> Option<Mistake> {
 }
 
 /// Like [`command::parse`], but a change of members may also name the servers that the changes before it will add.
-pub(crate) fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, LineError> {
+pub(crate) fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, Error> {
     let cluster = &model.player.checked().cluster;
     command::parse(cluster, text).or_else(|error| {
-        let lines = parse_lines_with_cause(text)?;
+        let lines = parse_lines(text)?;
         let mut names = command::known_names(cluster);
         for change in model.stage.queue.statements().filter(|it| queue::is_change(it)) {
             names.learn(&Line::Act(change.clone()));
@@ -226,7 +226,7 @@ fn print_note(model: &mut Model, text: &str, note: &str) {
 }
 
 fn is_statement(text: &str) -> bool {
-    let lines = parse_lines_with_cause(command::without_slash(text)).unwrap_or_default();
+    let lines = parse_lines(command::without_slash(text)).unwrap_or_default();
     lines.iter().any(|line| matches!(line, Line::Act(_) | Line::At { line: Some(_), .. }))
 }
 

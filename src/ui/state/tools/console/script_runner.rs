@@ -17,13 +17,12 @@ use crate::ui::state::model::search::with_separators;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::{self, undo};
-use crate::ui::state::run::saved_run;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::script_link::describe_wrong_lines;
 use crate::words::language::phrase;
 
-pub use crate::ui::state::model::script_runner::{Cases, ScriptMsg, ScriptRunner};
+use crate::ui::state::model::script_runner::{Cases, ScriptMsg, ScriptRunner};
 
 const MAX_LINES_PER_FRAME: usize = 2_000;
 
@@ -38,9 +37,6 @@ const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
 pub fn update(model: &mut Model, lines: ScriptMsg) {
-    if lines == ScriptMsg::Again && model.stepping.is_none() {
-        model.stepping = model.script.behind_story.clone();
-    }
     let Some(stepping) = model.stepping.clone() else { return };
     match lines {
         ScriptMsg::Close => {
@@ -49,7 +45,6 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
             model.script = Rc::default();
         }
         ScriptMsg::Stop => stop(model),
-        ScriptMsg::Again => start_again(model, &stepping),
         ScriptMsg::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
@@ -70,27 +65,6 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
         }
         ScriptMsg::Rest => run_remaining(model),
     }
-}
-
-/// Saves the open run, and begins another one before the script's first line.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn start_again(model: &mut Model, script: &ScriptRunner) {
-    stop(model);
-    let earlier_run = autosave::needs_saving(model).then(|| saved_run::write(model));
-    if !autosave::may_leave(&mut model.runs)
-        || branches::replace_run(model, |model| model.begin(script.setup.clone())).is_err()
-    {
-        return;
-    }
-    if let Some(text) = earlier_run {
-        autosave::save_closed_run(model, &text);
-        model.runs.seen = Rc::default();
-        model.runs.name = model.runs.unique_name(&model.runs.name);
-    }
-    model.playback.pause(Pause::Waiting);
-    let is_in_set_up = |number: usize| script.lines.first().is_none_or(|(first, _)| number < *first);
-    let failed = script.failed.clone().filter(|(number, _)| is_in_set_up(*number));
-    model.stepping = Some(Rc::new(ScriptRunner { said: 0, goes: false, failed, ..script.clone() }));
 }
 
 /// Reads the case number `case_index` of a script, and runs its set-up.
@@ -136,7 +110,7 @@ pub(crate) fn open_story_at_end(model: &mut Model) {
     let progress = Rc::make_mut(&mut model.script);
     progress.opens_story = !has_ended;
     if has_story {
-        progress.behind_story = model.stepping.take();
+        model.stepping = None;
         notes::open_at_first(model);
         model.notice = describe_wrong_lines(&model.script.failures).map(|text| Notice { text, offer: None });
     }

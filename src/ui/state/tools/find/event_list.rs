@@ -4,19 +4,19 @@
 
 use std::rc::Rc;
 
-pub use crate::ui::state::model::event_list::filter::{Filter, servers};
-pub use crate::ui::state::model::event_list::found::EventMatches;
-pub use crate::ui::state::model::event_list::kind::{Kind, note_of};
+use crate::ui::state::model::event_list::found::EventMatches;
+use crate::ui::state::model::event_list::kind::note_of;
 
 use crate::sim::statement::Statement;
 use crate::ui::state::commands::statements::apply_from_ui;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::explain::ExplainMsg;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::run::notes;
-use crate::ui::state::tools::find::explain::{self, ExplainMsg};
+use crate::ui::state::tools::find::explain;
 
-pub use crate::ui::state::model::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
+use crate::ui::state::model::event_list::{EventList, EventListMsg, ScanStatus};
 
 /// Applies a user action to the event list.
 pub fn update(model: &mut Model, browse: EventListMsg) {

@@ -21,7 +21,7 @@ use crate::why::{self, Subject};
 use crate::words;
 use crate::words::language::{Slot, name_rule, phrase};
 
-pub use crate::ui::state::model::explain::{ExplainMsg, OpenExplanation};
+use crate::ui::state::model::explain::{ExplainMsg, OpenExplanation};
 
 /// Applies a user action to the "Why?" view.
 pub fn update(model: &mut Model, msg: ExplainMsg) {
@@ -43,7 +43,6 @@ pub fn update(model: &mut Model, msg: ExplainMsg) {
         ExplainMsg::Of(subject) => show_explanation(&mut playhead!(model), &mut model.screen, subject),
         ExplainMsg::Go(event) => seek_to_cause(&mut model.playhead(), event),
         ExplainMsg::WhatIfNot(rule) => replay_without_rule(model, rule),
-        ExplainMsg::Close => close(&mut model.screen, &mut model.asked, &mut model.selection),
     }
 }
 

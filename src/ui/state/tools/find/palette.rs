@@ -7,25 +7,23 @@ pub mod items;
 pub(crate) mod links;
 pub(crate) mod starting_points;
 
-// The paths of earlier releases.
-#[doc(hidden)]
-pub use crate::ui::state::time::places;
-
 use std::rc::Rc;
 
-pub use crate::ui::state::tools::find::palette::items::Item;
+pub use crate::ui::state::model::palette::items::Item;
 
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::screen::Screen;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::screen::{self, Dialog};
+use crate::ui::state::time::places;
+use crate::ui::state::tools::screen;
 
-pub use crate::ui::state::model::palette::PaletteMsg;
+use crate::ui::state::model::palette::PaletteMsg;
 
-pub use crate::ui::state::model::palette::items::Palette;
+use crate::ui::state::model::palette::items::Palette;
 
 const MAX_RESULTS: usize = 60;
 

@@ -10,14 +10,13 @@ use crate::ui::state::activities::story::failure::write_story;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::search::worker::{SearchRequest, WorkerReport};
 use crate::ui::state::time::notes;
-use crate::ui::state::tools::runs::{self, RunsMsg};
+use crate::ui::state::tools::runs;
 use crate::words::language::{name_rule, phrase};
 
-pub use crate::ui::state::model::search::{
-    CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
-};
+use crate::ui::state::model::search::{SearchMsg, SearchStatus};
 
 /// Applies a user action or a worker's report to the search.
 pub fn update(model: &mut Model, step: SearchMsg) {

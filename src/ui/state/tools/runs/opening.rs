@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use crate::examples::EXAMPLES;
 use crate::recording::ReadError;
-use crate::script::line_error::LineError;
 use crate::script::{self, Script};
 use crate::ui::state::activities::lesson::{progress_file, subject};
 use crate::ui::state::model::Model;
@@ -12,18 +11,20 @@ use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::lecture::Arrival;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::runs::{RunsMsg, SavedRunInfo};
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::script_runner::ScriptDraft;
+use crate::ui::state::model::script_runner::ScriptRunner;
 use crate::ui::state::run::autosave::{may_leave, schedule_save};
 use crate::ui::state::run::loading;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::tools::console::script_runner::{self, ScriptRunner};
+use crate::ui::state::tools::console::script_runner;
 use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::file_kind::FileKind;
-use crate::ui::state::tools::runs::{NewPace, RunsMsg, SavedRunInfo, open_free_play};
+use crate::ui::state::tools::runs::{NewPace, open_free_play};
 use crate::ui::state::tools::{scenario, script_link, sharing};
 use crate::words::language::{phrase, translate};
 use crate::words::with_gap;
@@ -223,8 +224,7 @@ fn describe_unreadable(text: &str) -> String {
         }
         Err(all) => {
             let (error, line) = &all.errors[0];
-            let why =
-                phrase!("open.line", n = error.line, why = LineError::in_script(error, line).translate(line));
+            let why = phrase!("open.line", n = error.line, why = error.translate(line));
             phrase!("open.unknown", why = why).to_string()
         }
         Ok(_) => phrase!("open.unknown", why = phrase!("open.empty")).to_string(),

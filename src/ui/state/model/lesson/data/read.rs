@@ -6,7 +6,8 @@ use serde::de::DeserializeOwned;
 
 use crate::lesson::Passage;
 use crate::lesson::data::{ChallengeSummary, Contents, Definition, LessonSummary};
-use crate::ui::state::model::lesson::data::{Definitions, Index, IndexEntry, Lesson, Sheet};
+use crate::lesson::data::{Lesson, Sheet};
+use crate::ui::state::model::lesson::data::{Definitions, Index, IndexEntry};
 use crate::ui::state::model::lesson::link::Link;
 use crate::words::language::phrase;
 

@@ -10,16 +10,19 @@ use crate::sim::statement::ClientId;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::commands::statements;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::explain::ExplainMsg;
+use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::run::branches;
 use crate::ui::state::run::rewiring;
 use crate::ui::state::time::places::{self, Destination};
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::tools::console::command::{print_line, status};
-use crate::ui::state::tools::find::explain::{self, ExplainMsg};
+use crate::ui::state::tools::find::explain;
 use crate::ui::state::tools::find::highlight;
-use crate::ui::state::tools::screen::{self, Dialog};
+use crate::ui::state::tools::screen;
 use crate::words::language::phrase;
 
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::facts;
 use crate::raft::ServerId;
 use crate::script::Line;
-use crate::script::parse::{parse_line, parse_lines_with_cause};
+use crate::script::parse::{parse_line, parse_lines};
 use crate::script::paste::{
     self, MAX_PROBLEMS, Paste, PastedLine, Problem, WantedServer, context, greetings,
 };
@@ -199,7 +199,7 @@ fn check_syntax(cluster: &Cluster, PastedLine { number, part, text }: &PastedLin
     let text = command::without_slash(text);
     let mistake = match page_commands::check(text) {
         Some(checked) => checked.err().map(|usage| Mistake::new(None, usage.into())),
-        None => parse_lines_with_cause(text).err().map(|it| mistakes::of_syntax(cluster, text, &it)),
+        None => parse_lines(text).err().map(|it| mistakes::of_syntax(cluster, text, &it)),
     };
     let Some(Mistake { offer, reason, .. }) = mistake else { return Ok(()) };
     Err(Problem { number: *number, part: *part, reason, offers: Vec::from_iter(offer), ..Problem::default() })

@@ -3,9 +3,10 @@
 use crate::export::Form;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::palette::items::Item;
+use crate::ui::state::model::picture::Format;
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::sharing::{LinkOption, ShareMsg};
-use crate::ui::state::tools::picture::{Format, VIEWS};
+use crate::ui::state::tools::picture::VIEWS;
 use crate::words::language::{phrase, translate};
 
 /// Returns the items that are not already in the table of actions.

@@ -1,10 +1,10 @@
 //! Palette items that explain a word of the course's glossary.
 
-use crate::ui::state::activities::lesson::loading::LoadState;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::palette::items::Item;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::find::palette::items::Item;
 use crate::words::language::phrase;
 
 /// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has

@@ -15,21 +15,22 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::keys::{ACTIONS, Action, Group, label};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::palette::PaletteMsg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::screen::LanguageChoice;
+use crate::ui::state::model::screen::{Preferences, Theme};
 use crate::ui::state::model::search::SearchMsg;
 use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::time::playback::SPEEDS;
 use crate::ui::state::run::action_list::{self, ListedAction};
 use crate::ui::state::time::places;
-use crate::ui::state::tools::find::palette::{PaletteMsg, files, glossary, links, starting_points};
-use crate::ui::state::tools::screen::{Preferences, Theme};
+use crate::ui::state::tools::find::palette::{files, glossary, links, starting_points};
 use crate::words::language::{Phrase, TableText, phrase, translate};
 use crate::words::rule_order;
 
-pub use crate::ui::state::model::palette::items::Item;
+use crate::ui::state::model::palette::items::Item;
 
 /// Returns all items. Their order breaks ties between equally good matches.
 pub fn all(model: &Model) -> Vec<Item> {

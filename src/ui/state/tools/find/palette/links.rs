@@ -6,7 +6,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::tools::find::palette::items::Item;
+use crate::ui::state::model::palette::items::Item;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the items for all links between servers.
