@@ -27,7 +27,7 @@ const DOCUMENTS: &[(&str, &str)] = documents! {
     "installing" "judge" "languages" "lessons" "library" "library-design" "library-operations" "library-raftq"
     "links" "message-logs" "page" "page-rules" "picture" "plans" "practice" "publishing" "puzzles" "recordings" "releases"
     "script" "search" "server-design" "server-reference" "servers" "store" "teaching" "translation-files"
-    "typing" "upgrading" "your-own-raft"
+    "typing" "your-own-raft"
 };
 
 /// Returns the path of a document's page. Four pages are outside [`FOLDER`], because people have links to them there.
