@@ -17,7 +17,6 @@ mod output;
 mod repl;
 mod run;
 mod search;
-#[cfg(feature = "servers")]
 mod servers;
 mod stop;
 mod tap;
@@ -49,7 +48,6 @@ enum Command {
     /// The page is built into this program and needs no network. It is served to this machine only, until you
     /// press Ctrl-C.
     Open(open::Open),
-    #[cfg(feature = "servers")]
     #[command(flatten)]
     Servers(servers::Command),
     /// Runs scripts and prints each expectation that fails.
@@ -168,12 +166,10 @@ pub struct Repl {
     #[arg(long)]
     trace: bool,
     /// Use the real cluster that this server belongs to.
-    #[cfg(feature = "servers")]
     #[arg(long, value_name = "HOST:PORT", value_parser = crate::service::client::parse_address)]
     #[arg(conflicts_with_all = ["servers", "trace"])]
     connect: Option<String>,
     /// A file with that cluster's secret. Default: the environment variable RAFTARIUM_SECRET.
-    #[cfg(feature = "servers")]
     #[arg(long, value_name = "FILE", requires = "connect")]
     secret_file: Option<PathBuf>,
 }
@@ -183,7 +179,6 @@ pub fn run_with_page(page: Page) -> ExitCode {
     open::PAGE.get_or_init(|| page);
     match Arguments::parse().command {
         Command::Open(arguments) => open::open(&arguments),
-        #[cfg(feature = "servers")]
         Command::Servers(command) => servers::run(command),
         Command::Run(arguments) => run::run(&arguments),
         Command::Search(arguments) => search::search(&arguments),

@@ -10,7 +10,6 @@ use raftarium_analysis::{compare, export, foreign, fuzz, histories, puzzle, sear
 use raftarium_course::lesson;
 use raftarium_narration::{diagram, why};
 use raftarium_raft::raft;
-#[cfg(feature = "servers")]
 use raftarium_server as service;
 use raftarium_sim::{check, figures, recording, script, sim, store, words, world};
 use raftarium_version as version;

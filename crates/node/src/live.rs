@@ -1,4 +1,4 @@
-//! The logic of real servers, without a clock or I/O. `service` connects it to sockets and files.
+//! The logic of real servers, without a clock or I/O. `crates/server` connects it to sockets and files.
 //!
 //! A [`Node`](node::Node) is one server. It writes every input to its [`journal`] before anything that follows from it
 //! becomes visible. [`merge`] turns the journals of all servers into a recording, which the simulator replays exactly.

@@ -100,11 +100,7 @@ fn check(path: &str, headers: &HeaderMap, secret: Option<&Secret>) -> Result<(),
         ));
     }
     match secret {
-        // Any other name could be one that an attacker's site points at this machine.
-        None if !is_loopback(host) => Err(HttpError(
-            StatusCode::FORBIDDEN,
-            "without a secret, this server answers only to the host names 127.0.0.1 and localhost".into(),
-        )),
+        None => check_host(headers),
         Some(secret)
             if path != "/readyz" && !header("authorization").is_some_and(|value| secret.is_in(value)) =>
         {
@@ -113,8 +109,21 @@ fn check(path: &str, headers: &HeaderMap, secret: Option<&Secret>) -> Result<(),
             );
             Err(HttpError(StatusCode::UNAUTHORIZED, why))
         }
-        None | Some(_) => Ok(()),
+        Some(_) => Ok(()),
     }
+}
+
+/// Refuses a request for any other host name than this machine's own.
+///
+/// # Errors
+/// For any other name, because another site can point its own name at this machine, and then read the answers.
+pub fn check_host(headers: &HeaderMap) -> Result<(), HttpError> {
+    let host = headers.get(header::HOST).and_then(|value| value.to_str().ok());
+    if host.is_some_and(is_loopback) {
+        return Ok(());
+    }
+    let why = "this port has no secret, so it answers only to the host names 127.0.0.1 and localhost";
+    Err(HttpError(StatusCode::FORBIDDEN, why.into()))
 }
 
 /// Whether `HOST` or `HOST:PORT` can only mean this machine.

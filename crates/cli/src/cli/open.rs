@@ -156,7 +156,6 @@ pub(super) fn check_own_page() -> Result<(), String> {
 }
 
 /// Returns the response for one of the page's files, or says why there is no page.
-#[cfg(feature = "servers")]
 pub(super) fn page_file(path: &str) -> axum::response::Response {
     use axum::response::IntoResponse;
     let missing = |why| (axum::http::StatusCode::NOT_FOUND, why);
@@ -270,11 +269,9 @@ mod tests {
 
     #[test]
     fn a_run_is_encoded_in_the_url() {
-        let script = std::env::temp_dir().join(format!("raftarium-open-{}.raft", std::process::id()));
-        std::fs::write(&script, "timeout S1\nrun 1s").unwrap();
-        let link = encode_fragment(&script);
-        std::fs::remove_file(&script).unwrap();
-        let link = Link::decode(&link.unwrap()).unwrap();
+        let script = tempfile::NamedTempFile::new().unwrap();
+        fs::write(&script, "timeout S1\nrun 1s").unwrap();
+        let link = Link::decode(&encode_fragment(script.path()).unwrap()).unwrap();
         assert_eq!((link.now, link.options.playing), (Moment::default(), true));
         assert!(link.recording.to_script(link.end).contains("timeout S1"));
         assert!(

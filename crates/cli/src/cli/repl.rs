@@ -5,7 +5,6 @@
 
 mod history;
 mod keep;
-#[cfg(feature = "servers")]
 mod remote;
 mod status;
 mod word;
@@ -45,7 +44,6 @@ const PROMPT_HELP: &str = "At this prompt
 
 /// Runs the prompt until the input ends or the user exits.
 pub fn repl(arguments: &Repl) -> ExitCode {
-    #[cfg(feature = "servers")]
     if let Some(address) = &arguments.connect {
         let remote = remote::Remote::connect(address, arguments.secret_file.as_deref());
         return remote

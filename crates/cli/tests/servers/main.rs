@@ -1,6 +1,6 @@
 //! Tests of real processes. They use only 127.0.0.1, and end with the test that started them.
 
-#![cfg(all(unix, feature = "servers"))]
+#![cfg(unix)]
 
 mod access;
 mod cluster;

@@ -8,9 +8,11 @@ use std::path::{Component, Path};
 use std::sync::Arc;
 
 use axum::Router;
-use axum::http::{StatusCode, Uri, header};
+use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+
+use crate::service::access::check_host;
 
 /// The bytes of a file.
 pub type Content = Cow<'static, [u8]>;
@@ -25,9 +27,9 @@ pub fn serve(
 ) -> io::Result<()> {
     listener.set_nonblocking(true)?;
     let find = Arc::new(find);
-    let respond = move |uri: Uri| {
+    let respond = move |uri: Uri, headers: HeaderMap| {
         let find = Arc::clone(&find);
-        async move { respond(uri.path(), &*find) }
+        async move { check_host(&headers).map(|()| respond(uri.path(), &*find)) }
     };
     tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
         let listener = tokio::net::TcpListener::from_std(listener)?;
@@ -64,7 +66,33 @@ pub fn respond(path: &str, find: &dyn Fn(&str) -> Option<Content>) -> Response {
 
 #[cfg(test)]
 mod tests {
+    use std::io::{Read, Write};
+    use std::net::TcpStream;
+
     use super::*;
+
+    #[test]
+    fn only_this_machines_own_host_names_are_answered() {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let address = listener.local_addr().unwrap();
+        std::thread::spawn(|| serve(listener, |_| Some(Cow::Borrowed(&b"solutions"[..]))));
+        for (host, is_answered) in [
+            ("Host: 127.0.0.1:7238\r\n", true),
+            ("Host: LOCALHOST\r\n", true),
+            ("Host: [::1]:7238\r\n", true),
+            ("Host: other.example:7238\r\n", false),
+            ("Host: localhost.other.example\r\n", false),
+            ("Host: 127.0.0.1.other.example\r\n", false),
+            ("", false),
+        ] {
+            let mut stream = TcpStream::connect(address).unwrap();
+            stream.write_all(format!("GET /folder.json HTTP/1.0\r\n{host}\r\n").as_bytes()).unwrap();
+            let mut response = String::new();
+            stream.read_to_string(&mut response).unwrap();
+            assert_eq!(&response[9..12], if is_answered { "200" } else { "403" }, "{host}");
+            assert_eq!(response.contains("solutions"), is_answered, "{host}");
+        }
+    }
 
     #[test]
     fn paths_stay_within_the_folder() {
