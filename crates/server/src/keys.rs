@@ -59,7 +59,6 @@ pub async fn get(
 
 pub async fn put(
     State(shared): Server,
-    method: Method,
     uri: Uri,
     headers: HeaderMap,
     Query(mut options): Query<RequestOptions>,
@@ -69,7 +68,7 @@ pub async fn put(
     words.extend(options.ttl.take().into_iter().flat_map(|ttl| [b"TTL".into(), ttl.into_bytes()]));
     let must_exist = conditions::must_exist(&headers);
     words.extend(must_exist.map(|exists| if exists { b"XX" } else { b"NX" }.into()));
-    match (run(&shared, &method, &words, &options).await?, must_exist) {
+    match (run(&shared, &Method::PUT, &words, &options).await?, must_exist) {
         (Response::Nil, Some(must_exist)) => Err(condition_failed(&uri, must_exist)),
         (response, _) => Ok(format!("{response}\n")),
     }

@@ -43,7 +43,7 @@ type Server = State<Arc<Shared>>;
 
 pub fn routes(shared: Arc<Shared>) -> Router {
     Router::new()
-        .route("/kv/{*key}", get(keys::get).put(keys::put).post(keys::put).delete(keys::delete))
+        .route("/kv/{*key}", get(keys::get).put(keys::put).delete(keys::delete))
         .route("/do", post(execute))
         .route("/status", get(status))
         .route("/readyz", get(ready))

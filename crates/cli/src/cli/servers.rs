@@ -116,7 +116,7 @@ pub struct Serve {
     join: Option<String>,
     /// The address for clients and other servers. Default: 127.0.0.1:7001 for S1, and so on. Beyond this machine
     /// it needs a secret.
-    #[arg(long, alias = "port", value_name = "HOST:PORT", value_parser = parse_address)]
+    #[arg(long, value_name = "HOST:PORT", value_parser = parse_address)]
     listen: Option<String>,
     /// The address by which other servers reach it, if that isn't --listen.
     #[arg(long, value_name = "HOST:PORT", value_parser = parse_address)]

@@ -30,7 +30,7 @@ fn conditional_headers_are_honoured_or_refused() {
         for (line, header, status) in [
             ("PUT /kv/k", "If-Match: \"a\"", 400),
             ("PUT /kv/k", "If-Match: *\r\nIf-None-Match: *", 400),
-            ("POST /kv/k", &format!("If-Unmodified-Since: {date}"), 400),
+            ("PUT /kv/k", &format!("If-Unmodified-Since: {date}"), 400),
             ("PUT /kv/k", "Content-Range: bytes 0-4/10", 400),
             ("PUT /kv/k", "Content-Encoding: gzip", 415),
             ("DELETE /kv/k", "If-None-Match: *", 400),
@@ -54,6 +54,7 @@ fn http_errors_say_why_in_the_words_of_the_request() {
         env.run(1, "HSET h a:1");
         for (line, body, status, why) in [
             ("GET /do", "", 405, "this path doesn't take GET"),
+            ("POST /kv/a", "1", 405, "this path doesn't take POST"),
             ("GET /kv/a?%1b[31m=1", "", 400, "\\u{1b}[31m"),
             ("PUT /kv/h", "1", 409, "h holds a HASH, PUT needs a STRING\n"),
             ("PUT /kv/a?ttl=0", "1", 400, "found 0\n"),
