@@ -1,5 +1,6 @@
 //! Starts three servers of either system on 127.0.0.1, and writes to them.
 
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 use std::{env, fmt};
@@ -64,6 +65,9 @@ impl Cluster {
     pub async fn start(system: System) -> Cluster {
         // The temporary folder may be in memory, where a sync costs nothing.
         let folder = TempDir::new_in("target").expect("this runs in the project's folder");
+        if system == System::Raftarium {
+            init_raftarium(&folder.path().join("0"));
+        }
         let mut cluster = Cluster { system, processes: [None, None, None], folder };
         cluster.spawn(0);
         cluster.spawn(1);
@@ -117,10 +121,19 @@ impl Cluster {
     }
 }
 
+fn program() -> Command {
+    Command::new(env::args_os().nth(1).expect("the path of raftarium is the first argument"))
+}
+
+/// Founds a cluster in the folder of its first server.
+pub fn init_raftarium(folder: &Path) {
+    let output = program().args(["init", "--dir"]).arg(folder).output().expect("raftarium starts");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+}
+
 /// Returns a command whose last argument, the folder, is still missing.
 pub fn raftarium(n: usize) -> Command {
-    let mut command =
-        Command::new(env::args_os().nth(1).expect("the path of raftarium is the first argument"));
+    let mut command = program();
     command.args(["serve", &format!("S{}", n + 1), "--listen", &url(CLIENT_PORT + n)]);
     command.args((n > 0).then(|| format!("--join={CLIENT_PORT}"))).arg("--dir");
     command

@@ -7,7 +7,7 @@ use std::{fs, thread};
 
 use tempfile::TempDir;
 
-use crate::cluster::{CLIENT_PORT, Process, raftarium};
+use crate::cluster::{CLIENT_PORT, Process, init_raftarium, raftarium};
 use crate::{ROUNDS, summarize};
 
 const SIZES: [usize; 2] = [10_000, 100_000];
@@ -43,6 +43,7 @@ pub fn measure() {
 
 fn measure_round(keys: usize) -> [u64; ROWS.len()] {
     let folder = TempDir::new_in("target").expect("this runs in the project's folder");
+    init_raftarium(&folder.path().join("0"));
     let start = |n: usize| {
         let mut command = raftarium(n);
         Process::spawn(

@@ -45,9 +45,12 @@ impl JournalFolder {
         JournalFolder(Path::new(&contact.folder).join(format!("{FOLDER_PREFIX}{:016x}", contact.disk_id)))
     }
 
-    /// Whether a server has ever run in a folder.
-    pub fn exists_in(folder: &Path) -> bool {
-        file_names(folder).any(|name| name.starts_with(FOLDER_PREFIX))
+    /// Returns the journals in a server's folder. There is one if a server has ever run there.
+    pub fn all_in(folder: &Path) -> Vec<JournalFolder> {
+        let is_disk_id = |text: &str| text.len() == 16 && u64::from_str_radix(text, 16).is_ok();
+        let names =
+            file_names(folder).filter(|name| name.strip_prefix(FOLDER_PREFIX).is_some_and(is_disk_id));
+        names.map(|name| JournalFolder(folder.join(name))).collect()
     }
 
     pub fn file(&self, epoch: Time) -> PathBuf {

@@ -42,6 +42,7 @@ mod viewer;
 
 pub mod backup;
 pub mod client;
+pub mod founding;
 mod processes;
 pub mod supervisor;
 pub mod terminal;

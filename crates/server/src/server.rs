@@ -32,9 +32,9 @@ pub struct ServerOptions {
     pub listen: String,
     /// The address by which other servers reach it, or `None` if that is `listen`.
     pub advertise: Option<String>,
-    /// A server of the cluster to join, or `None` to found one.
+    /// A server of the cluster to join, or `None` if the folder must hold a server.
     pub join: Option<String>,
-    /// Settings, as after `set`.
+    /// Settings that the cluster must have, as after `set`.
     pub settings: String,
     pub secret: Option<Secret>,
     pub redis_port: Option<u16>,
@@ -67,6 +67,7 @@ pub(super) fn block_on(task: impl Future<Output = Result<(), String>>) -> Result
 async fn serve(options: &ServerOptions) -> Result<(), String> {
     let (id, client) = (options.id, Client::new(options.secret.clone()));
     let listen = resolve(options)?;
+    startup::check_has_cluster(options)?;
     let folder = Folder::lock(&options.folder)?;
     let ports = Ports::bind(listen, options)?;
     let address = options.advertise.clone().unwrap_or(ports.listen.to_string());

@@ -1,4 +1,4 @@
-//! Gets a server from a folder to a running node: it founds or joins a cluster, or reads its disk and its journal.
+//! Gets a server from a folder to a running node: it joins a cluster, or reads its disk and its journal.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::fs::File;
@@ -14,11 +14,11 @@ use super::peers::Hints;
 use super::server::ServerOptions;
 use super::status::{Status, unix_time};
 use super::storage::{Folder, Identity, Storage, damage_message, write_failed};
+use super::terminal::quote;
 use crate::live::codec::{self, BlockError};
-use crate::live::frame::{Contact, Contacts};
+use crate::live::frame::Contact;
 use crate::live::journal::{Checkpoint, Record, Segment};
 use crate::live::node::Node;
-use crate::live::settings::ClusterInfo;
 use crate::raft::configuration::Configuration;
 use crate::raft::server::Durable;
 use crate::raft::{Micros, Time};
@@ -42,7 +42,24 @@ pub(super) struct Started {
     pub hints: Hints,
 }
 
-/// Opens the disk, after creating it if the folder is new, counts this start, and starts the node.
+/// Fails if a server has neither data nor a cluster to join. It changes nothing, so call it before the folder is created.
+pub(super) fn check_has_cluster(options: &ServerOptions) -> Result<(), String> {
+    if options.join.is_some() || Folder::is_used(&options.folder) {
+        return Ok(());
+    }
+    let (id, folder) = (options.id, quote(&options.folder));
+    let whole_path = std::path::absolute(&options.folder).unwrap_or_else(|_| options.folder.clone());
+    let settings: String = options.settings.split_whitespace().map(|it| format!(" --set {it}")).collect();
+    Err(format!(
+        "{} holds no server. If {id} has run before, name its folder with --dir; if that is lost, `remove {id}` and \
+         join with a new name. Otherwise:\n  \
+         to join a cluster, add --join HOST:PORT\n  \
+         to found a new cluster, first run `raftarium init --name {id} --dir {folder}{settings}`",
+        whole_path.display()
+    ))
+}
+
+/// Opens the disk, after creating it if the server is joining, counts this start, and starts the node.
 pub(super) fn start(
     options: &ServerOptions,
     folder: &Folder,
@@ -50,7 +67,11 @@ pub(super) fn start(
     client: &Client,
 ) -> Result<Started, String> {
     if !folder.has_disk() {
-        create(options, folder, address, client)?;
+        let Some(join) = options.join.as_ref().filter(|_| !Folder::is_used(&folder.path)) else {
+            let why = "disk.redb is missing, although a server has run here";
+            return Err(damage_message(&Folder::disk_file(&folder.path), why));
+        };
+        create_joining_disk(options, folder, address, &wait_for(client, join)?)?;
     }
     let mut storage = Storage::open(folder)?;
     let Identity { cluster, server, mut contacts } = storage.identity.clone();
@@ -144,37 +165,29 @@ fn check_not_a_copy(
     ))
 }
 
-fn create(options: &ServerOptions, folder: &Folder, address: &str, client: &Client) -> Result<(), String> {
+/// Creates the disk of a server that joins the cluster of which `member` is the status.
+fn create_joining_disk(
+    options: &ServerOptions,
+    folder: &Folder,
+    address: &str,
+    member: &Status,
+) -> Result<(), String> {
     let id = options.id;
-    if JournalFolder::exists_in(&folder.path) {
-        return Err(damage_message(
-            &Folder::disk_file(&folder.path),
-            "disk.redb is missing, although a server has run here",
+    if member.contacts.contains_key(&id) || member.disks.contains_key(&id) {
+        return Err(format!(
+            "the cluster already has or had a server {id}. Start it with its own --dir; or, if that is lost, \
+             `remove {id}` and join with a new name, because {id} may have voted"
         ));
     }
-    let mut configuration = Configuration::default();
-    let (cluster, mut contacts) = if let Some(join) = &options.join {
-        let status = wait_for(client, join)?;
-        if status.contacts.contains_key(&id) || status.disks.contains_key(&id) {
-            return Err(format!(
-                "the cluster already has or had a server {id}. Start it with its own --dir; or, if that is lost, \
-                 `remove {id}` and join with a new name, because {id} may have voted"
-            ));
-        }
-        if is_loopback(address) && !is_loopback(&status.address) {
-            return Err(format!("other machines can't reach {address}; choose an address with --listen"));
-        }
-        status.cluster.check_unchanged(&options.settings)?;
-        File::create(folder.joining_marker()).map_err(|error| write_failed(&folder.path, error))?;
-        (status.cluster, status.contacts)
-    } else {
-        configuration.voters.insert(id);
-        let cluster = ClusterInfo::new(random_id(), &options.settings)?;
-        log(format_args!("{id} founds a new cluster. Other servers join it with --join {address}"));
-        (cluster, Contacts::new())
-    };
+    if is_loopback(address) && !is_loopback(&member.address) {
+        return Err(format!("other machines can't reach {address}; choose an address with --listen"));
+    }
+    member.cluster.check_unchanged(&options.settings)?;
+    File::create(folder.joining_marker()).map_err(|error| write_failed(&folder.path, error))?;
+    let mut contacts = member.contacts.clone();
     contacts.insert(id, Contact { disk_id: random_id(), ..Contact::default() });
-    folder.create_disk(&Identity { cluster, server: id, contacts }, Durable::new(configuration))
+    let identity = Identity { cluster: member.cluster.clone(), server: id, contacts };
+    folder.create_disk(&identity, Durable::new(Configuration::default()))
 }
 
 /// Waits for the server that a new one is to join, which may be starting too.

@@ -17,6 +17,7 @@ use std::{io, panic, thread};
 use redb::{Database, ReadTransaction, ReadableDatabase, ReadableTable, TableDefinition};
 use serde::{Deserialize, Serialize};
 
+use super::journal_files::JournalFolder;
 use super::write_ahead::WriteAheadLog;
 use crate::live::codec;
 use crate::live::frame::Contacts;
@@ -117,6 +118,11 @@ impl Folder {
     /// Returns the path of a file that exists from a server's `--join` until it has been added.
     pub fn joining_marker(&self) -> PathBuf {
         self.path.join("joining")
+    }
+
+    /// Whether a folder holds a server or what is left of one. A folder that can't be read may hold one.
+    pub fn is_used(path: &Path) -> bool {
+        Folder::disk_file(path).try_exists().unwrap_or(true) || !JournalFolder::all_in(path).is_empty()
     }
 
     pub fn has_disk(&self) -> bool {

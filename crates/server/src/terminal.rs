@@ -1,5 +1,13 @@
 //! The terminal in which servers and `raftarium cluster` run.
 
+use std::path::Path;
+
+/// Returns a path as one word of a command that the user can paste into a shell.
+pub fn quote(path: &Path) -> String {
+    let text = path.to_string_lossy();
+    shlex::try_quote(&text).map_or_else(|_| text.to_string(), Into::into)
+}
+
 /// Returns a future that waits until the terminal is closed. Under `nohup` it waits for ever.
 #[cfg(unix)]
 pub(super) fn closed() -> Result<impl Future<Output = ()>, String> {

@@ -1,4 +1,4 @@
-//! The commands for real servers: `cluster`, `serve`, `backup`, `restore` and `recover`.
+//! The commands for real servers: `cluster`, `init`, `serve`, `backup`, `restore` and `recover`.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -12,7 +12,7 @@ use crate::service::access::Secret;
 use crate::service::client::{Client, parse_address};
 use crate::service::server::{self, ServerOptions};
 use crate::service::supervisor::{self, ClusterOptions, Layout, Started};
-use crate::service::{backup, terminal};
+use crate::service::{backup, founding, terminal};
 use crate::sim::setup::MAX_SERVERS;
 
 /// The port of S1.
@@ -28,10 +28,14 @@ pub enum Command {
     /// Each server is a process with its own disk and port. On the page you can kill and pause them, cut their
     /// links and add more. Ctrl-C ends them all.
     Cluster(Cluster),
+    /// Prepares the first server of a new, empty cluster.
+    ///
+    /// Run this once for the whole cluster. Then `serve` the folder, and let the other servers join.
+    Init(FirstServer),
     /// Runs one real server.
     ///
-    /// In an empty folder it founds a cluster, or joins one with --join. Otherwise it continues with the data
-    /// in the folder. Ctrl-C hands the leadership over and ends the process; the server stays a member.
+    /// It continues with the data in its folder. With an empty folder it needs --join, because only `init` founds
+    /// a cluster. Ctrl-C hands the leadership over and ends the process; the server stays a member.
     Serve(Serve),
     /// Writes the data of a running cluster to a file.
     Backup {
@@ -45,18 +49,13 @@ pub enum Command {
         secret_file: Option<PathBuf>,
     },
     /// Prepares the first server of a new cluster from a backup.
+    ///
+    /// The new cluster has the old cluster's settings, except those that --set changes.
     Restore {
         /// The backup.
         file: PathBuf,
-        /// An empty folder for the server.
-        #[arg(long, value_name = "FOLDER")]
-        dir: PathBuf,
-        /// The server's name.
-        #[arg(long, default_value = "S1", value_parser = parse_server)]
-        name: ServerId,
-        /// A setting that is to differ from the old cluster's.
-        #[arg(long, value_name = "NAME=VALUE")]
-        set: Vec<String>,
+        #[command(flatten)]
+        first: FirstServer,
     },
     /// Prepares the first server of a new cluster from a surviving disk, when the majority is gone for good.
     ///
@@ -70,6 +69,19 @@ pub enum Command {
         #[arg(long, value_name = "FOLDER")]
         dir: PathBuf,
     },
+}
+
+#[derive(Debug, Args)]
+pub struct FirstServer {
+    /// An empty folder for the server. Default: data/s1 for S1, and so on.
+    #[arg(long, value_name = "FOLDER")]
+    dir: Option<PathBuf>,
+    /// The server's name.
+    #[arg(long, default_value = "S1", value_parser = parse_server)]
+    name: ServerId,
+    /// A setting of the new cluster, such as reads=lease.
+    #[arg(long, value_name = "NAME=VALUE")]
+    set: Vec<String>,
 }
 
 #[derive(Debug, Args)]
@@ -124,7 +136,7 @@ pub struct Serve {
     /// A file with the cluster's secret. Default: the environment variable RAFTARIUM_SECRET.
     #[arg(long, value_name = "FILE")]
     secret_file: Option<PathBuf>,
-    /// A setting of the cluster that it founds, such as reads=lease.
+    /// Refuse to start unless the cluster has this setting. `init` and `restore` choose the settings.
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
     /// Also speak Redis' protocol on this port.
@@ -143,6 +155,10 @@ fn parse_server(text: &str) -> Result<ServerId, String> {
     let number = text.strip_prefix(['S', 's']).unwrap_or(text).parse().ok();
     let id = number.filter(|number| (1..=MAX_SERVERS).contains(number)).map(ServerId);
     id.ok_or_else(|| format!("expected a name from S1 to S{MAX_SERVERS}"))
+}
+
+fn default_folder(id: ServerId) -> PathBuf {
+    format!("data/s{}", id.0).into()
 }
 
 /// Runs a command. The exit status is 2 if it fails.
@@ -166,16 +182,24 @@ fn execute(command: Command) -> Result<(), String> {
             Output::new().line(format!("{} holds {contents}.", file.display()));
             return Ok(());
         }
-        Command::Restore { file, dir, name, set } => {
-            backup::restore(&file, name, &dir, &set.join(" ")).map(|contents| (name, dir, contents))?
+        Command::Init(FirstServer { dir, name, set }) => {
+            let dir = dir.unwrap_or_else(|| default_folder(name));
+            founding::init(name, &dir, &set.join(" "))?;
+            (name, dir, "a new, empty cluster".into())
+        }
+        Command::Restore { file, first: FirstServer { dir, name, set } } => {
+            let dir = dir.unwrap_or_else(|| default_folder(name));
+            founding::restore(&file, name, &dir, &set.join(" ")).map(|contents| (name, dir, contents))?
         }
         Command::Recover { old, dir } => {
-            backup::recover(&old, &dir).map(|(id, contents)| (id, dir, contents))?
+            founding::recover(&old, &dir).map(|(id, contents)| (id, dir, contents))?
         }
     };
-    let dir = dir.display();
     Output::new().line(format!(
-        "{dir} holds {contents}.\nStart it with `raftarium serve {id} --dir {dir}`. Other servers join it with empty folders."
+        "{} holds {contents}.\nStart it with `raftarium serve {id} --dir {}`. Other servers join it with empty folders \
+         and --join.",
+        dir.display(),
+        terminal::quote(&dir)
     ));
     Ok(())
 }
@@ -187,7 +211,7 @@ fn serve(arguments: Serve) -> Result<(), String> {
     }
     let options = ServerOptions {
         id,
-        folder: arguments.dir.unwrap_or_else(|| format!("data/s{}", id.0).into()),
+        folder: arguments.dir.unwrap_or_else(|| default_folder(id)),
         listen: arguments.listen.unwrap_or_else(|| format!("127.0.0.1:{}", FIRST_PORT + id.0 - 1)),
         advertise: arguments.advertise,
         join: arguments.join,

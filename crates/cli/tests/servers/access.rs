@@ -90,6 +90,7 @@ fn silent_and_deaf_clients_hold_nobody_up() {
 #[test]
 fn a_server_can_join_although_idle_clients_have_filled_the_port() {
     with_env(|env| {
+        env.raftarium("init").ends_with(0);
         // This allows 100 connections.
         let limited = format!("ulimit -n 400; exec \"$0\" serve S1 --listen {}", env.address(1));
         let _first = env.spawn(Command::new("sh").args(["-c", &limited, program()])).wait_for("listens");

@@ -25,9 +25,9 @@ fn a_folder_or_port_that_cannot_be_used_is_named() {
         assert_contains(&env.try_serve(2, "--dir data/s1").ends_with(2), "in use by another server");
         assert_contains(&env.try_serve(2, "--dir data/s1/lock/below").ends_with(2), "can't be written to");
         let _taken = TcpListener::bind(env.address(3)).unwrap();
-        assert_contains(&env.try_serve(3, "").ends_with(2), "is taken");
+        assert_contains(&env.try_serve(3, &env.join(1)).ends_with(2), "is taken");
         assert_contains(
-            &env.try_serve(2, &format!("--redis-port {}", env.port(3))).ends_with(2),
+            &env.try_serve(2, &format!("{} --redis-port {}", env.join(1), env.port(3))).ends_with(2),
             "--redis-port",
         );
         drop(first);
@@ -41,6 +41,7 @@ fn a_folder_or_port_that_cannot_be_used_is_named() {
 #[test]
 fn a_full_disk_stops_the_server_and_keeps_what_it_confirmed() {
     with_env(|env| {
+        env.raftarium("init").ends_with(0);
         // A limit on the size of files makes writes fail as a full disk does.
         let limited =
             format!("trap '' XFSZ; ulimit -f 6000; exec \"$0\" serve S1 --listen {}", env.address(1));
@@ -129,7 +130,7 @@ fn a_server_that_lost_its_folder_cannot_return_under_its_name() {
 }
 
 #[test]
-fn the_others_go_on_when_the_founder_loses_its_folder_and_founds_a_second_cluster() {
+fn the_others_go_on_when_a_second_cluster_is_founded_at_the_address_of_a_lost_server() {
     with_env(|env| {
         let mut servers = env.servers(3, "");
         env.run(1, "SET x 1");

@@ -177,8 +177,16 @@ impl TestEnv {
         self.raftarium(&format!("serve S{n} --listen {} {options}", self.address(n)))
     }
 
+    /// Starts server `n`. If its folder doesn't exist and it joins nobody, a cluster with its `--set` options is founded first.
     #[track_caller]
     pub fn serve(&self, n: u16, options: &str) -> Process {
+        let words: Vec<&str> = options.split_whitespace().collect();
+        let values = |option| words.windows(2).filter(move |pair| pair[0] == option).map(|pair| pair[1]);
+        let folder = values("--dir").next().map_or(format!("data/s{n}"), String::from);
+        if !words.contains(&"--join") && !self.path(&folder).exists() {
+            let settings: String = values("--set").map(|setting| format!(" --set {setting}")).collect();
+            self.raftarium(&format!("init --name S{n} --dir {folder}{settings}")).ends_with(0);
+        }
         self.try_serve(n, options).wait_for("listens on")
     }
 

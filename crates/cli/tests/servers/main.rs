@@ -5,6 +5,7 @@
 mod access;
 mod cluster;
 mod failures;
+mod founding;
 mod harness;
 mod kill;
 #[path = "../../../../tests/common/listing.rs"]

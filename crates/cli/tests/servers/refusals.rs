@@ -72,6 +72,7 @@ fn a_refusal_reaches_a_client_that_is_still_sending() {
     with_env(|env| {
         // This allows 100 connections to each port.
         let (address, port) = (env.address(1), env.port(9));
+        env.raftarium("init").ends_with(0);
         let limited = format!("ulimit -n 400; exec \"$0\" serve S1 --listen {address} --redis-port {port}");
         let _server = env.spawn(Command::new("sh").args(["-c", &limited, program()])).wait_for("listens");
         let body = "x".repeat(10 << 20);

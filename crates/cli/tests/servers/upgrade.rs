@@ -101,6 +101,9 @@ fn a_running_cluster_is_upgraded_one_server_at_a_time() {
             let arguments = format!("serve S{n} --listen {} {options}", env.address(n));
             env.spawn(Command::new(&program).args(arguments.split_whitespace())).wait_for("listens")
         };
+        // A release without `init` refuses it, and founds the cluster in `serve`.
+        let mut init = Command::new(&program);
+        init.args(["init", "--set", "snapshot-every=40"]).current_dir(env.path("")).output().unwrap();
         let mut servers = vec![serve_old(1, "--set snapshot-every=40")];
         servers.extend([2, 3].map(|n| serve_old(n, &env.join(1)).wait_for("has joined")));
         let mut count = 0;

@@ -44,8 +44,8 @@ impl ClusterInfo {
         let wanted = ClusterInfo { id: self.id, settings: format!("{} {settings}", self.settings) };
         if wanted.parse_settings()? != self.parse_settings()? {
             return Err(
-                "this cluster was founded with other settings; to change them, use `raftarium backup` and \
-                        `raftarium restore --set`"
+                "this cluster was founded with other settings. `raftarium init --set` chooses them; to change them \
+                 later, use `raftarium backup` and `raftarium restore --set`"
                     .into(),
             );
         }
