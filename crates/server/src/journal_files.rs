@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
+use super::private;
 use super::storage::{Folder, write_failed};
 use crate::live::frame::Contact;
 use crate::live::journal::MIN_PAUSE;
@@ -55,6 +56,11 @@ impl JournalFolder {
 
     pub fn file(&self, epoch: Time) -> PathBuf {
         self.0.join(format!("{:020}", epoch.0))
+    }
+
+    /// Returns the segments, and a draft if a crash has left one.
+    pub fn all_files(&self) -> Vec<PathBuf> {
+        file_names(&self.0).map(|name| self.0.join(name)).collect()
     }
 
     pub fn epochs(&self) -> Vec<Time> {
@@ -121,9 +127,9 @@ impl JournalFolder {
 
     /// Creates a segment so that readers never see half a checkpoint, and deletes old ones.
     fn begin_segment(&self, epoch: Time, checkpoint: &[u8]) -> io::Result<()> {
-        fs::create_dir_all(&self.0)?;
+        private::create_folder(&self.0)?;
         let draft = self.0.join("new");
-        fs::write(&draft, checkpoint)?;
+        private::create_file(&draft)?.write_all(checkpoint)?;
         fs::rename(draft, self.file(epoch))?;
         let mut size = 0;
         for (age, epoch) in self.epochs().into_iter().rev().enumerate() {

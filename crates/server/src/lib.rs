@@ -18,6 +18,7 @@ mod event_loop;
 mod journal_files;
 mod links;
 mod peers;
+mod private;
 pub mod startup;
 mod stopping;
 mod storage;

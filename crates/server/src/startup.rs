@@ -9,12 +9,12 @@ use std::time::{Duration, Instant};
 use super::access::is_loopback;
 use super::client::Client;
 use super::journal_files::JournalFolder;
-use super::log;
 use super::peers::Hints;
 use super::server::ServerOptions;
 use super::status::{Status, unix_time};
 use super::storage::{Folder, Identity, Storage, damage_message, write_failed};
 use super::terminal::quote;
+use super::{log, private};
 use crate::live::codec::{self, BlockError};
 use crate::live::frame::Contact;
 use crate::live::journal::{Checkpoint, Record, Segment};
@@ -183,7 +183,7 @@ fn create_joining_disk(
         return Err(format!("other machines can't reach {address}; choose an address with --listen"));
     }
     member.cluster.check_unchanged(&options.settings)?;
-    File::create(folder.joining_marker()).map_err(|error| write_failed(&folder.path, error))?;
+    private::create_file(&folder.joining_marker()).map_err(|error| write_failed(&folder.path, error))?;
     let mut contacts = member.contacts.clone();
     contacts.insert(id, Contact { disk_id: random_id(), ..Contact::default() });
     let identity = Identity { cluster: member.cluster.clone(), server: id, contacts };

@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use super::journal_files::JournalFolder;
 use super::write_ahead::WriteAheadLog;
+use super::{log, private};
 use crate::live::codec;
 use crate::live::frame::Contacts;
 use crate::live::settings::ClusterInfo;
@@ -30,6 +31,7 @@ use crate::store::system;
 const FORMAT: u8 = 2;
 const DISK_FILE: &str = "disk.redb";
 const LOG_FILE: &str = "disk.wal";
+const DRAFT_FILE: &str = "disk.new";
 const LOCK_FILE: &str = "lock";
 const IDENTITY: TableDefinition<(), &[u8]> = TableDefinition::new("identity");
 /// The key is the number of writes up to and including the record.
@@ -71,17 +73,15 @@ pub struct Folder {
 }
 
 impl Folder {
-    /// Locks a folder. If it has to be created, only this user may read it.
+    /// Locks a folder, after creating it if necessary, and makes the data in it private.
     pub fn lock(path: &Path) -> Result<Folder, String> {
         let failed = |error| format!("the folder {} can't be written to: {error}", path.display());
-        let mut builder = fs::DirBuilder::new();
-        #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-        builder.recursive(true).create(path).map_err(failed)?;
-        let lock = File::create(path.join(LOCK_FILE)).map_err(failed)?;
+        private::create_folder(path).map_err(failed)?;
+        let lock = private::create_file(&path.join(LOCK_FILE)).map_err(failed)?;
         for _ in 0..MAX_LOCK_ATTEMPTS {
             match lock.try_lock() {
                 Ok(()) => {
+                    restrict_files(path);
                     return Ok(Folder { path: path.canonicalize().map_err(failed)?, _lock: Some(lock) });
                 }
                 Err(TryLockError::WouldBlock) => thread::sleep(Duration::from_millis(10)),
@@ -131,10 +131,10 @@ impl Folder {
 
     /// Writes a new disk. It appears at once and whole, or not at all.
     pub fn create_disk(&self, identity: &Identity, disk: Durable) -> Result<(), String> {
-        let (draft, file) = (self.path.join("disk.new"), Folder::disk_file(&self.path));
+        let (draft, file) = (self.path.join(DRAFT_FILE), Folder::disk_file(&self.path));
         let create = || -> Fallible<()> {
             create_log(&file)?;
-            File::create(&draft)?;
+            private::create_file(&draft)?;
             let database = Database::create(&draft)?;
             commit(&database, Some(identity), Some((0, DiskRecord::Whole(disk))), false)?;
             database.close()?;
@@ -142,6 +142,23 @@ impl Folder {
             Ok(sync_folders(&file)?)
         };
         create().map_err(|error| write_failed(&file, error))
+    }
+}
+
+/// Makes a server's files private. An earlier release or a copy may have left them readable.
+///
+/// The folder itself stays as it is, because it may hold other things.
+fn restrict_files(folder: &Path) {
+    let mut paths = Vec::from([DISK_FILE, LOG_FILE, DRAFT_FILE, LOCK_FILE].map(|name| folder.join(name)));
+    for journal in JournalFolder::all_in(folder) {
+        paths.extend(journal.all_files());
+        paths.push(journal.0);
+    }
+    for path in paths.iter().filter(|path| path.exists()) {
+        // Some file systems have no rights, and a server must still start on them.
+        if let Err(error) = private::restrict(path) {
+            log(format_args!("Other users may read {}, and that can't be changed: {error}", path.display()));
+        }
     }
 }
 
@@ -209,7 +226,8 @@ impl Storage {
         for name in [DISK_FILE, LOG_FILE].into_iter().filter(|name| folder.path.join(name).exists()) {
             let (from, to) = (folder.path.join(name), copy.path.join(name));
             // `fs::copy` would keep the permissions of a read-only file.
-            let copied = File::open(&from).and_then(|mut from| io::copy(&mut from, &mut File::create(to)?));
+            let copied =
+                File::open(&from).and_then(|mut from| io::copy(&mut from, &mut private::create_file(&to)?));
             copied.map_err(|error| format!("{} can't be copied: {error}", from.display()))?;
         }
         let (copy_name, name) = (copy.path.to_string_lossy(), folder.path.to_string_lossy());

@@ -10,6 +10,7 @@ use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write as _};
 use std::path::Path;
 
+use super::private;
 use crate::live::codec;
 use crate::raft::server::Write;
 
@@ -27,7 +28,7 @@ pub struct WriteAheadLog {
 impl WriteAheadLog {
     /// Creates an empty log. Its space is allocated now, so that a commit changes nothing but its slot.
     pub fn create(path: &Path) -> io::Result<WriteAheadLog> {
-        let mut file = File::create(path)?;
+        let mut file = private::create_file(path)?;
         let mut slot = encode(0, &[]);
         slot.resize(SLOT_BYTES, 0);
         (0..SLOTS).try_for_each(|_| file.write_all(&slot))?;

@@ -103,3 +103,64 @@ fn recover_leaves_its_source_as_it_is_and_reads_a_read_only_one() {
         assert_contains(&env.raftarium("recover old --dir third").ends_with(2), "old is damaged");
     });
 }
+
+/// Returns a folder's files and folders, also the nested ones.
+fn walk(folder: &Path) -> Vec<PathBuf> {
+    let mut paths = list_temporary_folder(folder);
+    let nested: Vec<_> = paths.iter().filter(|path| path.is_dir()).flat_map(|path| walk(path)).collect();
+    paths.extend(nested);
+    paths
+}
+
+fn is_private(path: &Path) -> bool {
+    path.metadata().unwrap().permissions().mode() & 0o077 == 0
+}
+
+#[track_caller]
+fn assert_contents_are_private(folder: &Path) {
+    let paths = walk(folder);
+    assert!(paths.iter().any(|path| path.ends_with("disk.wal")), "{paths:?}");
+    assert_eq!(paths.iter().find(|path| !is_private(path)), None);
+}
+
+#[test]
+fn data_is_private_also_in_a_folder_that_everybody_may_read() {
+    with_env(|env| {
+        let run = |arguments: &str| {
+            let line = format!("umask 0; mkdir -p first second restored recovered; exec \"$0\" {arguments}");
+            env.spawn(Command::new("sh").args(["-c", &line, program()]))
+        };
+        run("init --dir first").ends_with(0);
+        assert_contents_are_private(&env.path("first"));
+        let first = run(&format!("serve S1 --dir first --listen {}", env.address(1)));
+        let second = run(&format!("serve S2 --dir second --listen {} {}", env.address(2), env.join(1)));
+        let second = second.wait_for("has joined");
+        env.run(1, "SET x 1");
+        env.run(1, "snapshot S1");
+        run(&format!("backup b --connect {}", env.address(1))).ends_with(0);
+        drop((first, second));
+        run("restore b --dir restored").ends_with(0);
+        run("recover first --dir recovered").ends_with(0);
+        assert!(is_private(&env.path("b")));
+        for folder in ["first", "second", "restored", "recovered"] {
+            assert_contents_are_private(&env.path(folder));
+        }
+    });
+}
+
+#[test]
+fn a_server_makes_its_readable_files_private_and_leaves_other_files_alone() {
+    with_env(|env| {
+        env.unpack("disk-2.tar.gz");
+        drop(env.servers(1, ""));
+        let notes = env.path("data/s1/journal-notes.txt");
+        fs::write(&notes, "").unwrap();
+        env.spawn(Command::new("chmod").args(["-R", "a+rX", "data"])).ends_with(0);
+        let server = env.serve(1, "");
+        assert_eq!(env.run(1, "GET color"), "\"blue\"");
+        drop(server);
+        assert!(!is_private(&notes) && !is_private(&env.path("data/s1")));
+        fs::remove_file(notes).unwrap();
+        assert_contents_are_private(&env.path("data/s1"));
+    });
+}
