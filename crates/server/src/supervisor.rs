@@ -1,6 +1,7 @@
 //! `raftarium cluster`: runs several servers on this machine, and serves a page that outlives each of them.
 
 use std::net::{Ipv4Addr, SocketAddr};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -22,7 +23,8 @@ use super::startup::random_id;
 use super::status::Status;
 use super::stopping::MAX_STOP_TIME;
 use super::storage::{Folder, Identity, Storage};
-use super::{PageFiles, listener, routes, terminal, viewer};
+use super::{PageFiles, listener, private, routes, terminal, viewer};
+use crate::host::store_at;
 use crate::live::frame::{Contact, Contacts};
 use crate::live::order::ProcessAction;
 use crate::live::settings::ClusterInfo;
@@ -100,6 +102,33 @@ pub fn run(options: &ClusterOptions, announce: impl FnOnce(&Started)) -> Result<
     })
 }
 
+/// Creates a private folder for a cluster in the system's temporary folder.
+///
+/// # Errors
+/// If that folder can't be written to.
+pub fn create_temporary_folder() -> Result<PathBuf, String> {
+    let create = || -> std::io::Result<PathBuf> {
+        let folder = tempfile::TempDir::with_prefix("raftarium-")?;
+        private::restrict(folder.path())?;
+        Ok(folder.keep())
+    };
+    create().map_err(|error| format!("no temporary folder can be made ({error}); choose one with --dir"))
+}
+
+/// Whether any disk of a cluster that has ended has a key, or can't be read.
+pub fn may_have_keys(layout: &Layout) -> bool {
+    let count_keys = |id| {
+        let folder = Folder::lock(&layout.folder_of(id)).ok()?;
+        let disk = Storage::open(&folder).ok()?.disk;
+        Some(store_at(&disk, disk.log.last_index())?.key_count())
+    };
+    existing_servers(layout).into_iter().any(|id| count_keys(id) != Some(0))
+}
+
+fn existing_servers(layout: &Layout) -> Vec<ServerId> {
+    (1..=MAX_SERVERS).map(ServerId).filter(|id| layout.has_server(*id)).collect()
+}
+
 fn local(port: u16) -> SocketAddr {
     (Ipv4Addr::LOCALHOST, port).into()
 }
@@ -108,7 +137,7 @@ fn local(port: u16) -> SocketAddr {
 fn prepare_folders(
     ClusterOptions { servers, layout, settings, .. }: &ClusterOptions,
 ) -> Result<(u64, Vec<ServerId>), String> {
-    let existing: Vec<_> = (1..=MAX_SERVERS).map(ServerId).filter(|id| layout.has_server(*id)).collect();
+    let existing = existing_servers(layout);
     if !existing.is_empty() {
         if servers.is_some_and(|count| usize::from(count) != existing.len()) {
             let (folder, count) = (layout.folder.display(), existing.len());

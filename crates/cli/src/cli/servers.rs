@@ -1,6 +1,7 @@
 //! The commands for real servers: `cluster`, `init`, `serve`, `backup`, `restore` and `recover`.
 
-use std::path::PathBuf;
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, Subcommand, value_parser};
@@ -89,7 +90,7 @@ pub struct Cluster {
     /// The number of servers. Default: those in --dir, or 5.
     #[arg(value_parser = value_parser!(u16).range(1..=i64::from(MAX_SERVERS)))]
     servers: Option<u16>,
-    /// Keep the data in this folder. Without it, the data is deleted at the end.
+    /// The folder for the data. Default: a new temporary folder, which is deleted at the end if it has no keys.
     #[arg(long, value_name = "FOLDER")]
     dir: Option<PathBuf>,
     /// Slow messages and timers down, so that an audience can follow an election.
@@ -228,14 +229,7 @@ fn serve(arguments: Serve) -> Result<(), String> {
 
 fn cluster(arguments: &Cluster) -> Result<(), String> {
     let Cluster { servers, port, redis_port, cache_port, .. } = *arguments;
-    let temporary;
-    let folder = if let Some(folder) = &arguments.dir {
-        folder.clone()
-    } else {
-        temporary = tempfile::TempDir::with_prefix("raftarium-")
-            .map_err(|error| format!("no temporary folder can be made ({error}); choose one with --dir"))?;
-        temporary.path().into()
-    };
+    let folder = arguments.dir.clone().map_or_else(supervisor::create_temporary_folder, Ok)?;
     let options = ClusterOptions {
         servers,
         layout: Layout { folder, port, redis_port, cache_port },
@@ -243,9 +237,43 @@ fn cluster(arguments: &Cluster) -> Result<(), String> {
         settings: format!("{} {}", if arguments.slow { SLOW_SETTINGS } else { "" }, arguments.set.join(" ")),
         page: open::page_file,
     };
-    supervisor::run(&options, |started| announce(arguments, &options.layout, started))?;
-    Output::new().line("All servers have ended.");
-    Ok(())
+    let result = supervisor::run(&options, |started| announce(arguments, &options.layout, started));
+    let mut output = Output::new();
+    if result.is_ok() {
+        output.line("All servers have ended.");
+    }
+    let folder = &options.layout.folder;
+    if arguments.dir.is_some() {
+        return result;
+    }
+    if supervisor::may_have_keys(&options.layout) {
+        output.line(format!(
+            "The cluster has keys, so its data stays in {}. To go on with it, run:\n\n  {}\n\n\
+             Your system may clear its temporary files, so move that folder if you want to keep it.",
+            folder.display(),
+            resume_command(arguments, folder)
+        ));
+    } else if let Err(error) = fs::remove_dir_all(folder) {
+        output.line(format!("{} has no keys, but can't be deleted: {error}", folder.display()));
+    }
+    result
+}
+
+/// Returns the command that starts a cluster again on the same ports. Its size and its settings are in its folder.
+fn resume_command(arguments: &Cluster, folder: &Path) -> String {
+    let mut command = format!("raftarium cluster --dir {}", terminal::quote(folder));
+    for (option, port) in [
+        ("--port", Some(arguments.port).filter(|port| *port != FIRST_PORT)),
+        ("--page-port", arguments.page_port),
+        ("--redis-port", arguments.redis_port),
+        ("--cache-port", arguments.cache_port),
+    ] {
+        command.extend(port.map(|port| format!(" {option} {port}")));
+    }
+    if arguments.no_browser {
+        command += " --no-browser";
+    }
+    command
 }
 
 fn announce(arguments: &Cluster, layout: &Layout, Started { address, servers }: &Started) {
@@ -260,7 +288,7 @@ fn announce(arguments: &Cluster, layout: &Layout, Started { address, servers }: 
     }
     output.line(match arguments.dir {
         Some(_) => "Ctrl-C ends it. The data stays.",
-        None => "Ctrl-C ends it and deletes its data; --dir FOLDER would keep it.",
+        None => "Ctrl-C ends it. The data stays if it has any keys.",
     });
     if let Err(why) = open::check_own_page() {
         output.line(why);

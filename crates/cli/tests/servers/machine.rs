@@ -38,6 +38,32 @@ fn a_closed_terminal_leaves_nothing_behind() {
 }
 
 #[test]
+fn a_cluster_that_has_keys_keeps_its_folder_and_says_how_to_go_on() {
+    with_env(|env| {
+        let first = cluster(env, "true");
+        env.run(1, "SET x 1");
+        first.signal(Signal::SIGINT);
+        let output = first.ends_with(0);
+        assert_contents_are_private(&env.path("tmp"));
+        let command = output.lines().find_map(|line| line.strip_prefix("  raftarium ")).expect(&output);
+        let _second = env.raftarium(command).wait_for("Ctrl-C");
+        assert_eq!(env.run(1, "GET x"), "\"1\"");
+    });
+}
+
+#[test]
+fn a_cluster_whose_keys_are_deleted_leaves_nothing_behind() {
+    with_env(|env| {
+        let cluster = cluster(env, "true");
+        env.run(1, "SET x 1");
+        env.run(1, "DEL x");
+        cluster.signal(Signal::SIGINT);
+        assert!(!cluster.ends_with(0).contains("To go on"));
+        assert_eq!(list_temporary_folder(env.path("tmp")).len(), 0);
+    });
+}
+
+#[test]
 fn under_nohup_a_cluster_outlives_its_terminal() {
     with_env(|env| {
         let mut cluster = cluster(env, "trap '' HUP");
