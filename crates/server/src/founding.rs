@@ -8,9 +8,10 @@
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
-use super::backup::{self, Backup, describe};
+use super::backup::{self, Backup, describe, inheritance};
+use super::calendar::Reading;
 use super::log;
-use super::startup::{lacks_confirmed_writes, random_id, stopped_at};
+use super::startup::{lacks_confirmed_writes, random_id, time_now};
 use super::storage::{Folder, Identity, Storage};
 use crate::host::store_at;
 use crate::live::frame::Contact;
@@ -18,8 +19,9 @@ use crate::live::settings::ClusterInfo;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Log, Prefix};
 use crate::raft::server::{Durable, Snapshot};
-use crate::raft::{Index, ServerId, Term};
+use crate::raft::{Index, ServerId, Term, Time};
 use crate::store::Store;
+use crate::store::system::SystemCommand;
 
 /// Makes an empty folder the only server of a new cluster without data.
 ///
@@ -35,10 +37,12 @@ pub fn init(id: ServerId, folder: &Path, settings: &str) -> Result<(), String> {
 /// # Errors
 /// If the backup is damaged, a setting is invalid, or the folder holds a server.
 pub fn restore(file: &Path, id: ServerId, folder: &Path, settings: &str) -> Result<String, String> {
-    let Backup { mut cluster, store } = backup::read(file)?;
+    let Backup { mut cluster, store, reading } = backup::read(file)?;
     cluster.settings = format!("{} {settings}", cluster.settings);
     cluster.parse_settings()?;
-    create_cluster(&lock_empty(folder)?, id, cluster, &store)
+    let folder = lock_empty(folder)?;
+    let now = Time(store.clock()).max(reading.map(Reading::time_now).unwrap_or_default());
+    create_cluster(&folder, id, cluster, &store, Reading::take(now))
 }
 
 /// Does the same with the disk of a stopped server, which it leaves as it is. Also returns the server's name.
@@ -65,11 +69,10 @@ pub fn recover(old: &Path, new: &Path) -> Result<(ServerId, String), String> {
             old.display()
         ));
     }
-    let stopped_at = stopped_at(&storage, &folder);
+    let now = Reading::take(time_now(&storage, &folder));
     let Storage { identity, disk, .. } = storage;
-    let store =
-        store_at(&disk, disk.log.last_index()).ok_or("the snapshot can't be read")?.data_at(stopped_at.0);
-    let contents = create_cluster(&new, identity.server, identity.cluster, &store)?;
+    let store = store_at(&disk, disk.log.last_index()).ok_or("the snapshot can't be read")?;
+    let contents = create_cluster(&new, identity.server, identity.cluster, &store, now)?;
     Ok((
         identity.server,
         format!(
@@ -100,15 +103,26 @@ fn lock_empty(folder: &Path) -> Result<Folder, String> {
     Ok(folder)
 }
 
-fn create_cluster(folder: &Folder, id: ServerId, old: ClusterInfo, store: &Store) -> Result<String, String> {
-    let mut store = store.data_at(0);
+/// Writes the disk of a new cluster that continues an old one at the time `now`. Returns what it holds.
+fn create_cluster(
+    folder: &Folder,
+    id: ServerId,
+    old: ClusterInfo,
+    store: &Store,
+    now: Reading,
+) -> Result<String, String> {
+    let identity = new_identity(ClusterInfo { id: random_id(), ..old }, id);
+    let mut store = inheritance(store, now.time);
+    // This begins log format 2 at once. In format 1, a local read before the first election could return an expired key.
+    store.serve_system(SystemCommand::Disks([(id.0, identity.contacts[&id].disk_id)].into()));
     // A snapshot must cover at least one entry.
     store.apply_nothing(store.applied() + 1, 0);
     let configuration = Arc::new(only_voter(id));
     let prefix = Prefix { index: Index(store.applied()), term: Term(1), configuration };
     let snapshot = Some(Arc::new(Snapshot { prefix: prefix.clone(), data: store.to_snapshot().into() }));
     let disk = Durable { current_term: Term(1), voted_for: None, log: Log::after(prefix), snapshot };
-    folder.create_disk(&new_identity(ClusterInfo { id: random_id(), ..old }, id), disk)?;
+    now.store(&folder.path)?;
+    folder.create_disk(&identity, disk)?;
     Ok(describe(&store))
 }
 

@@ -14,6 +14,7 @@ use raftarium_version as version;
 
 pub mod server;
 
+mod calendar;
 mod event_loop;
 mod journal_files;
 mod links;

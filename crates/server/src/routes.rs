@@ -11,6 +11,7 @@ use axum::{Json, Router};
 use serde::Deserialize;
 use tokio::sync::Semaphore;
 
+use super::calendar::Reading;
 use super::client::{Client, HttpError};
 use super::control::{self, Control, Instruction, blocking};
 use super::event_loop::Handle;
@@ -103,15 +104,15 @@ async fn ready(State(shared): Server) -> Result<&'static str, HttpError> {
 
 async fn backup(State(shared): Server) -> Result<Bytes, HttpError> {
     let busy = shared.clients.busy();
-    let began = shared.node.call(|node, uptime| node.time(uptime)).await;
     catch_up(&shared).await?;
+    let began = shared.node.call(|node, uptime| Reading::take(node.time(uptime))).await;
     // This read goes through the log, and so brings every time to live up to date.
     let advanced = shared.node.run(Command::Ttl { key: b"ready".into() }).await;
     advanced.map_err(|why| HttpError::unavailable(why.to_string()))?;
     catch_up(&shared).await?;
     let (cluster, store) =
         shared.node.call(|node, _| (node.current().cluster.clone(), node.host().store.clone())).await;
-    let bytes = blocking(move || Ok(backup::encode(cluster, store.data_at(began.0)))).await?;
+    let bytes = blocking(move || Ok(backup::encode(&cluster, &store, began))).await?;
     Ok(Bytes::from_owner(Download { bytes, _busy: busy }))
 }
 

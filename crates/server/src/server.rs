@@ -20,7 +20,9 @@ use super::startup::Started;
 use super::status::Status;
 use super::stopping::Clients;
 use super::storage::Folder;
-use super::{PageFiles, audit, cache, listener, log, peers, redis, startup, stopping, terminal, viewer};
+use super::{
+    PageFiles, audit, cache, calendar, listener, log, peers, redis, startup, stopping, terminal, viewer,
+};
 use crate::raft::{Micros, ServerId};
 
 const REPORT_INTERVAL: Duration = Duration::from_millis(200);
@@ -72,7 +74,8 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
     let ports = Ports::bind(listen, options)?;
     let address = options.advertise.clone().unwrap_or(ports.listen.to_string());
 
-    let Started { storage, node, started, hints } = startup::start(options, &folder, &address, &client)?;
+    let Started { storage, node, started, reading, hints } =
+        startup::start(options, &folder, &address, &client)?;
     let (journal, disk_id) = (JournalFolder::of(node.own_contact()), node.own_contact().disk_id);
     let (writer, links) = (JournalWriter::new(journal.clone()), Links::new(options.secret.clone()));
     let (event_loop, node) = EventLoop::new(node, started, storage, writer, links);
@@ -117,6 +120,7 @@ async fn serve(options: &ServerOptions) -> Result<(), String> {
     tokio::spawn(report_leaders(node.clone(), options.supervisor.is_none()));
     tokio::select! {
         failure = tokio::spawn(event_loop.run()) => failure.map_err(|error| error.to_string())?,
+        failure = calendar::keep_reading_current(&node, folder.path.clone(), reading) => failure,
         () = async { interrupt.await; stopping::drain(&shared, true).await } => Ok(()),
     }
 }

@@ -7,6 +7,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use super::access::is_loopback;
+use super::calendar::Reading;
 use super::client::Client;
 use super::journal_files::JournalFolder;
 use super::peers::Hints;
@@ -16,7 +17,7 @@ use super::storage::{Folder, Identity, Storage, damage_message, write_failed};
 use super::terminal::quote;
 use super::{log, private};
 use crate::live::codec::{self, BlockError};
-use crate::live::frame::Contact;
+use crate::live::frame::{Contact, Contacts};
 use crate::live::journal::{Checkpoint, Record, Segment};
 use crate::live::node::Node;
 use crate::raft::configuration::Configuration;
@@ -27,6 +28,8 @@ use crate::store::Store;
 
 /// Calendars that differ by more seconds than this get a warning.
 const MAX_CALENDAR_DIFFERENCE: u64 = 60;
+/// After a longer outage the replay begins again, so that it doesn't consist mostly of waiting.
+const MAX_REPLAYED_OUTAGE: Micros = Micros::millis(60_000);
 
 /// Returns a new id for a cluster or a disk. It has 53 bits, so that it is exact in JSON.
 pub(super) fn random_id() -> u64 {
@@ -39,6 +42,8 @@ pub(super) struct Started {
     pub node: Node,
     /// The moment at which the node's uptime was zero.
     pub started: Instant,
+    /// The reading that is stored in its folder.
+    pub reading: Reading,
     pub hints: Hints,
 }
 
@@ -114,8 +119,20 @@ pub(super) fn start(
     (own.starts, own.address, own.folder) =
         (own.starts + 1, address.into(), folder.path.to_string_lossy().into());
     storage.write(Vec::new(), Some(contacts))?;
-    let (node, started) = start_node(&storage, last, peers, options.clock_ahead)?;
-    Ok(Started { storage, node, started, hints })
+    // While a server runs on, this machine's calendar isn't needed, and can't make keys expire early.
+    let was_outage = !peers.iter().any(|(peer, _)| knows_the_time(peer, &storage.identity));
+    let earlier_reading = Reading::load(&folder.path).filter(|_| was_outage);
+    let (node, started) = start_node(&storage, last, peers, earlier_reading, options.clock_ahead)?;
+    let reading = Reading::take(node.time(Micros(started.elapsed().as_micros() as u64)));
+    reading.store(&folder.path)?;
+    Ok(Started { storage, node, started, reading, hints })
+}
+
+/// Whether another server's time includes the time for which this one was down. That is so if it is still the process
+/// that this server knew, or if it has a leader, whose majority has compared its clocks.
+fn knows_the_time(peer: &Status, own: &Identity) -> bool {
+    let starts = |contacts: &Contacts| contacts.get(&peer.server).map(|contact| contact.starts);
+    peer.leader.is_some() || starts(&peer.contacts) == starts(&own.contacts)
 }
 
 /// Fails if `--join` names another cluster, unless this server's own cluster needs it.
@@ -207,10 +224,13 @@ fn wait_for(client: &Client, address: &str) -> Result<Status, String> {
 }
 
 /// Starts the node with the time, the epoch and the faults of the other servers. Also returns when it started.
+///
+/// The time never goes back behind any that is known. With a `reading`, it also includes the outage since.
 fn start_node(
     storage: &Storage,
     own: Option<(Segment, usize)>,
     peers: Vec<(Status, Instant)>,
+    reading: Option<Reading>,
     ahead: Micros,
 ) -> Result<(Node, Instant), String> {
     let Identity { cluster, server, contacts } = storage.identity.clone();
@@ -231,10 +251,11 @@ fn start_node(
     );
     let (time, epoch) =
         known.into_iter().fold((Time(0), Time(0)), |max, it| (max.0.max(it.0), max.1.max(it.1)));
-    let at = time + ahead + Micros(1);
+    let outage = reading.map_or(Micros(0), |reading| reading.time_now().max(time) - time);
+    let at = time + outage + ahead + Micros(1);
     // No replay can cross a gap in the journal, so a gap begins a new epoch.
     let has_gap = own.is_none() && (storage.written > 0 || !journal.epochs().is_empty());
-    let epoch = if has_gap { at } else { epoch };
+    let epoch = if has_gap || outage > MAX_REPLAYED_OUTAGE { at } else { epoch };
     let segment_bytes = own.filter(|(segment, _)| segment.checkpoint.epoch == epoch).map(|(_, bytes)| bytes);
     let faults = peers.into_iter().map(|(peer, _)| peer.faults).max().unwrap_or_default();
     let state = ServerState { disk: storage.disk.clone(), pending: VecDeque::new(), process: None };
@@ -247,9 +268,11 @@ pub(super) fn lacks_confirmed_writes(storage: &Storage, folder: &Folder) -> bool
     last_segment(&own_journal(storage, folder)).is_some_and(|segment| segment.written() > storage.written)
 }
 
-/// Returns the cluster's time when a server stopped, or zero if its journal is gone.
-pub(super) fn stopped_at(storage: &Storage, folder: &Folder) -> Time {
-    last_segment(&own_journal(storage, folder)).map(|segment| segment.end()).unwrap_or_default()
+/// Returns what a stopped server's clock would show if it had run on, as far as its folder has a record of that.
+pub(super) fn time_now(storage: &Storage, folder: &Folder) -> Time {
+    let stopped_at = last_segment(&own_journal(storage, folder)).map(|segment| segment.end());
+    let by_calendar = Reading::load(&folder.path).map(Reading::time_now);
+    log_time(&storage.disk).max(stopped_at.max(by_calendar).unwrap_or_default())
 }
 
 /// Returns a disk's journal, also if its folder has moved.
@@ -315,8 +338,8 @@ fn calendar_warning(own: u64, other: u64, name: &str) -> Option<String> {
     };
     let direction = if own > other { "ahead of" } else { "behind" };
     Some(format!(
-        "This machine's clock is {amount} {direction} that of {name}. The cluster keeps its own time, so no key \
-         expires early."
+        "This machine's clock is {amount} {direction} that of {name}. The cluster keeps its own time, so the \
+         difference makes no key expire early."
     ))
 }
 

@@ -1,10 +1,10 @@
 //! What a server reports about itself: `/status` as JSON, and `/metrics` for Prometheus.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde::{Deserialize, Serialize};
 
+use super::calendar;
 use crate::live::faults::Faults;
 use crate::live::frame::Contacts;
 use crate::live::node::Node;
@@ -158,5 +158,5 @@ impl Status {
 }
 
 pub(super) fn unix_time() -> u64 {
-    SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs()
+    calendar::now().0 / 1_000_000
 }

@@ -17,6 +17,7 @@ use std::{io, panic, thread};
 use redb::{Database, ReadTransaction, ReadableDatabase, ReadableTable, TableDefinition};
 use serde::{Deserialize, Serialize};
 
+use super::calendar::READING_FILE;
 use super::journal_files::JournalFolder;
 use super::write_ahead::WriteAheadLog;
 use super::{log, private};
@@ -149,7 +150,8 @@ impl Folder {
 ///
 /// The folder itself stays as it is, because it may hold other things.
 fn restrict_files(folder: &Path) {
-    let mut paths = Vec::from([DISK_FILE, LOG_FILE, DRAFT_FILE, LOCK_FILE].map(|name| folder.join(name)));
+    let mut paths =
+        Vec::from([DISK_FILE, LOG_FILE, DRAFT_FILE, LOCK_FILE, READING_FILE].map(|name| folder.join(name)));
     for journal in JournalFolder::all_in(folder) {
         paths.extend(journal.all_files());
         paths.push(journal.0);

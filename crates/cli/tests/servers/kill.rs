@@ -70,17 +70,15 @@ struct Round {
     ports: [AtomicU16; SERVERS as usize],
     /// How far each client has counted, as far as that is confirmed.
     counts: [AtomicU64; CLIENTS as usize],
-    /// Rises when all servers are killed and when they are back. The cluster's time stands still in between.
-    outages: AtomicU64,
     /// How often a key was found to have expired.
     expiries: AtomicU64,
 }
 
 /// Returns how often each fault happened.
 fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<Fault, u32> {
-    let (history, answered, allowed, counts, outages, expiries) = Default::default();
+    let (history, answered, allowed, counts, expiries) = Default::default();
     let ports = std::array::from_fn(|seat| AtomicU16::new(seat as u16 + 1));
-    let round = &Round { env: TestEnv::new(), history, answered, allowed, ports, counts, outages, expiries };
+    let round = &Round { env: TestEnv::new(), history, answered, allowed, ports, counts, expiries };
     let (env, settings) =
         (&round.env, format!("{settings} --set snapshot-every=300 --set snapshot-chunk=500"));
     let mut nemesis = Nemesis::new(round, &settings, clock_skew_flags, seed);
@@ -180,18 +178,14 @@ impl Round {
         }
     }
 
-    /// Writes a key that expires, or reads it once it must be gone. `lease` has its name, when it was confirmed, and
-    /// the number of outages before it was written.
-    fn use_lease(&self, id: u64, server: u16, lease: &mut Option<(String, Instant, u64)>) {
-        let outages = self.outages.load(Ordering::SeqCst);
+    /// Writes a key that expires, or reads it once it must be gone. `lease` has its name, and when it was confirmed.
+    fn use_lease(&self, id: u64, server: u16, lease: &mut Option<(String, Instant)>) {
         if lease.is_none() {
             let key = format!("lease{id}-{}", self.answered.load(Ordering::Relaxed));
             let written = self.env.try_run(server, &format!("SET {key} 1 TTL 50ms"));
-            *lease = written.ok().map(|_| (key, Instant::now(), outages));
-        } else if let Some((key, _, before)) = lease.take_if(|(_, at, _)| at.elapsed() > EXPIRED_AFTER)
+            *lease = written.ok().map(|_| (key, Instant::now()));
+        } else if let Some((key, _)) = lease.take_if(|(_, at)| at.elapsed() > EXPIRED_AFTER)
             && let Ok(answer) = self.env.try_run(server, &format!("MULTI GET {key}; TTL {key} EXEC"))
-            && before.is_multiple_of(2)
-            && self.outages.load(Ordering::SeqCst) == before
         {
             assert_eq!(answer, "nil; nil", "{key} has outlived its time");
             self.expiries.fetch_add(1, Ordering::Relaxed);

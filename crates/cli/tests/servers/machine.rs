@@ -108,7 +108,10 @@ fn recover_leaves_its_source_as_it_is_and_reads_a_read_only_one() {
         drop(server);
         let before = files(&old);
         assert_contains(&env.raftarium("recover old --dir new").ends_with(0), "1 key");
-        assert_eq!(Vec::from_iter(files(&env.path("new")).into_keys()), ["disk.redb", "disk.wal", "lock"]);
+        assert_eq!(
+            Vec::from_iter(files(&env.path("new")).into_keys()),
+            ["disk.clock", "disk.redb", "disk.wal", "lock"]
+        );
         for inside in ["old", "old/new", "./old/../old/a/b", "missing/../old"] {
             assert_contains(&env.raftarium(&format!("recover old --dir {inside}")).ends_with(2), "outside");
         }

@@ -15,6 +15,7 @@ mod long_runs;
 mod machine;
 mod names;
 mod operations;
+mod outages;
 mod pipelines;
 #[path = "../../../../tests/common/program.rs"]
 mod program;

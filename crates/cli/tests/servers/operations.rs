@@ -185,3 +185,25 @@ fn an_interrupted_join_goes_on_and_a_removed_server_says_so() {
         env.serve(2, "").wait_for("`add S2`");
     });
 }
+
+#[test]
+fn restore_and_recover_keep_the_request_numbers_of_clients_but_not_those_of_servers() {
+    with_env(|env| {
+        let increment =
+            |number: u32| env.http(1, &format!("POST /do?client=7&number={number}"), "", "INCR n").1;
+        let server = env.serve(1, "");
+        assert_eq!([increment(1), increment(2)], ["1\n", "2\n"]);
+        (0..3).for_each(|_| drop(env.run(1, "INCR unnumbered")));
+        env.raftarium(&format!("backup b --connect {}", env.address(1))).ends_with(0);
+        drop(server);
+        for (command, folder) in [("restore b", "restored"), ("recover data/s1", "recovered")] {
+            env.raftarium(&format!("{command} --dir {folder}")).ends_with(0);
+            let _server = env.serve(1, &format!("--dir {folder}"));
+            assert_eq!(env.run(1, "INCR unnumbered"), "4");
+            assert_eq!(increment(2), "2\n");
+            assert_contains(&increment(1), "SESSIONEXPIRED");
+            assert_eq!(increment(3), "3\n");
+            env.replay(1, "expect linearizable\nexpect S1 holds n=3");
+        }
+    });
+}

@@ -35,7 +35,7 @@ pub enum Liveness {
 /// Why a recording can't go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MergeError {
-    /// It is as large as a script may be.
+    /// It is as large as a script may be, or lasts as long.
     Full,
     /// A record came too late to be put in order. Merging again from the start mends that.
     LateRecord,

@@ -3,7 +3,7 @@
 //! Its caller passes in frames, requests and finished writes, each with the time since the process started. Then it
 //! calls [`Node::poll`] and carries out the [`Output`].
 //!
-//! The cluster keeps its own time and ignores the calendar. A server begins with the time of the others, and puts its
+//! The cluster keeps its own time and ignores the calendar. The caller says at which time a server begins. It puts its
 //! clock forward if a frame comes from the future. So every message arrives after it was sent.
 
 mod disks;

@@ -15,6 +15,8 @@ mod redis;
 pub(super) mod setup;
 pub(super) mod time;
 
+pub use time::MAX_TIME;
+
 use super::cause::{Cause, Vocabulary};
 use super::cursor::Cursor;
 use super::error::{Error, Span};

@@ -162,7 +162,6 @@ impl<'a> Nemesis<'a> {
     }
 
     fn kill_all(&mut self) {
-        self.round.outages.fetch_add(1, Ordering::SeqCst);
         self.seats.iter_mut().for_each(|seat| seat.process = None);
     }
 
@@ -231,8 +230,7 @@ impl<'a> Nemesis<'a> {
 
     /// Resumes and restarts all servers, beginning with a random one. Each joins the next.
     fn repair(&mut self) {
-        let (first, was_outage) =
-            (self.below(SERVERS.into()), !self.round.outages.load(Ordering::SeqCst).is_multiple_of(2));
+        let first = self.below(SERVERS.into());
         for index in (first..first + usize::from(SERVERS)).map(|index| index % usize::from(SERVERS)) {
             let flags = if self.below(2) == 0 { self.clock_skew_flags } else { "" };
             let Seat { name, folder, process } = &mut self.seats[index];
@@ -244,7 +242,6 @@ impl<'a> Nemesis<'a> {
             assert!(!process.output().contains("replay differs"));
             process.signal(Signal::SIGCONT);
         }
-        self.round.outages.fetch_add(was_outage.into(), Ordering::SeqCst);
     }
 }
 

@@ -12,6 +12,7 @@ use crate::raft::message::Message;
 use crate::raft::{Micros, ServerId, Time};
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::line::Line;
+use crate::script::parse::MAX_TIME;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::machine::InboxItem;
@@ -117,6 +118,9 @@ impl Translator {
 
     /// Advances to a time on the cluster's clock, and ends the flights of messages that nobody received.
     pub fn pass_to(&mut self, time: Time) -> Translated {
+        if time - self.start > MAX_TIME {
+            return Err(MergeError::Full);
+        }
         let time = Time((time - self.start).0);
         while let Some((at, key)) = self.in_flight_checks.first().copied().filter(|(at, _)| *at < time) {
             self.in_flight_checks.pop_first();
