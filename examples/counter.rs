@@ -29,6 +29,7 @@ fn run(id: &str, inbox: &Receiver<Packet>, links: &[Sender<Packet>], finished: &
     let now = || Time(started.elapsed().as_micros() as u64);
     let (mut count, mut disk, mut is_finished) = (0, Vec::new(), false);
     let seed = RandomState::new().hash_one(id);
+    // Several listed founders found their cluster together. A node without such a list needs `initialize`.
     let mut node = Replica::start(id, Settings::default().founders(IDS), &disk, seed, now()).unwrap();
     (0..TOTAL / 3).for_each(|ticket| node.propose(ticket, &[1]));
     while finished.load(Relaxed) < IDS.len() && started.elapsed() < Duration::from_secs(120) {

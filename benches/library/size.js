@@ -26,7 +26,7 @@ export function measureSizes(sizes = [10, 100]) {
   return 0;
 }
 
-async function startNode(folder) {
+async function startNode(folder, isNew) {
   const node = { state: {} };
   const stateMachine = {
     apply: ([key, value]) => void (node.state[key] = value),
@@ -36,6 +36,7 @@ async function startNode(folder) {
   node.raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine });
   node.raft.subscribe('error', console.error);
   await node.raft.dispatch('serviceStarted', { node: { id: 'a' } });
+  if (isNew) await node.raft.initialize();
   await node.raft.read();
   return node;
 }
@@ -44,7 +45,7 @@ const peakMegabytes = () => Math.round(process.resourceUsage().maxRSS / 1000);
 
 /** Writes each key twice, so that a snapshot has the whole state. The longest wait for a batch is the one with it. */
 async function fill(folder, keys) {
-  const { raft } = await startNode(folder);
+  const { raft } = await startNode(folder, true);
   let [longest, largest] = [0, 0];
   for (let first = 0; first < 2 * keys; first += 100) {
     const began = performance.now();
@@ -58,7 +59,7 @@ async function fill(folder, keys) {
 
 async function start(folder, keys) {
   const began = performance.now();
-  const { raft, state } = await startNode(folder);
+  const { raft, state } = await startNode(folder, false);
   const time = Math.round(performance.now() - began);
   if (Object.keys(state).length !== keys) throw new Error('keys are missing');
   await raft.destroy();

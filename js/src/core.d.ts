@@ -61,6 +61,7 @@ declare module 'raftarium:core' {
       seed: number,
       now: number,
     );
+    initialize(): void;
     receive(packet: string, now: number): void;
     propose(ticket: number, command: string): void;
     proposeHere(ticket: number, command: string): void;

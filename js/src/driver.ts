@@ -20,8 +20,8 @@ export async function drawSeed(): Promise<number> {
 /** What one start begins with. */
 export type Start = { key: string; records: string[]; seed: number; recovers: boolean };
 
-/** What carries out the core's events. `fail` is called if one of the others throws. */
-export type Host = Omit<Handlers, 'done' | 'refused'> & { fail(error: RaftError): void };
+/** What carries out the core's events. `polled` follows the events of each poll, and `fail` a handler that throws. */
+export type Host = Omit<Handlers, 'done' | 'refused'> & { polled(): void; fail(error: RaftError): void };
 
 export class Driver {
   readonly requests = new Requests((ticket) => this.use((core) => core.cancel(ticket)));
@@ -80,6 +80,7 @@ export class Driver {
     this.#isPollQueued = false;
     try {
       for (const event of this.#core?.poll(now()) ?? []) this.#handle(event);
+      if (this.#core) this.#handlers.polled();
       if (this.#core) this.#wakeBy(this.#core.deadline());
     } catch (error) {
       // The remaining events are lost, so this node must not go on.

@@ -3,5 +3,5 @@
 export { fileAgent } from './agents/file.js';
 export { indexedDbAgent } from './agents/indexed-db.js';
 export { RaftError, type RaftErrorReason } from './error.js';
-export { Raft, Raft as Raftq } from './raft.js';
+export { Raft, Raftq } from './raft.js';
 export * from './types.js';

@@ -1,78 +1,136 @@
 // Finds what a value would lose on its way through JSON.
 
-/** A value that doesn't come back as it was. Unless `isLoss` is set, all its data does. */
-export type JsonChange = { path: string; what: string; isLoss: boolean };
+/** What JSON would change. The texts have a path and a kind, as in ".users is a Map". */
+export type JsonChanges = {
+  /** The first value whose data doesn't come back. */
+  loss?: string;
+  /** The first instance of a class. Its fields come back, in a plain object. */
+  instance?: string;
+  hasNegativeZero?: boolean;
+};
 
-/** Returns the first loss, or else the first other change. `toJSON` and undefined fields count as intended. */
-export function findJsonChange(value: unknown): JsonChange | undefined {
-  return visit(value, '', []);
+type Key = string | number;
+
+/** A search under way. `path` leads to the current value, through `ancestors`. */
+type Search = JsonChanges & { path: Key[]; ancestors: unknown[] };
+
+/** A class, and whether JSON would miss fields of its instances. */
+type Class = { name: string; hasPrivateFields: boolean };
+
+/** The classes by their prototypes. A state may have millions of instances, and judging a class reads its source. */
+const classes = new WeakMap<object, Class>();
+
+/** Searches a value up to its first loss. Undefined fields and the program's own `toJSON` count as intended. */
+export function findJsonChanges(value: unknown): JsonChanges {
+  const search: Search = { path: [], ancestors: [] };
+  visit(value, search);
+  return search;
 }
 
-/** Describes a change, as in "state.users is a Map, which JSON can't hold". */
-export function describeJsonChange(root: string, { path, what, isLoss }: JsonChange): string {
-  return `${root}${path} is ${what}, which JSON ${isLoss ? "can't hold" : 'changes'}`;
-}
-
-const loss = (what: string): JsonChange => ({ path: '', what, isLoss: true });
-
-function visit(given: unknown, key: string | number, ancestors: unknown[]): JsonChange | undefined {
-  if (typeof given === 'string' || typeof given === 'boolean' || given === null) return undefined;
-  const toJSON = (given as { toJSON?: unknown } | undefined)?.toJSON;
-  const value = typeof toJSON === 'function' ? (toJSON.call(given, String(key)) ?? null) : given;
+function visit(given: unknown, search: Search): void {
+  if (typeof given === 'string' || typeof given === 'boolean' || given === null) return;
+  const value = typeof given === 'number' ? given : applyOwnToJson(given, search.path);
   switch (typeof value) {
     case 'number':
-      if (Object.is(value, -0)) return { path: '', what: '-0', isLoss: false };
-      return Number.isFinite(value) ? undefined : loss(String(value));
+      if (!Number.isFinite(value)) search.loss = describe(search.path, String(value));
+      search.hasNegativeZero ||= Object.is(value, -0);
+      break;
     case 'undefined':
-      return loss('undefined');
+      search.loss = describe(search.path, 'undefined');
+      break;
     case 'bigint':
-      return loss('a BigInt');
+      search.loss = describe(search.path, 'a BigInt');
+      break;
     case 'function':
     case 'symbol':
-      return loss(`a ${typeof value}`);
+      search.loss = describe(search.path, `a ${typeof value}`);
+      break;
     case 'object':
-      if (ancestors.includes(given)) return loss('a circular reference');
-      return value === null ? undefined : visitFields(value, given, ancestors);
+      if (search.ancestors.includes(given)) search.loss = describe(search.path, 'a circular reference');
+      else if (value !== null) visitObject(value, given, search);
   }
 }
 
-function visitFields(value: Record<string, unknown>, given: unknown, ancestors: unknown[]): JsonChange | undefined {
-  const isArray = Array.isArray(value);
-  let found = isArray ? checkArray(value) : checkClass(value);
-  if (found?.isLoss) return found;
-  ancestors.push(given);
-  for (const key of isArray ? value.keys() : Object.keys(value)) {
-    const field = value[key];
-    const change = field === undefined && !isArray ? undefined : visit(field, key, ancestors);
-    if (!change || (found && !change.isLoss)) continue;
-    found = { ...change, path: describeKey(key) + change.path };
-    if (found.isLoss) break;
+/** Visits `value`, which is `given` or what its `toJSON` has returned. */
+function visitObject(value: object, given: unknown, search: Search): void {
+  search.ancestors.push(given);
+  if (Array.isArray(value)) {
+    for (let index = 0; index < value.length && !search.loss; index++) visitField(index, value[index], search);
+    search.loss ??= findNamedField(value, search.path);
+  } else {
+    checkClass(value, search);
+    for (const key of search.loss ? [] : Object.keys(value)) {
+      const field = (value as Record<string, unknown>)[key];
+      if (field !== undefined) visitField(key, field, search);
+      if (search.loss) break;
+    }
   }
-  ancestors.pop();
-  return found;
+  search.ancestors.pop();
 }
 
-/** Finds a named field of an array. Those come after the indexes. */
-function checkArray(array: unknown[]): JsonChange | undefined {
-  const last = Object.keys(array).at(-1);
-  if (last === undefined || Number(last) < array.length) return undefined;
-  return { ...loss('a named field of an array'), path: describeKey(last) };
+function visitField(key: Key, field: unknown, search: Search): void {
+  search.path.push(key);
+  visit(field, search);
+  search.path.pop();
+}
+
+/** Returns what the program's own `toJSON` makes of a value, or else the value. */
+function applyOwnToJson(value: unknown, path: Key[]): unknown {
+  const toJSON = (value as { toJSON?: unknown } | undefined)?.toJSON;
+  if (typeof toJSON !== 'function' || isBuiltIn(String(toJSON), value)) return value;
+  return toJSON.call(value, String(path.at(-1) ?? '')) ?? null;
+}
+
+/**
+ * Tells by its source whether a value's `toJSON` comes with the platform, as that of `Date` does. Nobody has chosen such
+ * a conversion, and nothing reverses it. Node.js writes those of `Buffer` and `URL` in JavaScript.
+ */
+function isBuiltIn(source: string, value: unknown): boolean {
+  if (ArrayBuffer.isView(value)) return /type: ?['"]Buffer['"]/.test(source);
+  if (value instanceof URL) return source === String(URL.prototype.toJSON);
+  return /^function toJSON\(\) \{\s*\[native code]/.test(source);
+}
+
+/** Finds a named field of an array without holes. Listing the values is much faster than listing the keys. */
+function findNamedField(array: unknown[], path: Key[]): string | undefined {
+  if (Object.values(array).length === array.length) return undefined;
+  const name = Object.keys(array).find(
+    (key, position) => position >= array.length && array[key as never] !== undefined,
+  );
+  return name === undefined ? undefined : describe([...path, name], 'a named field of an array');
 }
 
 /** Judges an object by its class. It compares no prototypes, because those differ between realms, as in Jest. */
-function checkClass(value: object): JsonChange | undefined {
-  const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
-  if (tag !== 'Object') return loss(`${/^[AEIO]/.test(tag) ? 'an' : 'a'} ${tag}`);
-  const classes = [];
-  for (let at = Object.getPrototypeOf(value); at && Object.getPrototypeOf(at); at = Object.getPrototypeOf(at)) {
-    classes.push(at.constructor);
+function checkClass(value: object, search: Search): void {
+  const tag = Object.prototype.toString.call(value);
+  const prototype = Object.getPrototypeOf(value);
+  if (tag !== '[object Object]') {
+    // A `Buffer` has the tag of a `Uint8Array`.
+    const name = value.constructor?.name === 'Buffer' ? 'Buffer' : tag.slice('[object '.length, -1);
+    search.loss = describe(search.path, `${/^[AEIO]/.test(name) ? 'an' : 'a'} ${name}`);
+  } else if (prototype && Object.getPrototypeOf(prototype)) {
+    const { name, hasPrivateFields } = findClass(prototype);
+    if (hasPrivateFields) search.loss = describe(search.path, `an instance of ${name} with private fields`);
+    search.instance ??= describe(search.path, `an instance of ${name}`);
+  } else if (Object.getOwnPropertySymbols(value).some(Object.prototype.propertyIsEnumerable, value)) {
+    search.loss = describe(search.path, 'an object with a symbol as a key');
   }
-  if (classes.length === 0) return undefined;
-  // Only its source tells that a class has private fields.
-  const isLoss = classes.some((it) => /\.#/.test(String(it)));
-  return { path: '', what: `an instance of ${classes[0]?.name}${isLoss ? ' with private fields' : ''}`, isLoss };
 }
 
-function describeKey(key: string | number): string {
-  return /^[a-z_$][\w$]*$/i.test(String(key)) ? `.${key}` : `[${JSON.stringify(key)}]`;
+function findClass(prototype: object): Class {
+  let found = classes.get(prototype);
+  if (!found) {
+    found = { name: prototype.constructor?.name, hasPrivateFields: false };
+    // Only its source tells that a class has private fields. A private name that is only ever called is a method.
+    for (let at = prototype; at; at = Object.getPrototypeOf(at)) {
+      found.hasPrivateFields ||= /\.#[\w$]+(?![\w$(])/.test(String(at.constructor));
+    }
+    classes.set(prototype, found);
+  }
+  return found;
+}
+
+function describe(path: Key[], kind: string): string {
+  const steps = path.map((key) => (/^[a-z_$][\w$]*$/i.test(String(key)) ? `.${key}` : `[${JSON.stringify(key)}]`));
+  return `${steps.join('')} is ${kind}`;
 }

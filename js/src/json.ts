@@ -1,7 +1,7 @@
-// Turns ids and commands into the text that the core takes.
+// Turns ids, commands and states into the text that the core takes.
 
-import { describe, RaftError } from './error.js';
-import { describeJsonChange, findJsonChange } from './json-changes.js';
+import { RaftError, wrapError } from './error.js';
+import { findJsonChanges } from './json-changes.js';
 import type { RaftNodeId } from './types.js';
 
 /** More characters than any command, message or id may have. */
@@ -27,16 +27,29 @@ export function toJson(data: unknown): string {
   return JSON.stringify(data) ?? 'null';
 }
 
-/** Returns a command as JSON. It calls `warn` if that changes the command, and throws if it fails. */
+/**
+ * Returns JSON from which all data of a value comes back, or else throws. `name` stands for the value in messages.
+ * It calls `warn` if an instance of a class comes back as a plain object.
+ */
+export function toExactJson(name: string, data: unknown, warn: (message: string) => void): string {
+  const { loss, instance, hasNegativeZero } = findJsonChanges(data);
+  if (loss) throw new Error(`${name}${loss}, which JSON can't hold; use plain objects, arrays, strings and numbers`);
+  if (instance) warn(`${name}${instance}, which JSON changes to a plain object`);
+  return hasNegativeZero ? toJsonWithNegativeZero(data) : toJson(data);
+}
+
+/** Writes `-0`, which `JSON.parse` reads although `JSON.stringify` writes 0. A random text holds its place meanwhile. */
+function toJsonWithNegativeZero(data: unknown): string {
+  const placeholder = `negative zero ${Math.random()} ${Math.random()}`;
+  const text = JSON.stringify(data, (_, value) => (Object.is(value, -0) ? placeholder : value));
+  return text.replaceAll(`"${placeholder}"`, '-0');
+}
+
+/** Returns a command as JSON, and throws if it wouldn't come back whole. */
 export function toCommand(data: unknown, warn: (message: string) => void): string {
-  let problem: string | undefined;
   try {
-    const change = findJsonChange(data);
-    problem = change && describeJsonChange('command', change);
-    const text = clip(toJson(data));
-    if (problem) warn(`${problem}; the nodes apply what JSON makes of it`);
-    return text;
+    return clip(toExactJson('command', data, warn));
   } catch (error) {
-    throw new RaftError('invalid', `a command must be JSON: ${problem ?? describe(error)}`, error);
+    throw wrapError('invalid', 'a command must be JSON', error);
   }
 }

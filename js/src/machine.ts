@@ -3,8 +3,8 @@
 // Commands are kept as text, and each user parses its own copy. A snapshot is `[last command, state]`, without the state
 // at a node that has no state machine.
 
-import { describe, RaftError, wrapError } from './error.js';
-import { describeJsonChange, findJsonChange } from './json-changes.js';
+import { RaftError, wrapError } from './error.js';
+import { toExactJson } from './json.js';
 import type { Listeners } from './listeners.js';
 import type { Newest } from './storage.js';
 import type { RaftStateMachine } from './types.js';
@@ -14,6 +14,9 @@ const MAX_SNAPSHOT_BYTES = 256 << 20;
 
 /** The length of a snapshot above which no more are taken on trial. */
 const MAX_TRIAL_LENGTH = 1 << 20;
+
+/** The length of state that trial snapshots check for each batch of commands, on average. It bounds their cost. */
+const TRIAL_LENGTH_PER_BATCH = 1024;
 
 export class Machine {
   newest: Newest = { command: '{}', applied: 0 };
@@ -25,8 +28,10 @@ export class Machine {
   #data: { of: Newest; value: unknown } | undefined;
   /** Makes the state machine as it was before the first start. */
   #empty: (() => void) | undefined;
-  /** The number of commands applied since the start, and the number at which the next trial snapshot is due. */
-  #applied = 0;
+  /** Whether commands have been applied since the last poll. Those of one poll are a batch. */
+  #hasNewBatch = false;
+  /** The number of batches since the start, and the number at which the next trial snapshot is due; 0 for never. */
+  #batches = 0;
   #nextTrial = 1;
   /** Whether this node has no state machine, but has seen the snapshot of one. */
   #lacksState = false;
@@ -42,7 +47,7 @@ export class Machine {
   reset(newest: Newest): void {
     if (this.#empty) this.#empty();
     else this.#empty = this.#saveEmptyState();
-    [this.newest, this.#lastCommand, this.#applied, this.#nextTrial] = [newest, '{}', 0, 1];
+    [this.newest, this.#lastCommand, this.#batches, this.#nextTrial] = [newest, '{}', 0, 1];
   }
 
   getData(): unknown {
@@ -53,10 +58,25 @@ export class Machine {
   /** Applies a command, and returns the result. */
   apply(index: number, command: string): unknown {
     this.#remember(index, command);
-    const result = this.#call(`apply failed at index ${index}`, (program) => program.apply(JSON.parse(command), index));
-    // The first real snapshot may be thousands of commands away, where no test of the program gets.
-    if (++this.#applied === this.#nextTrial && this.#program) this.#trySnapshot();
-    return result;
+    this.#hasNewBatch = true;
+    return this.#call(`apply failed at index ${index}`, (program) => program.apply(JSON.parse(command), index));
+  }
+
+  /**
+   * Takes a snapshot only to check it, if one is due after a poll. The first real snapshot may be thousands of commands
+   * away, where no test of the program gets. A small state is checked after every batch, and a larger one less often.
+   */
+  tryOutSnapshot(): void {
+    if (!this.#hasNewBatch || !this.#program) return;
+    this.#hasNewBatch = false;
+    if (++this.#batches !== this.#nextTrial) return;
+    try {
+      const { length } = this.#encode(this.#takeState());
+      if (length > MAX_TRIAL_LENGTH) return;
+      this.#nextTrial += Math.min(this.#batches, Math.ceil(length / TRIAL_LENGTH_PER_BATCH));
+    } catch (error) {
+      this.#reportFailedTrial(error);
+    }
   }
 
   /** Returns a snapshot. If it can't be stored whole, it reports why and returns `undefined`. */
@@ -83,7 +103,7 @@ export class Machine {
       this.#listeners.warn(`the snapshot at index ${index} has the state null: give every node the same stateMachine`);
     }
     this.#lacksState = !this.#program && (parts[1] ?? null) !== null;
-    this.#remember(index, JSON.stringify(parts[0]));
+    this.#remember(index, toExactJson('command', parts[0], this.#listeners.warn));
     this.#call('restore failed', (program) => program.restore(parts[1]));
     if (snapshot.length > MAX_TRIAL_LENGTH) this.#nextTrial = 0;
     return parts[0];
@@ -97,24 +117,16 @@ export class Machine {
       const text = this.#encode(state);
       copy = () => JSON.parse(text);
     } catch (error) {
-      this.#warnOfSnapshots(error);
+      // A state that is still unset is no mistake.
+      if (state !== undefined) this.#reportFailedTrial(error);
       const clone = tryToClone(state);
       copy = () => (clone ? structuredClone(clone.value) : raise(error));
     }
     return () => this.#call('restore failed', (program) => program.restore(copy()));
   }
 
-  /** Takes a snapshot only to check it, after 1, 2, 4 and so on commands. */
-  #trySnapshot(): void {
-    try {
-      this.#nextTrial *= this.#encode(this.#takeState()).length > MAX_TRIAL_LENGTH ? 0 : 2;
-    } catch (error) {
-      this.#warnOfSnapshots(error);
-    }
-  }
-
-  #warnOfSnapshots(error: unknown): void {
-    this.#listeners.warn(`snapshots will be skipped: ${describe(error)}`);
+  #reportFailedTrial(error: unknown): void {
+    this.#listeners.report(wrapError('snapshot', 'snapshots will be skipped, and the log will keep growing', error));
   }
 
   #takeState(): unknown {
@@ -125,11 +137,7 @@ export class Machine {
 
   /** Returns a state as JSON, and throws if something would be lost. */
   #encode(state: unknown): string {
-    const change = findJsonChange(state);
-    const problem = change && describeJsonChange('stateMachine.snapshot()', change);
-    if (change?.isLoss) throw new Error(problem);
-    if (problem) this.#listeners.warnOnce(problem);
-    const text = JSON.stringify(state);
+    const text = toExactJson('stateMachine.snapshot()', state, (message) => this.#listeners.warnOnce(message));
     // A character takes at most three bytes.
     const bytes = text.length * 3 > MAX_SNAPSHOT_BYTES / 2 ? new Blob([text]).size : 0;
     const size = `the state has ${bytes >> 20} MiB, and a snapshot may have ${MAX_SNAPSHOT_BYTES >> 20} MiB`;

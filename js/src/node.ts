@@ -28,6 +28,8 @@ export class Node {
   role = RaftRole.FOLLOWER;
   leader: RaftNodeId | null = null;
   readonly #settings: Settings;
+  /** Whether the program was written for raftq, which has no `initialize`. */
+  readonly #isRaftq: boolean;
   readonly storage: Storage;
   #key = '';
   #voterCount = 0;
@@ -44,8 +46,9 @@ export class Node {
   /** Why the node doesn't run, if an error is the reason. */
   #failure: RaftError | undefined;
 
-  constructor(settings: Settings) {
+  constructor(settings: Settings, isRaftq: boolean) {
     this.#settings = settings;
+    this.#isRaftq = isRaftq;
     this.storage = new Storage(settings.persistAgent);
     this.machine = new Machine(settings.stateMachine, this.listeners);
   }
@@ -68,6 +71,17 @@ export class Node {
       throw failure;
     } finally {
       if (this.#starting === starting) this.#starting = undefined;
+    }
+  }
+
+  /** Lets the core found a cluster. During a start it waits for that. */
+  async initialize(): Promise<void> {
+    while (!this.#driver && this.#starting) await untilAborted(this.#starting);
+    if (!this.#driver) throw this.#notRunning();
+    try {
+      this.#driver.use((core) => core.initialize());
+    } catch (error) {
+      throw toError('initialize failed', error);
     }
   }
 
@@ -136,8 +150,12 @@ export class Node {
     this.#proposeInitial();
     if (this.#driver) return this.#driver.request(input, signal);
     if (this.#starting) return untilAborted(this.#starting, signal).then(() => this.request(input, signal));
+    throw this.#notRunning();
+  }
+
+  #notRunning(): RaftError {
     const why = this.#failure?.message ?? 'dispatch serviceStarted first';
-    throw new RaftError('not-running', `the node is not running: ${why}`, this.#failure);
+    return new RaftError('not-running', `the node is not running: ${why}`, this.#failure);
   }
 
   async #load(stops: number, recovers: boolean): Promise<void> {
@@ -149,7 +167,7 @@ export class Node {
     const loading = this.storage.load(this.self);
     const hangs = 'the start waits for the storage: restore, or a write of the last start, hangs';
     const timer = setTimeout(() => this.listeners.warn(hangs), MAX_SILENT_START);
-    const { records, newest } = await loading.finally(() => clearTimeout(timer));
+    const { records, newest, isFromRaftq } = await loading.finally(() => clearTimeout(timer));
     checkStops();
     this.#settings.warnings.forEach(this.listeners.warn);
     this.machine.reset(newest);
@@ -159,6 +177,8 @@ export class Node {
       this.#host(() => driver),
     );
     this.#driver = driver;
+    // A refusal means that the node has a cluster or must join one, which is no mistake here.
+    if (this.#isRaftq || isFromRaftq) this.initialize().catch(() => {});
     this.#repeatGreetings();
     this.#initial = newest.applied === 0 && newest.command !== '{}' ? newest.command : undefined;
     if (this.#settings.founders.length > 0) this.#proposeInitial();
@@ -241,6 +261,7 @@ export class Node {
         else if (severity === 'warning') this.listeners.warn(text);
         else this.#fail(new RaftError(severity, text));
       },
+      polled: () => this.machine.tryOutSnapshot(),
       fail: (error) => this.#fail(error),
     };
   }

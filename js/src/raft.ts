@@ -36,11 +36,21 @@ export class Raft<Command = any, Result = any> {
 
   /** Throws a `RaftError` if an option is invalid. Nothing runs before `serviceStarted`. */
   constructor(options: RaftOptions<Command, Result>) {
-    this.#node = new Node(toSettings(options));
+    this.#node = new Node(toSettings(options), this instanceof Raftq);
     const methods = this as unknown as Record<string, () => unknown>;
     for (const name of Object.getOwnPropertyNames(Raft.prototype)) {
       if (name !== 'constructor') methods[name] = methods[name].bind(this);
     }
+  }
+
+  /**
+   * Lets this empty node found a new cluster: alone, or with the nodes that it has greeted. Call it after
+   * `serviceStarted`, and only at the cluster's very first start. A `cluster` of several founders needs no call.
+   *
+   * It doesn't wait for the founding, as `read` does. It rejects if the node started from a stored cluster.
+   */
+  async initialize(): Promise<void> {
+    await this.#node.initialize();
   }
 
   /**
@@ -232,6 +242,10 @@ export class Raft<Command = any, Result = any> {
     return this.#node.stepDown();
   }
 }
+
+/** A `Raft` for programs that were written for raftq. As there, an empty node founds a cluster without `initialize`. */
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- Programs written for raftq rely on `any` for their data.
+export class Raftq<Command = any, Result = any> extends Raft<Command, Result> {}
 
 function signalOf(options?: RaftRequestOptions): AbortSignal | undefined {
   const signal = options instanceof AbortSignal ? options : options?.signal;

@@ -8,6 +8,9 @@ import type { RaftNode, RaftPersistAgent, RaftPersistentData, RaftRecord } from 
 /** The newest applied command as JSON, and its index. At index 0 it is `{}`, or the data that raftq stored. */
 export type Newest = { command: string; applied: number };
 
+/** What a node starts from. A state that raftq stored has no records. */
+type Loaded = { records: string[]; newest: Newest; isFromRaftq: boolean };
+
 /** One write of the core. A large one comes as several records. */
 export type Write = Omit<RaftRecord, 'raft'> & { records: string[]; isWhole: boolean };
 
@@ -34,8 +37,8 @@ export class Storage {
     this.#agent = agent;
   }
 
-  /** Takes the lock, and returns a node's records and its newest data. */
-  load(node: RaftNode): Promise<{ records: string[]; newest: Newest }> {
+  /** Takes the lock, and returns what is stored for a node. */
+  load(node: RaftNode): Promise<Loaded> {
     checkFunctions('persistAgent', this.#agent, ['persist', 'restore']);
     const { id } = node;
     return this.#enqueue(async () => {
@@ -45,7 +48,8 @@ export class Storage {
       const restored = await attempt('restore', () => this.#agent.restore(this.#node()));
       const [state = {}, ...appended] = [restored ?? []].flat() as Partial<RaftPersistentData>[];
       const records = readRecords(state, appended);
-      return { records, newest: { command: 'data' in state ? toJson(state.data) : '{}', applied: state.applied ?? 0 } };
+      const newest = { command: 'data' in state ? toJson(state.data) : '{}', applied: state.applied ?? 0 };
+      return { records, newest, isFromRaftq: records.length === 0 && 'term' in state };
     });
   }
 

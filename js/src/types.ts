@@ -20,7 +20,7 @@ export enum RaftRole {
 export interface RaftStateMachine<Command = any, Result = any, State = any> {
   /** Applies a committed command. `propose` resolves to the result. */
   apply(command: Command, index: number): Result;
-  /** Returns the whole state, as a value that JSON can hold. It changes nothing, and may be called at any time. */
+  /** Returns the whole state as plain JSON values: no `Map`, `Date` or `Buffer`. It changes nothing, and may be called at any time. */
   snapshot(): State;
   /** Replaces the whole state. */
   restore(state: State): unknown;
@@ -59,7 +59,7 @@ export interface RaftPersistAgent {
 
 export type RaftOptions<Command = any, Result = any> = {
   persistAgent: RaftPersistAgent;
-  /** The founders. Every node gets the same list. Without it, nodes find each other by `ackNode`. */
+  /** The founders. Every node gets the same list. With one founder or no list, the first start needs `initialize`. */
   cluster?: readonly RaftNodeId[];
   /** Whether the cluster exists already. A node without a stored state then never founds one, and waits for a leader. */
   join?: boolean;

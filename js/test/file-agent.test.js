@@ -114,6 +114,7 @@ test('a large log is stored in several lines, and comes back whole', async () =>
     const raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine });
     raft.subscribe('log', () => {});
     await raft.dispatch('serviceStarted', { node });
+    if (sizes.length === 3) await raft.initialize();
     await Promise.all([raft.read(), ...sizes.map((size) => raft.propose('x'.repeat(size)))]);
     await raft.destroy();
   }

@@ -36,6 +36,7 @@ scenario('a greeting that is refused at the start does not prevent it', async (w
   const node = world.create('a');
   await node.dispatch('ackNode', { id: 'x'.repeat(300), time: 1 });
   assert.deepEqual(await node.dispatch('serviceStarted', { node: { id: 'a' } }), { started: true });
+  await node.initialize();
   assert.deepEqual([world.takeReasons(), node.getFollowers(), await world.write(1)], [['invalid'], [], 1]);
 });
 

@@ -12,13 +12,14 @@ import { newFolder, PATIENT, project } from './support/tools.js';
 
 async function start(folder, id = 'a') {
   const raft = new Raft({ cluster: [id], persistAgent: fileAgent(folder), minimumElectionTime: 10 });
-  raft.subscribe('error', () => {});
+  for (const type of ['error', 'log']) raft.subscribe(type, () => {});
   return Object.assign(raft, await raft.dispatch('serviceStarted', { node: { id } }));
 }
 
 test('of nodes that start at once, one gets the file, even under a long path', PATIENT, async () => {
   const folder = path.join(newFolder(), 'x'.repeat(120));
   const nodes = await Promise.all([...'aaaab'].map((id) => start(folder, id)));
+  for (const node of nodes.filter(({ started }) => started)) await node.initialize();
   await Promise.all(nodes.map((node) => node.destroy()));
   assert.deepEqual(nodes.map(({ error }) => error?.reason ?? 'started').sort(), [
     ...Array(3).fill('locked'),
@@ -54,6 +55,7 @@ test('another process blocks a start until it is killed', PATIENT, async (contex
   const program = `import { fileAgent, Raft } from 'raftarium';
     const raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(process.argv[1]) });
     await raft.dispatch('serviceStarted', { node: { id: 'a' } });
+    await raft.initialize();
     await raft.propose('kept').then(raft.read);
     console.log('up');`;
   const child = spawn(process.execPath, ['--input-type=module', '-e', program, folder], { cwd: project });

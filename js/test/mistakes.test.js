@@ -5,55 +5,6 @@ import { copy, scenario } from './support/world.js';
 
 const said = (world, pattern) => world.logs.filter((line) => pattern.test(line));
 
-class Account {
-  #cents = 5;
-  total = () => this.#cents;
-}
-
-class Point {
-  x = 1;
-}
-
-scenario('a command that JSON changes is reported with its path', async (world) => {
-  const node = await world.start('a', { cluster: ['a'] });
-  const cases = [
-    [{ users: new Map() }, 'command.users is a Map'],
-    [[1, { 'a b': NaN }], 'command[1]["a b"] is NaN'],
-    [[undefined], 'command[0] is undefined'],
-    [{ bytes: new Uint8Array(1) }, 'command.bytes is a Uint8Array'],
-    [Object.assign([], { bob: 1 }), 'command.bob is a named field of an array'],
-    [{ toJSON: () => ({ call() {} }) }, 'command.call is a function'],
-    [{ at: new Point(), set: new Set() }, 'command.set is a Set'],
-    [new Point(), 'command is an instance of Point, which JSON changes'],
-    [[new Account()], 'command[0] is an instance of Account with private fields'],
-  ];
-  await world.leader();
-  for (const [command, text] of cases) {
-    await world.settle(node.propose(command));
-    assert(world.logs.at(-1).startsWith(text), world.logs.at(-1));
-  }
-  await world.settle(node.propose({ date: new Date(), absent: undefined, bare: Object.create(null) }));
-  assert.equal(said(world, /JSON/).length, cases.length);
-});
-
-scenario('a state that JSON cannot hold is reported early, and its log stays', async (world) => {
-  let users;
-  const start = (snapshot) => {
-    users = undefined;
-    const apply = (name) => (users ??= new Set()).add(name).size;
-    const stateMachine = { apply, snapshot, restore: (saved) => (users = new Set(saved.users)) };
-    return world.start('a', { cluster: ['a'], stateMachine, snapshotEvery: 10, appends: true });
-  };
-  await start(() => ({ users }));
-  await world.write('first');
-  assert.equal(said(world, /snapshot\(\)\.users is a Set/).length, 1);
-  for (let n = 0; n < 24; n++) await world.write(n);
-  assert.deepEqual(world.takeReasons(), ['snapshot']);
-  await world.kill('a');
-  await start(() => ({ users: [...(users ?? [])] }));
-  assert.equal(await world.write('last'), 26);
-});
-
 scenario('the snapshot of a node without a state machine is never restored', async (world) => {
   const options = { cluster: [...'abc'], snapshotEvery: 5, minimumElectionTime: 3000 };
   await world.start('c', { ...options, stateMachine: undefined, minimumElectionTime: 300 });
@@ -126,23 +77,26 @@ scenario('a seeded Math.random does not repeat a session', async (world) => {
   }
 });
 
-scenario('an emptied single founder stops when it meets its cluster, and keeps its state', async (world) => {
-  for (const id of 'abc') await world.start(id, { cluster: ['a'] });
-  for (const id of 'bc') await world.settle(world.nodes.get('a').addNode(id));
-  await world.write('old');
-  await world.kill('a');
-  world.disks.delete('a');
-  world.cut.add('a');
-  const founder = await world.start('a', { cluster: ['a'] });
-  await world.settle(founder.propose('new'));
-  await world.run(1000);
-  const stored = copy(world.disks.get('a'));
-  world.cut.clear();
-  await world.run(1000);
-  await assert.rejects(founder.read(), { reason: 'not-running', message: /history conflicts.*start with `join`/ });
-  assert.deepEqual([world.takeReasons(), world.disks.get('a')], [['conflict'], stored]);
-  assert.equal(await world.write('last'), 2);
-});
+scenario(
+  'an emptied founder that is initialized again stops when it meets its cluster, and keeps its state',
+  async (world) => {
+    for (const id of 'abc') await world.start(id, { cluster: ['a'] });
+    for (const id of 'bc') await world.settle(world.nodes.get('a').addNode(id));
+    await world.write('old');
+    await world.kill('a');
+    world.disks.delete('a');
+    world.cut.add('a');
+    const founder = await world.start('a', { cluster: ['a'] });
+    await world.settle(founder.propose('new'));
+    await world.run(1000);
+    const stored = copy(world.disks.get('a'));
+    world.cut.clear();
+    await world.run(1000);
+    await assert.rejects(founder.read(), { reason: 'not-running', message: /history conflicts.*start with `join`/ });
+    assert.deepEqual([world.takeReasons(), world.disks.get('a')], [['conflict'], stored]);
+    assert.equal(await world.write('last'), 2);
+  },
+);
 
 scenario('a restore that hangs is reported', async (world) => {
   let answer;

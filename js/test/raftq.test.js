@@ -6,7 +6,7 @@ import { Raft, Raftq, RaftRole } from 'raftarium';
 import { scenario } from './support/world.js';
 
 test('the names and numbers are those of raftq', () => {
-  assert.equal(Raftq, Raft);
+  assert(new Raftq({}) instanceof Raft);
   assert.deepEqual([RaftRole.CANDIDATE, RaftRole.FOLLOWER, RaftRole.LEADER, RaftRole[3]], [1, 2, 3, 'LEADER']);
 });
 
@@ -50,7 +50,7 @@ scenario('an election logs its lines and changes the role twice', async (world) 
 });
 
 scenario('messages carry the nodes as the program gave them', async (world) => {
-  const [a, b] = [world.create('a'), world.create('b')];
+  const [a, b] = [...'ab'].map((id) => world.create(id, { Class: Raftq }));
   await a.dispatch('ackNode', { id: 'b', time: 1, address: 'of b' });
   await a.dispatch('serviceStarted', { node: { id: 'a', address: 'of a' } });
   await b.dispatch('serviceStarted', { node: { id: 'b' } });
@@ -139,7 +139,7 @@ scenario('data that raftq has stored becomes the first entry, once', async (worl
 
 scenario('nodes with the data of raftq become one cluster, even if they are greeted late', async (world) => {
   for (const id of 'abc') world.disks.set(id, [{ term: 9, votedFor: 'b', data: { old: true } }]);
-  for (const id of 'abc') await world.start(id, { greets: false });
+  for (const id of 'abc') await world.start(id, { greets: false, initializes: false });
   await world.run(2000);
   for (const id of 'abc') world.greet(id);
   await world.run(3000);

@@ -15,7 +15,7 @@ function runRecipe(world, heading, cluster) {
   const helpers = {
     at: (id) => world.nodes.get(id),
     create: (id, options) => world.create(id, { cluster, usesSend: true, ...options }),
-    start: (id, options) => world.start(id, { cluster, usesSend: true, ...options }),
+    start: (id, options) => world.start(id, { cluster, usesSend: true, initializes: false, ...options }),
     moveStorageAway: (id) => world.disks.delete(id),
   };
   return world.settle(new AsyncFunction(...Object.keys(helpers), code)(...Object.values(helpers)));
@@ -60,6 +60,13 @@ for (const cluster of [['a'], [...'abc']]) {
     assert.deepEqual([world.takeReasons(), returned.list], [['foreign'], []]);
   });
 }
+
+scenario('one call founds a cluster, which then grows', async (world) => {
+  await runRecipe(world, 'Founding a cluster from one node', ['a']);
+  await world.write('first');
+  await world.agree(1);
+  assert.equal(world.findLeader().status().voters.length, 3);
+});
 
 scenario('status and leaderChanged follow a transfer', async (world) => {
   const [leader, target, down] = await world.three();

@@ -21,7 +21,7 @@ scenario('a request waits for a start that is under way', async (world) => {
   const node = world.create('a', { cluster: ['a'] });
   const starting = node.dispatch('serviceStarted', { node: { id: 'a' } });
   const proposed = node.propose('early');
-  await starting;
+  await Promise.all([starting, node.initialize()]);
   assert.equal(await world.settle(proposed), 1);
 });
 

@@ -6,6 +6,7 @@
 
 mod faults;
 mod formats;
+mod founding;
 mod judge;
 mod members;
 mod mistakes;

@@ -65,6 +65,10 @@ impl Core {
         Ok(Core(start(id, settings, &decoded, seed as u64, Time(now as u64))?, Pieces::default()))
     }
 
+    pub fn initialize(&mut self) -> Result<(), Failure> {
+        Ok(self.0.initialize()?)
+    }
+
     pub fn receive(&mut self, packet: &str, now: f64) -> Result<(), Failure> {
         Ok(self.0.receive(Packet::from_bytes(&decode(packet)?)?, Time(now as u64))?)
     }

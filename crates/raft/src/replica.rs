@@ -23,6 +23,8 @@
 //! 7. **Restart** with an empty state machine, the stored records in their order, and a new random seed. Never start
 //!    two nodes with one id, or one from an older copy of its records. Lock the storage, as with `File::try_lock`.
 //! 8. **Log** each [`Event::Notice`]. After one that [is fatal](Notice::is_fatal), end the node and keep its records.
+//! 9. **Found once.** Unless you list several [founders](Settings::founders), call [`initialize`](Replica::initialize)
+//!    at the cluster's first start. Never call it just because there are no records: they may have been lost.
 //!
 //! # The names in the JavaScript package
 //!
@@ -33,12 +35,12 @@
 //! | the agent | `Event::Write`, then `written` or `write_failed`; `Record::to_bytes` and `from_bytes` |
 //! | the state machine | `Event::Apply`, `Event::Restore`; `Event::SnapshotDue`, then `snapshot` |
 //! | `propose`, `read`, `addNode`, `removeNode` | `propose`, `read`, `add_node`, `remove_node`. Each request has a *ticket*, a number that comes back in the event with its outcome |
-//! | `status`, `transferLeadership`, `recover` | `status`, `transfer_leadership`, `Replica::recover` |
+//! | `initialize`, `status`, `transferLeadership`, `recover` | `initialize`, `status`, `transfer_leadership`, `Replica::recover` |
 //! | `leaderChanged`; `log`, and errors that stop a node | `Event::Status`; `Event::Notice`, and `Notice::is_fatal` |
 //! | `join`, `maxCommandBytes` | `Settings::join`, `max_command_bytes` |
 //! | a signal | `cancel` |
 //! | `replicateData`, `ackNode`, `serviceCrashed` | `propose_here`, `greet`, `step_down` |
-//! | `RaftError` | `StartError`, `FormatError`, `ReceiveError`, `Refusal` |
+//! | `RaftError` | `StartError`, `InitializeError`, `FormatError`, `ReceiveError`, `Refusal` |
 //!
 //! # Reading the source
 //!
@@ -90,7 +92,7 @@ mod stalls;
 mod transfer;
 mod waiting;
 
-pub use error::{FormatError, IdError, ReceiveError, Refusal, StartError};
+pub use error::{FormatError, IdError, InitializeError, ReceiveError, Refusal, StartError};
 pub use event::{Event, Notice, Role, Status};
 pub use limits::{
     FORMAT_VERSION, MAX_COMMAND_BYTES, MAX_ID_BYTES, MAX_IDS, MAX_OPEN_REQUESTS, MAX_PACKET_BYTES, NodeId,

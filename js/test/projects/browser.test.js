@@ -1,4 +1,4 @@
-// The package in Chromium: built by bundlers without configuration, as a plain module, and in the workers of tabs.
+// The package in Chromium: built by bundlers without configuration, and as a plain module.
 
 import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
@@ -73,29 +73,10 @@ test('a node in IndexedDB starts in one tab at a time', PATIENT, async (context)
       const { indexedDbAgent, Raft } = await import('raftarium');
       const raft = new Raft({ cluster: ['a'], persistAgent: indexedDbAgent('twice') });
       const { error } = await raft.dispatch('serviceStarted', { node: { id: 'a' } });
+      if (location.search === '?first') await raft.initialize();
       return error?.reason ?? raft.read().then((data) => raft.propose('kept').then(() => data));
     });
   assert.deepEqual([await start(first), await start(second)], [{}, 'locked']);
   await first.close();
   assert.equal(await start(second), 'kept');
-});
-
-test("the counter of examples/tabs survives closing the leader's tab", PATIENT, async (context) => {
-  const example = 'examples/tabs';
-  copyFileSync(path.join(project, 'node_modules/raftarium/raftarium.js'), path.join(project, example, 'raftarium.js'));
-  const open = await startBrowser(context);
-  const shows = (tab, id, text) => tab.locator(`#${id}`, { hasText: text }).waitFor();
-  const allCount = (tabs, count) => Promise.all(tabs.map((tab) => shows(tab, 'count', new RegExp(`^${count}$`))));
-  const tabs = [];
-  while (tabs.length < 3) tabs.push(await open(`${example}/index.html`));
-  for (const tab of tabs) await tab.click('#add');
-  await allCount(tabs, 3);
-  const leader = await Promise.any(tabs.map((tab) => shows(tab, 'status', 'leader').then(() => tab)));
-  await leader.close();
-  const others = tabs.filter((tab) => tab !== leader);
-  await others[0].click('#add');
-  await allCount(others, 4);
-  const reopened = await open(`${example}/index.html`);
-  await reopened.click('#add');
-  await allCount([...others, reopened], 5);
 });

@@ -31,6 +31,7 @@ test('it runs as CommonJS where, as in Jest, there is no import()', async () => 
   compileFunction(readFileSync(file, 'utf8'), ['module'])(module);
   const raft = new module.exports.Raft({ cluster: ['a'], persistAgent: module.exports.fileAgent(newFolder()) });
   await raft.dispatch('serviceStarted', { node: { id: 'a' } });
+  await raft.initialize();
   assert.equal(await raft.propose(1).then(raft.read).finally(raft.destroy), 1);
   assert.equal(typeof createRequire(import.meta.url)('raftarium').Raft, 'function');
 });

@@ -75,11 +75,16 @@ class World {
     return node;
   }
 
-  /** Starts a node. Without `cluster`, it and the others greet each other, unless `greets` is false. */
-  async start(id, { greets = true, ...options } = {}) {
+  /**
+   * Starts a node. Without `cluster`, it and the others greet each other, unless `greets` is false. Unless `initializes`
+   * is false, every start calls `initialize`, as a careless program would.
+   */
+  async start(id, { greets = true, initializes = true, ...options } = {}) {
     const node = this.create(id, options);
     if (greets && !options.cluster) this.greet(id);
     await node.dispatch('serviceStarted', { node: { id, time: 1 } });
+    // The earlier releases in the tests of upgrades lack the method.
+    if (initializes) await node.initialize?.().catch(() => {});
     return node;
   }
 

@@ -36,13 +36,17 @@ for (const [appends, founders] of [
   });
 }
 
-scenario('a transfer to an old node, or from an old leader, fails by name', async (world) => {
+scenario('a transfer between an old and a new node works, or fails by name', async (world) => {
   const options = { cluster: [...'abc'], usesSend: true };
   await startOld(world, options);
   const [leader, ...followers] = await world.roles();
   const [oldId, newId] = [leader, followers[0]].map((node) => node.getNode().id);
   await world.kill(newId);
   const upgraded = await world.start(newId, options);
+  if (Old.prototype.transferLeadership) {
+    for (const id of [newId, oldId]) await world.settle(upgraded.transferLeadership(id));
+    return assert.equal(await world.leader(), leader);
+  }
   await assert.rejects(world.settle(upgraded.transferLeadership(newId)), { reason: 'version' });
   while ((await world.leader()) !== upgraded) await world.settle(world.findLeader().dispatch('serviceCrashed', {}));
   const message = new RegExp(`node "${oldId}".*earlier release`);
@@ -50,7 +54,15 @@ scenario('a transfer to an old node, or from an old leader, fails by name', asyn
   await world.write(1);
 });
 
-scenario('an emptied founder stops when it meets old nodes', async (world) => {
+for (const oldId of 'ab') {
+  scenario(`empty nodes that greet each other found one cluster, if ${oldId} is old`, async (world) => {
+    for (const id of 'abc') await world.start(id, { Class: id === oldId ? Old : undefined });
+    await world.write(1);
+    await world.agree(1);
+  });
+}
+
+scenario('an emptied founder that is initialized again stops when it meets old nodes', async (world) => {
   const options = { cluster: ['a'], usesSend: true };
   await startOld(world, options);
   await world.write('old');

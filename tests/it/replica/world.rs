@@ -70,6 +70,8 @@ pub struct World {
     pub max_packet_bytes: usize,
     /// Whether the judge watches. It knows one history for each cluster, so a test that causes two turns it off.
     pub is_judged: bool,
+    /// Whether every start calls `initialize`, as a careless operator would. An emptied node may then found a second cluster.
+    pub initializes: bool,
     /// Every packet that was sent.
     pub sent: Vec<Vec<u8>>,
     /// The packets under way, by their time of arrival and a serial number, as positions in `sent`.
@@ -100,6 +102,7 @@ impl World {
             command_bytes: 8,
             max_packet_bytes: usize::MAX,
             is_judged: true,
+            initializes: true,
             sent: Vec::new(),
             network: BTreeMap::new(),
             judge: Judge::default(),
@@ -127,6 +130,9 @@ impl World {
         let replica =
             Replica::start(IDS[node], self.settings.clone(), &records, self.random.next_u64(), Time(0));
         (self.nodes[node].replica, self.nodes[node].started_at) = (Some(replica.unwrap()), self.now);
+        if self.initializes {
+            _ = self.replica(node).initialize();
+        }
     }
 
     /// Ends a node at once. A write under way may reach the disk.

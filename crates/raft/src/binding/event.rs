@@ -64,6 +64,7 @@ fn severity(notice: &Notice) -> &'static str {
         | Notice::WaitsForFounding
         | Notice::FollowerStuck { is_silent: true, .. } => "log",
         Notice::OtherHistory(_)
+        | Notice::WaitsForInitialize
         | Notice::OtherFounders
         | Notice::SlowHeartbeat
         | Notice::WriteOverdue(_)

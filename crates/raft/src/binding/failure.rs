@@ -3,7 +3,7 @@
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
-use crate::replica::{FormatError, IdError, ReceiveError, Refusal, StartError};
+use crate::replica::{FormatError, IdError, InitializeError, ReceiveError, Refusal, StartError};
 
 /// An error, as `[reason, message]`. `RaftErrorReason` in `js/src/error.ts` lists the reasons.
 #[derive(Serialize)]
@@ -40,6 +40,12 @@ impl From<StartError> for Failure {
             StartError::OutOfOrder(_) => "damaged",
         };
         Failure(reason, error.to_string())
+    }
+}
+
+impl From<InitializeError> for Failure {
+    fn from(error: InitializeError) -> Failure {
+        Failure("invalid", error.to_string())
     }
 }
 

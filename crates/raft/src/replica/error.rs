@@ -43,6 +43,18 @@ pub enum StartError {
     NothingToRecover,
 }
 
+/// Why [`Replica::initialize`](super::Replica::initialize) is refused. The node goes on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum InitializeError {
+    /// The node started from the records of a cluster.
+    HasCluster,
+    /// The node has [`Settings::join`](super::Settings::join).
+    Joins,
+    /// The list of founders doesn't have this node.
+    NotListed,
+}
+
 /// What was wrong with a packet. The node goes on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -136,6 +148,18 @@ impl Display for StartError {
     }
 }
 
+impl Display for InitializeError {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            InitializeError::HasCluster => {
+                "this node has a stored cluster already; call `initialize` only at a cluster's first start"
+            }
+            InitializeError::Joins => "a node that is started with `join` founds no cluster",
+            InitializeError::NotListed => "this node isn't a listed founder; a member has to add it",
+        })
+    }
+}
+
 impl Display for ReceiveError {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
@@ -178,6 +202,7 @@ impl Display for Refusal {
 impl Error for FormatError {}
 impl Error for IdError {}
 impl Error for StartError {}
+impl Error for InitializeError {}
 impl Error for ReceiveError {}
 impl Error for Refusal {}
 

@@ -107,8 +107,10 @@ pub enum Notice {
     WaitsForEntries(Index),
     /// This node isn't a voter, and hears no leader.
     WaitsToBeAdded,
-    /// This node has no cluster, and the greeted nodes haven't founded one with it.
+    /// This node is initialized, but the greeted nodes haven't founded a cluster with it.
     WaitsForFounding,
+    /// This node is empty and hears of no cluster. It founds none until [`initialize`](super::Replica::initialize).
+    WaitsForInitialize,
     /// The committed entry or snapshot at this index can't be read. The node applies nothing more.
     Unreadable(Index),
     /// This node's history conflicts with that of the named one, which prevails. This node has stopped.
@@ -160,6 +162,10 @@ impl Display for Notice {
             Notice::WaitsForFounding => {
                 f.write_str("waiting for most greeted nodes to answer, or for their cluster to add this node")
             }
+            Notice::WaitsForInitialize => f.write_str(
+                "this node's storage is empty, and no cluster has contacted it. To found a new cluster, call \
+                 `initialize`, only this once. If the cluster exists, check where the storage is, or wait for a leader",
+            ),
             Notice::Unreadable(index) => {
                 write!(f, "the committed data at index {index} can't be read; nothing more is applied")
             }

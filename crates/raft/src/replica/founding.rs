@@ -5,6 +5,10 @@
 //! ask each other first, which Raft doesn't cover: nodes that can't reach each other may found two clusters, which then
 //! stay apart.
 //!
+//! An empty node can't tell a new cluster from one whose storage it has lost. So it founds a cluster alone, or with the
+//! nodes that it has greeted, only after [`Replica::initialize`]. Several listed founders need no such call, because
+//! one of them can elect no leader without the others.
+//!
 //! The lower 48 bits of an identity are the hash of the listed founders, or else random. A single founder adds 16 random
 //! bits above them, because it would found the same cluster again whenever it starts empty.
 //!
@@ -18,8 +22,10 @@ use super::item::Members;
 use super::machine::Machine;
 use super::members::Goal;
 use super::packet::{Body, Envelope};
-use super::peers::ME;
-use super::{Event, IdError, NodeId, Notice, ReceiveError, Record, Replica, Settings, StartError};
+use super::peers::{ME, Peer};
+use super::{
+    Event, IdError, InitializeError, NodeId, Notice, ReceiveError, Record, Replica, Settings, StartError,
+};
 use crate::raft::{Configuration, Durable, Entry, Index, Input, Payload, ServerId, Term, Time};
 
 /// The bits of an identity that the founders determine.
@@ -28,7 +34,47 @@ const LIST_BITS: u64 = (1 << 48) - 1;
 /// The upper bits of a cluster that [`Replica::recover`] has founded. It has no list of founders.
 const RECOVERED: u64 = !LIST_BITS;
 
+/// What [`Replica::initialize`] does at this start of a node.
+pub(super) enum Initialization {
+    /// It founds the cluster whose list has only this node, and gives it this identity.
+    Alone(u64),
+    /// It lets the node found a cluster with the greeted nodes.
+    ByGreeting,
+    /// It does nothing, because the node has founded its cluster or is trying to.
+    Begun,
+    Refused(InitializeError),
+}
+
 impl Replica {
+    /// Lets this empty node found a new cluster. Call it only at the cluster's very first start, because a node that
+    /// has lost its storage would otherwise found a second cluster.
+    ///
+    /// If the [founders](Settings::founders) are only this node, it founds the cluster at once. Without founders, it
+    /// founds the cluster after an election timeout, with the nodes that it has [greeted](Replica::greet) by then.
+    /// One call at any of those nodes is enough, and calls at several of them found one cluster. Several listed
+    /// founders need no call.
+    ///
+    /// It does nothing if the node has founded or joined a cluster since its start.
+    ///
+    /// # Errors
+    /// If the node started from the records of a cluster, or its settings forbid it to found one.
+    pub fn initialize(&mut self) -> Result<(), InitializeError> {
+        match self.initialization {
+            Initialization::Refused(error) => return Err(error),
+            Initialization::Alone(cluster) if self.cluster == 0 => {
+                self.enter_cluster(cluster, Some(Payload::Configuration(only_this_node().into())));
+            }
+            Initialization::ByGreeting => {
+                // The greeted nodes need time to answer, and to learn that this node may found the cluster.
+                self.found_at = self.found_at.max(self.now + self.settings.min_timeout);
+                self.tick_now();
+            }
+            Initialization::Alone(_) | Initialization::Begun => {}
+        }
+        self.initialization = Initialization::Begun;
+        Ok(())
+    }
+
     /// Starts a survivor as the only voter of a new cluster, after a majority was lost for good.
     ///
     /// The cluster has all entries of these records, also unconfirmed ones, and a new identity, so it refuses the old
@@ -47,10 +93,9 @@ impl Replica {
         if replica.cluster == 0 {
             return Err(StartError::NothingToRecover);
         }
-        let (mut durable, mut alone) = (replica.server.durable(), Configuration::default());
+        let mut durable = replica.server.durable();
         (durable.current_term, durable.voted_for) = (durable.current_term.next(), None);
-        alone.voters.insert(ME);
-        let payload = Payload::Configuration(alone.into());
+        let payload = Payload::Configuration(only_this_node().into());
         durable.log.append(Entry { term: durable.current_term, stamp: Time(0), payload });
         (replica.cluster, replica.known_commit) = (RECOVERED | replica.random.token(), Index(0));
         // They describe the old cluster.
@@ -59,7 +104,7 @@ impl Replica {
         Ok(replica)
     }
 
-    /// Goes on in the stored cluster, or founds the listed one.
+    /// Goes on in the stored cluster, or founds the one that has several listed founders.
     pub(super) fn enter_first_cluster(&mut self, is_new: bool) -> Result<(), IdError> {
         let members = Members { voters: self.settings.founders.clone(), learners: Vec::new() };
         let founders = self.peers.number_members(&members)?;
@@ -67,9 +112,9 @@ impl Replica {
         let hashes =
             founders.voters.iter().map(|node| hash(&hash(self.peers[*node].id.as_bytes()).to_be_bytes()));
         let listed = (hashes.fold(0, u64::wrapping_add) >> 16).max(1);
-        if self.cluster == 0 && founders.is_voter(ME) && !self.settings.joins {
-            let founding = if founders.voters.len() == 1 { 1 + self.random.token() % 0xfffe } else { 0 };
-            self.enter_cluster(founding << 48 | listed, Some(Payload::Configuration(founders)));
+        self.initialization = self.plan_initialization(&founders, listed);
+        if matches!(self.initialization, Initialization::Begun) {
+            self.enter_cluster(listed, Some(Payload::Configuration(founders)));
             return Ok(());
         }
         if !is_new {
@@ -85,14 +130,31 @@ impl Replica {
         Ok(())
     }
 
-    /// Asks the greeted nodes for their cluster. Founds one if most of them have none either, no node has reported one
-    /// lately, and this node has the smallest id. All that answered are voters, so it still needs their votes.
+    fn plan_initialization(&mut self, founders: &Configuration, listed: u64) -> Initialization {
+        match founders.voters.len() {
+            _ if self.cluster != 0 => Initialization::Refused(InitializeError::HasCluster),
+            _ if self.settings.joins => Initialization::Refused(InitializeError::Joins),
+            0 => Initialization::ByGreeting,
+            _ if !founders.is_voter(ME) => Initialization::Refused(InitializeError::NotListed),
+            1 => Initialization::Alone((1 + self.random.token() % 0xfffe) << 48 | listed),
+            _ => Initialization::Begun,
+        }
+    }
+
+    /// Whether this node is initialized, and has no cluster yet.
+    pub(super) fn is_founding(&self) -> bool {
+        self.cluster == 0 && matches!(self.initialization, Initialization::Begun)
+    }
+
+    /// Asks the greeted nodes for their cluster. An initialized node founds one if most of them have none either, no
+    /// node has reported one lately, and no initialized node has a smaller id. All that answered are voters, so it still
+    /// needs their votes.
     pub(super) fn try_founding(&mut self) {
         if self.cluster != 0 || self.is_firm {
             return;
         }
-        let (mut founders, mut greeted) = (Configuration::default(), 1);
-        founders.voters.insert(ME);
+        let mut founders = only_this_node();
+        let mut greeted = 1;
         for node in self.peers.numbers().skip(1) {
             if self.peers[node].is_greeted {
                 greeted += 1;
@@ -102,8 +164,10 @@ impl Replica {
                 founders.voters.insert(node);
             }
         }
-        let is_smallest = founders.voters.iter().all(|node| self.peers[ME].id <= self.peers[*node].id);
-        if self.now >= self.found_at && founders.voters.len() * 2 > greeted && is_smallest {
+        let goes_first = |other: &Peer| other.is_founding && other.id < self.peers[ME].id;
+        let is_first =
+            self.is_founding() && !founders.voters.iter().any(|node| goes_first(&self.peers[*node]));
+        if is_first && self.now >= self.found_at && founders.voters.len() * 2 > greeted {
             let cluster = self.random.token();
             self.enter_cluster(cluster, Some(Payload::Configuration(founders.into())));
             self.step(Input::ElectionTimeout);
@@ -119,6 +183,7 @@ impl Replica {
         if envelope.cluster == 0 {
             // It must last until the next tick, when the answers are counted.
             self.peers[from].new_until = self.now + self.settings.min_timeout + self.settings.heartbeat;
+            self.peers[from].is_founding = !envelope.is_firm;
             return Ok(false);
         }
         self.peers[from].new_until = Time(0);
@@ -174,6 +239,12 @@ impl Replica {
         }
         self.replace_server(&durable);
     }
+}
+
+fn only_this_node() -> Configuration {
+    let mut configuration = Configuration::default();
+    configuration.voters.insert(ME);
+    configuration
 }
 
 /// Whether an entry holds a caller's command.

@@ -53,7 +53,8 @@ pub(crate) struct Request {
 
 // The wishes.
 impl Replica {
-    /// Introduces a node that should be a member. Nodes without a cluster found one with those that they have greeted.
+    /// Introduces a node that should be a member. An [initialized](Replica::initialize) node founds its cluster with
+    /// the nodes that it has greeted.
     ///
     /// # Errors
     /// If the id is too long, or one too many.

@@ -150,7 +150,7 @@ impl Replica {
             disk: self.disk,
             receiver_disk: self.peers[to].disk.seen,
             committed: self.server.commit_index,
-            is_firm: self.check_firm(),
+            is_firm: if self.cluster == 0 { !self.is_founding() } else { self.check_firm() },
             body,
         };
         self.emit(Event::Send { to: self.peers.id(to), packet: Packet(Box::new(envelope)) });

@@ -7,6 +7,7 @@ use rand_pcg::Pcg32;
 
 use super::commands::Commands;
 use super::encoding::hash;
+use super::founding::Initialization;
 use super::history::Mark;
 use super::machine::Machine;
 use super::peers::{ME, Peers};
@@ -57,6 +58,7 @@ pub struct Replica {
     pub(super) is_stopped: bool,
     /// Whether this node will never give its cluster up.
     pub(super) is_firm: bool,
+    pub(super) initialization: Initialization,
     /// The earliest time at which this node may found a cluster.
     pub(super) found_at: Time,
     /// Whether no wish is open and no member needs the leader's attention.
@@ -82,7 +84,8 @@ pub struct Replica {
 
 impl Replica {
     /// Starts a node from its stored records, of which a new node has none. `seed` must be random, and new at each
-    /// start.
+    /// start. A new node waits for a cluster to add it, unless it is one of several [founders](Settings::founders), or
+    /// you call [`initialize`](Replica::initialize).
     ///
     /// # Errors
     /// If the settings or an id are invalid, or the records aren't this node's or have a gap.
@@ -108,6 +111,7 @@ impl Replica {
             was_voter: false,
             is_stopped: false,
             is_firm: !settings.founders.is_empty() || settings.joins,
+            initialization: Initialization::ByGreeting,
             found_at: now + settings.min_timeout,
             members_are_settled: false,
             writes: Writes::default(),

@@ -33,7 +33,7 @@ pub(crate) struct Envelope {
     pub receiver_disk: u64,
     /// The sender's commit index.
     pub committed: Index,
-    /// Whether the sender will never give its cluster up.
+    /// Whether the sender will never give its cluster up. If it has no cluster: whether it leaves founding to others.
     pub is_firm: bool,
     pub body: Body,
 }

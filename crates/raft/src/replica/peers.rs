@@ -29,6 +29,8 @@ pub(super) struct Peer {
     pub heard_at: Time,
     /// It counts as having no cluster until this time.
     pub new_until: Time,
+    /// Whether it was trying to found a cluster when it last reported having none.
+    pub is_founding: bool,
     /// Whether the caller's latest word on it was that it should be a member.
     pub is_greeted: bool,
     pub wish: Option<Wish>,

@@ -6,8 +6,8 @@ use crate::raft::{Micros, Options};
 
 /// The settings of a node. All nodes of a cluster should have the same.
 ///
-/// By default there are no founders, so the nodes found a cluster with those that they
-/// [greet](super::Replica::greet).
+/// By default there are no founders. A node then waits until a cluster adds it, or until you
+/// [initialize](super::Replica::initialize) it or a node that has [greeted](super::Replica::greet) it.
 #[derive(Clone, Debug)]
 #[must_use]
 pub struct Settings {
@@ -37,6 +37,9 @@ impl Default for Settings {
 impl Settings {
     /// Sets the first members, in any order. They identify the cluster, so every founder needs the same list, also
     /// after members have changed. A node that isn't listed waits to be added.
+    ///
+    /// Several founders found their cluster by themselves. A single one needs
+    /// [`initialize`](super::Replica::initialize).
     pub fn founders(mut self, ids: impl IntoIterator<Item = impl Into<NodeId>>) -> Settings {
         self.founders = ids.into_iter().map(Into::into).collect();
         self
@@ -44,7 +47,8 @@ impl Settings {
 
     /// Keeps a node without records from founding a cluster, even if it is listed. It waits for a leader instead.
     ///
-    /// Use it whenever the cluster exists already. An emptied founder can't tell that by itself.
+    /// Use it with several founders once the cluster exists. If most of them lost their records at the same time, they
+    /// would otherwise found the cluster again.
     pub fn join(self) -> Settings {
         Settings { joins: true, ..self }
     }

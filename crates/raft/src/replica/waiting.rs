@@ -1,5 +1,6 @@
 //! Reports what a node without a leader waits for.
 
+use super::founding::Initialization;
 use super::peers::ME;
 use super::{Event, Notice, Replica};
 use crate::raft::quorum::majority;
@@ -36,8 +37,13 @@ impl Replica {
 
     fn reason_to_wait(&self) -> Notice {
         let voters = &self.server.configuration().voters;
-        if self.cluster == 0 && !self.is_firm {
+        if self.is_founding() {
             return Notice::WaitsForFounding;
+        }
+        // Each packet from a cluster puts `found_at` off.
+        let knows_no_cluster = self.cluster == 0 && self.now >= self.found_at;
+        if knows_no_cluster && !matches!(self.initialization, Initialization::Refused(_)) {
+            return Notice::WaitsForInitialize;
         }
         if !voters.contains(&ME) {
             return Notice::WaitsToBeAdded;

@@ -11,6 +11,7 @@ const raft = new Raft({
 });
 raft.subscribe('send', ({ message }) => raft.receive(message));
 raft.subscribe('error', (error) => error instanceof RaftError && error.reason === 'storage');
+export const initialized: Promise<void> = raft.initialize();
 export const total: Promise<number> = raft.propose(5, { signal: AbortSignal.timeout(1) });
 export const index = raft.dispatch('replicateData', 5).then((outcome) => (outcome.committed ? outcome.index : 0));
 raft.dispatch('ackNode', { id: 'b', time: 1, address: 'any field' });
