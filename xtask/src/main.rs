@@ -63,6 +63,7 @@ cargo xtask pictures                                update the pictures in the R
 cargo xtask package                                 pack the command line with the page, for `cargo install`
 cargo xtask npm                                     pack the library for JavaScript into target/npm/
 cargo xtask npm --test                              also lint it, install it elsewhere, and test it in Node and Chromium
+cargo xtask npm --examples                          pack it, and run only its examples and those of the manual
 cargo xtask npm --lint                              only lint the JavaScript and the stylesheets
 cargo xtask installed [library|crate]               install the library and the command line in the ways that people do, or in one
 cargo xtask upgrade [library]                       upgrade a running cluster of the latest release: servers, or the npm package
@@ -127,6 +128,7 @@ fn run_task(words: &[&str]) -> Outcome {
         ["package"] => installed::package().map(drop),
         ["npm"] => npm::pack().map(drop),
         ["npm", "--test"] => npm::test(&Browser::find_for_tests()?),
+        ["npm", "--examples"] => npm::test_examples(&Browser::find_for_tests()?),
         ["npm", "--lint"] => npm::lint(),
         ["installed"] => test::test_installation(),
         ["installed", "library"] => installed::test_library(),

@@ -10,6 +10,15 @@ use crate::{Outcome, installed, page, tools};
 /// The versions of Node.js in which the package is tested, if they can be had.
 const NODE_VERSIONS: [u32; 2] = [18, 20];
 
+/// The tests that run the manual's code and `js/examples`, and that compile a program with the package's types.
+const EXAMPLE_TESTS: [&str; 5] = [
+    "test/manual.test.js",
+    "test/recipes.test.js",
+    "test/http-example.test.js",
+    "test/projects/tabs-example.test.js",
+    "test/projects/package.test.js",
+];
+
 /// The features of WebAssembly that Rust uses. Node.js 18 has them all.
 const WASM_FEATURES: [&str; 6] = [
     "bulk-memory",
@@ -94,6 +103,15 @@ pub fn test(browser: &Browser) -> Outcome {
     })
 }
 
+/// Packs the package, and runs only its examples and those of the manual, in a project that has installed it.
+pub(crate) fn test_examples(browser: &Browser) -> Outcome {
+    let packed = pack()?;
+    installed::in_empty_folder(|project| {
+        install(&packed, project)?;
+        run_files(Path::new("node"), project, EXAMPLE_TESTS.map(PathBuf::from), browser)
+    })
+}
+
 /// Tests the packed file together with the module of an earlier release.
 pub(crate) fn test_upgrade(old_module: &Path) -> Outcome {
     let packed = pack()?;
@@ -141,6 +159,15 @@ fn run_tests(node: &Path, project: &Path, folder: &str, browser: &Browser) -> Ou
         .map(|entry| entry.path())
         .filter(|path| path.to_string_lossy().ends_with(".test.js"));
     println!("xtask: js/{folder}, with {}", node.display());
+    run_files(node, project, files, browser)
+}
+
+fn run_files(
+    node: &Path,
+    project: &Path,
+    files: impl IntoIterator<Item = PathBuf>,
+    browser: &Browser,
+) -> Outcome {
     let mut tests = command(node);
     tests.args(["--test", "--test-reporter=spec"]).args(files).current_dir(project);
     browser.configure(tests.env("RAFTARIUM_CHECKOUT", root()))?;

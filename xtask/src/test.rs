@@ -47,12 +47,12 @@ impl Tiers {
             (self.native, "the native tests: `cargo xtask test`"),
             (
                 self.browser,
-                "the journeys, the lints of JavaScript and CSS, and the page builder's tests: `cargo xtask test --browser`",
+                "the journeys, the lints of JavaScript and CSS, the npm package's examples, and the page builder's tests: `cargo xtask test --browser`",
             ),
             (self.trunk, "the WebAssembly tests, and building with Trunk: `cargo xtask test --trunk`"),
             (
                 self.all,
-                "the npm package, the main journeys in Firefox, the development page, installing \
+                "the npm package's other tests, the main journeys in Firefox, the development page, installing \
                  with cargo, and a rehearsed release: `cargo xtask test --all`",
             ),
             (false, "the random runs and searches at their full size: `cargo xtask long-runs`"),
@@ -137,7 +137,8 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, tiers: &Tiers) -
             sections.leave_out("the lints of JavaScript and CSS, and the npm package, which need npm")
         }
         (Some(_), false) => {
-            _ = sections.run("The lints of JavaScript and CSS", vec![xtask(&["npm", "--lint"])])
+            sections.run("The lints of JavaScript and CSS", vec![xtask(&["npm", "--lint"])]);
+            sections.run("The npm package: its examples", vec![xtask(&["npm", "--examples"])]);
         }
         (Some(_), true) => {
             sections.run("The npm package: lints, Node, bundlers, examples", vec![xtask(&["npm", "--test"])]);
