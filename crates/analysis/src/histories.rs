@@ -2,17 +2,21 @@
 //!
 //! A text holds Jepsen's maps, a log with one step per line, or our own JSON ([`crate::export::history`]).
 
+mod arguments;
 mod counter;
 mod edn;
+mod forms;
 mod log;
 mod maps;
 mod objects;
+mod place;
 mod queue;
 mod set;
 mod steps;
 mod table;
 #[cfg(test)]
 mod tests;
+mod transaction;
 mod workload;
 
 use crate::check::linearize::Verdict;
@@ -52,6 +56,7 @@ pub fn judge_text(text: &str, budget: usize, initial: Option<&str>) -> Result<Ju
         return Err("holds no call; expected a recorded history".into());
     }
     let mut steps: Vec<Step> = steps.into_iter().flatten().collect();
+    steps::infer_actions(&mut steps);
     let workload = Workload::prepare(&mut steps)?;
     let objects = objects::group_by_object(&steps, workload)?;
     let initial = match initial {
@@ -59,6 +64,7 @@ pub fn judge_text(text: &str, budget: usize, initial: Option<&str>) -> Result<Ju
         Some(value) => Some(value.into()),
         None => default_initial(steps.iter()),
     };
+    forms::check(&steps, workload, &initial)?;
     let mut judgement = judge_objects(&objects, workload, &initial, budget)?;
     judgement.explanation.extend(workload.consistency_note().map(String::from));
     if workload == Workload::Register && judgement.verdict == Verdict::NotLinearizable {

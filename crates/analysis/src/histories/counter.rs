@@ -29,10 +29,8 @@ pub fn calls(object: &Object, initial: i128) -> Result<Calls<Counter>, String> {
     for call in &object.operations {
         let value = if call.action() == Action::Add { Some(call.argument()) } else { call.answer() };
         if let Some(value) = value.filter(|value| value.integer().is_none()) {
-            let (line, value) = (call.line(), excerpt(&value.to_string()));
-            return Err(format!(
-                "line {line}: this call has {value}; expected a 64-bit integer for a counter"
-            ));
+            let (place, value) = (call.place(), excerpt(&value.to_string()));
+            return Err(format!("{place}: this call has {value}; expected a 64-bit integer for a counter"));
         }
     }
     let call = |call: &Operation| Call {

@@ -33,10 +33,15 @@ impl Edn {
         matches!(self, Edn::Word(word) if word == "nil")
     }
 
+    /// Returns the items of a list, or `None` for any other value.
+    pub fn items(&self) -> Option<&[Edn]> {
+        if let Edn::List(items) = self { Some(items) } else { None }
+    }
+
     /// Returns a 64-bit integer, widened so that sums cannot overflow. `nil` counts as 0.
     pub fn integer(&self) -> Option<i128> {
         let Edn::Word(word) = self else { return None };
-        if self.is_nil() { Some(0) } else { word.trim_end_matches('N').parse::<i64>().ok().map(i128::from) }
+        if self.is_nil() { Some(0) } else { word.parse::<i64>().ok().map(i128::from) }
     }
 
     /// Makes the quotes of a string such as `"4"` part of its text, so that it differs from the number.
@@ -145,7 +150,10 @@ impl<'a> Reader<'a> {
                     self.read_value(depth + 1)
                 }
                 "null" if self.is_json => Ok(Edn::Word("nil".into())),
-                word => Ok(Edn::Word(word.to_owned())),
+                // Clojure prints a big integer as `1N`, which equals `1`.
+                word => {
+                    Ok(Edn::Word(word.strip_suffix('N').filter(|it| is_integer(it)).unwrap_or(word).into()))
+                }
             },
         }
     }
@@ -183,6 +191,12 @@ impl<'a> Reader<'a> {
             }
         }
     }
+}
+
+/// Returns whether a text is an integer of any size.
+pub fn is_integer(text: &str) -> bool {
+    let digits = text.strip_prefix('-').unwrap_or(text);
+    !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 fn is_space(c: char) -> bool {

@@ -1,9 +1,10 @@
 //! Reads a history with one step per line, as in `history.txt` or `jepsen.log`: `INFO  jepsen.util - 3 :invoke :cas [1 2]`.
 //!
-//! Whatever follows the value is ignored, and so are other log messages, stack traces and the final analysis.
+//! The error after a call's last value is ignored, and so are other log messages, stack traces and the final analysis.
 
 use super::edn::{Reader, excerpt};
-use super::steps::Step;
+use super::place::Place;
+use super::steps::{Kind, Step};
 
 /// The parts of Jepsen that log steps.
 const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
@@ -25,8 +26,7 @@ pub fn read(text: &str) -> Result<Vec<Option<Step>>, String> {
 fn parse_step(text: &str, line: usize) -> Result<Option<Step>, String> {
     let (process, rest) = first_word(text);
     let (kind, rest) = first_word(rest);
-    let (action, rest) = first_word(rest);
-    if action.is_empty() {
+    if rest.is_empty() {
         return Err(format!("{} is not a step such as `3 :invoke :write 1`", excerpt(text)));
     }
     if process == ":nemesis" {
@@ -35,10 +35,35 @@ fn parse_step(text: &str, line: usize) -> Result<Option<Step>, String> {
     if process.parse::<u64>().is_err() {
         return Err(format!("{} is not a process number", excerpt(process)));
     }
-    let value = (!rest.is_empty()).then(|| Reader::new(rest).read_value(0)).transpose();
+    let (action, rest) = match first_word(rest) {
+        _ if rest.starts_with(['[', '(']) => (None, rest),
+        ("nil", rest) => (None, rest),
+        (action, rest) => (Some(action.trim_start_matches(':')), rest),
+    };
+    let mut reader = Reader::new(rest);
+    let value = (!rest.is_empty()).then(|| reader.read_value(0)).transpose();
     let value = value.map_err(|why| format!("{} is not a value: {why}", excerpt(rest)))?;
-    Step::new(line, process, kind.trim_start_matches(':'), action.trim_start_matches(':'), value.as_ref())
-        .map(Some)
+    let step = Step::new(Place::Line(line), process, kind.trim_start_matches(':'), action, value.as_ref())?;
+    if may_be_another_value(step.kind, &rest[reader.offset..]) {
+        return Err(format!(
+            "{} is more than one value; write a key and its value as [key value]",
+            excerpt(rest)
+        ));
+    }
+    Ok(Some(step))
+}
+
+/// Returns whether the text after a step's value may be a part of that value, as in `:write x 1`. A comment isn't, and
+/// neither is an error, which is a keyword or has its own column.
+fn may_be_another_value(kind: Kind, after: &str) -> bool {
+    let word = after.trim_start();
+    let is_error = word.starts_with(':') || after.trim_start_matches(' ').starts_with('\t');
+    match kind {
+        _ if word.is_empty() || word.starts_with(';') => false,
+        Kind::Invoke => true,
+        Kind::Ok => !is_error,
+        Kind::Fail | Kind::Info => false,
+    }
 }
 
 fn first_word(text: &str) -> (&str, &str) {

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::arguments;
 use super::edn::{Edn, excerpt};
+use super::place::Place;
 use super::steps::{Access, Action, Kind, Step};
 use super::table::{self, Table};
 use super::workload::Workload;
@@ -30,6 +32,8 @@ pub struct Operation<'a> {
     start: (usize, &'a Step),
     /// `None` if the outcome is unknown.
     end: Option<(usize, &'a Step)>,
+    /// The one of those two steps whose value says what the call did.
+    decisive: &'a Step,
     accesses: Vec<Access>,
 }
 
@@ -53,7 +57,7 @@ pub fn group_by_object(steps: &[Step], workload: Workload) -> Result<Vec<Object<
     let mut open: BTreeMap<&str, Operation> = BTreeMap::new();
     let mut all = Vec::new();
     for (position, step) in (1..).zip(steps) {
-        let at = |why: String| format!("line {}: {why}", step.line);
+        let at = |why: String| format!("{}: {why}", step.place);
         let wrong = |what: String| Err(at(format!("process {} {what}", escaped(&step.process))));
         match (step.kind, open.remove(step.process.as_str())) {
             (Kind::Invoke, None)
@@ -63,38 +67,67 @@ pub fn group_by_object(steps: &[Step], workload: Workload) -> Result<Vec<Object<
                 return Err(at(format!("{} takes a value", step.action.name())));
             }
             (Kind::Invoke, None) => {
-                let accesses =
-                    if workload == Workload::Register { step.accesses().map_err(at)? } else { Vec::new() };
-                open.insert(&step.process, Operation { start: (position, step), end: None, accesses });
+                let call =
+                    Operation { start: (position, step), end: None, decisive: step, accesses: Vec::new() };
+                open.insert(&step.process, call);
             }
             (Kind::Invoke, Some(call)) => {
-                return wrong(format!("begins a call, but that of line {} has no end", call.start.1.line));
+                return wrong(format!("begins a call, but that of {} has no end", call.place()));
             }
             (_, None) => return wrong("ends a call, but has begun none".into()),
+            (_, Some(call)) if step.key.is_some() && call.start.1.key.is_none() => {
+                let why = "expected the key in both steps, and no version beside a value";
+                return wrong(format!(
+                    "ends a call with a key, but began it without one at {}; {why}",
+                    call.place()
+                ));
+            }
             (_, Some(Operation { start: (_, start), .. }))
                 if start.action != step.action || step.key.is_some() && step.key != start.key =>
             {
                 return wrong(format!(
-                    "ends a {}, but began another operation or key at line {}",
+                    "ends a {}, but began another operation or key at {}",
                     step.action.name(),
-                    start.line
+                    start.place
                 ));
             }
             (Kind::Fail, Some(_)) => {}
             (Kind::Info, Some(call)) => all.push(call),
-            (Kind::Ok, Some(mut call)) => {
-                if call.accesses.iter().any(|access| access.operation == CellOperation::Read) {
-                    call.accesses = step.accesses().map_err(at)?;
-                }
-                all.push(Operation { end: Some((position, step)), ..call });
+            (Kind::Ok, Some(call)) => {
+                let decisive = arguments::choose_step(call.start.1, step)?;
+                all.push(Operation { end: Some((position, step)), decisive, ..call });
             }
         }
     }
     all.extend(open.into_values());
     all.sort_by_key(|call| call.start.0);
+    if workload == Workload::Register {
+        check_unknown_arguments(&all)?;
+        for call in &mut all {
+            call.accesses =
+                call.decisive.accesses().map_err(|why| format!("{}: {why}", call.decisive.place))?;
+        }
+    }
     let mut by_key: BTreeMap<Value, Vec<Operation>> = BTreeMap::new();
     all.into_iter().for_each(|call| by_key.entry(call.start.1.key.clone()).or_default().push(call));
     Ok(by_key.into_iter().map(|(key, operations)| Object { key, operations }).collect())
+}
+
+/// Refuses a call that may have written any value: its outcome is unknown, and it left `nil` what others fill in at
+/// their end.
+fn check_unknown_arguments(calls: &[Operation]) -> Result<(), String> {
+    let missing_at_start = |call: &Operation| arguments::count_missing(call.start.1);
+    let is_filled_in = |call: &&Operation| missing_at_start(call) > arguments::count_missing(call.decisive);
+    let Some(example) = calls.iter().find(is_filled_in) else { return Ok(()) };
+    match calls.iter().find(|call| call.end.is_none() && missing_at_start(call) > 0) {
+        Some(call) => Err(format!(
+            "{}: the value of this {} is unknown, because it has no :ok to fill in the nil, as that of {} has",
+            call.place(),
+            call.action().name(),
+            example.place()
+        )),
+        None => Ok(()),
+    }
 }
 
 impl Object<'_> {
@@ -147,8 +180,8 @@ impl Operation<'_> {
         self.start.1.action
     }
 
-    pub fn line(&self) -> usize {
-        self.start.1.line
+    pub fn place(&self) -> Place {
+        self.start.1.place
     }
 
     pub fn start_position(&self) -> usize {
@@ -174,17 +207,15 @@ impl Operation<'_> {
         let Some((_, step)) = self.end.filter(|(_, step)| !step.value.is_nil()) else { return Ok(&[]) };
         match &step.value {
             Edn::List(members) | Edn::Set(members) => Ok(members),
-            Edn::Word(_) | Edn::Text(_) | Edn::Map(_) => Err(format!(
-                "line {}: {} is not a list or a set",
-                step.line,
-                excerpt(&step.value.to_string())
-            )),
+            Edn::Word(_) | Edn::Text(_) | Edn::Map(_) => {
+                Err(format!("{}: {} is not a list or a set", step.place, excerpt(&step.value.to_string())))
+            }
         }
     }
 
     /// Describes a call: `lines 3 to 4, process 1: read -> 5`.
     pub fn describe(&self) -> String {
-        let Operation { start: (_, start), end, accesses } = self;
+        let Operation { start: (_, start), end, decisive, accesses } = self;
         let last = end.map_or(*start, |(_, step)| step);
         let (name, brief) =
             (start.action.name(), |value: &Edn| escaped(&cut(&value.to_string(), MAX_SHOWN_CHARS)));
@@ -194,7 +225,7 @@ impl Operation<'_> {
             }
             Action::Dequeue | Action::Drain => (name.into(), brief(&last.value)),
             Action::Read if accesses.is_empty() => (name.into(), brief(&last.value)),
-            Action::Txn => (format!("txn {}", escaped(&last.value.to_string())), "ok".into()),
+            Action::Txn => (format!("txn {}", escaped(&decisive.value.to_string())), "ok".into()),
             Action::Acquire | Action::Release => (name.into(), "ok".into()),
             Action::Read | Action::Write | Action::Cas | Action::Get | Action::Put | Action::Append => {
                 describe_access(&accesses[0])
@@ -203,9 +234,9 @@ impl Operation<'_> {
         let process = escaped(&start.process);
         match end {
             Some(_) => {
-                format!("lines {} to {}, process {process}: {call} -> {answer}", start.line, last.line)
+                format!("{}, process {process}: {call} -> {answer}", start.place.describe_up_to(last.place))
             }
-            None => format!("line {}, process {process}: {call}", start.line),
+            None => format!("{}, process {process}: {call}", start.place),
         }
     }
 }

@@ -38,10 +38,8 @@ pub fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, Str
     for enqueue in enqueues {
         let value = enqueue.argument().to_string();
         if items.insert(value.clone(), Item { enqueue, dequeue: None }).is_some() {
-            let (line, value) = (enqueue.line(), excerpt(&value));
-            return Err(format!(
-                "line {line}: {value} is enqueued again; expected a queue of distinct values"
-            ));
+            let (place, value) = (enqueue.place(), excerpt(&value));
+            return Err(format!("{place}: {value} is enqueued again; expected a queue of distinct values"));
         }
     }
     let (mut lost, mut empty) = (Vec::new(), Vec::new());

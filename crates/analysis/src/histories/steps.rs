@@ -1,21 +1,31 @@
 //! One step of a history: a process starts a call, or learns how it ended.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::edn::{Edn, excerpt};
+use super::place::Place;
+use super::transaction::{self, Part};
 use super::workload::unsupported_workload;
 use crate::check::recorded::cell::{CellAnswer, CellOperation, Value};
 
+/// The process of the steps that name none. Their calls must not overlap.
+pub const UNNAMED_PROCESS: &str = "(unnamed)";
+
 pub struct Step {
-    /// The line number, from 1.
-    pub line: usize,
+    pub place: Place,
     pub process: String,
     pub kind: Kind,
+    /// The `:f`, or what [`infer_actions`] has made of it.
     pub action: Action,
+    /// Whether the step has an `:f`.
+    has_action: bool,
     /// The object that is called, or `None` if the step names none.
     pub key: Value,
     /// The `:value`. [`Step::split_key`] removes its key.
     pub value: Edn,
+    /// Whether the step has a `:value`. If not, `value` is `nil`.
+    pub has_value: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -76,15 +86,31 @@ impl Action {
     pub fn name(self) -> &'static str {
         ACTIONS.iter().find(|(_, action)| *action == self).map_or("", |(name, _)| name)
     }
+
+    /// Returns whether its value is an answer, which only the end of the call has.
+    pub fn is_query(self) -> bool {
+        matches!(self, Action::Read | Action::Get | Action::Dequeue | Action::Drain)
+    }
+
+    fn parse(name: &str) -> Result<Action, String> {
+        if let Some((_, action)) = ACTIONS.iter().find(|(known, _)| *known == name) {
+            return Ok(*action);
+        }
+        if let Some((workload, why)) = unsupported_workload(name) {
+            return Err(format!(":{name} belongs to the {workload} workload, which is not judged: {why}"));
+        }
+        let known = ACTIONS.map(|(name, _)| name).join(", :");
+        Err(format!("unknown operation {}; expected one of :{known}", excerpt(&format!(":{name}"))))
+    }
 }
 
 impl Step {
     /// Builds a step from its fields. `kind` and `action` are keywords without their colons.
     pub fn new(
-        line: usize,
+        place: Place,
         process: &str,
         kind: &str,
-        action: &str,
+        action: Option<&str>,
         value: Option<&Edn>,
     ) -> Result<Step, String> {
         let kind = match kind {
@@ -99,29 +125,26 @@ impl Step {
                 ));
             }
         };
-        let Some(&(_, action)) = ACTIONS.iter().find(|(name, _)| *name == action) else {
-            if let Some((workload, why)) = unsupported_workload(action) {
-                return Err(format!(
-                    ":{action} belongs to the {workload} workload, which is not judged: {why}"
-                ));
-            }
-            let known = ACTIONS.map(|(name, _)| name).join(", :");
-            return Err(format!(
-                "unknown operation {}; expected one of :{known}",
-                excerpt(&format!(":{action}"))
-            ));
-        };
+        let has_action = action.is_some();
+        let action = action.map_or(Ok(Action::Txn), Action::parse)?;
         // After a failure or a timeout the value may be an error of any shape.
         let value = value.filter(|_| matches!(kind, Kind::Invoke | Kind::Ok));
+        let has_value = value.is_some();
         let value = value.cloned().unwrap_or_else(|| Edn::Word("nil".into()));
-        Ok(Step { line, process: process.into(), kind, action, key: None, value })
+        let is_empty = value.items().is_some_and(<[Edn]>::is_empty);
+        if kind == Kind::Invoke && !has_action && !is_empty && !transaction::is_transaction(&value) {
+            return Err(
+                "a call without :f, which only a transaction such as [[:append :x 1]] may leave out".into()
+            );
+        }
+        Ok(Step { place, process: process.into(), kind, action, has_action, key: None, value, has_value })
     }
 
     /// Splits a value `[key value]`, as `jepsen.independent` writes it. Other values have no key.
     pub fn split_key(&mut self) {
-        let (None, Some([key, inner])) = (&self.key, items(&self.value)) else { return };
-        let is_argument = self.action == Action::Txn && items(key).is_some()
-            || self.action == Action::Cas && items(inner).is_none();
+        let (None, Some([key, inner])) = (&self.key, self.value.items()) else { return };
+        let is_argument = self.action == Action::Txn && key.items().is_some()
+            || self.action == Action::Cas && inner.items().is_none();
         if !is_argument {
             (self.key, self.value) = (value_of(key), inner.clone());
         }
@@ -130,7 +153,7 @@ impl Step {
     /// Returns what the step does to registers. A mutex is a register that is `nil` while it is free.
     pub fn accesses(&self) -> Result<Vec<Access>, String> {
         let (value, locked) = (value_of(&self.value), || Some("locked".into()));
-        let (operation, answer) = match (self.action, items(&self.value)) {
+        let (operation, answer) = match (self.action, self.value.items()) {
             (Action::Read | Action::Get, _) => (CellOperation::Read, CellAnswer::Found(value)),
             (Action::Write | Action::Put, _) => (CellOperation::Write(value), CellAnswer::Done),
             (Action::Append, _) => {
@@ -145,8 +168,9 @@ impl Step {
             (Action::Add | Action::Broadcast | Action::Enqueue | Action::Dequeue | Action::Drain, _) => {
                 return Ok(Vec::new());
             }
-            (Action::Txn, parts) => {
-                let all = parts.and_then(|parts| parts.iter().map(transaction_part).collect());
+            (Action::Txn, _) => {
+                let all =
+                    transaction::parts(&self.value).map(|parts| parts.iter().map(Part::access).collect());
                 return all.ok_or_else(|| {
                     "a txn takes a list of [:r key value], [:w key value] and [:append key value]".into()
                 });
@@ -156,26 +180,24 @@ impl Step {
     }
 }
 
-/// Parses one operation of a transaction, such as `[:r key value]`. Lists are stored as space-separated text, so that
-/// appending is concatenation.
-fn transaction_part(part: &Edn) -> Option<Access> {
-    let [name, register, value] = items(part)? else { return None };
-    let held = match items(value) {
-        Some([]) => None,
-        Some(all) => Some(all.iter().fold(String::new(), |text, item| text + " " + &item.to_string()).into()),
-        None => value_of(value),
-    };
-    let (operation, answer) = match name.name() {
-        "r" | "read" => (CellOperation::Read, CellAnswer::Found(held)),
-        "w" | "write" => (CellOperation::Write(held), CellAnswer::Done),
-        "append" => (CellOperation::Append(format!(" {value}").into()), CellAnswer::Done),
-        _ => return None,
-    };
-    Some(Access { register: value_of(register), operation, answer })
-}
-
-fn items(value: &Edn) -> Option<&[Edn]> {
-    if let Edn::List(items) = value { Some(items) } else { None }
+/// Makes a transaction of each `:read` or `:write` whose value is one, as in Jepsen's long-fork test. Gives the end of
+/// each call the action of its invocation, unless the end names another one.
+pub fn infer_actions(steps: &mut [Step]) {
+    // The action that each process named in its latest invocation, and the inferred one.
+    let mut begun: BTreeMap<String, (Action, Action)> = BTreeMap::new();
+    for step in steps {
+        let named = step.action;
+        if step.kind == Kind::Invoke {
+            if matches!(named, Action::Read | Action::Write) && transaction::is_transaction(&step.value) {
+                step.action = Action::Txn;
+            }
+            begun.insert(step.process.clone(), (named, step.action));
+        } else if let Some((named_first, inferred)) = begun.get(&step.process)
+            && (!step.has_action || named == *named_first)
+        {
+            step.action = *inferred;
+        }
+    }
 }
 
 /// Returns a value as a register holds it: `None` for `nil`, and otherwise its text.

@@ -1,5 +1,7 @@
 //! Checks the verdicts on counters, sets and queues against a brute-force search.
 
+mod forms;
+
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 

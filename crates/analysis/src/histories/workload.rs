@@ -47,8 +47,8 @@ impl Workload {
         };
         match steps.iter().find(|step| !workload.supports(step.action)) {
             Some(step) => Err(format!(
-                "line {}: :{} and :{} belong to different workloads; expected one workload per file",
-                step.line,
+                "{}: :{} and :{} belong to different workloads; expected one workload per file",
+                step.place,
                 step.action.name(),
                 action.name()
             )),
