@@ -20,6 +20,8 @@ mod entries;
 
 mod lost_cells;
 
+mod dummies;
+
 mod pairs;
 
 mod vocabulary;

@@ -1,9 +1,9 @@
 //! Groups the pieces of each row into entries, gaps and remarks.
 
 use super::labels::Row;
-use super::lost_cells;
 use super::tokens::{self, Field, Piece};
 use super::vocabulary::*;
+use super::{dummies, lost_cells};
 use crate::puzzle::table::{MAX_ENTRIES, Table};
 use crate::words::language::{Phrase, phrase};
 
@@ -23,6 +23,8 @@ pub(super) struct Entry {
     pub term: Option<usize>,
     pub index: Option<usize>,
     pub command: Option<String>,
+    /// If its command is a word such as `nil`, the number of `numbers` before that word.
+    pub nil_at: Option<usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -85,6 +87,8 @@ pub(super) fn read(rows: &[Row], table: &Table, notes: &mut Vec<Phrase>) -> Resu
     let count_blanks = |content: &Content| content.cells.iter().position(|cell| !matches!(cell, Cell::Blank));
     let indent = contents.iter().filter_map(count_blanks).min().unwrap_or(0);
     contents.iter_mut().for_each(|content| drop(content.cells.drain(..indent.min(content.cells.len()))));
+    dummies::find_commands(&mut contents);
+    dummies::skip(&mut contents, table, notes)?;
     let example =
         contents.iter().flat_map(|it| &it.cells).filter_map(Cell::entry).find(|it| it.command.is_some());
     notes.extend(example.map(|entry| phrase!("puzzle.read.commands", word = quote(&entry.text))));
@@ -274,6 +278,10 @@ impl Content {
                 Field::Index(index) if new.index.is_none() => new.index = Some(*index),
                 Field::Command(command) => new.command.get_or_insert_default().push_str(command),
                 Field::Word(mark) if fields.len() > 1 && is_mark(mark) => self.add_remark(mark),
+                Field::Word(word) if piece.has_term() && *word != "-" && is_among(word, EMPTY_WORDS) => {
+                    new.nil_at = Some(new.numbers.len());
+                    new.command.get_or_insert_default().push_str(&word.to_lowercase());
+                }
                 Field::Word(word)
                     if piece.has_term() && word.starts_with(|it: char| it.is_alphabetic() || it == '\'') =>
                 {

@@ -41,7 +41,7 @@ pub(super) fn split(text: &str) -> Vec<String> {
 fn has_content(line: &str) -> bool {
     let is_rule = line.chars().all(|it| "-+=|: \t".contains(it))
         && ["---", "==", "|-", "+-", ":-"].iter().any(|it| line.contains(it));
-    !is_rule && (words(line).next().is_some() || line.replace(' ', "").contains("[]"))
+    !is_rule && (words(line).next().is_some() || line.replace([' ', '{', '}'], "").contains("[]"))
 }
 
 /// Replaces full-width and typographic characters by ASCII, and removes quotes and the markup of Markdown and LaTeX.
@@ -93,7 +93,8 @@ fn normalise_line(line: &str) -> String {
     let unquote =
         |(nth, part): (usize, &str)| if nth % 2 == 1 { part.replace(',', " ") } else { part.into() };
     let line: String = line.split('"').enumerate().map(unquote).collect();
-    line.replace(['<', '⟨', '〈'], "(").replace(['>', '⟩', '〉'], ")")
+    let to_parentheses = |part: &str| part.replace(['<', '⟨', '〈'], "(").replace(['>', '⟩', '〉'], ")");
+    line.split(GO_NIL).map(to_parentheses).collect::<Vec<_>>().join(GO_NIL)
 }
 
 /// Joins the lines of a bracketed list that spans several lines, as in formatted JSON. Returns the text unchanged if

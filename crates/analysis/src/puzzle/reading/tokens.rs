@@ -114,7 +114,8 @@ impl<'a> Reader<'a> {
     /// Returns whether another field follows in the same piece as `fields`. If a sign joins the two, such as the colon
     /// in `1:x←3`, skips that sign.
     fn skip_joint(&mut self, fields: &[Field], depth: usize) -> bool {
-        let is_start = |text: &str| text.starts_with(|it: char| it.is_alphanumeric() || it == '#');
+        let is_start =
+            |text: &str| text.starts_with(|it: char| it.is_alphanumeric() || it == '#' || it == '<');
         let is_bracket = |text: &str| text.starts_with(OPENING) && depth < MAX_DEPTH;
         let is_after_group = matches!(fields.last(), Some(Field::Group(..)));
         let loose =
@@ -144,6 +145,13 @@ impl<'a> Reader<'a> {
         }
         if self.rest.starts_with(|it: char| it.is_ascii_digit()) {
             return self.read_number_or_repeat();
+        }
+        if let Some(rest) = self.rest.strip_prefix(GO_NIL) {
+            return Field::Word(self.take(rest));
+        }
+        if let Some(rest) = skip_minus_one(self.rest).filter(|_| depth > 0) {
+            self.rest = rest;
+            return Field::Number(0);
         }
         let word = self.read_word();
         self.read_value_of(word).or_else(|| self.read_command(word)).unwrap_or_else(|| {
@@ -212,7 +220,10 @@ impl<'a> Reader<'a> {
             return Some(to_command(command));
         }
         let rest = value.trim_start_matches(|it: char| it.is_ascii_digit());
-        let number = read_number(&value[..value.len() - rest.len()])?;
+        let (number, rest) = match skip_minus_one(value).filter(|_| after_sign.is_some()) {
+            Some(rest) => (0, rest),
+            None => (read_number(&value[..value.len() - rest.len()])?, rest),
+        };
         let is_key = |list, letter| is_among(key, list) || after_sign.is_some() && is_among(key, letter);
         let field = match (is_key(TERM_WORDS, "t"), is_key(INDEX_WORDS, "i")) {
             (true, _) => Field::Term(number, 1),
@@ -245,6 +256,11 @@ impl<'a> Reader<'a> {
         };
         Some(to_command(&format!("{first} {}", self.take(rest))))
     }
+}
+
+/// Returns what follows a leading `-1`, which is read as 0: programs give their dummy entry either number.
+fn skip_minus_one(text: &str) -> Option<&str> {
+    text.strip_prefix("-1").filter(|rest| !rest.starts_with(char::is_alphanumeric))
 }
 
 /// Skips one argument of a command, such as `x` or `-3`, and returns the rest of the text. Returns `None` if the text

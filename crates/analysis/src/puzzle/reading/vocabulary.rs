@@ -18,7 +18,9 @@ pub(super) const CAPTION_WORDS: &str = "figure fig table step time term round ca
 /// The names of a server's state other than its log, in lower case and without spaces or underscores.
 pub(super) const STATE_WORDS: &str =
     "commit committed commitindex leadercommit lastapplied nextindex matchindex currentterm votedfor";
-pub(super) const EMPTY_WORDS: &str = "- none empty nil null ∅ ø vacío vacio 空";
+pub(super) const EMPTY_WORDS: &str = "- none empty nil <nil> null ∅ ø vacío vacio 空";
+/// How Go prints a missing value. Other angle brackets are read as parentheses.
+pub(super) const GO_NIL: &str = "<nil>";
 /// What people and programs write in a cell whose term they don't know.
 const PLACEHOLDER_WORDS: &str = "xx xxx n/a na nan tbd";
 pub(super) const SPREADSHEET_ERRORS: [&str; 5] = ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!"];

@@ -123,6 +123,53 @@ fn entries_may_have_commands_and_indexes() {
 }
 
 #[test]
+fn a_dummy_entry_is_skipped_with_a_note() {
+    // I, T and C stand for an entry's index, term and command.
+    for (dummy, notation) in [
+        ("{0 <nil>}", "{T C00}"),
+        ("{0 <nil>}", "{T I}"),
+        ("{<nil> 0}", "{I T}"),
+        ("{<nil> 0}", "{C T}"),
+        ("{0 0 <nil>}", "{I T C00}"),
+        ("{<nil> 0 0}", "{I T I}"),
+        ("{0 <nil> 0}", "{T C I}"),
+        ("{-1 <nil>}", "{T C00}"),
+        ("{0 0}", "{T C00}"),
+        ("{0 }", "{T vC}"),
+        ("{0 []}", "{T C00}"),
+        ("(0, None)", "(T, C)"),
+        ("(null,0)", "(C,T)"),
+        ("0:<nil>", "T:C"),
+        ("{cmd:<nil> term:-1}", "{cmd:C term:T}"),
+        ("{term:0,index:0}", "{term:T,index:I}"),
+    ] {
+        let row = |log: &[usize]| {
+            let entry = |(term, index): (&usize, usize)| {
+                let with_term = notation.replace('T', &term.to_string());
+                format!(
+                    " {}",
+                    with_term.replace('I', &index.to_string()).replace('C', &(term + 4).to_string())
+                )
+            };
+            format!("[{dummy}{}]", log.iter().zip(1..).map(entry).collect::<String>())
+        };
+        let [first, second, third] = [row(&[1, 1, 2]), row(&[1, 3]), row(&[])];
+        let note = format!("“{dummy}” was skipped as a dummy");
+        check_notations(&[
+            (&format!("{first} / {second} / {third}"), &note),
+            (&format!("S1: {first}\nS2: {second}\nS3: {third}"), &note),
+        ]);
+    }
+    check_notations(&[
+        ("[{1 <nil>} {1 7} {2 <nil>}] / [{1 <nil>} {3 2}] / []", "“{1 <nil>}” was read as one entry"),
+        ("[{} {1 a} {1 b} {2 c}] / [{} {1 a} {3 d}] / [{}]", "one entry with a command"),
+    ]);
+    for text in ["[{0 a} {1 101}] / [{0 a}]", "[0, 1] / [0]", "[{0 <nil>} {0 5}] / [{0 <nil>}]"] {
+        assert!(Table::read(text).unwrap_err().to_string().starts_with("S1: terms begin at 1"), "{text}");
+    }
+}
+
+#[test]
 fn several_logs_may_share_a_line() {
     check_notations(&[
         ("S1: 1 1 2  S2: 1 3  S3: -", ""),
