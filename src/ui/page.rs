@@ -397,12 +397,10 @@ impl App {
             return DisplayTime { now: comparison.at, ..DisplayTime::default() };
         }
         let Model { now, viewport, stretch, player, .. } = &self.model;
-        let next = self.frames.clock.and_then(|_| player.next_at());
         DisplayTime {
             now: if self.motion.newer_moment().is_some() { self.ring.now } else { *now },
             seen: viewport.offsets(),
             course: self.frames.clock,
-            next: next.map(|next| (next, viewport.offsets())),
             travelling: stretch.as_ref().and_then(|stretch| stretch.travelling(player)),
         }
     }

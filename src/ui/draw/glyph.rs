@@ -17,8 +17,6 @@ pub(crate) mod wall;
 
 use yew::prelude::*;
 
-use crate::ui::base::term::hue;
-
 use crate::ui::draw::geometry::{Anchor, Point};
 
 /// Formats a length with at most two decimals.
@@ -88,6 +86,7 @@ pub(crate) const RECEIPT: &str = "M-6-8H6V8L3 5.5L0 8L-3 5.5L-6 8ZM-3.5-5V-3.2H3
 mod tests {
     use super::*;
     use crate::raft::Term;
+    use crate::ui::base::term::hue;
 
     #[test]
     fn lengths_have_at_most_two_decimals() {

@@ -6,8 +6,6 @@
 //! At a slow, steady speed the whole path goes to the Web Animations API, and the page is nearly idle between
 //! events.
 
-pub(crate) mod scroll;
-
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,13 +15,10 @@ use wasm_bindgen::prelude::*;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 use yew::prelude::*;
 
-pub use crate::ui::draw::motion::scroll::ScrollAnimation;
-
 use crate::raft::Time;
 use crate::recording::Frame;
 use crate::sim::packet::MessageId;
 use crate::ui::base::history_offset::HistoryOffset;
-use crate::ui::draw::glyph::px;
 
 // The Web Animations interface has no stable bindings yet.
 #[wasm_bindgen]
@@ -56,8 +51,6 @@ pub struct DisplayTime {
     pub seen: HistoryOffset,
     /// The playback clock, if the speed is steady enough for browser animations.
     pub course: Option<PlaybackClock>,
-    /// The time of the next event, and the history's scroll position then.
-    pub next: Option<(Time, HistoryOffset)>,
     /// The message that is being delivered manually, and its progress from 0 to 1.
     pub travelling: Option<(MessageId, f64)>,
 }
@@ -216,11 +209,6 @@ impl AnimatedStyle {
         node.cast().map(|element| AnimatedStyle::new(element, property))
     }
 
-    /// Returns whether `node` still refers to this element.
-    pub fn is_of(&self, node: &NodeRef) -> bool {
-        node.cast().is_some_and(|element: Element| element == self.element)
-    }
-
     /// Stops any animation and writes the value if it has changed.
     pub fn set(&self, value: String) {
         self.running.take();
@@ -228,22 +216,6 @@ impl AnimatedStyle {
             // This fails only for read-only styles.
             let _ = self.style.set_property(self.property, &value);
             self.last_value.replace(value);
-        }
-    }
-
-    /// Moves the element sideways to `x(seen)`, and animates it from there if the history is scrolling.
-    pub fn slide(
-        &self,
-        seen: HistoryOffset,
-        scroll: Option<ScrollAnimation>,
-        x: impl Fn(HistoryOffset) -> f64,
-    ) {
-        let value = |seen| format!("translateX({}px)", px(x(seen)));
-        match scroll {
-            Some(scroll) if x(scroll.offsets.0) != x(scroll.offsets.1) => {
-                self.animate(scroll.clock, scroll.animation(value))
-            }
-            _ => self.set(value(seen.rounded())),
         }
     }
 
@@ -318,16 +290,6 @@ impl AnimatedStyles {
     /// Writes a value for each.
     pub fn set(&self, values: impl Iterator<Item = String>) {
         self.0.iter().zip(values).for_each(|(mark, value)| mark.set(value));
-    }
-
-    /// Calls [`AnimatedStyle::slide`] on each.
-    pub fn slide(
-        &self,
-        seen: HistoryOffset,
-        scroll: Option<ScrollAnimation>,
-        x: impl Fn(HistoryOffset) -> f64,
-    ) {
-        self.0.iter().for_each(|mark| mark.slide(seen, scroll, &x));
     }
 
     /// Starts a browser animation for each.

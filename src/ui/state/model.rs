@@ -14,7 +14,6 @@ pub(crate) mod demo;
 pub mod editing;
 pub mod event_list;
 pub mod explain;
-pub mod fate;
 pub(crate) mod figure_2;
 pub mod guide;
 pub(crate) mod inside;

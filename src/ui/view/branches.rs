@@ -13,11 +13,6 @@ use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 use crate::words::rule_order::{self, TAUGHT_RULES};
 
-/// Renders the dialog's content.
-pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
-    draw(branches, (false, false), Rules::default(), send)
-}
-
 /// Like [`view`]. `moves` says whether Undo and Redo can lead to another place when the run has no step for them.
 pub(crate) fn draw(branches: &Branches, moves: (bool, bool), rules: Rules, send: &Callback<Msg>) -> Html {
     let fork = |fork: BranchMsg| send.reform(move |_: MouseEvent| Msg::Fork(fork.clone()));

@@ -28,19 +28,6 @@ use crate::words::language::{phrase, translate};
 const MAX_NEWS: usize = 3;
 const MAX_NEWS_LETTERS: usize = 40;
 
-#[derive(Properties)]
-pub struct Props {
-    /// The console's transcript and input.
-    pub talk: Rc<ConsoleState>,
-    pub send: Callback<Msg>,
-}
-
-impl PartialEq for Props {
-    fn eq(&self, other: &Props) -> bool {
-        Rc::ptr_eq(&self.talk, &other.talk) && self.send == other.send
-    }
-}
-
 /// Draws the cell that the transcript has while no tool is open. Only a window with three columns shows it.
 pub(crate) fn draw_cell(model: &Model, send: &Callback<Msg>) -> Html {
     let name = phrase!("rail.commands").text();

@@ -20,17 +20,6 @@ use crate::ui::view::dials::slider::{SLIDERS, Slider};
 use crate::ui::view::open_task::StatementButton;
 use crate::words::language::{phrase, translate};
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub moment: Moment,
-    pub send: Callback<Msg>,
-}
-
-#[component]
-pub fn SettingsPanel(props: &Props) -> Html {
-    draw_panel(&props.moment, &[], &props.send)
-}
-
 /// Draws the panel. The drop-down lists come first if they have one of the settings that a task has `wanted`.
 pub(crate) fn draw_panel(moment: &Moment, wanted: &[Setting], send: &Callback<Msg>) -> Html {
     let settings = &all(&moment.cluster.settings, moment.cluster.rules);

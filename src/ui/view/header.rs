@@ -7,7 +7,6 @@ pub(super) mod popover;
 use yew::prelude::*;
 
 use crate::sim::cluster::Cluster;
-use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::first_screen::stops::heading::{self, Heading};
@@ -32,37 +31,6 @@ use crate::ui::view::header::place::Place;
 use crate::ui::view::tool;
 use crate::words;
 use crate::words::language::{phrase, translate};
-
-#[derive(Properties)]
-pub struct Props {
-    pub moment: Moment,
-    /// The name of the run.
-    pub run: String,
-    /// False if the run should be saved and couldn't be.
-    pub kept: bool,
-    /// Whether an assignment locks something.
-    pub assigned: bool,
-    pub send: Callback<Msg>,
-}
-
-impl PartialEq for Props {
-    fn eq(&self, other: &Props) -> bool {
-        let flags = |props: &Props| (props.kept, props.assigned, is_modified(&props.moment.cluster));
-        flags(self) == flags(other) && self.run == other.run && self.send == other.send
-    }
-}
-
-/// Draws the top bar of free play.
-#[component]
-pub fn Header(props: &Props) -> Html {
-    let unsaved = (!props.kept).then(|| props.run.clone());
-    html! {
-        <header class="top">
-            { name() }
-            <Links {unsaved} is_assigned={props.assigned} is_modified={is_modified(&props.moment.cluster)} send={props.send.clone()} />
-        </header>
-    }
-}
 
 /// Draws the top bar of any activity.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {

@@ -71,12 +71,6 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// Draws the logs as in free play.
-#[component]
-pub fn Logs(props: &Props) -> Html {
-    use_logs(props, Purpose::Play, false, "")
-}
-
 #[derive(Properties, PartialEq)]
 pub(crate) struct PurposeProps {
     pub logs: Props,
@@ -320,9 +314,4 @@ pub fn static_view(cluster: &Cluster) -> Html {
         ..Room::default()
     };
     html! { <div class="log">{ draw_table(&LogTable::of(cluster, room), (DEFAULT_LETTERS, DEFAULT_LETTER_WIDTH), None, &[]) }</div> }
-}
-
-/// Draws a list item for each index of Figure 2 that has a mark in a log.
-pub fn legend_items() -> Html {
-    row::POINTERS.iter().map(|(class, name)| html! { <li><i class={*class}></i>{ *name }</li> }).collect()
 }

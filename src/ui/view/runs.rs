@@ -10,11 +10,6 @@ use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
 use crate::ui::state::model::storage::Pending;
 use crate::words::language::{phrase, translate};
 
-/// Renders the dialog's content.
-pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
-    draw(runs, &Pending::default(), send)
-}
-
 /// Like [`view`], and marks the runs that the storage has refused.
 pub(super) fn draw(runs: &Runs, pending: &Pending, send: &Callback<Msg>) -> Html {
     let change = |change: RunsMsg| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));

@@ -26,11 +26,6 @@ use crate::words;
 use crate::words::language::{Phrase, phrase, translate};
 use crate::words::with_gap;
 
-/// Renders the dialog's content.
-pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
-    view_with_story(sharing, in_lesson, Html::default(), send)
-}
-
 /// Renders the dialog's content, with the buttons of [`story::view`] under those for a picture.
 pub(crate) fn view_with_story(sharing: &Sharing, in_lesson: bool, story: Html, send: &Callback<Msg>) -> Html {
     html! { <Share sharing={sharing.clone()} {in_lesson} {story} send={send.clone()} /> }

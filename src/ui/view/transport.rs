@@ -11,11 +11,10 @@ use crate::ui::base::direction::Direction;
 use crate::ui::draw::icons;
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::time::playback::{Pace, SPEEDS};
-use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::button::{icon_button, send_on_click};
 use crate::ui::view::transport::reels::Clock;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -89,12 +88,7 @@ fn speed_label(times: u32) -> String {
     }
 }
 
-/// Renders the clock, the speed slider and the current pace.
-pub fn clock_and_speed(now: Time, pace: Pace, stop: usize, send: &Callback<Msg>) -> Html {
-    clock_and_slowdown(now, pace, (stop, SPEEDS[stop]), send)
-}
-
-/// Like [`clock_and_speed`], with a slowdown that may be beyond the end of the slider.
+/// Draws the clock, the speed slider and the current pace. The slowdown may be beyond the end of the slider.
 pub(crate) fn clock_and_slowdown(
     now: Time,
     pace: Pace,
@@ -119,27 +113,4 @@ fn describe_pace(pace: Pace, slowdown: u32) -> String {
         Pace::Still => phrase!("time.event_by").text().into(),
         Pace::Chosen => speed_label(slowdown),
     }
-}
-
-#[derive(Properties, PartialEq)]
-pub struct ActionProps {
-    /// The branch that is open.
-    pub branch: AttrValue,
-    pub send: Callback<Msg>,
-}
-
-/// Draws the button that names the open branch.
-#[component]
-pub fn Actions(props: &ActionProps) -> Html {
-    branch_button(&props.branch, &props.send)
-}
-
-/// Draws the button that names the open branch and opens the list of branches.
-fn branch_button(branch: &str, send: &Callback<Msg>) -> Html {
-    button(
-        "btn plain branch",
-        &phrase!("time.branch", name = translate(branch)).to_string(),
-        Msg::Show(Dialog::Branches),
-        send,
-    )
 }

@@ -7,7 +7,7 @@ pub mod suggestions;
 
 use std::rc::Rc;
 
-pub use crate::ui::state::model::console::line::{ErrorSpan, Line, LineContent, sync};
+pub use crate::ui::state::model::console::line::{Line, LineContent, sync};
 
 use crate::raft::Time;
 use crate::sim::cluster::Cluster;
@@ -92,12 +92,6 @@ impl ConsoleState {
                 said.reopen(now);
             }
         }
-    }
-
-    /// Marks all statements as undone, because the run restarts.
-    pub fn undo_all(&mut self) {
-        self.event = EventId(0);
-        self.undo_after(Time(0));
     }
 
     /// Detaches the transcript from its run when another run opens. The lines stay but lose their times.
@@ -251,7 +245,7 @@ mod tests {
     #[test]
     fn copied_text_has_carets_under_the_error() {
         let mut console = ConsoleState::default();
-        let fault = Some(ErrorSpan { column: 6, length: 2 });
+        let fault = Some(line::ErrorSpan { column: 6, length: 2 });
         console.append(Time(0), LineContent::Typed { text: "kill S9".into(), fault });
         console.append(Time(0), LineContent::Error("unknown server S9".into()));
         console.append(Time(450_000), LineContent::Clicked("kill S4".into()));

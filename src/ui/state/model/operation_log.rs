@@ -11,9 +11,11 @@ use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::event::{Event, EventDetail, EventId};
 use crate::sim::packet::{Answer, Body, Packet};
-use crate::sim::statement::Party;
+use crate::sim::statement::{ClientId, Party};
 use crate::store::{self, Response};
-use crate::ui::state::model::fate::Operation;
+
+/// A client and a sequence number.
+pub type Operation = (ClientId, u64);
 
 /// The steps of a run's client operations.
 #[derive(Clone, Debug, Default)]
@@ -77,14 +79,6 @@ impl OperationLog {
     /// Returns an operation's steps so far.
     pub fn of(&self, operation: Operation) -> &[Step] {
         self.steps.get(&operation).map_or(&[], Vec::as_slice)
-    }
-
-    /// Returns the number of changes that an operation's answer missed, or `None` if it has no answer yet.
-    pub fn missed_changes(&self, operation: Operation) -> Option<usize> {
-        self.of(operation).iter().rev().find_map(|step| match step.what {
-            OperationEvent::Served { behind, .. } => Some(behind),
-            _ => None,
-        })
     }
 
     fn record_event(&mut self, event: &Event) {
@@ -174,6 +168,14 @@ mod tests {
         operations.sync(player.events());
     }
 
+    /// Returns the number of changes that an operation's answer missed; `None` if it has no answer yet.
+    fn missed_changes(log: &OperationLog, operation: Operation) -> Option<usize> {
+        let mut steps = log.of(operation).iter().rev();
+        steps.find_map(|step| {
+            if let OperationEvent::Served { behind, .. } = step.what { Some(behind) } else { None }
+        })
+    }
+
     #[test]
     fn local_read_reports_the_changes_its_server_has_not_applied() {
         let (mut player, mut operations) = (Player::new(Setup::default()).unwrap(), OperationLog::default());
@@ -183,8 +185,8 @@ mod tests {
         {
             run_line(&mut player, &mut operations, line);
         }
-        assert_eq!(operations.missed_changes((ClientId(2), 1)), Some(1));
-        assert_eq!(operations.missed_changes((ClientId(1), 2)), Some(0));
+        assert_eq!(missed_changes(&operations, (ClientId(2), 1)), Some(1));
+        assert_eq!(missed_changes(&operations, (ClientId(1), 2)), Some(0));
         let asked = OperationEvent::Asked { server: ServerId(3), attempt: 1 };
         assert_eq!(operations.of((ClientId(2), 1))[0].what, asked);
 
@@ -192,7 +194,7 @@ mod tests {
             player.back();
         }
         operations.sync(player.events());
-        assert_eq!(operations.missed_changes((ClientId(2), 1)), None);
-        assert_eq!(operations.missed_changes((ClientId(1), 2)), Some(0));
+        assert_eq!(missed_changes(&operations, (ClientId(2), 1)), None);
+        assert_eq!(missed_changes(&operations, (ClientId(1), 2)), Some(0));
     }
 }

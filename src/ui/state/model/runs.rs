@@ -45,8 +45,6 @@ pub struct SavedRunInfo {
 /// A user action on runs, or a result from storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunsMsg {
-    /// The saved runs after a write, or the reason why it failed.
-    Kept(Result<Vec<SavedRunInfo>, String>),
     /// The open run was saved under this new name, because another tab has changed the original.
     Moved(String),
     /// Starts a new default cluster.

@@ -207,11 +207,6 @@ fn clock(id: ServerId, state: ClockState) -> ListedAction {
         .with_hint(phrase!("inspector.switch_clock"))
 }
 
-/// Returns whether a server's clock runs slow, even if only within `clock-drift`.
-pub fn has_slow_clock(machine: &Machine) -> bool {
-    ClockState::within(machine, Share(0)) == ClockState::Slow
-}
-
 fn other_servers(cluster: &Cluster, id: ServerId) -> impl Iterator<Item = ServerId> {
     cluster.machines.keys().copied().filter(move |other| *other != id)
 }

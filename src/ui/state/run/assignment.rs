@@ -11,7 +11,6 @@ use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::log_editor::LogEditorMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
-use crate::ui::state::model::parameters::Parameters;
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::storage::backup;
@@ -22,11 +21,6 @@ use crate::words::with_gap;
 const LOCKS_PARAMETER: &str = "locks=";
 /// A longer unknown lock is shortened in the notice.
 const MAX_SHOWN_LOCK_LENGTH: usize = 32;
-
-/// Parses the locks in a link to a lesson or challenge.
-pub fn parse_locks(fragment: &str) -> Locks {
-    Parameters::parse(fragment).locks().0
-}
 
 /// Appends the locks to a fragment.
 pub fn append_locks(fragment: &str, locks: Locks) -> String {
@@ -131,9 +125,11 @@ pub(crate) fn refusal(lock: Lock) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ui::state::model::parameters::Parameters;
 
     #[test]
     fn locks_round_trip_through_a_lesson_link() {
+        let parse_locks = |fragment: &str| Parameters::parse(fragment).locks().0;
         let locks = Locks::read("hints,solutions");
         let fragment = append_locks("#challenge=elect-s3", locks);
         assert_eq!(fragment, "#challenge=elect-s3&locks=hints,solutions");

@@ -36,13 +36,6 @@ pub fn change(model: &mut Model, fork: BranchMsg) {
     }
 }
 
-/// Starts a new branch because `statement` changed the past. The old branch keeps the state in the latest
-/// undo step. Returns the old branch's name.
-pub fn fork(model: &mut Model, statement: &Statement) -> String {
-    let Some(before) = model.branches.undo_stack.last().cloned() else { return String::new() };
-    fork_from(model, &before, statement)
-}
-
 /// Like [`fork`], with the state that the old branch keeps. The waiting commands stay with that branch.
 pub(crate) fn fork_from(model: &mut Model, before: &UndoStep, statement: &Statement) -> String {
     model.stage.queue = Queue::default();

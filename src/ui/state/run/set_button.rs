@@ -46,14 +46,6 @@ impl NextSetCommand {
         let operation = Operation { command, at: None, how: ReadMode::AsSet, revision: None };
         Statement::Ask { client: self.client, operation }
     }
-
-    /// Returns the button's tooltip.
-    pub fn title(self) -> String {
-        let NextSetCommand { client, value, waits } = self;
-        let suffix =
-            if waits { format!("; it waits until {client} has its last answer") } else { String::new() };
-        format!("{client} asks to set x to {value}{suffix}")
-    }
 }
 
 /// Returns the largest value that the client recently tried to write to `x`.

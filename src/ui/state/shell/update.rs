@@ -37,7 +37,6 @@ use crate::ui::state::model::palette::PaletteMsg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::reads;
-use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::{Skip, StageMsg};
@@ -546,8 +545,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
 fn is_from_visitor(msg: &Msg) -> bool {
     let is_reply = matches!(
         msg,
-        Msg::Runs(RunsMsg::Kept(_))
-            | Msg::Learn(LessonMsg::Loaded { .. })
+        Msg::Learn(LessonMsg::Loaded { .. })
             | Msg::Closed(_)
             | Msg::Live(
                 LiveMsg::Run(_)

@@ -5,6 +5,8 @@ use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::time::playhead::playhead;
+use crate::ui::state::tools::runs::set_trouble;
 
 impl Msg {
     /// Returns what the browser reports when the visitor follows a link to this fragment.
@@ -20,6 +22,11 @@ impl Model {
 
     pub(crate) fn at_address(fragment: &str) -> Model {
         Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
+    }
+
+    /// Reports why the open run couldn't be saved, or with `None` that it is saved again.
+    pub(super) fn report_saving(&mut self, trouble: Option<&str>) {
+        set_trouble(&mut playhead!(self), &mut self.runs, trouble.map(String::from));
     }
 
     /// Returns whether a lesson or the list of lessons is in sight, with no tool beside it.

@@ -127,7 +127,7 @@ fn opening_a_script_runs_its_lines() {
 #[test]
 fn unsaved_run_cannot_be_closed() {
     let (mut model, text) = model_and_saved_text();
-    change(&mut model, RunsMsg::Kept(Err("It does not fit.".into())));
+    model.report_saving(Some("It does not fit."));
     assert_eq!(model.telling.told.text, "Refused: It does not fit.");
     let before = saved_run::write(&model);
     for leaving in
@@ -150,7 +150,7 @@ fn unsaved_run_cannot_be_closed() {
 fn run_names_are_unique() {
     let (mut model, _) = model_and_saved_text();
     let kept = vec![saved_run_info("Mine"), saved_run_info("Run 1")];
-    change(&mut model, RunsMsg::Kept(Ok(kept)));
+    model.runs.kept = kept;
     model.errands.clear();
     change(&mut model, RunsMsg::Name("Mine".into()));
     assert_eq!(model.runs.name, "Mine 2");

@@ -139,11 +139,11 @@ fn result_does_not_replace_an_unsaved_run() {
     step(&mut model, SearchMsg::Runs(100));
     step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
     let best = best_result(sent_request(&mut model));
-    update(&mut model, Msg::Runs(RunsMsg::Kept(Err("It does not fit.".into()))));
+    model.report_saving(Some("It does not fit."));
     status_after(&mut model, WorkerReport::Found(best));
     step(&mut model, SearchMsg::Take);
     assert!(matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. }))));
-    update(&mut model, Msg::Runs(RunsMsg::Kept(Ok(Vec::new()))));
+    model.report_saving(None);
     step(&mut model, SearchMsg::Take);
     assert_eq!(model.runs.name, "Without “a majority elects”");
 }

@@ -46,9 +46,4 @@ impl Overview {
         }
         overview
     }
-
-    /// Converts an x coordinate to a fraction of the run, from 0 to 1.
-    pub fn part(&self, x: f64) -> f64 {
-        ((x - self.ends.0) / (self.ends.1 - self.ends.0).max(1.0)).clamp(0.0, 1.0)
-    }
 }

@@ -54,17 +54,6 @@ pub(crate) enum Destination {
     Latest,
 }
 
-/// Converts the argument of `go`, such as `event 12` or `next election`, to a message.
-pub fn go_message(typed: &str) -> Option<Msg> {
-    Some(match parse_destination(typed)? {
-        Destination::To(target) => Msg::GoTo(target),
-        Destination::Step(direction) => Msg::Step(direction),
-        Destination::TurningPoint(direction) => Msg::Turn(direction),
-        Destination::Start => Msg::Start,
-        Destination::Latest => Msg::Latest,
-    })
-}
-
 /// Parses the argument of `go`.
 pub(crate) fn parse_destination(typed: &str) -> Option<Destination> {
     let words: Vec<&str> = typed.split_whitespace().collect();
@@ -164,14 +153,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn go_arguments_map_to_messages() {
-        let check = |typed: &str, msg: Option<Msg>| assert_eq!(go_message(typed), msg, "{typed}");
-        check("1.5 s", Some(Msg::GoTo(SeekTarget::Moment(Time(1_500_000)))));
-        check("index 4", Some(Msg::GoTo(SeekTarget::Index(Index(4)))));
-        check("next", Some(Msg::Step(Direction::Onward)));
-        check("previous turn", Some(Msg::Turn(Direction::Back)));
-        check("next Election", Some(Msg::GoTo(SeekTarget::Turn(Direction::Onward, Category::Election))));
-        check("end", Some(Msg::Latest));
+    fn go_arguments_map_to_destinations() {
+        let check = |typed: &str, expected: Option<Destination>| {
+            assert_eq!(parse_destination(typed), expected, "{typed}")
+        };
+        check("1.5 s", Some(Destination::To(SeekTarget::Moment(Time(1_500_000)))));
+        check("index 4", Some(Destination::To(SeekTarget::Index(Index(4)))));
+        check("next", Some(Destination::Step(Direction::Onward)));
+        check("previous turn", Some(Destination::TurningPoint(Direction::Back)));
+        check(
+            "next Election",
+            Some(Destination::To(SeekTarget::Turn(Direction::Onward, Category::Election))),
+        );
+        check("end", Some(Destination::Latest));
         check("next nonsense", None);
         check("", None);
     }

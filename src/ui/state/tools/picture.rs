@@ -274,7 +274,8 @@ mod tests {
     fn a_lost_write_is_struck_out_under_the_logs() {
         let saved = "set timers=off fsync=0ms\nbreak vote-for-fresh-log\ntimeout S1\nsettle\n\
                      partition S1 S2 | S3\nSET x 1\nsettle";
-        let draw = |lines: &str| logs::drawing(&crate::fixture::cluster(lines), &palette::DARK);
+        let draw =
+            |lines: &str| logs::drawing_in_words(&crate::fixture::cluster(lines), &palette::DARK, true);
         let before = draw(saved);
         let after = draw(&format!("{saved}\nheal\ntimeout S3\nsettle"));
         let stroke = format!(r#"stroke="{}""#, palette::DARK.alarm());

@@ -21,7 +21,7 @@ use crate::ui::state::model::lecture::item::LectureEdit;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::storage::Request;
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::time::playhead::{Playhead, playhead};
+use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::tools::runs::opening::{on_text_loaded, start_from_script};
 use crate::ui::state::tools::scenario;
 use crate::words::language::{phrase, translate};
@@ -31,10 +31,6 @@ use crate::ui::state::model::runs::{Runs, RunsMsg};
 /// Applies a user action or a storage result to the runs.
 pub fn change(model: &mut Model, change: RunsMsg) {
     match change {
-        RunsMsg::Kept(kept) => {
-            let trouble = kept.map(|kept| model.runs.kept = kept).err();
-            set_trouble(&mut playhead!(model), &mut model.runs, trouble);
-        }
         RunsMsg::Moved(name) => {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
@@ -93,7 +89,7 @@ fn export_trace(model: &Model, form: Form) -> Result<SideEffect, String> {
 }
 
 /// Records why the open run isn't saved, and says so when the trouble begins.
-fn set_trouble(playhead: &mut Playhead, runs: &mut Runs, trouble: Option<String>) {
+pub(crate) fn set_trouble(playhead: &mut Playhead, runs: &mut Runs, trouble: Option<String>) {
     if let Some(why) = trouble.as_ref().filter(|_| runs.trouble.is_none()) {
         playhead.telling.refuse(*playhead.now, why);
         playhead.print(LineContent::Refused(why.clone()));

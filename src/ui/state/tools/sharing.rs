@@ -275,12 +275,6 @@ fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Res
     Ok(())
 }
 
-/// Handles a link after a reload. The user's saved run is already open, so only the link's options are
-/// applied.
-pub fn reopen_after_reload(model: &mut Model, fragment: &str) {
-    reopen_route(model, Route::parse(fragment));
-}
-
 /// Works like [`reopen_after_reload`], for an address that has been parsed.
 pub(crate) fn reopen_route(model: &mut Model, route: Route) {
     let Target::Run(Ok(run)) = &route.target else { return open_route(model, route) };

@@ -1,7 +1,5 @@
 //! The offers for a returning learner: a previously missed question and today's challenge.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use crate::lesson::data::Part;
@@ -13,12 +11,6 @@ use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::prose;
 use crate::words::language::phrase;
-
-/// Draws the offers outside the library. Returns `None`, and loads nothing, for anyone without earlier progress.
-pub fn view(learning: &Rc<LessonState>, send: &Callback<Msg>) -> Option<Html> {
-    let has_offers = learning.review_state.is_returning && !matches!(learning.index, LoadState::Failed(_));
-    has_offers.then(|| html! { <><DateReporter send={send.clone()} />{ offers(learning, send) }</> })
-}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct CalendarProps {

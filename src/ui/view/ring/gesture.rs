@@ -84,11 +84,6 @@ pub enum Gesture {
 }
 
 impl Drag {
-    /// Starts a gesture.
-    pub fn new(on: DragTarget, at: Point) -> Drag {
-        Drag::with_pointer(on, at, Pointer::default())
-    }
-
     /// Starts a gesture that only this pointer may continue.
     pub(super) fn with_pointer(on: DragTarget, at: Point, pointer: Pointer) -> Drag {
         Drag { target: on, path: vec![at], pointer }
@@ -277,11 +272,15 @@ mod tests {
         drag.gesture(&Stage { scene, plan, now: Time(0), zones: &Zones::default() })
     }
 
+    fn press_at(on: DragTarget, at: Point) -> Drag {
+        Drag::with_pointer(on, at, Pointer::default())
+    }
+
     #[test]
     fn a_press_selects_an_item_or_clears_the_selection() {
         let (scene, plan) = stage();
         let id = scene.flights[0].packet.id;
-        let press = |on| gesture_of(&Drag::new(on, at(5.0, 5.0)).moved(at(7.0, 6.0)), &scene, &plan);
+        let press = |on| gesture_of(&press_at(on, at(5.0, 5.0)).moved(at(7.0, 6.0)), &scene, &plan);
         assert_eq!(press(DragTarget::Message(id)), Gesture::Select(Some(Selection::Message(id))));
         assert_eq!(press(DragTarget::Stage), Gesture::Select(None));
         let ends = Ends { from: ServerId(1).into(), to: ServerId(2).into(), both: true };
@@ -301,7 +300,7 @@ mod tests {
         let (scene, plan) = stage();
         let packet = &scene.flights[0].packet;
         let start = plan.lane(packet.from, packet.to).expect("both stand").at(0.0);
-        let drag = Drag::new(DragTarget::Message(packet.id), start);
+        let drag = press_at(DragTarget::Message(packet.id), start);
         let far = drag.moved(at(start.x, start.y - 200.0));
         assert_eq!(far.dragged_message().map(|carried| carried.id), Some(packet.id));
         assert_eq!(
@@ -336,7 +335,7 @@ mod tests {
                 Place::On(other) => place(other),
                 Place::Between(one, other) => place(one).toward(place(other), 0.5),
             };
-            let grip = Drag::new(DragTarget::Server(ServerId(id)), place(id)).moved(to);
+            let grip = press_at(DragTarget::Server(ServerId(id)), place(id)).moved(to);
             let Gesture::Say(action) = gesture_of(&grip, &scene, &plan) else {
                 panic!("{id} is not pressed")
             };
@@ -356,7 +355,7 @@ mod tests {
     #[test]
     fn a_stroke_shows_a_hint_before_it_is_released() {
         let (scene, plan) = stage();
-        let drag = Drag::new(DragTarget::Stage, at(0.0, 150.0)).moved(at(600.0, 150.0));
+        let drag = press_at(DragTarget::Stage, at(0.0, 150.0)).moved(at(600.0, 150.0));
         let stage = Stage { scene: &scene, plan: &plan, now: Time(0), zones: &Zones::default() };
         assert_eq!(drag.hint(&stage).as_deref(), Some("Let go: S1 is cut off from S2 and S3."));
     }

@@ -4,8 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::ui::state::activities::lesson::slide;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::lesson::LessonMsg;
-use crate::ui::state::model::msg::Msg;
 use crate::words::language::{phrase, scenario_text};
 
 use crate::ui::state::model::presenter::PresenterMsg;
@@ -92,16 +90,6 @@ impl PresenterMsg {
     /// Decodes a message, or returns `None` if it is of another kind.
     pub fn read(word: &str) -> Option<PresenterMsg> {
         PresenterMsg::ALL.iter().find(|(_, name)| *name == word).map(|(request, _)| *request)
-    }
-
-    /// Returns the message for the page, or `None` if the window only asks for the current notes.
-    pub fn msg(self) -> Option<Msg> {
-        match self {
-            PresenterMsg::Tell => None,
-            PresenterMsg::Next => Some(Msg::Learn(LessonMsg::Next)),
-            PresenterMsg::Back => Some(Msg::Learn(LessonMsg::Back)),
-            PresenterMsg::PlayOrPause => Some(Msg::PlayOrPause),
-        }
     }
 }
 

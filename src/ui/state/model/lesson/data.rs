@@ -79,12 +79,6 @@ impl Index {
             }),
         }
     }
-
-    /// Returns the challenge for `day`, in days since 1970, for a learner who has finished every lesson.
-    pub fn daily_challenge(&self, day: u32) -> Option<&IndexEntry> {
-        let all: Vec<&IndexEntry> = self.challenges.iter().filter(|listed| listed.breaks_rule).collect();
-        Some(all[(day as usize).checked_rem(all.len())?])
-    }
 }
 
 /// The title and HTML of each glossary entry or misconception, by name.

@@ -245,7 +245,7 @@ fn a_refused_move_changes_no_place_and_a_move_keeps_the_locks() {
         }
         let mut tab = used.clone();
         tab.send(open_file("bad.raft", "cluster 99\n".into()));
-        tab.send(Msg::Runs(RunsMsg::Kept(Err("It does not fit.".into()))));
+        tab.model.report_saving(Some("It does not fit."));
         tab.send(Msg::Stage(StageMsg::OpeningScreen));
         assert_eq!((describe(&tab.model), tab.place()), (before, used.place()), "{name}");
 

@@ -3,13 +3,11 @@
 //! An entry counts as committed by its own server's commitIndex. A crashed server has lost that, so the running
 //! servers' is used.
 
-use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::words::language::phrase;
 
 pub use crate::facts::{Status, highest_index, log_of as log};
 
@@ -17,8 +15,6 @@ pub use crate::facts::{Status, highest_index, log_of as log};
 const MIN_COLUMNS: u64 = 8;
 /// Logs up to this length are drawn in full. Of longer ones only the visible part is drawn.
 const MAX_SHORT_LOG: u64 = 24;
-/// The maximum number of columns in an exported picture.
-const MAX_PICTURE_COLUMNS: u64 = 100;
 
 /// The table.
 #[derive(Clone, Debug, PartialEq)]
@@ -67,10 +63,6 @@ impl VisibleColumns {
 pub struct Row {
     /// The server that holds the log.
     pub server: ServerId,
-    /// How many entries it has, with those in its snapshot.
-    pub stored: u64,
-    /// How many of them are known to be committed.
-    pub committed: u64,
     /// Its last compacted index, if that is not before all columns.
     pub compacted: Option<Index>,
     /// The cells after the compacted part.
@@ -111,11 +103,6 @@ pub fn are_logs_long(cluster: &Cluster) -> bool {
 }
 
 impl Table {
-    /// Returns as much of the end of the logs as fits into a picture.
-    pub fn of(cluster: &Cluster) -> Table {
-        Table::seen(cluster, VisibleColumns::end(MAX_PICTURE_COLUMNS))
-    }
-
     /// Returns the visible part of long logs, or all of short ones.
     pub fn seen(cluster: &Cluster, sight: VisibleColumns) -> Table {
         let end = highest_index(cluster).0;
@@ -132,13 +119,6 @@ impl Table {
         let rows = cluster.machines.iter().map(|(id, machine)| view.row(*id, machine)).collect();
         Table { columns, end: Index(end), rows }
     }
-
-    /// Returns whether all logs are empty.
-    pub fn is_empty(&self) -> bool {
-        self.rows
-            .iter()
-            .all(|row| row.compacted.is_none() && row.cells.iter().all(|cell| cell.entry.is_none()))
-    }
 }
 
 impl Cell {
@@ -150,23 +130,9 @@ impl Cell {
 }
 
 impl Columns {
-    /// Returns the key of a column. In long logs it is the position, because new text in a cell costs less than
-    /// moving the cell.
-    pub fn key(&self, index: Index) -> u64 {
-        match self.hidden {
-            (0, 0) => index.0,
-            _ => index.0.saturating_sub(self.first.0),
-        }
-    }
-
     /// Returns the indexes that are drawn.
     pub fn indexes(&self) -> impl Iterator<Item = Index> + use<> {
         (self.first.0..=self.last.0).map(Index)
-    }
-
-    /// Returns the number of columns that are drawn.
-    pub fn drawn(&self) -> u64 {
-        self.last.0 + 1 - self.first.0
     }
 }
 
@@ -207,8 +173,7 @@ impl<'a> CellContext<'a> {
                 marks.map_or((false, false), |(next, matched)| (index == next, index == matched));
             Cell { index, entry, next, matched }
         });
-        let (stored, committed) = (log.last_index().0, self.known_commit_index(machine));
-        Row { server, stored, committed, compacted, cells: cells.collect() }
+        Row { server, compacted, cells: cells.collect() }
     }
 
     /// Returns the leader's nextIndex and matchIndex for a server.
@@ -233,19 +198,6 @@ impl<'a> CellContext<'a> {
         }
     }
 
-    /// Returns the last index known to be committed. For a crashed server it uses what the others know.
-    fn known_commit_index(&self, machine: &Machine) -> u64 {
-        let own = log(machine);
-        match (&machine.host, self.highest_commit) {
-            (Some(host), _) => host.server.commit_index.min(own.last_index()).0,
-            (None, Some((commit, log))) => {
-                let mut indexes = (0..=commit.min(own.last_index()).0).rev();
-                indexes.find(|index| own.term(Index(*index)) == log.term(Index(*index))).unwrap_or(0)
-            }
-            (None, None) => 0,
-        }
-    }
-
     fn is_known_committed(&self, index: Index, entry: &Entry) -> bool {
         self.highest_commit
             .is_some_and(|(commit, log)| index <= commit && log.term(index) == Some(entry.term))
@@ -262,41 +214,13 @@ impl<'a> CellContext<'a> {
     }
 }
 
-impl Row {
-    /// Describes the row: `committed 5 of 6 entries`.
-    pub fn summary(&self) -> String {
-        phrase!("logs.summary", n = self.committed.to_string(), all = self.stored.to_string()).to_string()
-    }
-}
-
-/// Abbreviates a configuration to its voters, `1–5`, or its learners, `+6`.
-pub fn abbreviate_configuration(configuration: &Configuration) -> String {
-    match configuration.learners.is_empty() {
-        true => format_id_ranges(configuration.voters.iter().copied()),
-        false => format!("+{}", format_id_ranges(configuration.learners.iter().copied())),
-    }
-}
-
-fn format_id_ranges(ids: impl Iterator<Item = ServerId>) -> String {
-    let mut runs: Vec<(u16, u16)> = Vec::new();
-    for ServerId(id) in ids {
-        match runs.last_mut() {
-            Some((_, end)) if *end + 1 == id => *end = id,
-            _ => runs.push((id, id)),
-        }
-    }
-    let printed =
-        runs.iter().map(|(from, to)| if from == to { from.to_string() } else { format!("{from}–{to}") });
-    printed.collect::<Vec<_>>().join(" ")
-}
-
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
     pub(crate) use crate::fixture::cluster;
 
     fn table(lines: &str) -> Table {
-        Table::of(&cluster(lines))
+        Table::seen(&cluster(lines), VisibleColumns::end(100))
     }
 
     /// Asserts one server's row. Cells print as `a`pplied, `c`ommitted or `s`tored, with `!` for a conflict, `^` for
@@ -364,7 +288,7 @@ pub(crate) mod tests {
             let lines = format!("given S1 log=1*{entries}\ngiven S2 log=1*{entries}\ntimeout S3");
             let table = Table::seen(&cluster(&lines), VisibleColumns { from, ..VisibleColumns::end(20) });
             let Columns { first, last, hidden, .. } = table.columns;
-            assert!(table.rows.iter().all(|row| row.cells.len() as u64 == table.columns.drawn()));
+            assert!(table.rows.iter().all(|row| row.cells.len() as u64 == last.0 + 1 - first.0));
             (first.0, last.0, hidden)
         };
         assert_eq!(drawn(22, None), (1, 23, (0, 0)));
@@ -380,35 +304,5 @@ pub(crate) mod tests {
         let cell = Cell::of(&cluster, ServerId(1), Index(5)).unwrap();
         assert_eq!(cell.entry.unwrap().status, Status::Applied);
         assert_eq!(Cell::of(&cluster, ServerId(9), Index(5)), None);
-    }
-
-    #[test]
-    fn a_row_counts_all_its_entries() {
-        let summary = |lines: &str, server: usize| table(lines).rows[server - 1].summary();
-        assert_eq!(summary(CONFLICT, 1), "committed 4 of 4 entries");
-        assert_eq!(summary(CONFLICT, 2), "committed 0 of 4 entries");
-        assert_eq!(
-            summary(&format!("{CONFLICT}\nbeat S1\nsettle S1 S2\nkill S2"), 2),
-            "committed 4 of 4 entries"
-        );
-        assert_eq!(
-            summary("given S1 log=1*300\ngiven S2 log=1*300\ntimeout S3", 1),
-            "committed 0 of 300 entries"
-        );
-    }
-
-    #[test]
-    fn nothing_is_stored_at_first() {
-        assert!(table("timeout S1").is_empty());
-    }
-
-    #[test]
-    fn consecutive_servers_print_as_a_range() {
-        let check = |ids: &[u16], printed: &str| {
-            assert_eq!(format_id_ranges(ids.iter().copied().map(ServerId)), printed);
-        };
-        check(&[1, 2, 3, 4, 5], "1–5");
-        check(&[1, 3, 4], "1 3–4");
-        check(&[7], "7");
     }
 }

@@ -43,11 +43,7 @@ struct Place {
     width: f64,
 }
 
-/// Draws the logs of all servers with a legend, in the paper's words.
-pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
-    drawing_in_words(cluster, palette, true)
-}
-
+/// Draws the logs of all servers with a legend.
 pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_words: bool) -> Drawing {
     draw_within(MAX_LETTERS, cluster, palette, has_paper_words)
 }
