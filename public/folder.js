@@ -7,7 +7,6 @@ const isText = (path) => /\.(md|raft)$/.test(path) && !path.split('/').some((par
 
 let rescan = null; // reads the folder once more
 let lastTexts = '';
-const guessed = new Set(); // the paths that were read as Windows-1252
 
 // The course's files that are used if the folder lacks its own.
 const LISTS = ['glossary.md', 'misconceptions.md'];
@@ -21,6 +20,14 @@ async function loadFallbacks() {
   return lists;
 }
 
+// An error that lasts until the author mends a file, so it is shown even while the folder is watched. `detail` is for the app.
+class Refusal extends Error {
+  constructor(detail) {
+    super(JSON.stringify(detail));
+    this.detail = detail;
+  }
+}
+
 const report = (detail) => dispatchEvent(new CustomEvent('folder', { detail: JSON.stringify(detail) }));
 
 // Reads the folder now, and once a second while the page is visible. `lost` is the message for browsers that cannot read a
@@ -28,16 +35,21 @@ const report = (detail) => dispatchEvent(new CustomEvent('folder', { detail: JSO
 async function watch(name, read, lost) {
   lastTexts = '';
   rescan = async () => {
-    guessed.clear();
-    const files = await read();
-    const notice =
-      guessed.size > 0 && `Read as Windows-1252: ${[...guessed].join(', ')}. If letters look wrong, save as UTF-8.`;
+    let files;
+    try {
+      files = await read();
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      if (error.message !== lastTexts) report({ name, ...error.detail });
+      lastTexts = error.message;
+      return;
+    }
     // Treat a single lesson as a course with one lesson.
     const alone = 'lesson.md' in files;
     const within = (path) => (alone ? `${name.replace(/\W/g, '-')}/${path}` : path);
     const texts = Object.fromEntries(Object.entries(files).map(([path, text]) => [within(path), text]));
     const now = JSON.stringify(texts);
-    if (now !== lastTexts) report({ name, texts, notice, lent: await loadFallbacks() });
+    if (now !== lastTexts) report({ name, texts, lent: await loadFallbacks() });
     lastTexts = now;
   };
   const ownRescan = rescan;
@@ -66,22 +78,20 @@ async function add(files, path, file) {
   files[path] = decode(new Uint8Array(await file.arrayBuffer()), path);
 }
 
-// Decodes UTF-8, UTF-16 or Windows-1252 by the rules of `crates/sim/src/script/decode.rs`, and normalizes line ends.
+// Decodes UTF-8, or UTF-16 with its byte order mark, and normalizes line ends. `decode` in `src/ui/browser/fetching.rs`
+// says why this isn't a `FileReader`.
 function decode(bytes, path) {
-  const [first, second] = bytes;
-  const encoding = first === 0xff || second === 0 ? 'utf-16le' : first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
+  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.slice(0, 2).join()] ?? 'utf-8';
+  const run = (fatal) => new TextDecoder(encoding, { fatal }).decode(bytes).replace(/\r\n?/g, '\n');
+  const refuse = (before) => new Refusal({ damaged: path, line: before.split('\n').length });
+  let text;
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
+    text = run(true);
   } catch {
-    const text = new TextDecoder('windows-1252').decode(bytes).replace(/\r\n?/g, '\n');
-    const count = (pattern) => new TextDecoder().decode(bytes).match(pattern)?.length ?? 0;
-    const isUnicode =
-      encoding !== 'utf-8' || text.startsWith('\xef\xbb\xbf') || count(/[^\0-\x7f\ufffd]/gu) > count(/\ufffd/g);
-    // eslint-disable-next-line no-control-regex -- DOS ends a text with \x1a.
-    if (isUnicode || /(?![\t\n\x1a])\p{Cc}/u.test(text)) throw new Error(`${path} is not UTF-8 text; save it as UTF-8`);
-    guessed.add(path);
-    return text;
+    throw refuse(run(false).split('\ufffd')[0]);
   }
+  if (text.includes('\0')) throw refuse(text.split('\0')[0]);
+  return text;
 }
 
 // Reads a dropped file or folder.
@@ -170,7 +180,7 @@ if (location.search === '?folder') {
   };
   const read = async () => {
     const { texts, error } = await load();
-    if (error) throw new Error(error);
+    if (error) throw new Refusal({ error });
     return texts;
   };
   load().then(

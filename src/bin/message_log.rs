@@ -2,12 +2,12 @@
 
 #![forbid(unsafe_code)]
 
-use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
-/// Judges a log and shows it. Returns why it can't, or `None` if it is shown.
+/// Judges a log and shows it. Returns `undefined` if it is shown, and otherwise why not.
 #[wasm_bindgen]
-pub fn open(name: String, file: Vec<u8>) -> Option<String> {
-    raftarium::open_message_log(name, file).err()
+pub fn open(name: String, file: Vec<u8>) -> JsValue {
+    raftarium::open_message_log(name, file)
 }
 
 fn main() {

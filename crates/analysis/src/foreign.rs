@@ -39,6 +39,7 @@ pub use reader::{SNIFFED_BYTES, is_log};
 pub use refusal::Refusal;
 pub use rules::Rule;
 pub use text::seconds;
+pub use unpack::Decode;
 
 use counting::Counting;
 use judge::Judge;
@@ -90,9 +91,14 @@ impl Run {
     /// Reads and judges a file, plain or gzip, that has at most `max_bytes` when unpacked.
     ///
     /// # Errors
-    /// If it is too large, or no message log.
-    pub fn judge(file: Vec<u8>, max_bytes: usize, corrections: &Corrections) -> Result<Run, Refusal> {
-        let log = reader::read(unpack::unpack(file, max_bytes)?, corrections)?;
+    /// If it is too large, damaged, or no message log.
+    pub fn judge(
+        file: Vec<u8>,
+        max_bytes: usize,
+        decode: Decode,
+        corrections: &Corrections,
+    ) -> Result<Run, Refusal> {
+        let log = reader::read(unpack::unpack(file, max_bytes, decode)?, corrections)?;
         let (clusters, readings) = (log.clusters(), Counting::readings(&log));
         let mut best = Trial::run(&log, &clusters, readings[0], None);
         // A fault may be just our misreading. Believe the reading with the fewest impossible positions.

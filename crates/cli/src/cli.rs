@@ -67,6 +67,10 @@ enum Command {
     /// not, 2 if the arguments are invalid.
     Search(search::Arguments),
     /// Starts an interactive prompt for the script language.
+    ///
+    /// Input from a pipe or a file stops at its first invalid line.
+    ///
+    /// Exit status: 2 if it stopped there, or if an `expect` failed on real servers, otherwise 0.
     Repl(Repl),
     /// Tests random clusters under random faults.
     ///

@@ -49,12 +49,15 @@ fn collect_files(
         if path.is_dir() && depth > 0 {
             collect_files(&path, &format!("{name}/"), depth - 1, ends, files)?;
         } else if path.extension().is_some_and(|end| ends.iter().any(|known| end == *known)) {
-            let text = text_file::read_text(&path, MAX_FILE_BYTES)
-                .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))?;
-            files.insert(name, text);
+            files.insert(name, read_file(&path)?);
         }
     }
     Ok(())
+}
+
+fn read_file(path: &Path) -> Result<String, String> {
+    text_file::read_text(path, MAX_FILE_BYTES)
+        .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))
 }
 
 /// Reads a folder of lessons, the folder of one lesson, or one lesson's text, as a course. Returns `None` if the path
@@ -62,7 +65,10 @@ fn collect_files(
 pub fn read_lessons(path: &Path) -> Option<Result<Files, String>> {
     let name = path.canonicalize().ok()?.file_name()?.to_string_lossy().into_owned();
     if !path.is_dir() {
-        let text = name.ends_with(".md").then(|| text_file::read_text(path, MAX_FILE_BYTES).ok())??;
+        let text = match name.ends_with(".md").then(|| read_file(path))? {
+            Ok(text) => text,
+            Err(why) => return Some(Err(why)),
+        };
         let files = parcel::of_text(&name, &text)?;
         // The scripts of a `lesson.md` are beside it.
         let is_in_folder = name == "lesson.md" && text.contains(".raft");

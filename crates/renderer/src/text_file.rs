@@ -4,38 +4,21 @@ use std::fs;
 use std::io::{Read, stdin};
 use std::path::Path;
 
-use crate::script::decode::{Decoded, decode_or_guess, decode_table};
-use crate::script::error::escaped;
+use crate::script::plain_text::accept_decoded;
 
-/// Reads a text file; `-` is the standard input. Accepts byte order marks, UTF-16, all kinds of line ending,
-/// and lines exported from a spreadsheet. Warns on the standard error if it has to guess the encoding.
+/// Reads a text file; `-` is the standard input. Its lines then end with `\n`.
 ///
 /// # Errors
-/// If the file cannot be read, is larger than `max_bytes` or is not text.
+/// If the file cannot be read, is larger than `max_bytes`, or is neither UTF-8 nor UTF-16 with a byte order mark.
 pub fn read_text(path: &Path, max_bytes: usize) -> Result<String, String> {
-    Ok(print_notice(path, decode_or_guess(read_bytes(path, max_bytes)?)?))
+    let (text, is_damaged) = decode(&read_bytes(path, max_bytes)?);
+    accept_decoded(&text, is_damaged).map_err(|why| why.to_string())
 }
 
-/// Prints the notice about a guessed encoding, if there is one, and returns the text.
-fn print_notice(path: &Path, Decoded { text, notice }: Decoded) -> String {
-    if let Some(notice) = notice {
-        eprintln!("{}: {notice}", escaped(&path.display().to_string()));
-    }
-    text
-}
-
-/// Reads a file like [`read_text`], but accepts any 8-bit encoding, such as that of Excel's CSV. Only its ASCII is reliable.
-/// A spreadsheet's quotes and empty cells are kept.
-pub fn read_table(path: &Path, max_bytes: usize) -> Result<String, String> {
-    let bytes = read_bytes(path, max_bytes)?;
-    let decoded = match decode_table(bytes.clone()) {
-        Ok(decoded) => decoded,
-        Err(why) => {
-            let text = decode_table(String::from_utf8_lossy(&bytes).into_owned().into_bytes())?.text;
-            Decoded { text, notice: Some(format!("{why}. It was read anyway, so some letters may be wrong")) }
-        }
-    };
-    Ok(print_notice(path, decoded))
+/// Decodes UTF-8, or UTF-16 with its byte order mark. Also returns whether invalid bytes were replaced.
+pub fn decode(bytes: &[u8]) -> (String, bool) {
+    let (text, _, is_damaged) = encoding_rs::UTF_8.decode(bytes);
+    (text.into_owned(), is_damaged)
 }
 
 /// Reads a file; `-` is the standard input.

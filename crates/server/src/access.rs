@@ -13,7 +13,7 @@ use base64::prelude::BASE64_STANDARD;
 use subtle::ConstantTimeEq;
 
 use super::client::HttpError;
-use crate::script::decode::decode;
+use crate::script::plain_text::accept_decoded;
 
 /// The environment variable with the secret.
 pub const SECRET_VARIABLE: &str = "RAFTARIUM_SECRET";
@@ -32,7 +32,11 @@ impl Secret {
         let text = match (file, std::env::var_os(SECRET_VARIABLE)) {
             (Some(file), _) => {
                 let bytes = std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
-                decode(bytes).unwrap_or_default()
+                let (text, _, is_damaged) = encoding_rs::UTF_8.decode(&bytes);
+                accept_decoded(&text, is_damaged).map_err(|_| {
+                    let cure = "save it as plain text in UTF-8, or make a secret with `openssl rand -hex 16`";
+                    format!("{}: is not UTF-8 text; {cure}", file.display())
+                })?
             }
             (None, Some(text)) if !text.is_empty() => text.to_string_lossy().into(),
             (None, _) => return Ok(None),

@@ -11,7 +11,6 @@ pub mod cause;
 mod cursor;
 pub mod error;
 mod measures;
-mod sheet;
 mod suggest;
 mod synonyms;
 mod text;
@@ -37,10 +36,10 @@ pub mod session;
 mod known;
 
 pub mod complete;
-pub mod decode;
 pub mod help;
 mod mistake;
 pub mod paste;
+pub mod plain_text;
 pub mod usage;
 
 #[cfg(test)]

@@ -3,10 +3,10 @@
 use js_sys::{Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{File, Response};
+use web_sys::{File, Response, TextDecoder, TextDecoderOptions};
 
-use crate::script::decode::{Decoded, decode_or_guess};
 use crate::script::file::MAX_SCRIPT_BYTES;
+use crate::script::plain_text::accept_decoded;
 use crate::words::language::phrase;
 
 /// Fetches a URL.
@@ -65,17 +65,38 @@ fn network_error(_: JsValue) -> String {
 ///
 /// # Errors
 ///
-/// If the file is too large or binary, or the browser cannot read it, for example because it has been moved.
+/// If the file is too large or no text, or the browser cannot read it, for example because it has been moved.
 pub async fn read(file: &File) -> Result<String, String> {
-    read_with_notice(file).await.map(|decoded| decoded.text)
-}
-
-/// Works like [`read`], and also reports a guessed encoding.
-pub(crate) async fn read_with_notice(file: &File) -> Result<Decoded, String> {
     if file.size() > MAX_SCRIPT_BYTES as f64 {
         return Err(format!("it is larger than {} MB", MAX_SCRIPT_BYTES >> 20));
     }
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| phrase!("link.unreadable").text())?;
-    let bytes = Uint8Array::new(&buffer).to_vec();
-    decode_or_guess(bytes).map_err(|_| phrase!("open.no_text").to_string())
+    let (text, is_damaged) = decode(&Uint8Array::new(&buffer).to_vec());
+    accept_decoded(&text, is_damaged).map_err(|why| describe_damage(&file.name(), why.line))
+}
+
+/// Decodes UTF-8, or UTF-16 with its byte order mark. Also returns whether invalid bytes were replaced.
+///
+/// `FileReader.readAsText` would look at the mark by itself, but it never reports invalid bytes. A `TextDecoder` does if
+/// it is `fatal`, and then returns no text, so a damaged file is decoded again to show where the damage is.
+pub(crate) fn decode(bytes: &[u8]) -> (String, bool) {
+    let encoding = match bytes {
+        [0xff, 0xfe, ..] => "utf-16le",
+        [0xfe, 0xff, ..] => "utf-16be",
+        _ => "utf-8",
+    };
+    let run_decoder = |is_fatal| {
+        let options = TextDecoderOptions::new();
+        options.set_fatal(is_fatal);
+        TextDecoder::new_with_label_and_options(encoding, &options)?.decode_with_u8_array(bytes)
+    };
+    match run_decoder(true) {
+        Ok(text) => (text, false),
+        Err(_) => (run_decoder(false).unwrap_or_default(), true),
+    }
+}
+
+/// Says that a file is damaged or has another encoding, and what to do.
+pub(crate) fn describe_damage(name: &str, line: usize) -> String {
+    phrase!("open.not_utf8", name = name, n = line).to_string()
 }

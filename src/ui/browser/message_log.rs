@@ -20,7 +20,7 @@ extern "C" {
     #[wasm_bindgen(method, js_name = default)]
     fn start(judge: &Judge, options: &JsValue) -> Promise;
     #[wasm_bindgen(method, catch)]
-    fn open(judge: &Judge, name: &str, file: &Uint8Array) -> Result<Option<String>, JsValue>;
+    fn open(judge: &Judge, name: &str, file: &Uint8Array) -> Result<JsValue, JsValue>;
 }
 
 /// Opens the log that the address names, if any.
@@ -61,7 +61,7 @@ pub(crate) fn close() {
 /// Whether a file is meant as a message log.
 pub(crate) async fn is_log(name: &str, file: &Blob) -> bool {
     let Ok(head) = file.slice_with_i32_and_i32(0, foreign::SNIFFED_BYTES as i32) else { return false };
-    foreign::is_log(name, &read(&head).await.map(|head| head.to_vec()).unwrap_or_default())
+    foreign::is_log(name, &read(&head).await.map(|head| head.to_vec()).unwrap_or_default(), fetching::decode)
 }
 
 /// Judges a log and shows it, or says why not.
@@ -84,10 +84,11 @@ async fn show(name: &str, file: &Blob) -> Result<(), String> {
     let bytes = read(file).await.ok_or("it can't be read by the browser")?;
     let judge =
         load_judge().await.ok_or("it needs the judge, which didn't load; go online and reload the page")?;
-    judge
+    let refusal = judge
         .open(name, &bytes)
-        .map_err(|_| "it broke the judge; reload the page, and try `raftarium judge`")?
-        .map_or(Ok(()), Err)
+        .map_err(|_| "it broke the judge; reload the page, and try `raftarium judge`")?;
+    let damage = refusal.as_f64().map(|line| fetching::describe_damage(name, line as usize));
+    damage.or(refusal.as_string()).map_or(Ok(()), Err)
 }
 
 async fn load_judge() -> Option<Judge> {

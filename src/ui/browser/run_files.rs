@@ -55,11 +55,7 @@ pub fn import(file: File, send: Callback<Msg>) {
         if message_log::is_log(&name, &file).await {
             return message_log::open(name, &file, &send).await;
         }
-        let decoded = fetching::read_with_notice(&file).await;
-        let notice = decoded.as_ref().ok().and_then(|decoded| decoded.notice.as_ref());
-        let warning = notice.map(|notice| RunsMsg::Warn(format!("{name} {notice}.")));
-        let text = decoded.map(|decoded| decoded.text);
+        let text = fetching::read(&file).await;
         send.emit(Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name, text })));
-        warning.into_iter().for_each(|warning| send.emit(Msg::Runs(warning)));
     });
 }

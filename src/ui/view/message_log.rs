@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlDialogElement, HtmlInputElement};
 use yew::AppHandle;
 use yew::prelude::*;
@@ -25,6 +25,7 @@ use crate::foreign::palette::Palette;
 use crate::foreign::scene::Scene;
 use crate::foreign::{Corrections, MAX_PAGE_BYTES, Refusal, Run, seconds};
 use crate::ui::base::term::HUES;
+use crate::ui::browser::fetching::decode;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::view::guide::narration::Narration;
 use crate::ui::view::header::place::Place;
@@ -40,15 +41,18 @@ thread_local! {
 
 /// Judges a file and shows it. Only the binary `message_log` may call this, or every visit would load the judge.
 ///
-/// # Errors
-/// If the file is too large, or no message log.
-pub fn open(name: String, file: Vec<u8>) -> Result<(), String> {
-    let run = Run::judge(file, MAX_PAGE_BYTES, &Corrections::default()).map_err(Refusal::into_clause)?;
-    if run.log.calls.is_empty() && run.hints.is_empty() {
-        return Err("it has no messages".into());
+/// Returns `undefined` if the log is shown, and otherwise why not. For a damaged text, that is the number of a line, which
+/// the page explains in the visitor's language.
+pub fn open(name: String, file: Vec<u8>) -> JsValue {
+    match Run::judge(file, MAX_PAGE_BYTES, decode, &Corrections::default()) {
+        Err(Refusal::NotText { line }) => line.into(),
+        Err(refusal) => refusal.into_clause().into(),
+        Ok(run) if run.log.calls.is_empty() && run.hints.is_empty() => "it has no messages".into(),
+        Ok(run) => {
+            show(name, run);
+            JsValue::UNDEFINED
+        }
     }
-    show(name, run);
-    Ok(())
 }
 
 /// Shows a log in place of any earlier one.

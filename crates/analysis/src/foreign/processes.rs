@@ -7,26 +7,32 @@ use flate2::read::MultiGzDecoder;
 
 use super::log::{Call, Event, Log, Rpc, ServerId, StepId, Term};
 use super::reader::{SNIFFED_BYTES, merge};
-use super::unpack::{is_gzip, unpack};
+use super::unpack::{Decode, is_gzip, unpack};
 
 /// What a merged log says instead of how its progress ended.
 pub(super) const CLOCKS_DIFFER: &str = "The files are ordered by their messages. Their clocks can't be compared, so hints and the checks of progress are off.";
 
 /// Returns the name of the run if a file with these first bytes is that of one process.
-pub fn run_of_process(head: &[u8]) -> Option<String> {
+pub fn run_of_process(head: &[u8], decode: Decode) -> Option<String> {
     let mut unpacked = Vec::new();
     // A gzip that is cut off still gives its beginning.
     _ = is_gzip(head)
         .then(|| MultiGzDecoder::new(head).take(SNIFFED_BYTES as u64).read_to_end(&mut unpacked));
-    merge::run_of_process(&unpack(if is_gzip(head) { unpacked } else { head.into() }, usize::MAX - 1).ok()?)
+    merge::run_of_process(&decode(if is_gzip(head) { &unpacked } else { head }).0)
 }
 
 /// Adds the file of a process to those of its run, which the judge then reads as one log.
 ///
 /// # Errors
 /// If the file is damaged, or all have more than `max_bytes` when unpacked.
-pub fn join(run: &mut Vec<u8>, name: &str, file: Vec<u8>, max_bytes: usize) -> Result<(), String> {
-    let text = unpack(file, max_bytes)?;
+pub fn join(
+    run: &mut Vec<u8>,
+    name: &str,
+    file: Vec<u8>,
+    max_bytes: usize,
+    decode: Decode,
+) -> Result<(), String> {
+    let text = unpack(file, max_bytes, decode)?;
     run.extend(format!("{}\n", serde_json::json!({"event": "file", "raftarium": name})).bytes());
     run.extend(text.bytes().chain((!text.ends_with('\n')).then_some(b'\n')));
     if run.len() > max_bytes {

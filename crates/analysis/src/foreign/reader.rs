@@ -11,7 +11,7 @@ use super::log::{Answer, Apply, Call, CallId, Event, Log, MAX_NUMBER, Outcome, R
 use super::names::Corrections;
 use super::refusal::Refusal;
 use super::text::printable;
-use super::unpack::is_gzip;
+use super::unpack::{Decode, is_gzip};
 
 /// The number of bytes at the beginning of a file in which [`is_log`] looks for an event.
 pub const SNIFFED_BYTES: usize = 64 << 10;
@@ -84,7 +84,7 @@ pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, Refus
 }
 
 /// Whether a file with this name and these first bytes is meant as a message log, and not as a script.
-pub fn is_log(name: &str, head: &[u8]) -> bool {
+pub fn is_log(name: &str, head: &[u8], decode: Decode) -> bool {
     const GO_TEST_LINES: [&str; 3] = ["=== RUN ", "--- FAIL: ", "Test ("];
     // A script may quote such a line in a comment or a value.
     let is_event = |line: &str| {
@@ -93,11 +93,11 @@ pub fn is_log(name: &str, head: &[u8]) -> bool {
     };
     // The output of a Go test gets the reader's advice, not the complaints of the script parser.
     let is_meant = |line: &str| is_event(line) || GO_TEST_LINES.iter().any(|start| line.starts_with(start));
-    name.ends_with(".jsonl") || is_gzip(head) || String::from_utf8_lossy(head).lines().any(is_meant)
+    name.ends_with(".jsonl") || is_gzip(head) || decode(head).0.lines().any(is_meant)
 }
 
 /// Returns the event in a line and where it begins. Other output may be before and after it.
-fn find_event(line: &str) -> Option<(usize, Json<'_>)> {
+pub(super) fn find_event(line: &str) -> Option<(usize, Json<'_>)> {
     const MAX_TRIES: usize = 4;
     let is_event = |json: &Json| json.get("event").text().is_some();
     let starts = line.match_indices('{').filter(|(at, _)| line[at + 1..].trim_start().starts_with('"'));

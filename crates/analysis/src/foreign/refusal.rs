@@ -7,6 +7,10 @@ pub enum Refusal {
     TooLarge(String),
     /// Reading stopped before the first event.
     Stopped(String),
+    /// The file is damaged or has another encoding, which first shows in this line.
+    NotText {
+        line: usize,
+    },
     Other(String),
 }
 
@@ -21,7 +25,7 @@ impl Refusal {
             Refusal::TooLarge(why) => {
                 format!("{why}, the limit of the page; `raftarium judge` reads up to 200 MiB")
             }
-            Refusal::Stopped(why) | Refusal::Other(why) => why,
+            Refusal::Stopped(_) | Refusal::NotText { .. } | Refusal::Other(_) => self.into(),
         }
     }
 
@@ -33,7 +37,12 @@ impl Refusal {
 }
 
 impl From<Refusal> for String {
-    fn from((Refusal::TooLarge(why) | Refusal::Stopped(why) | Refusal::Other(why)): Refusal) -> String {
-        why
+    fn from(refusal: Refusal) -> String {
+        match refusal {
+            Refusal::TooLarge(why) | Refusal::Stopped(why) | Refusal::Other(why) => why,
+            Refusal::NotText { line } => {
+                format!("is not UTF-8 text: see line {line}. Write the log in UTF-8")
+            }
+        }
     }
 }

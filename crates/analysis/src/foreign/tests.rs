@@ -154,6 +154,10 @@ fn append(term: i64, previous: (i64, i64), terms: &[i64], commit: i64) -> Value 
     json!({"Term": term, "PrevLogIndex": previous.0, "PrevLogTerm": previous.1, "Entries": entries, "LeaderCommit": commit})
 }
 
+fn decode_utf8(bytes: &[u8]) -> (String, bool) {
+    (String::from_utf8_lossy(bytes).into(), str::from_utf8(bytes).is_err())
+}
+
 fn judge(text: &str) -> Run {
-    Run::judge(text.into(), 1 << 30, &Corrections::default()).unwrap()
+    Run::judge(text.into(), 1 << 30, decode_utf8, &Corrections::default()).unwrap()
 }

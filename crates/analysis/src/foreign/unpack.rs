@@ -4,15 +4,21 @@ use std::io::{ErrorKind, Read};
 
 use flate2::read::MultiGzDecoder;
 
+use super::reader::find_event;
 use super::refusal::Refusal;
+
+/// Decodes UTF-8, or UTF-16 with its byte order mark. Also returns whether it has put U+FFFD in place of invalid bytes.
+///
+/// The caller supplies it, so that the page can use the browser's decoder.
+pub type Decode = fn(&[u8]) -> (String, bool);
 
 /// Whether these first bytes of a file are those of gzip.
 pub(super) fn is_gzip(bytes: &[u8]) -> bool {
     bytes.starts_with(&[0x1f, 0x8b])
 }
 
-/// Unpacks gzip, and decodes UTF-8 or the UTF-16 that PowerShell writes. Invalid characters are replaced.
-pub(super) fn unpack(mut bytes: Vec<u8>, max_bytes: usize) -> Result<String, Refusal> {
+/// Unpacks gzip, and decodes the text.
+pub(super) fn unpack(mut bytes: Vec<u8>, max_bytes: usize, decode: Decode) -> Result<String, Refusal> {
     if bytes.len() > max_bytes {
         return Err(Refusal::larger_than(max_bytes));
     }
@@ -32,10 +38,22 @@ pub(super) fn unpack(mut bytes: Vec<u8>, max_bytes: usize) -> Result<String, Ref
             _ => bytes = unpacked,
         }
     }
-    if let Some(rest) = bytes.strip_prefix(&[0xff, 0xfe]) {
-        let units: Vec<u16> = rest.chunks_exact(2).map(|two| u16::from_le_bytes([two[0], two[1]])).collect();
-        return Ok(String::from_utf16_lossy(&units));
+    let (text, is_damaged) = decode(&bytes);
+    match find_damaged_line(&text, is_damaged) {
+        Some(line) => Err(Refusal::NotText { line }),
+        None => Ok(text),
     }
-    Ok(String::from_utf8(bytes)
-        .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()))
+}
+
+/// Returns the number of the first line whose damage matters, or `None` if the events are intact. A test may print any
+/// bytes between the events, and a log may end in the middle of a character.
+fn find_damaged_line(text: &str, is_damaged: bool) -> Option<usize> {
+    let has_replacement = |part: &str| is_damaged && part.contains(char::REPLACEMENT_CHARACTER);
+    let has_events = text.lines().any(|line| find_event(line).is_some());
+    let matters = |line: &str| match has_events {
+        true => has_replacement(line) && find_event(line).is_some_and(|(at, _)| has_replacement(&line[at..])),
+        // UTF-16 without its byte order mark is full of NULs.
+        false => has_replacement(line) || line.contains('\0'),
+    };
+    Some(text.lines().position(matters)? + 1)
 }

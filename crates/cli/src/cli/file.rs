@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-pub(super) use raftarium_renderer::text_file::{read_beyond, read_bytes, read_table, read_text};
+pub(super) use raftarium_renderer::text_file::{decode, read_beyond, read_bytes, read_text};
 
 use crate::lesson::parcel;
 use crate::raft::Time;

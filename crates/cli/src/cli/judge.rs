@@ -12,6 +12,7 @@ use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 use rayon::prelude::*;
 
+use super::file;
 use super::output::Output;
 use crate::foreign::{Corrections, Rule, Run, Symptom, Verdict};
 use crate::script::error::escaped;
@@ -119,7 +120,8 @@ fn find_logs(path: &Path) -> Vec<(PathBuf, Option<String>)> {
 
 fn judge_file(files: &Files, corrections: &Corrections, is_json: bool) -> Outcome {
     let (path, bytes) = (&files.first, files.read(MAX_LOG_BYTES));
-    let run = bytes.and_then(|bytes| Run::judge(bytes, MAX_LOG_BYTES, corrections).map_err(String::from));
+    let run = bytes
+        .and_then(|bytes| Run::judge(bytes, MAX_LOG_BYTES, file::decode, corrections).map_err(String::from));
     let name = escaped(&path.display().to_string());
     Outcome {
         verdict: run.as_ref().map_or(Verdict::Unread, Run::verdict),

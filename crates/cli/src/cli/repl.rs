@@ -5,12 +5,13 @@
 
 mod history;
 mod keep;
+mod pipe;
 mod remote;
 mod status;
 mod word;
 
 use std::borrow::Cow;
-use std::io::{BufRead, IsTerminal, Read, stdin};
+use std::io::{IsTerminal, stdin};
 use std::process::ExitCode;
 
 use rustyline::error::ReadlineError;
@@ -21,7 +22,6 @@ use super::output::Output;
 use super::{Repl, trace};
 use crate::check::CheckedCluster;
 use crate::recording::Timed;
-use crate::script::decode::{decode, windows_1252};
 use crate::script::line::{Claim, Condition, DEFAULT_TIME_LIMIT, Line, Reply};
 use crate::script::{
     Completion, Error, KnownNames, LineResult, Session, complete, help, hint, parse_lines, usage,
@@ -63,7 +63,6 @@ trait Interpreter {
     fn sign(&self) -> &'static str;
     /// Returns the names that completion can offer.
     fn known(&self) -> KnownNames;
-    fn had_error(&self) -> bool;
 }
 
 fn read_input(prompt: &mut dyn Interpreter) -> ExitCode {
@@ -79,45 +78,33 @@ fn read_input(prompt: &mut dyn Interpreter) -> ExitCode {
     }
 }
 
-/// Answers every line of the standard input. Ends with status 2 if one could not be read.
+/// Answers the lines of the standard input up to the first one that fails, because later lines may rely on it. After a
+/// refused `MULTI`, for example, they would change the data although a `DISCARD` follows.
 fn read_pipe(prompt: &mut dyn Interpreter) -> ExitCode {
-    let mut is_all_text = true;
-    for (text, number) in piped_texts().zip(1..) {
-        match text {
-            Some(text) if text.split(['\n', '\r']).any(|line| prompt.answer(line) == Flow::Exit) => break,
-            Some(_) => {}
-            None => {
-                is_all_text = false;
-                Output::new().line(format!("line {number} is not UTF-8 text"));
+    let mut status = ExitCode::SUCCESS;
+    for (line, number) in pipe::Lines::new(stdin().lock()).zip(1..) {
+        let line = line.inspect_err(|why| eprintln!("The input {why}."));
+        match line.map_or(Flow::Failed, |line| prompt.answer(&line)) {
+            Flow::Continue => {}
+            Flow::Unmet => status = ExitCode::from(2),
+            Flow::Failed => {
+                eprintln!("Stopped at line {number}. Nothing after it was run.");
+                return ExitCode::from(2);
             }
+            Flow::Exit => break,
         }
     }
-    if prompt.had_error() || !is_all_text { ExitCode::from(2) } else { ExitCode::SUCCESS }
+    status
 }
 
-/// Yields the standard input line by line, or all at once if it is UTF-16. An item is `None` if it is not valid text.
-fn piped_texts() -> Box<dyn Iterator<Item = Option<String>>> {
-    let mut input = stdin().lock();
-    if matches!(input.fill_buf(), Ok([0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [_, 0, _, 0, ..] | [0, _, 0, ..]))
-    {
-        let mut bytes = Vec::new();
-        return Box::new(std::iter::once(
-            input.read_to_end(&mut bytes).ok().and_then(|_| decode(bytes).ok()),
-        ));
-    }
-    Box::new(input.split(b'\n').map_while(Result::ok).zip(1..).map(|(line, number)| {
-        let guess = windows_1252(&line);
-        if guess.is_some() {
-            eprintln!("line {number} is not UTF-8 text and was read as Windows-1252");
-        }
-        guess.or_else(|| String::from_utf8(line).ok())
-    }))
-}
-
-/// What the prompt does after a line.
+/// What became of a line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Flow {
     Continue,
+    /// A condition doesn't hold on real servers. The next line runs all the same.
+    Unmet,
+    /// The line is invalid, or couldn't be carried out. The lines that came with it don't run.
+    Failed,
     Exit,
 }
 
@@ -152,9 +139,8 @@ fn read_lines(editor: &mut LineEditor, prompt: &mut dyn Interpreter) -> ExitCode
             helper.known = prompt.known();
         }
         match editor.readline(prompt.sign()) {
-            // Pasted input may contain several lines; run each separately.
             Ok(lines) => {
-                if lines.split(['\n', '\r']).any(|line| prompt.answer(line) == Flow::Exit) {
+                if answer_pasted_lines(&lines, prompt) == Flow::Exit {
                     return ExitCode::SUCCESS;
                 }
             }
@@ -167,6 +153,17 @@ fn read_lines(editor: &mut LineEditor, prompt: &mut dyn Interpreter) -> ExitCode
             }
         }
     }
+}
+
+/// Answers what was typed or pasted at a terminal. Like a pipe, a paste stops at the first line that fails.
+fn answer_pasted_lines(text: &str, prompt: &mut dyn Interpreter) -> Flow {
+    let mut lines = text.split(['\n', '\r']);
+    let end =
+        lines.by_ref().map(|line| prompt.answer(line)).find(|flow| matches!(flow, Flow::Failed | Flow::Exit));
+    if end == Some(Flow::Failed) && lines.any(|line| !line.trim().is_empty()) {
+        Output::new().line("The lines after it weren't run.");
+    }
+    end.unwrap_or(Flow::Continue)
 }
 
 /// Provides completion and usage hints.
@@ -218,8 +215,6 @@ struct Prompt {
     output: Output,
     /// Number of violations already reported.
     reported_violations: usize,
-    /// Whether a line could not be read.
-    had_error: bool,
 }
 
 impl Interpreter for Prompt {
@@ -236,14 +231,8 @@ impl Interpreter for Prompt {
             [MODIFIED_PROMPT, PROMPT].iter().find_map(|prompt| text.strip_prefix(prompt)).unwrap_or(text);
         let go = match word::read(text) {
             Some(word::PromptCommand::Exit) => Flow::Exit,
-            Some(word) => {
-                self.run_prompt_command(&word);
-                Flow::Continue
-            }
-            None => {
-                self.run_statements(text);
-                Flow::Continue
-            }
+            Some(word) => self.run_prompt_command(&word),
+            None => self.run_statements(text),
         };
         self.output.flush();
         go
@@ -255,10 +244,6 @@ impl Interpreter for Prompt {
 
     fn sign(&self) -> &'static str {
         modified(self.session.rules()).map_or(PROMPT, |_| MODIFIED_PROMPT)
-    }
-
-    fn had_error(&self) -> bool {
-        self.had_error
     }
 }
 
@@ -272,19 +257,19 @@ impl Prompt {
             trace: arguments.trace,
             output: Output::new(),
             reported_violations: 0,
-            had_error: false,
         }
     }
 
     /// Runs all statements of a line.
-    fn run_statements(&mut self, text: &str) {
-        match parse_lines(text) {
-            Ok(lines) => {
-                let is_done = lines.iter().all(|line| self.run_statement(line, text));
-                hint(text).filter(|_| is_done).into_iter().for_each(|hint| self.output.line(hint));
-            }
-            Err(error) => self.report_error(&error, text),
+    fn run_statements(&mut self, text: &str) -> Flow {
+        let Ok(lines) = parse_lines(text).map_err(|error| self.report_error(&error, text)) else {
+            return Flow::Failed;
+        };
+        if !lines.iter().all(|line| self.run_statement(line, text)) {
+            return Flow::Failed;
         }
+        hint(text).into_iter().for_each(|hint| self.output.line(hint));
+        Flow::Continue
     }
 
     /// Runs one statement. Returns false if it names an unknown server or client.
@@ -319,7 +304,6 @@ impl Prompt {
     }
 
     fn report_error(&mut self, error: &Error, text: &str) {
-        self.had_error = true;
         self.output.line(error.explain("repl", text));
     }
 
@@ -406,4 +390,22 @@ impl Prompt {
 
 fn changes_rules(line: &Line) -> bool {
     matches!(line, Line::Act(Statement::Break(_) | Statement::Mend(_)))
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use super::*;
+    use crate::cli::{Arguments, Command};
+
+    #[test]
+    fn a_paste_stops_at_its_first_invalid_line() {
+        let Command::Repl(arguments) = Arguments::parse_from(["raftarium", "repl"]).command else {
+            panic!("another command");
+        };
+        let mut prompt = Prompt::new(&arguments);
+        assert!(answer_pasted_lines("kill S1\r\nkill S9\r\nkill S2", &mut prompt) == Flow::Failed);
+        assert_eq!(prompt.statements.len(), 1);
+    }
 }

@@ -70,7 +70,8 @@ fn describe_next_step(network: &Path) -> &'static str {
 
 fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
     let next = describe_next_step(network);
-    let old = String::from_utf8(file::read_bytes(network, MAX_SOURCE_BYTES)?).map_err(|_| "is not UTF-8")?;
+    let old = String::from_utf8(file::read_bytes(network, MAX_SOURCE_BYTES)?)
+        .map_err(|_| "is not UTF-8 text, which Go requires. Save it as UTF-8")?;
     let tap = network.with_file_name(TAP_FILE);
     let old_tap = match fs::read(&tap) {
         Err(error) if error.kind() == ErrorKind::NotFound => None,

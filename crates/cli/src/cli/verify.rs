@@ -107,7 +107,7 @@ fn save_marks(
     let Some(path) = &arguments.marks else { return Ok(()) };
     let name = path.display().to_string();
     // `--marks *.csv` must not overwrite what the first student has handed in.
-    let existing = if path.is_file() { file::read_table(path, MAX_BYTES)? } else { String::new() };
+    let existing = if path.is_file() { file::read_text(path, MAX_BYTES)? } else { String::new() };
     if !pasted::codes(&existing).is_empty() {
         return Err(format!(
             "{} has result codes, so it is not overwritten: give --marks another file",
@@ -188,7 +188,7 @@ fn codes_in(argument: &str) -> Result<Class, String> {
     let path = Path::new(argument);
     let is_file = path.is_file();
     let text = match argument == "-" || is_file {
-        true => file::read_table(path, MAX_BYTES)?,
+        true => file::read_text(path, MAX_BYTES)?,
         false => argument.to_owned(),
     };
     let mut class = read_class(&text);

@@ -39,7 +39,7 @@ fn a_verdict_ends_with_the_students_name() {
     assert!(text.starts_with("refused: ") && text.ends_with(" [Ana María]\n"), "{text}");
 }
 
-const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoyOTEyNi8x";
+pub(crate) const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoyOTEyNi8x";
 
 #[test]
 fn a_row_with_a_short_or_missing_code_is_refused() {
@@ -51,18 +51,6 @@ fn a_row_with_a_short_or_missing_code_is_refused() {
     ];
     assert_eq!(text.lines().skip(1).collect::<Vec<_>>(), refusals);
     assert_eq!(output.status.code(), Some(1));
-}
-
-#[test]
-fn verify_warns_if_it_guesses_the_encoding_of_names() {
-    let warning = |name: &[u8]| {
-        let output = raftarium(&["verify", "-"], [name, b",", CODE.as_bytes()].concat());
-        assert!(output.status.success());
-        String::from_utf8(output.stderr).unwrap()
-    };
-    assert_eq!(warning("王芳".as_bytes()), "");
-    assert!(warning(b"\xcd\xf5\xb7\xbc").contains("was read as Windows-1252"), "GBK");
-    assert!(warning(b"\x8d\xb2\x93\xa1").contains("some letters may be wrong"), "Shift JIS");
 }
 
 #[test]

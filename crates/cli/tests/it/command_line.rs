@@ -112,15 +112,6 @@ fn results_of_several_files_are_summed_and_the_worst_sets_the_exit_status() {
 }
 
 #[test]
-fn windows_1252_input_is_decoded_with_a_warning() {
-    for arguments in [&["run", "--trace", "-"][..], &["repl"]] {
-        let output = raftarium(arguments, b"SET x caf\xe9\x80\r\nrun 1s\r\n");
-        assert!(output.status.success() && text(&output.stdout).contains("café€"));
-        assert!(text(&output.stderr).contains("read as Windows-1252"));
-    }
-}
-
-#[test]
 fn a_trace_shows_every_event() {
     let output = raftarium(
         &["run", "--trace", "-"],
@@ -165,7 +156,6 @@ fn the_repl_runs_piped_input() {
         assert_eq!(output.status.code(), Some(status));
     };
     let answers = |input: &str, answers: &[&str]| check(input.as_bytes(), answers, 0);
-    // After an invalid line the prompt continues, but exits with status 2.
     let rejects = |input: &str, answers: &[&str]| check(input.as_bytes(), answers, 2);
     // A store command waits for its answer.
     answers("run until leader\nSET x 1\nGET x\n", &["it leads term 1", "\nOK\n", "\n\"1\"\n"]);
@@ -184,7 +174,21 @@ fn the_repl_runs_piped_input() {
     let wide: Vec<u8> = "\u{feff}SET x é\r\nGET x\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
     check(&wide, &["\n\"é\"\n"], 0);
     check(b"SET x 1\rGET x\r", &["\n\"1\"\n"], 0);
-    check(b"SET x 1\nnote \"caf\x81\"\nGET x\n", &["line 2 is not UTF-8 text", "\n\"1\"\n"], 2);
+}
+
+#[test]
+fn piped_input_stops_at_its_first_invalid_line() {
+    let invalid: [&[u8]; 6] =
+        [b"MULTI", b"SELECT 1", b"kill S9", b"open no-such.raft", b"save", b"SET y caf\xe9"];
+    for line in invalid {
+        let output = raftarium(&["repl"], [b"SET x 1\r\n\r\n", line, b"\r\nGET x\r\n"].concat());
+        let printed = text(&output.stdout);
+        assert!(printed.contains("\nOK\n") && !printed.contains("\n\"1\"\n"), "{printed}");
+        assert!(text(&output.stderr).ends_with("Stopped at line 3. Nothing after it was run.\n"));
+        assert_eq!(output.status.code(), Some(2));
+    }
+    let output = raftarium(&["repl"], "SET x a\nINCR x\nexpect not leader\nGET x\n");
+    assert!(text(&output.stdout).contains("\n\"a\"\n"), "an error of the store is an answer");
 }
 
 #[test]
@@ -298,9 +302,8 @@ fn the_prompt_saves_opens_and_describes_a_run() {
 }
 
 #[test]
-fn scripts_survive_spreadsheets_and_mail() {
+fn scripts_survive_mail() {
     let passes = |name: &str, script: &str| drop(check(name, script, "1 passed, 0 failed", 0));
-    passes("sheet", "run until leader,\nSET x 1,\n\"partition S1,S2 | S3\",\nexpect leader,\n");
     passes("quoted", "> run until leader\n>\n> expect leader\n");
     passes(
         "wrapped",

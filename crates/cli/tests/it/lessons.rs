@@ -206,7 +206,7 @@ fn the_code_of_every_solution_is_verified() {
         assert_eq!(stage.play(&sheet.task.solution), []);
         codes.push(Code::new(&sheet.challenge, &stage.acts()[before..], stage.now()).print());
     }
-    let from_excel = [b"name;code\r\nRen\xe9;", codes[0].as_bytes()].concat();
+    let from_excel = format!("\u{feff}name;code\r\nRené;{}", codes[0]);
     assert!(raftarium(&["verify", "-"], from_excel).status.success());
     let mut arguments = vec!["verify"];
     arguments.extend(codes.iter().map(String::as_str));

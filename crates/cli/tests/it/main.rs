@@ -4,6 +4,7 @@
 
 mod classroom;
 mod command_line;
+mod encodings;
 mod exports;
 mod fuzz;
 #[path = "../../../../tests/common/invocation.rs"]

@@ -43,7 +43,11 @@ fn beyond_loopback_a_secret_is_needed() {
 #[test]
 fn with_a_secret_everybody_needs_it() {
     with_env(|env| {
-        std::fs::write(env.path("secret"), "0123456789abcdef\r\n").unwrap();
+        std::fs::write(env.path("secret"), b"0123456789abcd\xe9").unwrap();
+        assert_contains(&env.try_serve(1, "--secret-file secret").ends_with(2), "secret: is not UTF-8 text");
+        // PowerShell's `>` writes UTF-16.
+        let secret = "\u{feff}0123456789abcdef\r\n".encode_utf16().flat_map(u16::to_le_bytes);
+        std::fs::write(env.path("secret"), secret.collect::<Vec<_>>()).unwrap();
         let _first = env.serve(1, &format!("--secret-file secret --redis-port {}", env.port(8)));
         let join = format!("--join {}", env.address(1));
         assert_contains(&env.try_serve(2, &join).ends_with(2), "secret is missing or wrong");

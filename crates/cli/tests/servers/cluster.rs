@@ -89,6 +89,9 @@ fn the_prompt_answers_as_the_simulated_one_and_outlives_its_server() {
         assert_eq!(prompt(commands).ends_with(0), "OK\n\"v\"\n1\n\"v\"\n1\nyes\n1\n1\nnil\n");
         assert_contains(&prompt("SSET s a #b\n").ends_with(0), "begins a comment");
         assert_contains(&prompt("resume S2\n").ends_with(2), "S2 isn't paused");
+        let refused = prompt("SET account 5\nMULTI\nDEL account\nDISCARD\n").ends_with(2);
+        assert_contains(&refused, "Stopped at line 2");
+        assert_contains(&prompt("expect not safe\nGET account\n").ends_with(2), "\"5\"\n");
         assert_contains(&prompt("step\n").ends_with(2), "can't be done to real servers");
         // `expect` alone would look at a replay that may not have reached the reply yet.
         let lines = "kill S1\nrun until leader within 300s\nINCR n\n\

@@ -11,8 +11,6 @@ pub struct LessonPreview {
     pub faults: Vec<(String, u64, String)>,
     /// Why it cannot be read at all.
     pub trouble: Option<String>,
-    /// Names the files whose encoding was guessed; `None` if there are none.
-    pub(crate) notice: Option<String>,
     /// The files that `lesson build` would write, by name.
     pub(crate) files: BTreeMap<String, String>,
     /// The source files, by path.

@@ -59,8 +59,6 @@ pub enum RunsMsg {
     Open(String),
     /// The text of a saved run or a file, or the reason why it could not be read.
     Opened { name: String, text: Result<String, String> },
-    /// A warning about the file that was just opened.
-    Warn(String),
     /// Deletes a saved run.
     Forget(String),
     /// Asks the user for a file to open.

@@ -66,7 +66,6 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             }
         }
         RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
-        RunsMsg::Warn(text) => opening::warn(&mut model.playhead(), text),
         RunsMsg::Forget(name) => delete(model, name),
         RunsMsg::Import => model.errands.push(SideEffect::Import),
         RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),

@@ -15,7 +15,7 @@ pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
             <section class="drafts" aria-label={phrase!("course.origin").text()}>
                 <p class="row"><b>{ phrase!("course.lesson_isnt").text() }</b>
                     <button class="btn plain" onclick={leave}>{ phrase!("course.close").text() }</button></p>
-                if let Some(why) = &drafts.trouble { <p role="alert">{ format!("It cannot be read: {why}.") }</p> }
+                if let Some(why) = &drafts.trouble { <p role="alert">{ phrase!("course.unreadable", why = why.as_str()).to_string() }</p> }
             </section>
         };
     }
@@ -24,7 +24,6 @@ pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
             <p class="row"><b>{ format!("Preview of {}", drafts.name) }</b><span role="status">{ status_text(drafts) }</span>
                 <button class="btn plain" onclick={leave}>{ "Back to the course" }</button></p>
             <p>{ "It isn't part of Raftarium. To hand a lesson out, open it and press Share." }</p>
-            if let Some(notice) = &drafts.notice { <p>{ notice }</p> }
             if !drafts.faults.is_empty() { <ol>{ for drafts.faults.iter().map(fault) }</ol> }
         </section>
     }
@@ -37,7 +36,7 @@ pub(crate) fn own_course_line(learning: &LessonState) -> Html {
 
 fn status_text(drafts: &LessonPreview) -> String {
     match (&drafts.trouble, drafts.faults.len()) {
-        (Some(why), _) => format!("It cannot be read: {why}."),
+        (Some(why), _) => phrase!("course.unreadable", why = why.as_str()).to_string(),
         (None, 0) if drafts.files.is_empty() => "Checking …".into(),
         (None, 0) => "✓ Nothing is wrong. It is read again whenever you save.".into(),
         (None, 1) => "1 fault. It is read again whenever you save.".into(),

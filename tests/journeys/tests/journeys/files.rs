@@ -10,6 +10,12 @@ const DROP_FILE: &str = "const [name, text, times] = arguments;
     data.items.add(new File([new Blob(Array(times).fill(text))], name));
     window.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))";
 
+/// Drops a file with these bytes on the page.
+const DROP_BYTES: &str = "const [name, bytes] = arguments;
+    const data = new DataTransfer();
+    data.items.add(new File([Uint8Array.from(bytes)], name));
+    window.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))";
+
 /// Goes to another fragment, as by a link within the page.
 const SET_FRAGMENT: &str = "location.hash = arguments[0]";
 
@@ -51,7 +57,15 @@ fn invalid_files_get_a_notice_and_the_run_stays_open() {
         let _: Value = page.eval(RENAME, vec![]).await;
 
         drop_file(&page, "picture.png", PNG_HEADER, 1).await;
-        expect_notice(&page, "picture.png cannot be opened: it is no text").await;
+        expect_notice(&page, "picture.png cannot be opened: line 3 of picture.png is not UTF-8 text").await;
+        let _: Value = page.eval(DROP_BYTES, vec![json!("ansi.raft"), json!(b"heal\r\nSET x caf\xe9")]).await;
+        expect_notice(&page, "line 2 of ansi.raft is not UTF-8 text; save the file as").await;
+        let log = b"{\"event\":\"start\",\"server\":\"\xe9\"}";
+        let _: Value = page.eval(DROP_BYTES, vec![json!("ansi.jsonl"), json!(log.as_slice())]).await;
+        expect_notice(&page, "line 1 of ansi.jsonl is not UTF-8 text").await;
+        let wide: Vec<u8> = "\u{feff}Dear Sir,".encode_utf16().flat_map(u16::to_be_bytes).collect();
+        let _: Value = page.eval(DROP_BYTES, vec![json!("wide.raft"), json!(wide)]).await;
+        expect_notice(&page, "wide.raft cannot be opened: it is neither a recording nor a script").await;
         drop_file(&page, "letter.raft", "Dear Sir,\n", 1).await;
         expect_notice(&page, "letter.raft cannot be opened: it is neither a recording nor a script").await;
         let run = "# A run of Raftarium, left at 7 us, speed 2, 2 statements\ncluster 5\nseed 1\n";

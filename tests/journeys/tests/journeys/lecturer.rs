@@ -35,6 +35,8 @@ fn a_dropped_folder_is_previewed_and_reloads_on_changes() {
         run_drop_script(&page, DROP_A_FOLDER, vec![json!(LESSON)]).await;
         wait_until_shown(&page, "Nothing is wrong").await;
         wait_until_shown(&page, "A first step").await;
+        run_drop_script(&page, "window.draft = Uint8Array.of(0x0a, 0xe9)", vec![]).await;
+        wait_until_shown(&page, "line 2 of lesson.md is not UTF-8 text").await;
         let other = LESSON.replace("A first", "Another").replace("(§5.2)", "(§5.99)");
         run_drop_script(&page, "window.draft = arguments[0]", vec![json!(other)]).await;
         wait_until_shown(&page, "there is no section 5.99 in the paper").await;

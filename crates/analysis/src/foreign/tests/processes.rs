@@ -64,9 +64,9 @@ fn files(script: &Script) -> Vec<String> {
 fn judge_files(files: &[String]) -> Result<Run, String> {
     let mut run = Vec::new();
     for (file, name) in files.iter().zip(["a.jsonl", "b.jsonl", "c.jsonl", "d.jsonl"]) {
-        join(&mut run, name, file.clone().into(), 1 << 20)?;
+        join(&mut run, name, file.clone().into(), 1 << 20, super::decode_utf8)?;
     }
-    Ok(Run::judge(run, 1 << 20, &Corrections::default())?)
+    Ok(Run::judge(run, 1 << 20, super::decode_utf8, &Corrections::default())?)
 }
 
 fn rule(run: &Run) -> Option<&'static str> {

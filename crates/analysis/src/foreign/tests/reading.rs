@@ -5,7 +5,7 @@ use std::io::Write;
 
 use serde_json::{Value, json};
 
-use super::{Script, append, judge};
+use super::{Script, append, decode_utf8, judge};
 use crate::foreign::spans::{Span, Spans};
 use crate::foreign::{Corrections, Run, Verdict};
 use crate::world::Dice;
@@ -23,12 +23,13 @@ fn gzip(text: &str) -> Vec<u8> {
 }
 
 fn judge_bytes(bytes: Vec<u8>, max_bytes: usize) -> Result<Verdict, String> {
-    Ok(Run::judge(bytes, max_bytes, &Corrections::default())?.verdict())
+    Ok(Run::judge(bytes, max_bytes, decode_utf8, &Corrections::default())?.verdict())
 }
 
 #[test]
 fn the_page_words_a_refusal_by_its_kind() {
-    let clause = |bytes| Run::judge(bytes, 1 << 20, &Corrections::default()).unwrap_err().into_clause();
+    let clause =
+        |bytes| Run::judge(bytes, 1 << 20, decode_utf8, &Corrections::default()).unwrap_err().into_clause();
     assert!(
         clause(gzip(&" ".repeat(2 << 20))).starts_with("it has more than 1 MiB when unpacked, the limit")
     );
@@ -37,15 +38,26 @@ fn the_page_words_a_refusal_by_its_kind() {
 }
 
 #[test]
-fn other_output_line_ends_and_encodings_are_normal() {
+fn other_output_line_ends_and_gzip_are_normal() {
     let text = broken().text();
     let noisy = text.replace('\n', " done\r\nTest (3A): {\"event\":\"start\"} {\n=== RUN ");
     let run = judge(&format!("\u{feff}{noisy}{{\"at\":9,\"se"));
     assert_eq!((run.log.steps[run.fault.unwrap().step].line, run.limits.len()), (37, 0));
-    let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for bytes in [utf16, gzip(&text), [gzip(&text[..99]), gzip(&text[99..])].concat()] {
+    for bytes in [gzip(&text), [gzip(&text[..99]), gzip(&text[99..])].concat()] {
         assert_eq!(judge_bytes(bytes, 1 << 20), Ok(Verdict::Broken));
     }
+}
+
+#[test]
+fn invalid_bytes_matter_only_within_an_event() {
+    let text = broken().text();
+    let judge_with = |rest: &[u8]| judge_bytes([text.as_bytes(), rest].concat(), 1 << 20);
+    assert_eq!(judge_with(b"debug: \xff\0\n{\"event\":\"start\",\"server\":\"\xe7\x8e"), Ok(Verdict::Broken));
+    assert_eq!(judge_with("{\"event\":\"start\",\"server\":\"\u{fffd}\"}".as_bytes()), Ok(Verdict::Broken));
+    let refusal = |line| Err(format!("is not UTF-8 text: see line {line}. Write the log in UTF-8"));
+    assert_eq!(judge_with(b"{\"event\":\"start\",\"server\":\"\xe9\"}"), refusal(text.lines().count() + 1));
+    let without_mark = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    assert_eq!(judge_bytes(without_mark, 1 << 20), refusal(1));
 }
 
 #[test]
@@ -228,7 +240,7 @@ fn no_value_causes_a_panic() {
             }
             *value = values[dice.throw(values.len() as u64) as usize].clone();
         }
-        if let Ok(run) = Run::judge(script.text().into(), 1 << 20, &Corrections::default()) {
+        if let Ok(run) = Run::judge(script.text().into(), 1 << 20, decode_utf8, &Corrections::default()) {
             assert!((0..run.log.steps.len()).all(|step| !run.log.describe(step)[0].is_empty()));
             assert!(!run.progress().sentences.is_empty());
         }

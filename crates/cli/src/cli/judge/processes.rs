@@ -23,7 +23,7 @@ fn find_run(path: &Path) -> Option<(PathBuf, String)> {
     // A pipe can be read only once.
     let (file, mut head) = (path.is_file().then(|| File::open(path).ok())??, Vec::new());
     file.take(SNIFFED_BYTES as u64).read_to_end(&mut head).ok()?;
-    let name = run_of_process(&head)?;
+    let name = run_of_process(&head, file::decode)?;
     Some((path.with_file_name(".").canonicalize().ok()?, name))
 }
 
@@ -67,8 +67,8 @@ impl Files {
         let mut run = Vec::new();
         for path in [&self.first].into_iter().chain(&self.others) {
             let name = path.file_name().unwrap_or_default().to_string_lossy();
-            let added =
-                file::read_beyond(path, max_bytes).and_then(|bytes| join(&mut run, &name, bytes, max_bytes));
+            let added = file::read_beyond(path, max_bytes)
+                .and_then(|bytes| join(&mut run, &name, bytes, max_bytes, file::decode));
             added.map_err(|why| format!("{} {why}", escaped(&name)))?;
         }
         Ok(run)

@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
+use crate::cli::file::decode;
 use crate::cli::judge::processes::Files;
 use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, SERVED_LOG_PREFIX, SNIFFED_BYTES, is_log};
 use crate::script::error::escaped;
@@ -23,13 +24,13 @@ pub(super) fn read(path: &Path) -> Result<Option<ServedLog>, String> {
     // A pipe can be read only once.
     let file = path.is_file().then(|| File::open(path).ok()).flatten();
     if file.is_none_or(|file| file.take(SNIFFED_BYTES as u64).read_to_end(&mut head).is_err())
-        || !is_log(&name, &head)
+        || !is_log(&name, &head, decode)
     {
         return Ok(None);
     }
     let failed = |why: String| format!("{}: {why}", escaped(&path.display().to_string()));
     let bytes = Files::around(path).read(MAX_PAGE_BYTES).map_err(failed)?;
-    Run::judge(bytes.clone(), MAX_PAGE_BYTES, &Corrections::default())
+    Run::judge(bytes.clone(), MAX_PAGE_BYTES, decode, &Corrections::default())
         .map_err(|why| failed(why.name_page_limit()))?;
     let encode = |byte: u8| match byte {
         b'.' | b'-' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
@@ -60,7 +61,7 @@ mod tests {
         }
         let joined = read(&folder.path().join("b.jsonl")).unwrap().unwrap().bytes;
         assert_eq!(
-            Run::judge(joined, MAX_PAGE_BYTES, &Corrections::default()).unwrap().log.servers,
+            Run::judge(joined, MAX_PAGE_BYTES, decode, &Corrections::default()).unwrap().log.servers,
             ["b", "c"]
         );
         assert!(open("a.jsonl", "run 1s").unwrap_err().contains("a.jsonl: is no message log"));

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::word::PromptCommand;
-use super::{Prompt, status};
+use super::{Flow, Prompt, status};
 use crate::cli::file;
 use crate::raft::Time;
 use crate::recording::link::{Link, Options, View, check_size};
@@ -17,7 +17,7 @@ use crate::words::format_time;
 
 impl Prompt {
     /// Runs one of the prompt's own commands.
-    pub(super) fn run_prompt_command(&mut self, word: &PromptCommand) {
+    pub(super) fn run_prompt_command(&mut self, word: &PromptCommand) -> Flow {
         let done = match word {
             PromptCommand::Exit => Ok(String::new()),
             PromptCommand::Status => {
@@ -32,13 +32,9 @@ impl Prompt {
                 self.current_recording().and_then(|(recording, end)| link(page, recording, end))
             }
         };
-        match done {
-            Ok(text) => self.output.line(text),
-            Err(why) => {
-                self.had_error = true;
-                self.output.line(why);
-            }
-        }
+        let (Ok(text) | Err(text)) = &done;
+        self.output.line(text);
+        if done.is_ok() { Flow::Continue } else { Flow::Failed }
     }
 
     fn current_recording(&mut self) -> Result<(Recording, Time), String> {

@@ -29,22 +29,27 @@ pub struct Remote {
     cluster: Option<u64>,
     known: KnownNames,
     output: Output,
-    had_error: bool,
+}
+
+/// Why a line has no ordinary answer.
+enum Failure {
+    /// A condition doesn't hold, and this was found instead.
+    Unmet(String),
+    Other(String),
+}
+
+impl From<String> for Failure {
+    fn from(why: String) -> Failure {
+        Failure::Other(why)
+    }
 }
 
 impl Remote {
     pub fn connect(address: &str, secret_file: Option<&Path>) -> Result<Remote, String> {
         let client = Client::new(Secret::load(secret_file)?);
         let (addresses, known) = (vec![address.into()], KnownNames::default());
-        let mut remote = Remote {
-            client,
-            addresses,
-            supervisor: None,
-            cluster: None,
-            known,
-            output: Output::new(),
-            had_error: false,
-        };
+        let mut remote =
+            Remote { client, addresses, supervisor: None, cluster: None, known, output: Output::new() };
         remote.find_server().map(|_| remote)
     }
 
@@ -71,10 +76,10 @@ impl Remote {
         Err(first_error.unwrap_or_default())
     }
 
-    fn run_line(&mut self, line: &Line) -> Result<String, String> {
+    fn run_line(&mut self, line: &Line) -> Result<String, Failure> {
         match line {
             Line::Help(None) => Ok(format!("{}\n\n{PROMPT_HELP}\n\n{REAL_HELP}", help(None)?)),
-            Line::Help(topic) => help(topic.as_deref()),
+            Line::Help(topic) => Ok(help(topic.as_deref())?),
             Line::Run(span) => {
                 thread::sleep(Duration::from_micros(span.0));
                 Ok(String::new())
@@ -86,7 +91,7 @@ impl Remote {
             line => match self.send(line)? {
                 // An error of the store is an answer, as it is at the simulated prompt.
                 Err(HttpError(_, answer)) if Response::is_printed_error(&answer) => Ok(answer),
-                answer => Ok(answer?),
+                answer => Ok(answer.map_err(String::from)?),
             },
         }
     }
@@ -109,19 +114,19 @@ impl Remote {
     }
 
     /// Checks a condition in the replay, again and again until it holds or the time is up.
-    fn check(&mut self, condition: &Condition, within: Duration) -> Result<String, String> {
+    fn check(&mut self, condition: &Condition, within: Duration) -> Result<String, Failure> {
         let began = Instant::now();
         loop {
             let text = self.download()?;
             // A comment after the first line says why the replay doesn't reach the present.
             if let Some(remark) = text.lines().skip(1).find_map(|line| line.strip_prefix("# ")) {
-                return Err(format!("This can't be checked. {remark}"));
+                return Err(format!("This can't be checked. {remark}").into());
             }
             let script = Script::parse(&text).map_err(|errors| errors.explain("/run"))?;
             let (session, _) = run_case(&script, &script.cases[0], &mut Report::default(), &mut NoObserver);
             match session.scene().check(condition) {
                 Ok(()) => return Ok("holds".into()),
-                Err(found) if began.elapsed() >= within => return Err(format!("does not hold: {found}")),
+                Err(found) if began.elapsed() >= within => return Err(Failure::Unmet(found.to_string())),
                 Err(_) => {}
             }
         }
@@ -152,9 +157,27 @@ impl Remote {
         Ok(format!("{shown} holds the run since the servers last saved their disks."))
     }
 
-    fn print(&mut self, result: Result<String, String>) {
-        self.had_error |= result.is_err();
-        let (Ok(text) | Err(text)) = result;
+    /// Runs all statements of a line, and returns the hint for it, if there is one.
+    fn run_statements(&mut self, text: &str) -> Result<String, Failure> {
+        for line in parse_lines(text).map_err(|error| error.explain("repl", text))? {
+            let answer = self.run_line(&line)?;
+            self.print(&answer);
+        }
+        Ok(hint(text).unwrap_or_default())
+    }
+
+    /// Prints an answer or an error.
+    fn report(&mut self, result: Result<String, Failure>) -> Flow {
+        let (text, flow) = match result {
+            Ok(text) => (text, Flow::Continue),
+            Err(Failure::Unmet(found)) => (format!("does not hold: {found}"), Flow::Unmet),
+            Err(Failure::Other(why)) => (why, Flow::Failed),
+        };
+        self.print(&text);
+        flow
+    }
+
+    fn print(&mut self, text: &str) {
         if !text.is_empty() {
             self.output.line(text);
             self.output.flush();
@@ -175,13 +198,12 @@ impl Interpreter for Remote {
                 let recorded = self.download().and_then(|script| Recording::of_text(&script));
                 recorded.and_then(|(recording, end)| keep::link(page, recording, end))
             }
-            None => parse_lines(text).map_err(|error| error.explain("repl", text)).and_then(|lines| {
-                let run = |line| self.run_line(line).map(|answer| self.print(Ok(answer)));
-                lines.iter().try_for_each(run).map(|()| hint(text).unwrap_or_default())
-            }),
+            None => {
+                let result = self.run_statements(text);
+                return self.report(result);
+            }
         };
-        self.print(result);
-        Flow::Continue
+        self.report(result.map_err(Failure::Other))
     }
 
     fn greeting(&self) -> &'static str {
@@ -194,9 +216,5 @@ impl Interpreter for Remote {
 
     fn known(&self) -> KnownNames {
         self.known.clone()
-    }
-
-    fn had_error(&self) -> bool {
-        self.had_error
     }
 }

@@ -80,9 +80,9 @@ impl Source {
                 let new = old.split_inclusive('\n').filter(|line| !line.trim_end().ends_with(MARK)).collect();
                 Ok(Some(Source { name, path, old, new }))
             }
-            Err(error) if String::from_utf8_lossy(error.as_bytes()).contains(MARK) => {
-                Err(format!("{name} is not UTF-8. Nothing was changed."))
-            }
+            Err(error) if String::from_utf8_lossy(error.as_bytes()).contains(MARK) => Err(format!(
+                "{name} is not UTF-8 text, which Go requires. Save it as UTF-8. Nothing was changed."
+            )),
             Err(_) => Ok(None),
         }
     }

@@ -99,8 +99,10 @@ fn on_folder_read(model: &mut Model, report: &str) {
     let name = value["name"].as_str().unwrap_or("lessons").to_string();
     let drafts = begin(model);
     (drafts.name, drafts.received_link) = (name, None);
-    drafts.trouble = value["error"].as_str().map(String::from);
-    drafts.notice = value["notice"].as_str().map(String::from);
+    drafts.trouble = match value["damaged"].as_str().zip(value["line"].as_u64()) {
+        Some((path, line)) => Some(phrase!("open.not_utf8", name = path, n = line).to_string()),
+        None => value["error"].as_str().map(String::from),
+    };
     if let Ok(texts) = Files::deserialize(&value["texts"]) {
         drafts.texts = texts;
         model.errands.push(SideEffect::Judge(json!([value["texts"], value["lent"]]).to_string()));

@@ -20,14 +20,12 @@ use crate::ui::state::run::loading;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
 use crate::ui::state::time::notes;
-use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::tools::console::script_runner;
 use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::file_kind::FileKind;
 use crate::ui::state::tools::runs::{NewPace, open_free_play};
 use crate::ui::state::tools::{scenario, script_link, sharing};
 use crate::words::language::{phrase, translate};
-use crate::words::with_gap;
 
 /// Reopens the run from the last visit, if there is one.
 pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, String)>) {
@@ -175,16 +173,6 @@ fn open_text(
     arrival.into_iter().for_each(|arrival| playing::arrive(model, arrival, previous));
     schedule_save(model);
     Ok(())
-}
-
-/// Shows a warning about a file in the console, and after any notice that opening it caused.
-pub(crate) fn warn(playhead: &mut Playhead, text: String) {
-    playhead.print(LineContent::Remark(text.clone()));
-    match playhead.notice {
-        Some(notice) if notice.text.contains(&text) => {}
-        Some(notice) => notice.text = with_gap(&notice.text) + &text,
-        None => *playhead.notice = Some(Notice { text, offer: None }),
-    }
 }
 
 /// What a text has turned out to be.

@@ -5,7 +5,10 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use super::super::Arguments;
+use crate::cli::file;
 use crate::raft::rules::Rule;
+use crate::script::error::escaped;
+use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::{Line, parse_line};
 use crate::search::every::scope::{Kind, LateMessageKind, Order, Scope, setup_script};
 use crate::sim::statement::Statement;
@@ -87,9 +90,8 @@ impl Arguments {
             (None, _) => "",
         };
         let setup_script = match &options.start {
-            Some(path) => {
-                std::fs::read_to_string(path).map_err(|why| format!("{}: {why}", path.display()))?
-            }
+            Some(path) => file::read_text(path, MAX_SCRIPT_BYTES)
+                .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))?,
             None => setup_script(self.servers.unwrap_or(3), settings, broken),
         };
         let order = options.order.map_or(Order::Settled, Order::from);
