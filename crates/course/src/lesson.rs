@@ -11,6 +11,7 @@ pub mod challenge;
 pub mod code;
 pub mod data;
 pub mod describe;
+pub mod html;
 pub mod marks;
 pub mod means;
 #[cfg(feature = "texts")]

@@ -1,6 +1,7 @@
 //! The HTML template of a plain page, and helpers for the parts that aren't Markdown.
 
 use crate::lesson::code::checksum;
+pub use crate::lesson::html::escape_attribute as escape_html;
 use crate::lesson::target::Target;
 
 const FONTS_CSS: &str = include_str!("../../../styles/fonts.css");
@@ -57,11 +58,6 @@ pub fn page(file: &str, title: &str, description: &str, body: &str) -> String {
          <nav class=\"above\" aria-label=\"Raftarium\"><a class=\"brand\" href=\"{up}../\">Raftarium</a>{links}</nav>\n\
          <main>\n{body}</main>\n</body>\n</html>\n"
     )
-}
-
-/// Escapes text for HTML.
-pub fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 /// Renders a collapsed section.

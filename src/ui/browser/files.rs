@@ -1,5 +1,6 @@
 //! Downloads: text files, and pictures with their fonts embedded.
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -142,11 +143,9 @@ pub(crate) async fn font_face_rules() -> String {
 
 /// Fetches a file and encodes it as base64.
 async fn fetch_base64(path: &str) -> Option<String> {
-    let window = web_sys::window()?;
     let response = fetching::fetch(path).await.ok()?;
     let buffer = JsFuture::from(response.array_buffer().ok()?).await.ok()?;
-    let bytes: String = Uint8Array::new(&buffer).to_vec().into_iter().map(char::from).collect();
-    window.btoa(&bytes).ok()
+    Some(BASE64_STANDARD.encode(Uint8Array::new(&buffer).to_vec()))
 }
 
 /// Returns an address that holds an SVG file.

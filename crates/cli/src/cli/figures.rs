@@ -1,7 +1,6 @@
 //! `raftarium run --figures OUT.csv`: collects the statistics of all runs in one table.
 
-use std::io;
-use std::path::Path;
+use csv::{QuoteStyle, WriterBuilder};
 
 use crate::figures::{CSV_HEADER, Figures, rows};
 use crate::raft::Time;
@@ -34,24 +33,29 @@ impl Table {
         }
     }
 
-    /// Writes the table to a file.
-    pub fn write(&self, path: &Path) -> io::Result<()> {
-        let row = |(file, case, figures): &(String, String, Figures)| {
-            let run = format!("{},{}", quote_csv_field(file), quote_csv_field(case));
-            rows(figures).map(|row| format!("{run},{row}\n")).collect::<String>()
-        };
-        let text: String = self.runs.iter().map(row).collect();
-        std::fs::write(path, format!("file,case,{CSV_HEADER}\n{text}"))
+    /// Returns the table as a CSV file.
+    pub fn to_csv(&self) -> Vec<u8> {
+        let mut bytes = format!("{}\n", heading()).into_bytes();
+        for (file, case, figures) in &self.runs {
+            let names = [file, case]
+                .map(|name| if needs_apostrophe(name) { format!("'{name}") } else { name.clone() });
+            // A spreadsheet may also split at semicolons and tabs, which the writer doesn't know.
+            let has_delimiter = names.iter().any(|name| name.contains([';', '\t']));
+            let style = if has_delimiter { QuoteStyle::NonNumeric } else { QuoteStyle::Necessary };
+            let mut writer = WriterBuilder::new().quote_style(style).from_writer(&mut bytes);
+            for row in rows(figures) {
+                let cells = names.iter().map(String::as_str).chain(row.split(','));
+                writer.write_record(cells).expect("all rows are equally wide");
+            }
+            writer.flush().expect("writing to memory can't fail");
+        }
+        bytes
     }
 }
 
-/// Writes a name as a CSV field, in quotes if necessary (RFC 4180). Spreadsheets may also split at semicolons and tabs.
-fn quote_csv_field(name: &str) -> String {
-    let text = if needs_apostrophe(name) { format!("'{name}") } else { name.into() };
-    match text.contains([',', ';', '\t', '"', '\n', '\r']) {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text,
-    }
+/// Returns the table's first line, without its end.
+pub fn heading() -> String {
+    format!("file,case,{CSV_HEADER}")
 }
 
 /// Returns whether a spreadsheet would take a name for a formula, a number or a date, unless an apostrophe precedes it.
@@ -66,15 +70,25 @@ fn needs_apostrophe(name: &str) -> bool {
 mod tests {
     use super::*;
 
+    /// Returns the cell that a case's name becomes, with its quotes.
+    fn write_name(name: &str) -> String {
+        let mut table = Table::default();
+        table.start_run("", name);
+        table.end_run(Time(1_000));
+        let csv = String::from_utf8(table.to_csv()).unwrap();
+        let (_, row) = csv.lines().nth(1).unwrap().split_once(',').unwrap();
+        row.split_once(",0,").unwrap().0.into()
+    }
+
     #[test]
     fn names_stay_text_in_a_spreadsheet() {
         for name in ["=1+1", " =A1", "+x", "-x", "@SUM(A1)", "007", "1.500", "3/5", "10%", "1e3"] {
-            assert_eq!(quote_csv_field(name), format!("'{name}"));
+            assert_eq!(write_name(name), format!("'{name}"));
         }
         for name in ["", "-", "3 servers", "./01.raft", "loss=10%"] {
-            assert_eq!(quote_csv_field(name), name);
+            assert_eq!(write_name(name), name);
         }
-        assert_eq!(quote_csv_field("=IF(1,\"a\")"), "\"'=IF(1,\"\"a\"\")\"");
-        assert_eq!(quote_csv_field("a;=1"), "\"a;=1\"");
+        assert_eq!(write_name("=IF(1,\"a\")"), "\"'=IF(1,\"\"a\"\")\"");
+        assert_eq!(write_name("a;=1"), "\"a;=1\"");
     }
 }

@@ -53,7 +53,7 @@ pub fn run(arguments: &Run) -> ExitCode {
         files_ok = false;
     }
     if let (Some(path), Some(table)) = (&arguments.figures, table)
-        && let Err(why) = table.write(path)
+        && let Err(why) = fs::write(path, table.to_csv())
     {
         eprintln!("{}: {why}", script::error::escaped(&path.display().to_string()));
         files_ok = false;

@@ -1,24 +1,17 @@
 //! Runs the `raftarium` binary and checks its output and exit status.
 
-use std::path::PathBuf;
 use std::process::Output;
 
 use crate::invocation::{raftarium, text};
 
 /// A script in a temporary file, which is deleted on drop.
-struct Script(PathBuf);
+struct Script(tempfile::TempPath);
 
 impl Script {
     fn new(name: &str, text: &[u8]) -> Script {
-        let path = std::env::temp_dir().join(format!("raftarium-{}-{name}.raft", std::process::id()));
-        std::fs::write(&path, text).unwrap();
-        Script(path)
-    }
-}
-
-impl Drop for Script {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_file(&self.0);
+        let file = tempfile::NamedTempFile::with_suffix(format!("-{name}.raft")).unwrap();
+        std::fs::write(&file, text).unwrap();
+        Script(file.into_temp_path())
     }
 }
 
@@ -197,11 +190,11 @@ fn figures_are_written_as_one_table_of_all_runs() {
         "figures",
         b"case \"one, two\"\nSET x 1\nrun until reply OK within 5s\ncase \"b\"\nrun 1s\n",
     );
-    let table = std::env::temp_dir().join(format!("raftarium-{}-figures.csv", std::process::id()));
+    let folder = tempfile::tempdir().unwrap();
+    let table = folder.path().join("figures.csv");
     let output = raftarium(&["run", "--figures", table.to_str().unwrap(), file.0.to_str().unwrap()], "");
     assert_eq!(output.status.code(), Some(0));
     let written = std::fs::read_to_string(&table).unwrap();
-    let _ = std::fs::remove_file(&table);
     assert!(written.starts_with("file,case,from_s,to_s,elections,won,term,commands,"), "{written}");
     let rows = |case: &str| written.lines().filter(|line| line.contains(case)).count();
     assert!(rows(",\"one, two\",") > 10 && rows(",b,") > 10, "{written}");
@@ -271,9 +264,8 @@ fn links_and_codes_survive_mail_and_chat() {
 
 #[test]
 fn the_prompt_saves_opens_and_describes_a_run() {
-    let folder = std::env::temp_dir().join(format!("raftarium-{}-prompt", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
-    let file = folder.join("a run.raft");
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("a run.raft");
     let name = file.to_str().unwrap();
     let first = raftarium(
         &["repl"],
@@ -298,7 +290,6 @@ fn the_prompt_saves_opens_and_describes_a_run() {
     let refused = raftarium(&["repl"], format!("run 1s\nsave {name}\n"));
     assert!(text(&refused.stdout).contains("choose another name") && refused.status.code() == Some(2));
     assert_eq!(std::fs::read_to_string(&file).unwrap(), "my notes");
-    std::fs::remove_dir_all(&folder).unwrap();
 }
 
 #[test]

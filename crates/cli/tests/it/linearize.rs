@@ -188,10 +188,9 @@ fn errors_name_their_line() {
 #[test]
 fn an_unreadable_file_determines_the_exit_status() {
     let (fine, broken) = ("0 :invoke :read nil\n0 :ok :read nil\n", "0 :invoke :read nil\n0 :ok :read 7\n");
-    let folder = std::env::temp_dir().join(format!("raftarium-histories-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).unwrap();
+    let folder = tempfile::tempdir().unwrap();
     let file = |name: &str, bytes: &[u8]| {
-        let path = folder.join(name);
+        let path = folder.path().join(name);
         std::fs::write(&path, bytes).unwrap();
         path.to_str().unwrap().to_owned()
     };
@@ -207,7 +206,7 @@ fn an_unreadable_file_determines_the_exit_status() {
     assert_eq!(status(&[fine, fine]), (Some(0), 2));
     assert_eq!(status(&[fine, broken, fine]), (Some(1), 3));
     assert_eq!(status(&[fine, no_text, broken]), (Some(2), 2));
-    std::fs::remove_dir_all(&folder).unwrap();
+    folder.close().unwrap();
     assert_eq!(status(&[fine]), (Some(2), 0));
 }
 
@@ -224,7 +223,7 @@ fn an_exhausted_budget_gives_no_verdict() {
 
 #[test]
 fn an_exported_history_gets_the_same_verdict_as_its_run() {
-    let file = std::env::temp_dir().join(format!("raftarium-history-{}.json", std::process::id()));
+    let file = tempfile::NamedTempFile::new().unwrap().into_temp_path();
     let name = file.to_str().unwrap();
     let run = |script: &str| {
         raftarium(&["run", "--history", name, "-"], script);
@@ -237,7 +236,6 @@ fn an_exported_history_gets_the_same_verdict_as_its_run() {
     let twice = "case \"a\"\nc1: SET x 1\nrun 2s\ncase \"b\"\nset sessions=off\nrun until leader\nc1: INCR n\nrun until S1 holds n\ntimeout c1\nrun 2s\n";
     let (expected, _) = run(twice);
     assert!(expected.starts_with("-: "), "{expected}");
-    std::fs::remove_file(&file).unwrap();
     let output = raftarium(&["run", "--history", "/nowhere/at/all", "-"], "cluster 3\n");
     assert!(text(&output.stderr).contains("cannot be written") && output.status.code() == Some(2));
 }

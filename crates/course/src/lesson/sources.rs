@@ -1,5 +1,6 @@
 //! Checks and marks citations of the Raft paper and the dissertation.
 
+use super::html::escape_attribute;
 use super::{Fault, Passage};
 use crate::words::language::{Language, phrase};
 
@@ -79,8 +80,8 @@ pub fn mark_sources(html: &str) -> String {
 const SOURCE_START: &str = "<small class=\"source\" title=\"";
 
 fn source_markup(bracket: &str, shown: &str, language: &Language) -> String {
-    let escape = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;");
-    format!("{SOURCE_START}{}\">({})</small>", escape(&describe_sources(bracket, language)), escape(shown))
+    let title = escape_attribute(&describe_sources(bracket, language));
+    format!("{SOURCE_START}{title}\">({})</small>", escape_attribute(shown))
 }
 
 /// Translates what [`mark_sources`] has marked up.
@@ -140,7 +141,7 @@ mod tests {
     fn only_brackets_of_citations_are_marked_up() {
         let marked = mark_sources("<p>It leads (really) (§5.2, Figure\n8; D 6.4).</p>");
         let title = "Source: section 5.2 of the Raft paper, Figure 8 of the Raft paper, \
-                     section 6.4 of Diego Ongaro's dissertation";
+                     section 6.4 of Diego Ongaro&#39;s dissertation";
         let expected = format!(
             "<p>It leads (really) <small class=\"source\" title=\"{title}\">(§5.2, Figure\n8; D 6.4)</small>.</p>"
         );

@@ -4,6 +4,7 @@ use std::pin::pin;
 use std::rc::Rc;
 
 use crate::lesson::data::{Lesson, Part, Step};
+use crate::lesson::html::escape_text;
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
@@ -226,7 +227,7 @@ fn watch(model: &mut Model, run: Run) {
     let table = &open.solution().table;
     let pair = |server| phrase!("puzzle.run.label", label = table.name(server), s = name(server));
     let pairs = Slot::list((0..table.labels.len()).map(pair));
-    let paragraph = |text: &str| format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;"));
+    let paragraph = |text: &str| format!("<p>{}</p>", escape_text(text));
     let key = (!table.labels.is_empty())
         .then(|| paragraph(&phrase!("puzzle.run.labels", pairs = pairs).to_string()));
     let step = |(nth, Chapter { title, text, script }): (usize, Chapter)| Step {

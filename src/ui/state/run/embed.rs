@@ -1,5 +1,6 @@
 //! URLs and HTML for embedding the page in another page.
 
+use crate::lesson::html::escape_attribute;
 use crate::raft::ServerId;
 use crate::recording::link::{Link, MARK};
 
@@ -55,7 +56,7 @@ pub(crate) fn element_snippet(page: &str, fragment: &str) -> String {
     let folder = &page[..page.rfind('/').map_or(0, |slash| slash + 1)];
     let attribute = match fragment.strip_prefix("#scenario=").filter(|id| !id.contains('&')) {
         Some(id) => format!("scenario=\"{id}\""),
-        None => format!("link=\"{}\"", fragment.replace('&', "&amp;")),
+        None => format!("link=\"{}\"", escape_attribute(fragment)),
     };
     let words = if requests_paper_words(page) == Some(true) { " words=\"paper\"" } else { "" };
     let inside = requested_close_up(page).map(|id| format!(" inside=\"{id}\"")).unwrap_or_default();
@@ -72,7 +73,7 @@ pub fn base_url(address: &str) -> &str {
 
 /// Returns the `<iframe>` element that embeds a link.
 pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> String {
-    let [page, fragment] = [page, fragment].map(|text| text.replace('&', "&amp;"));
+    let [page, fragment] = [page, fragment].map(escape_attribute);
     let separator = if page.contains('?') { "&amp;" } else { "?" };
     format!(
         "<iframe src=\"{page}{separator}{EMBED}{fragment}\" width=\"{width}\" height=\"{height}\" title=\"Raftarium: a live Raft cluster\" \

@@ -4,6 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::lesson::data::{AnswerMethod, Ask, Choice};
+use crate::lesson::html::escape_text;
 use crate::ui::browser::{document, is_for_input_method};
 use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::place::{AnswerState, StepState};
@@ -200,16 +201,12 @@ pub(super) fn quote_answer(ask: &Ask, at: &StepState) -> Option<String> {
         (.., Some(ids)) => ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
         (None, None, None) => return Some(ask.choices.get(chosen?)?.html.clone()),
     };
-    Some(escape(&text))
+    Some(escape_text(&text))
 }
 
 /// Returns a phrase as HTML, with `answer`, which is HTML already, in its slot.
 fn fill_in(phrase: &Phrase, answer: &str) -> String {
-    escape(&phrase.to_string()).replace(ANSWER_SLOT, answer)
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
+    escape_text(&phrase.to_string()).replace(ANSWER_SLOT, answer)
 }
 
 /// Returns the choices that came true.

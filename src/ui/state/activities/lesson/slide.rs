@@ -4,6 +4,7 @@
 use std::mem::discriminant;
 
 use crate::lesson::data::{Choice, Part};
+use crate::lesson::html::escape_text;
 use crate::lesson::means::parse_lines;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
@@ -139,7 +140,7 @@ pub(super) fn write_notes(learning: &LessonState, locks: Locks) -> String {
 }
 
 fn write_section(heading: &Phrase, html: &str) -> String {
-    let heading = heading.text().replace('&', "&amp;").replace('<', "&lt;");
+    let heading = escape_text(heading.text());
     if html.is_empty() { String::new() } else { format!("<h2>{heading}</h2>{html}") }
 }
 
