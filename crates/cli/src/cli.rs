@@ -1,5 +1,6 @@
 //! The `raftarium` command line. The doc comments on arguments are the text of `--help`.
 
+mod destination;
 mod diff;
 mod digest;
 mod export;
@@ -53,7 +54,7 @@ enum Command {
     /// Runs scripts and prints each expectation that fails.
     ///
     /// Exit status: 0 if all expectations hold, 1 if one fails or an invariant is violated unexpectedly, 2 if
-    /// a script cannot be read.
+    /// a script cannot be read or an output cannot be written.
     Run(Run),
     /// Searches for a run that violates an invariant, and prints the shortest one found as a script.
     ///
@@ -114,8 +115,8 @@ enum Command {
     Logs(logs::Logs),
     /// Verifies result codes of challenges by replaying them.
     ///
-    /// Exit status: 0 if all reach their goal, 1 if one does not or is invalid, 2 if the challenges cannot be
-    /// read, 3 if one fails because another version of Raftarium made it.
+    /// Exit status: 0 if all reach their goal, 1 if one does not or is invalid, 2 if a file cannot be read or
+    /// written, 3 if one fails because another version of Raftarium made it.
     Verify(verify::Verify),
     /// Compares two runs: prints their first difference and statistics for each.
     ///
@@ -158,6 +159,9 @@ pub struct Run {
     /// command, availability.
     #[arg(long, value_name = "OUT.csv")]
     figures: Option<PathBuf>,
+    /// Let --history and --figures replace a file that isn't an earlier output of the same option.
+    #[arg(long)]
+    force: bool,
 }
 
 /// The arguments of `raftarium repl`.
@@ -169,6 +173,9 @@ pub struct Repl {
     /// Print every event in full.
     #[arg(long)]
     trace: bool,
+    /// Let `save` replace a file that this prompt hasn't opened or saved.
+    #[arg(long)]
+    force: bool,
     /// Use the real cluster that this server belongs to.
     #[arg(long, value_name = "HOST:PORT", value_parser = crate::service::client::parse_address)]
     #[arg(conflicts_with_all = ["servers", "trace"])]

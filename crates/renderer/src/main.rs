@@ -3,6 +3,7 @@
 //!
 //! Both accept a word or misconception that no lesson uses, so that a fork can shorten the course.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -32,11 +33,15 @@ fn check(folder: &Path) -> Result<(), String> {
     Ok(())
 }
 
-/// Renders the lessons in `folder` into `out`. If the texts have faults, it writes nothing.
+/// Renders the lessons in `folder` into `out`, which belongs to the page's build. If the texts have faults, it writes nothing.
 fn build(folder: &Path, out: &Path) -> Result<(), String> {
     let (course, files) = read_course(folder)?;
-    let pages = render::render(&course, &files).into_iter();
-    render::write_files(out, pages.map(|(name, text)| (name, text.into_bytes())).collect())
+    for (name, text) in render::render(&course, &files) {
+        let path = out.join(name);
+        let written = fs::create_dir_all(path.parent().unwrap_or(out)).and_then(|()| fs::write(&path, text));
+        written.map_err(|error| format!("{}: cannot be written: {error}", path.display()))?;
+    }
+    Ok(())
 }
 
 /// Reads a course and its translations, without running any script.

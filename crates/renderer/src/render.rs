@@ -1,24 +1,10 @@
 //! Renders a course into files.
 
-use std::fs;
-use std::path::Path;
-
 use super::hosting::Hosting;
 use super::{fallback, languages, manual, sheets};
 use crate::lesson::code::checksum;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::json;
-
-/// Writes files below `out`, and creates their folders.
-pub fn write_files(out: &Path, files: Vec<(String, Vec<u8>)>) -> Result<(), String> {
-    for (name, content) in files {
-        let path = out.join(name);
-        let written =
-            fs::create_dir_all(path.parent().unwrap_or(out)).and_then(|()| fs::write(&path, content));
-        written.map_err(|error| format!("{}: cannot be written: {error}", path.display()))?;
-    }
-    Ok(())
-}
 
 /// Renders all output files, keyed by name: the app's data, the plain pages, the fallback glossary and misconceptions
 /// for lesson authors, the translations, and a manifest.
@@ -43,7 +29,7 @@ pub fn render(course: &Course, texts: &Files) -> Files {
 }
 
 /// The list of the files that the page caches for offline reading.
-const MANIFEST_FILE: &str = "files.txt";
+pub const MANIFEST_FILE: &str = "files.txt";
 
 /// Returns a line for each file with its name and checksum, so that the list changes when a file does. The manual's
 /// folder is left out, because every first visit would download it.

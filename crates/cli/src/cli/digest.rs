@@ -9,7 +9,7 @@ use super::file::{self, Input};
 use super::output::Output;
 use crate::raft::Time;
 use crate::recording::link::Link;
-use crate::recording::{Moment, Origin, Player, Recording};
+use crate::recording::{Moment, Origin, Player};
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 
@@ -19,6 +19,9 @@ pub struct Digest {
     /// Recordings, scripts or links; `-` is the standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
+    /// The case to take the digest of, if the script has several.
+    #[arg(long, value_name = "NAME")]
+    case: Option<String>,
     /// The time in the run to take the digest at. Default: where a link opens, or the end of a file.
     #[arg(long, value_name = "MICROSECONDS")]
     at: Option<u64>,
@@ -30,7 +33,7 @@ pub fn digest(arguments: &Digest) -> ExitCode {
     let mut files_ok = true;
     for path in &arguments.files {
         let name = escaped(&path.display().to_string());
-        match digest_file(path, arguments.at) {
+        match digest_file(path, arguments.case.as_deref(), arguments.at) {
             Ok(line) => output.line(line),
             Err(why) => {
                 eprintln!("{name}: {why}");
@@ -41,7 +44,7 @@ pub fn digest(arguments: &Digest) -> ExitCode {
     ExitCode::from(if files_ok { 0 } else { 2 })
 }
 
-fn digest_file(path: &Path, at: Option<u64>) -> Result<String, String> {
+fn digest_file(path: &Path, case: Option<&str>, at: Option<u64>) -> Result<String, String> {
     let (recording, end, now, origin) = match file::read_input(path, MAX_SCRIPT_BYTES)? {
         Input::Link(link) => {
             let (link, origin) = Link::decode_with_origin(&link).map_err(|why| why.to_string())?;
@@ -49,7 +52,7 @@ fn digest_file(path: &Path, at: Option<u64>) -> Result<String, String> {
             (recording, end, now, origin)
         }
         Input::Script(text) => {
-            let (recording, end) = Recording::of_text(&text)?;
+            let (recording, end) = file::record_case(&text, case)?;
             let origin = Origin::of_script(&text).unwrap_or_else(Origin::current);
             (recording, end, Moment::end_of(end), origin)
         }

@@ -16,7 +16,6 @@ use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::run::Observer;
 use crate::script::{self, Line, Script};
 use crate::sim::event::Event;
-use crate::store::text::quoted;
 use crate::words::language::current::select_paper_words;
 
 /// The arguments of `raftarium export`.
@@ -122,18 +121,8 @@ fn parse_time(text: &str) -> Result<Time, String> {
 fn read_case(arguments: &Export, name: &str) -> Result<Script, String> {
     let text =
         file::read_script(&arguments.file, MAX_SCRIPT_BYTES).map_err(|why| format!("{name}: {why}"))?;
-    let mut script = Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
-    if let Some(case) = &arguments.case {
-        script.cases.retain(|known| known.name.as_ref() == Some(case));
-    }
-    match script.cases.len() {
-        1 => Ok(script),
-        0 => {
-            let case = quoted(arguments.case.as_deref().unwrap_or_default().as_bytes());
-            Err(format!("{name}: there is no case {case}"))
-        }
-        several => Err(format!("{name}: there are {several} cases: say which with --case")),
-    }
+    let script = Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
+    file::choose_case(script, arguments.case.as_deref()).map_err(|why| format!("{name}: {why}"))
 }
 
 /// Prints each event in the chosen format.

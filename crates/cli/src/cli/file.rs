@@ -8,10 +8,15 @@ use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::{Link, has_link, is_link};
 use crate::recording::{Origin, Player, Recording};
+use crate::script::Script;
 use crate::script::error::escaped;
+use crate::store::text::quoted;
 
 /// Maximum number of events that are replayed to compute or verify a recording's digests.
 const MAX_EVENTS: u32 = 2_000_000;
+
+/// Maximum number of cases that a message names.
+const MAX_LISTED_CASES: usize = 10;
 
 const LESSON_LINK: &str =
     "is a link to a lesson, not a script or a run. Open it in a browser, after the page's address";
@@ -70,6 +75,38 @@ fn script_of_link(link: &str) -> Result<String, String> {
         eprintln!("{text}");
     }
     Ok(format!("{}{}", origin.comment(), link.recording.to_script(link.end)))
+}
+
+/// Keeps only the case of a script that `--case` names.
+///
+/// # Errors
+/// If no case has that name, or if the script has several and none is named.
+pub fn choose_case(mut script: Script, case: Option<&str>) -> Result<Script, String> {
+    let names = script.cases.iter().filter_map(|known| known.name.as_ref());
+    let mut names: Vec<String> = names.take(MAX_LISTED_CASES).map(|name| quoted(name.as_bytes())).collect();
+    names.extend((script.cases.len() > MAX_LISTED_CASES).then(|| "…".into()));
+    let known =
+        if names.is_empty() { String::new() } else { format!(". The cases are {}", names.join(", ")) };
+    script.cases.retain(|known| case.is_none() || known.name.as_deref() == case);
+    match (script.cases.len(), case.map(|name| quoted(name.as_bytes()))) {
+        (1, _) => Ok(script),
+        (0, Some(name)) => Err(format!("there is no case {name}{known}")),
+        (several, Some(name)) => Err(format!("{several} cases are called {name}: rename one")),
+        (several, None) => Err(format!("there are {several} cases: say which with --case{known}")),
+    }
+}
+
+/// Reads a recording, or records the chosen case of a script. Also returns the time at which the run ends.
+///
+/// # Errors
+/// If the text is neither, or [`choose_case`] fails.
+pub fn record_case(text: &str, case: Option<&str>) -> Result<(Recording, Time), String> {
+    match Script::parse(text) {
+        Ok(script) if case.is_some() || script.cases.len() > 1 => {
+            Recording::of_script(&choose_case(script, case)?)
+        }
+        Ok(_) | Err(_) => Recording::of_text(text),
+    }
 }
 
 /// Plays a recording up to `end` and returns its digests. The result is empty if its setup is invalid.

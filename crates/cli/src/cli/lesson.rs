@@ -1,11 +1,14 @@
 //! `raftarium lesson`: checks lessons, renders them, and prepares their translations.
 
+mod out_folder;
+
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Subcommand;
 use raftarium_renderer::{fallback, folder, hosting, languages};
 
+use super::destination::{Destination, write_all};
 use super::output::Output;
 use crate::lesson::Fault;
 use crate::lesson::check::{
@@ -14,12 +17,15 @@ use crate::lesson::check::{
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::OWN_COURSE_START;
 use crate::script::error::escaped;
+use out_folder::OutFolder;
 
 pub use raftarium_renderer::fallback::lists;
 pub use raftarium_renderer::folder::read;
 pub(super) use raftarium_renderer::folder::read_lessons;
 pub(super) use raftarium_renderer::render::render;
-use raftarium_renderer::render::write_files;
+
+/// The folder of a site that has its lessons.
+const SITE_LESSONS: &str = "lessons/";
 
 #[derive(Debug, Subcommand)]
 pub enum Lesson {
@@ -51,6 +57,9 @@ pub enum Lesson {
         /// Write a complete site for any static host: the app, with these lessons as its course.
         #[arg(long)]
         site: bool,
+        /// Also replace files in OUT that aren't from an earlier build, or that have been changed since.
+        #[arg(long)]
+        force: bool,
     },
     /// Writes a language's files in DIR/languages/CODE, with an empty place for each text that needs translating.
     ///
@@ -136,14 +145,14 @@ pub fn lesson(arguments: &Lesson) -> ExitCode {
     }
     let written = match arguments {
         Lesson::Check { .. } => Ok(()),
-        Lesson::Build { out, site, .. } => build(&course, &files, out, *site),
+        Lesson::Build { out, site, force, .. } => build(&course, &files, *site).and_then(|built| {
+            OutFolder { path: out, is_site: *site, is_forced: *force }.write(built, &folder, files.keys())
+        }),
         Lesson::Translate { code, names, .. } => {
             languages::prepare(&course, &files, code, names).and_then(|files| {
+                update_translation(&folder, &files)?;
                 files.keys().for_each(|path| output.line(folder.join(path).display().to_string()));
-                write_files(
-                    &folder,
-                    files.into_iter().map(|(path, text)| (path, text.into_bytes())).collect(),
-                )
+                Ok(())
             })
         }
     };
@@ -170,8 +179,17 @@ fn nest_single_lesson(folder: &Path, files: Files) -> (PathBuf, Files) {
     }
 }
 
-/// Writes all files into a folder. A site has the app there, and the lessons in `lessons/`.
-fn build(course: &Course, texts: &Files, out: &Path, is_site: bool) -> Result<(), String> {
+/// Writes a language's files. Each keeps all that the file of its name had, so they need no guard.
+fn update_translation(folder: &Path, texts: &Files) -> Result<(), String> {
+    let mut files = Vec::new();
+    for (path, text) in texts {
+        files.push((Destination::new(&folder.join(path))?, text.as_bytes().to_vec()));
+    }
+    write_all(&files)
+}
+
+/// Returns the path and content of each file of a build. A site has the app, and the lessons in [`SITE_LESSONS`].
+fn build(course: &Course, texts: &Files, is_site: bool) -> Result<Vec<(String, Vec<u8>)>, String> {
     if let Some(path) = texts.keys().find(|path| path.contains(['<', '>', '"', ':'])) {
         return Err(format!(
             "{}: expected a name without <, >, \" or :, because it becomes an address",
@@ -188,7 +206,7 @@ fn build(course: &Course, texts: &Files, out: &Path, is_site: bool) -> Result<()
         }
         lessons.entry("index.json".into()).and_modify(|index| index.replace_range(..1, OWN_COURSE_START));
     }
-    let folder = if is_site { "lessons/" } else { "" };
+    let folder = if is_site { SITE_LESSONS } else { "" };
     files.extend(lessons.into_iter().map(|(name, text)| (format!("{folder}{name}"), text.into_bytes())));
-    write_files(out, files)
+    Ok(files)
 }

@@ -11,7 +11,7 @@ use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{MAX_LINK_LENGTH, Options, View};
-use crate::recording::{Moment, Origin, Recording, link};
+use crate::recording::{Moment, Origin, link};
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 
@@ -21,6 +21,9 @@ pub struct Link {
     /// The recording or script, or a lesson or its folder; `-` is the standard input.
     #[arg(value_name = "FILE")]
     file: PathBuf,
+    /// The case to link to, if the script has several.
+    #[arg(long, value_name = "NAME")]
+    case: Option<String>,
     /// The address of the page.
     #[arg(long, value_name = "URL", default_value = "")]
     page: String,
@@ -63,7 +66,7 @@ pub fn link(arguments: &Link) -> ExitCode {
         Ok(text) => text,
         Err(why) => return fail(&name, &why),
     };
-    let (recording, end) = match Recording::of_text(&text) {
+    let (recording, end) = match file::record_case(&text, arguments.case.as_deref()) {
         Ok(recorded) => recorded,
         Err(why) => return fail(&name, &why),
     };

@@ -16,8 +16,8 @@ use serde_json::json;
 use super::{file, lesson};
 use crate::lesson::course::{Course, Files};
 use crate::lesson::parcel;
+use crate::recording::Moment;
 use crate::recording::link::{Link, MAX_LINK_LENGTH, Options, View};
-use crate::recording::{Moment, Recording};
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use site::Content;
@@ -60,6 +60,9 @@ pub struct Open {
     /// reads it. Default: a new cluster.
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
+    /// The case to play, if the script has several.
+    #[arg(long, value_name = "NAME", requires = "file")]
+    case: Option<String>,
     /// The port to serve the page on; 0 picks a free one. The browser saves runs and progress per port.
     #[arg(long, value_name = "N")]
     port: Option<u16>,
@@ -91,7 +94,9 @@ fn serve(arguments: &Open) -> Result<(), String> {
     let fragment = match (&log, &folder) {
         (Some(log), _) => log.fragment.clone(),
         (None, Some(_)) => FOLDER_QUERY.into(),
-        (None, None) => path.map_or(Ok(String::new()), encode_fragment)?,
+        (None, None) => {
+            path.map_or(Ok(String::new()), |path| encode_fragment(path, arguments.case.as_deref()))?
+        }
     };
     let listener = listen(arguments.port)?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
@@ -175,13 +180,13 @@ fn check_page(page: &Page) -> Result<(), String> {
 }
 
 /// Encodes the run in a file as a URL fragment.
-fn encode_fragment(path: &Path) -> Result<String, String> {
+fn encode_fragment(path: &Path, case: Option<&str>) -> Result<String, String> {
     let failed = |why: String| format!("{}: {why}", escaped(&path.display().to_string()));
     let text = file::read_script(path, MAX_SCRIPT_BYTES).map_err(failed)?;
     if let Some(files) = text.lines().next().and_then(parcel::decode) {
         return files.and_then(|files| parcel::encode(&files)).map_err(|why| failed(why.into()));
     }
-    let (recording, end) = Recording::of_text(&text).map_err(failed)?;
+    let (recording, end) = file::record_case(&text, case).map_err(failed)?;
     let options = Options { playing: true, ..Options::default() };
     let link = Link { recording, end, now: Moment::default(), options, view: View::default() }.encode();
     match link.len() {
@@ -271,11 +276,11 @@ mod tests {
     fn a_run_is_encoded_in_the_url() {
         let script = tempfile::NamedTempFile::new().unwrap();
         fs::write(&script, "timeout S1\nrun 1s").unwrap();
-        let link = Link::decode(&encode_fragment(script.path()).unwrap()).unwrap();
+        let link = Link::decode(&encode_fragment(script.path(), None).unwrap()).unwrap();
         assert_eq!((link.now, link.options.playing), (Moment::default(), true));
         assert!(link.recording.to_script(link.end).contains("timeout S1"));
         assert!(
-            encode_fragment(Path::new("no-such.raft"))
+            encode_fragment(Path::new("no-such.raft"), None)
                 .unwrap_err()
                 .starts_with("no-such.raft: cannot be read")
         );

@@ -7,6 +7,7 @@ mod history;
 mod keep;
 mod pipe;
 mod remote;
+mod saving;
 mod status;
 mod word;
 
@@ -38,14 +39,15 @@ const KEYS_HELP: &str = "`help` lists the statements, Tab completes them, Ctrl-D
 const PROMPT_HELP: &str = "At this prompt
   status     Shows the leader and each server's log.
   save FILE  Writes the run to a file that `open`, the page and `raftarium run` read.
-  open FILE  Continues a saved run, a script or a link.
+             With --force, it also replaces a file that this prompt hasn't opened or saved.
+  open FILE  Continues a saved run, a script or a link. --case NAME chooses one of a script's cases.
   link [URL] Prints the run as a link to the page at URL.
   exit       Exits, like quit and Ctrl-D.";
 
 /// Runs the prompt until the input ends or the user exits.
 pub fn repl(arguments: &Repl) -> ExitCode {
     if let Some(address) = &arguments.connect {
-        let remote = remote::Remote::connect(address, arguments.secret_file.as_deref());
+        let remote = remote::Remote::connect(address, arguments);
         return remote
             .inspect_err(|why| eprintln!("{why}"))
             .map_or(ExitCode::from(2), |mut remote| read_input(&mut remote));
@@ -211,6 +213,7 @@ struct Prompt {
     session: Session,
     /// The statements executed so far, for `save` and `link`.
     statements: Vec<Timed>,
+    saver: saving::Saver,
     trace: bool,
     output: Output,
     /// Number of violations already reported.
@@ -254,6 +257,7 @@ impl Prompt {
         Prompt {
             session,
             statements: Vec::new(),
+            saver: saving::Saver::new(arguments),
             trace: arguments.trace,
             output: Output::new(),
             reported_violations: 0,

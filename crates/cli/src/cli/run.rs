@@ -1,12 +1,12 @@
 //! `raftarium run FILE…`: runs scripts without a browser.
 
-use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
 
 use serde_json::json;
 
-use super::figures::Table;
+use super::destination::{Destination, Guard, check_beginning};
+use super::figures::{self, Table};
 use super::output::Output;
 use super::{Run, file, json, trace};
 use crate::check::CheckedCluster;
@@ -21,8 +21,12 @@ use crate::why::{RootCause, explain_main_problem};
 
 /// Runs all files and prints a summary.
 pub fn run(arguments: &Run) -> ExitCode {
+    let Ok(outputs) = Outputs::claim(arguments).map_err(|why| eprintln!("{why}")) else {
+        return ExitCode::from(2);
+    };
     let mut output = Output::new();
     let (mut passed, mut failed, mut is_fine, mut files_ok) = (0, 0, true, true);
+    let mut has_run = false;
     let mut histories = Vec::new();
     let mut table = arguments.figures.as_ref().map(|_| Table::default());
     for path in &arguments.files {
@@ -41,22 +45,18 @@ pub fn run(arguments: &Run) -> ExitCode {
             files_ok = false;
             continue;
         };
+        has_run = true;
         let report = script::run(&script, &mut reporter);
         passed += report.passed;
         failed += report.failures.len();
         is_fine &= report.is_fine();
     }
-    if let Some(path) = &arguments.history
-        && let Err(why) = write_histories(path, &histories)
-    {
-        eprintln!("{}: {why}", script::error::escaped(&path.display().to_string()));
-        files_ok = false;
-    }
-    if let (Some(path), Some(table)) = (&arguments.figures, table)
-        && let Err(why) = fs::write(path, table.to_csv())
-    {
-        eprintln!("{}: {why}", script::error::escaped(&path.display().to_string()));
-        files_ok = false;
+    // An earlier result is worth more than one of no run at all.
+    if has_run {
+        for why in outputs.write(&histories, table.as_ref()) {
+            eprintln!("{why}");
+            files_ok = false;
+        }
     }
     if arguments.json {
         output.line(json!({ "passed": passed, "failed": failed }));
@@ -72,9 +72,39 @@ pub fn run(arguments: &Run) -> ExitCode {
 
 type NamedHistory = (String, History);
 
-fn write_histories(path: &Path, histories: &[NamedHistory]) -> Result<(), String> {
-    let runs = histories.iter().map(|(name, history)| (Some(name.as_str()), history));
-    fs::write(path, history::write(runs)).map_err(|error| format!("cannot be written: {error}"))
+/// The files of `--history` and `--figures`; `None` without the option.
+struct Outputs {
+    history: Option<Destination>,
+    figures: Option<Destination>,
+}
+
+impl Outputs {
+    fn claim(arguments: &Run) -> Result<Outputs, String> {
+        let mut guard = Guard::new(&arguments.files, arguments.force);
+        let mut claim = |path: Option<&Path>, beginning: String, kind| {
+            path.map(|path| guard.claim(path, |old| check_beginning(old, &beginning, kind))).transpose()
+        };
+        Ok(Outputs {
+            history: claim(
+                arguments.history.as_deref(),
+                format!("{{\"{}\":", history::MARK),
+                "earlier history",
+            )?,
+            figures: claim(
+                arguments.figures.as_deref(),
+                figures::heading() + "\n",
+                "earlier table of figures",
+            )?,
+        })
+    }
+
+    /// Writes the files, and returns an error for each one that fails.
+    fn write(&self, histories: &[NamedHistory], table: Option<&Table>) -> Vec<String> {
+        let runs = histories.iter().map(|(name, history)| (Some(name.as_str()), history));
+        let history = self.history.as_ref().map(|file| file.write(history::write(runs).as_bytes()));
+        let figures = self.figures.as_ref().zip(table).map(|(file, table)| file.write(&table.to_csv()));
+        [history, figures].into_iter().flatten().filter_map(Result::err).collect()
+    }
 }
 
 /// Prints and collects the results of one file.

@@ -9,6 +9,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 
+use super::destination::Destination;
 use super::file;
 use super::output::Output;
 use crate::script::error::escaped;
@@ -37,6 +38,9 @@ pub struct Tap {
     /// Remove the tap again.
     #[arg(long)]
     undo: bool,
+    /// Replace a file called raftarium_tap.go even if it isn't the tap.
+    #[arg(long, conflicts_with = "undo")]
+    force: bool,
 }
 
 /// Adds or removes the tap, and says what it did.
@@ -44,7 +48,7 @@ pub fn tap(arguments: &Tap) -> ExitCode {
     let is_file = arguments.folder.extension().is_some_and(|extension| extension == "go");
     let network = if is_file { arguments.folder.clone() } else { arguments.folder.join("labrpc.go") };
     let name = escaped(&network.display().to_string());
-    match change_files(&network, arguments.undo) {
+    match change_files(&network, arguments) {
         Ok(done) => {
             Output::new().line(format_args!("{name}: {done}"));
             ExitCode::SUCCESS
@@ -68,7 +72,7 @@ fn describe_next_step(network: &Path) -> &'static str {
     }
 }
 
-fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
+fn change_files(network: &Path, &Tap { undo: is_undo, force, .. }: &Tap) -> Result<String, String> {
     let next = describe_next_step(network);
     let old = String::from_utf8(file::read_bytes(network, MAX_SOURCE_BYTES)?)
         .map_err(|_| "is not UTF-8 text, which Go requires. Save it as UTF-8")?;
@@ -77,9 +81,11 @@ fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         read => Some(read.map_err(|error| format!("{TAP_FILE} cannot be read: {error}"))?),
     };
-    if old_tap.as_ref().is_some_and(|old| !old.starts_with(TAP.lines().next().unwrap_or_default().as_bytes()))
-    {
-        return Err(format!("{TAP_FILE} beside it isn't the tap. Nothing was changed."));
+    let is_tap = |old: &Vec<u8>| old.starts_with(TAP.lines().next().unwrap_or_default().as_bytes());
+    if !force && !old_tap.as_ref().is_none_or(is_tap) {
+        return Err(format!(
+            "{TAP_FILE} beside it isn't the tap. Nothing was changed. Rename that file, or replace it with --force."
+        ));
     }
     let bare = remove_calls(&old);
     let tester = Tester::read(network, is_undo)?;
@@ -106,18 +112,8 @@ fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
     Ok(format!("added six lines, and {TAP_FILE} beside it.\n{}\n{next}", tester.describe()))
 }
 
-/// Replaces a file in one step, so that a full disk can't leave half of it.
 fn write(path: &Path, text: &str) -> Result<(), String> {
-    let path = fs::canonicalize(path).unwrap_or(path.into());
-    let draft = path.with_extension("go.raftarium");
-    let permissions = fs::metadata(&path).map(|old| old.permissions()).ok();
-    let written = fs::write(&draft, text)
-        .and_then(|()| permissions.map_or(Ok(()), |permissions| fs::set_permissions(&draft, permissions)))
-        .and_then(|()| fs::rename(&draft, &path));
-    written.map_err(|error| {
-        _ = fs::remove_file(&draft);
-        format!("cannot be changed: {error}")
-    })
+    Destination::new(path)?.write(text.as_bytes())
 }
 
 /// Returns the source without the lines that [`add_calls`] adds.

@@ -5,13 +5,15 @@ use std::process::ExitCode;
 
 use clap::Args;
 
+use super::destination::{Destination, Guard};
 use super::file;
 use super::lesson::read;
 use super::output::Output;
+use crate::lesson::Challenge;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::marks::{Column, Concern, Marks, Roster, choose_columns};
-use crate::lesson::pasted::{self, Author, Class, Submission, group_identical, read_class};
+use crate::lesson::marks::{Column, Concern, Difference, Marks, Roster, check_saved_list, choose_columns};
+use crate::lesson::pasted::{Author, Class, Submission, group_identical, read_class};
 use crate::lesson::verdict::{Confirmed, verify_code};
 use crate::script::error::escaped;
 
@@ -37,17 +39,21 @@ pub struct Verify {
     /// By default, these are the names, addresses and student numbers.
     #[arg(long, value_name = "COLUMN", requires = "marks")]
     student_column: Vec<String>,
+    /// Let --marks replace a file that isn't an earlier list of marks, or a list to which you have added columns.
+    #[arg(long, requires = "marks")]
+    force: bool,
 }
 
 /// Verifies all codes, one line each.
 pub fn verify(arguments: &Verify) -> ExitCode {
-    let course = match load_course(arguments.lessons.as_deref()) {
-        Ok(course) => course,
+    let texts = match read_challenges(arguments.lessons.as_deref()) {
+        Ok(texts) => texts,
         Err(why) => {
             eprintln!("{why}");
             return ExitCode::from(2);
         }
     };
+    let (course, _) = Course::read(&texts, &Files::new());
     let mut output = Output::new();
     let (mut is_fine, mut is_decided) = (true, true);
     let mut codes = Vec::new();
@@ -65,6 +71,10 @@ pub fn verify(arguments: &Verify) -> ExitCode {
             }
         }
     }
+    let plan = |path| MarksFile::plan(path, arguments, &course, &texts, &codes, &authors);
+    let Ok(marks) = arguments.marks.as_deref().map(plan).transpose().map_err(|why| eprintln!("{why}")) else {
+        return ExitCode::from(2);
+    };
     let mut verdicts = Vec::new();
     for Submission { label, code } in &codes {
         let who = if label.is_empty() { String::new() } else { format!(" [{}]", escaped(label)) };
@@ -84,7 +94,7 @@ pub fn verify(arguments: &Verify) -> ExitCode {
     }
     report_identical(&codes);
     let concerns = report_concerns(&course, &codes, &verdicts);
-    if let Err(why) = save_marks(arguments, &course, &codes, &authors, &verdicts, &concerns) {
+    if let Some(Err(why)) = marks.map(|marks| marks.save(&codes, &authors, &verdicts, &concerns)) {
         eprintln!("{why}");
         return ExitCode::from(2);
     }
@@ -95,46 +105,67 @@ pub fn verify(arguments: &Verify) -> ExitCode {
     })
 }
 
-/// Saves the list of marks, if `--marks` asks for it.
-fn save_marks(
-    arguments: &Verify,
-    course: &Course,
-    codes: &[Submission],
-    authors: &[Author],
-    verdicts: &[Result<Confirmed, VerifyError>],
-    concerns: &[Option<Concern>],
-) -> Result<(), String> {
-    let Some(path) = &arguments.marks else { return Ok(()) };
-    let name = path.display().to_string();
-    // `--marks *.csv` must not overwrite what the first student has handed in.
-    let existing = if path.is_file() { file::read_text(path, MAX_BYTES)? } else { String::new() };
-    if !pasted::codes(&existing).is_empty() {
-        return Err(format!(
-            "{} has result codes, so it is not overwritten: give --marks another file",
-            escaped(&name)
-        ));
+/// The list that `--marks` asks for, with all that is known of it before any code is replayed.
+struct MarksFile<'a> {
+    destination: Destination,
+    columns: Vec<&'a Challenge>,
+    roster: Roster,
+}
+
+impl<'a> MarksFile<'a> {
+    fn plan(
+        path: &Path,
+        arguments: &Verify,
+        course: &'a Course,
+        texts: &Files,
+        codes: &[Submission],
+        authors: &[Author],
+    ) -> Result<MarksFile<'a>, String> {
+        let editions: Vec<_> = course.editions().collect();
+        let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), codes)?;
+        let mut roster = Roster::new(&editions, codes, authors);
+        if !arguments.student_column.is_empty()
+            && let Err(unknown) = roster.tick(&arguments.student_column)
+        {
+            let known = list_titles(roster.list_columns().iter());
+            return Err(format!(
+                "--student-column: no column “{}” has any text; the columns are: {known}",
+                escaped(unknown)
+            ));
+        }
+        let lessons = arguments.lessons.iter().flat_map(|folder| texts.keys().map(|name| folder.join(name)));
+        let mut guard = Guard::new(arguments.codes.iter().map(PathBuf::from).chain(lessons), arguments.force);
+        let destination = guard.claim(path, |old| check_earlier_list(old, &editions, &roster))?;
+        Ok(MarksFile { destination, columns, roster })
     }
-    let editions: Vec<_> = course.editions().collect();
-    let columns = choose_columns(&editions, arguments.homework.as_deref().unwrap_or_default(), codes)?;
-    let mut roster = Roster::new(&editions, codes, authors);
-    if !arguments.student_column.is_empty()
-        && let Err(unknown) = roster.tick(&arguments.student_column)
-    {
-        let known = list_titles(roster.list_columns().iter());
-        return Err(format!(
-            "--student-column: no column “{}” has any text; the columns are: {known}",
-            escaped(unknown)
-        ));
+
+    fn save(
+        &self,
+        codes: &[Submission],
+        authors: &[Author],
+        verdicts: &[Result<Confirmed, VerifyError>],
+        concerns: &[Option<Concern>],
+    ) -> Result<(), String> {
+        let marks = Marks::new(&self.columns, &self.roster, codes, authors, verdicts, concerns);
+        self.destination.write(marks.to_csv().as_bytes())?;
+        let ticked = list_titles(self.roster.list_columns().iter().filter(|column| column.is_ticked));
+        eprintln!(
+            "note: {} The columns that identify a student (--student-column): {ticked}",
+            marks.describe_size()
+        );
+        Ok(())
     }
-    let marks = Marks::new(&columns, &roster, codes, authors, verdicts, concerns);
-    std::fs::write(path, marks.to_csv())
-        .map_err(|error| format!("{} cannot be written: {error}", escaped(&name)))?;
-    let ticked = list_titles(roster.list_columns().iter().filter(|column| column.is_ticked));
-    eprintln!(
-        "note: {} The columns that identify a student (--student-column): {ticked}",
-        marks.describe_size()
-    );
-    Ok(())
+}
+
+fn check_earlier_list(path: &Path, editions: &[&Challenge], roster: &Roster) -> Result<(), String> {
+    let text = file::read_text(path, MAX_BYTES).unwrap_or_default();
+    check_saved_list(&text, editions, roster).map_err(|difference| match difference {
+        Difference::NoList => "exists and is no list of marks as --marks saves it".into(),
+        Difference::AddedColumn(title) if title.is_empty() => "has an added column without a title".into(),
+        Difference::AddedColumn(title) => {
+            format!("has a column “{}” that the new list would lose", escaped(&title))
+        }
+    })
 }
 
 fn list_titles<'a>(columns: impl Iterator<Item = &'a Column>) -> String {
@@ -215,12 +246,14 @@ fn codes_in(argument: &str) -> Result<Class, String> {
     Ok(class)
 }
 
-fn load_course(folder: Option<&Path>) -> Result<Course, String> {
-    let files: Files = match folder {
-        Some(folder) => read(folder)?,
-        None => challenges().map(|(name, text)| (format!("challenges/{name}.md"), text.to_owned())).collect(),
-    };
-    Ok(Course::read(&files, &Files::new()).0)
+/// Returns the texts of a folder, or else the built-in challenges.
+fn read_challenges(folder: Option<&Path>) -> Result<Files, String> {
+    match folder {
+        Some(folder) => read(folder),
+        None => {
+            Ok(challenges().map(|(name, text)| (format!("challenges/{name}.md"), text.to_owned())).collect())
+        }
+    }
 }
 
 /// Returns the file name and text of each built-in challenge, including earlier editions.

@@ -328,3 +328,23 @@ fn an_impossible_start_is_named_as_the_cause() {
     let printed = text(&raftarium(&["run", script.0.to_str().unwrap()], "").stdout);
     assert_eq!(printed.matches("The start was set up by hand (`given`)").count(), 1, "{printed}");
 }
+
+#[test]
+fn a_command_that_uses_one_run_asks_for_the_case() {
+    let script = Script::new("cases", b"case \"one\"\nrun 1s\ncase \"two\"\nrun 2s\n");
+    let file = script.0.to_str().unwrap();
+    let question = "there are 2 cases: say which with --case. The cases are \"one\", \"two\"";
+    for command in [&["link"][..], &["digest"], &["export", "--as", "jsonl"]] {
+        let refused = raftarium(&[command, &[file]].concat(), "");
+        assert!(refused.status.code() == Some(2) && text(&refused.stderr).contains(question), "{command:?}");
+        let chosen = raftarium(&[command, &[file, "--case", "one"]].concat(), "");
+        assert_eq!(text(&chosen.stdout), text(&raftarium(&[command, &["-"]].concat(), "run 1s").stdout));
+        let unknown = raftarium(&[command, &[file, "--case", "three"]].concat(), "");
+        assert!(text(&unknown.stderr).contains("there is no case \"three\""), "{command:?}");
+    }
+    assert!(text(&raftarium(&["repl"], format!("open {file}")).stdout).contains(question));
+    let link = |input: String| text(&raftarium(&["repl"], input).stdout).lines().last().map(String::from);
+    assert_eq!(link(format!("open {file} --case one\nlink")), link("run 1s\nlink".into()));
+    let search = raftarium(&["search", "--every", "--start", file], "");
+    assert!(text(&search.stderr).contains("there are 2 cases"));
+}

@@ -63,8 +63,17 @@ fn invalid_exports_and_links_get_clear_errors() {
     };
     check(&["link", "-"], "frob S1\n", "-: line 1: unknown statement frob; `help` lists them all");
     let two = "case \"a\"\nrun 1s\ncase \"b\"\nrun 1s\n";
-    check(&["export", "--as", "tla", "-"], two, "-: there are 2 cases: say which with --case");
-    check(&["export", "--as", "tla", "--case", "c", "-"], two, "-: there is no case \"c\"");
+    let cases = "The cases are \"a\", \"b\"";
+    check(
+        &["export", "--as", "tla", "-"],
+        two,
+        &format!("-: there are 2 cases: say which with --case. {cases}"),
+    );
+    check(
+        &["export", "--as", "tla", "--case", "c", "-"],
+        two,
+        &format!("-: there is no case \"c\". {cases}"),
+    );
     assert!(raftarium(&["export", "--as", "tla", "--case", "b", "-"], two).status.success());
 }
 

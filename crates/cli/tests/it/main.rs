@@ -16,6 +16,7 @@ mod linearize;
 mod listing;
 #[path = "../../../../tests/common/long_runs.rs"]
 mod long_runs;
+mod outputs;
 #[path = "../../../../tests/common/program.rs"]
 mod program;
 mod puzzles;

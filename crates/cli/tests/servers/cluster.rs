@@ -99,6 +99,11 @@ fn the_prompt_answers_as_the_simulated_one_and_outlives_its_server() {
         let output = prompt(lines).ends_with(0);
         ["was killed", "doesn't answer"].iter().for_each(|part| assert_contains(&output, part));
         assume(output.contains("leader in term"), "a leader answers `status` in time");
+        #[cfg(unix)]
+        assert_eq!(
+            std::os::unix::fs::MetadataExt::mode(&env.path("out.raft").metadata().unwrap()) & 0o777,
+            0o600
+        );
         assert_contains(&env.raftarium("run out.raft").ends_with(0), "2 passed");
     });
 }

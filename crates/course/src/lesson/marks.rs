@@ -6,6 +6,7 @@ mod concern;
 mod defaults;
 mod groups;
 mod roster;
+mod saved;
 mod similar;
 mod spelling;
 #[cfg(test)]
@@ -24,6 +25,7 @@ use crate::words::language::{Phrase, Slot, phrase};
 pub use concern::Concern;
 use roster::Student;
 pub use roster::{Column, Roster};
+pub use saved::{Difference, check_saved_list};
 use spelling::{fold, to_half_width};
 
 /// Without this at the start of a file, Excel doesn't read the file as UTF-8.
@@ -182,7 +184,11 @@ impl Marks {
         let carried: Vec<usize> = (0..self.pasted_columns.len()).filter(adds_text).collect();
         let mut headings: Vec<String> = self.list_headings().into_iter().map(String::from).collect();
         for title in carried.iter().map(|at| &self.pasted_columns[*at].title) {
-            headings.push(if headings.contains(title) { format!("{title} (2)") } else { title.clone() });
+            headings.push(if headings.contains(title) {
+                number_repeated_title(title)
+            } else {
+                title.clone()
+            });
         }
         write(headings.iter().map(String::as_str).collect());
         for row in &self.rows {
@@ -301,6 +307,11 @@ fn describe_codes(codes: &[Judged]) -> Vec<Phrase> {
         }
     }
     remarks
+}
+
+/// Returns the title of a pasted column whose own title is taken.
+fn number_repeated_title(title: &str) -> String {
+    format!("{title} (2)")
 }
 
 fn is_dash_or_number(text: &str) -> bool {

@@ -1,14 +1,13 @@
 //! The prompt's commands `save`, `open`, `link` and `status`.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use super::word::PromptCommand;
 use super::{Flow, Prompt, status};
 use crate::cli::file;
 use crate::raft::Time;
 use crate::recording::link::{Link, Options, View, check_size};
-use crate::recording::{Moment, Origin, Recording};
+use crate::recording::{Moment, Recording};
 use crate::script::Script;
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
@@ -25,9 +24,11 @@ impl Prompt {
                 let watched = self.session.watched.as_ref();
                 Ok(watched.map_or_else(String::new, |watched| status::describe(&watched.cluster)))
             }
-            PromptCommand::Save(name) => self.save(name),
-            PromptCommand::Open("") => Err("a file or a link is expected: `open first.raft`".into()),
-            PromptCommand::Open(name) => self.open(name),
+            PromptCommand::Save { file, is_forced } => self.save(file, *is_forced),
+            PromptCommand::Open { file: "", .. } => {
+                Err("a file or a link is expected: `open first.raft`".into())
+            }
+            PromptCommand::Open { file, case } => self.open(file, *case),
             PromptCommand::Link(page) => {
                 self.current_recording().and_then(|(recording, end)| link(page, recording, end))
             }
@@ -42,24 +43,21 @@ impl Prompt {
         Recording::of_session(&self.session, &self.statements)
     }
 
-    fn save(&mut self, name: &str) -> Result<String, String> {
-        let (path, shown) = path_to_save(name)?;
+    fn save(&mut self, name: &str, is_forced: bool) -> Result<String, String> {
         let (recording, end) = self.current_recording()?;
         let text = recording.to_file(&file::compute_origin(&recording, end), end);
-        fs::write(&path, text).map_err(|error| format!("{shown} cannot be written: {error}"))?;
+        let shown = self.saver.save(name, is_forced, &text)?;
         Ok(format!("{shown} holds the run up to {}.", format_time(end)))
     }
 
-    /// Plays a recording, or the last run of a script, and goes on from its end.
-    fn open(&mut self, name: &str) -> Result<String, String> {
+    /// Plays a recording, or one case of a script, and goes on from its end.
+    fn open(&mut self, name: &str, case: Option<&str>) -> Result<String, String> {
         let shown = escaped(name);
         let text =
             file::read_script(Path::new(name), MAX_SCRIPT_BYTES).map_err(|why| format!("{shown}: {why}"))?;
-        let script = Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
-        let (recording, end) = match Recording::from_script(&text) {
-            Ok(recorded) => recorded,
-            Err(_) => Recording::of_script(&script).map_err(|why| format!("{shown}: {why}"))?,
-        };
+        Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
+        let (recording, end) = file::record_case(&text, case).map_err(|why| format!("{shown}: {why}"))?;
+        self.saver.remember(Path::new(name));
         self.reset(recording.setup.servers);
         self.session.setup = recording.setup.clone();
         self.ensure_started();
@@ -78,12 +76,6 @@ impl Prompt {
     }
 }
 
-/// Returns whether a file may be replaced: it is empty, or holds a recording.
-fn is_recording(path: &Path) -> bool {
-    file::read_text(path, MAX_SCRIPT_BYTES)
-        .is_ok_and(|text| text.trim().is_empty() || Origin::of_script(&text).is_some())
-}
-
 pub(super) fn link(page: &str, recording: Recording, end: Time) -> Result<String, String> {
     let origin = file::compute_origin(&recording, end);
     let link =
@@ -91,20 +83,4 @@ pub(super) fn link(page: &str, recording: Recording, end: Time) -> Result<String
     let fragment = link.encode_with(&origin);
     check_size(&fragment)?;
     Ok(format!("{page}{fragment}"))
-}
-
-/// Returns the path to save to and its display name. Refuses to overwrite a file that is not a recording.
-pub(super) fn path_to_save(name: &str) -> Result<(PathBuf, String), String> {
-    if name.is_empty() {
-        return Err("a file is expected: `save first.raft`".into());
-    }
-    let mut path = PathBuf::from(name);
-    if path.extension().is_none() {
-        path.set_extension("raft");
-    }
-    let shown = escaped(&path.display().to_string());
-    if path.exists() && !is_recording(&path) {
-        return Err(format!("{shown} already exists and is not a recording: choose another name"));
-    }
-    Ok((path, shown))
 }

@@ -1,12 +1,12 @@
 //! `raftarium repl --connect`: the prompt on a real cluster.
 
-use std::fs;
-use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use super::saving::Saver;
 use super::word::{self, PromptCommand};
 use super::{Flow, Interpreter, PROMPT, PROMPT_HELP, keep};
+use crate::cli::Repl;
 use crate::cli::output::Output;
 use crate::recording::Recording;
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT, Line};
@@ -28,6 +28,7 @@ pub struct Remote {
     /// The id of the cluster, or `None` before the first answer.
     cluster: Option<u64>,
     known: KnownNames,
+    saver: Saver,
     output: Output,
 }
 
@@ -45,11 +46,18 @@ impl From<String> for Failure {
 }
 
 impl Remote {
-    pub fn connect(address: &str, secret_file: Option<&Path>) -> Result<Remote, String> {
-        let client = Client::new(Secret::load(secret_file)?);
+    pub fn connect(address: &str, arguments: &Repl) -> Result<Remote, String> {
+        let client = Client::new(Secret::load(arguments.secret_file.as_deref())?);
         let (addresses, known) = (vec![address.into()], KnownNames::default());
-        let mut remote =
-            Remote { client, addresses, supervisor: None, cluster: None, known, output: Output::new() };
+        let mut remote = Remote {
+            client,
+            addresses,
+            supervisor: None,
+            cluster: None,
+            known,
+            saver: Saver::new(arguments),
+            output: Output::new(),
+        };
         remote.find_server().map(|_| remote)
     }
 
@@ -151,9 +159,9 @@ impl Remote {
         Ok(lines.collect::<Vec<_>>().join("\n"))
     }
 
-    fn save(&mut self, name: &str) -> Result<String, String> {
-        let (path, shown) = keep::path_to_save(name)?;
-        fs::write(path, self.download()?).map_err(|error| format!("{shown} cannot be written: {error}"))?;
+    fn save(&mut self, name: &str, is_forced: bool) -> Result<String, String> {
+        let run = self.download()?;
+        let shown = self.saver.save(name, is_forced, &run)?;
         Ok(format!("{shown} holds the run since the servers last saved their disks."))
     }
 
@@ -190,8 +198,8 @@ impl Interpreter for Remote {
         let result = match word::read(text) {
             Some(PromptCommand::Exit) => return Flow::Exit,
             Some(PromptCommand::Status) => self.status(),
-            Some(PromptCommand::Save(name)) => self.save(name),
-            Some(PromptCommand::Open(_)) => {
+            Some(PromptCommand::Save { file, is_forced }) => self.save(file, is_forced),
+            Some(PromptCommand::Open { .. }) => {
                 Err("real servers can't open a run; use `raftarium repl` alone".into())
             }
             Some(PromptCommand::Link(page)) => {

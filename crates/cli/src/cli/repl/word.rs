@@ -5,10 +5,16 @@
 pub enum PromptCommand<'a> {
     Exit,
     Status,
-    /// `save FILE`; empty if no file is named.
-    Save(&'a str),
-    /// `open FILE`, `open LINK`; empty if nothing is named.
-    Open(&'a str),
+    /// `save FILE`, `save FILE --force`. The file is empty if none is named.
+    Save {
+        file: &'a str,
+        is_forced: bool,
+    },
+    /// `open LINK`, `open FILE`, `open FILE --case NAME`. The file is empty if nothing is named.
+    Open {
+        file: &'a str,
+        case: Option<&'a str>,
+    },
     /// `link`, `link https://a.example/`: the address of the page, or nothing.
     Link(&'a str),
 }
@@ -17,16 +23,37 @@ pub enum PromptCommand<'a> {
 pub fn read(line: &str) -> Option<PromptCommand<'_>> {
     let line = line.trim_start_matches('\u{feff}').trim().trim_end_matches(';');
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
-    let rest = without_quotes(rest.trim());
-    match (word.to_ascii_lowercase().as_str(), rest) {
+    let rest = rest.trim();
+    match (word.to_ascii_lowercase().as_str(), without_quotes(rest)) {
         ("exit" | "quit" | "bye" | "exit()" | "quit()" | ":q" | "\\q", "") => Some(PromptCommand::Exit),
         ("status" | "info", "") => Some(PromptCommand::Status),
-        ("save", file) => Some(PromptCommand::Save(file)),
+        ("save", _) => Some(read_save(rest)),
         ("open" | "load", file) if word.eq_ignore_ascii_case("open") || is_file(file) => {
-            Some(PromptCommand::Open(file))
+            Some(read_open(rest))
         }
         ("link", page) if page.is_empty() || page.starts_with("http") => Some(PromptCommand::Link(page)),
         _ => None,
+    }
+}
+
+fn read_save(arguments: &str) -> PromptCommand<'_> {
+    let is_apart = |rest: &&str| rest.is_empty() || rest.trim() != *rest;
+    let forced = [arguments.strip_prefix("--force"), arguments.strip_suffix("--force")]
+        .into_iter()
+        .flatten()
+        .find(is_apart);
+    PromptCommand::Save {
+        file: without_quotes(forced.unwrap_or(arguments).trim()),
+        is_forced: forced.is_some(),
+    }
+}
+
+fn read_open(arguments: &str) -> PromptCommand<'_> {
+    match arguments.split_once(" --case ") {
+        Some((file, case)) => {
+            PromptCommand::Open { file: without_quotes(file.trim()), case: Some(without_quotes(case.trim())) }
+        }
+        None => PromptCommand::Open { file: without_quotes(arguments), case: None },
     }
 }
 
@@ -50,9 +77,15 @@ mod tests {
         check(" Exit ", Some(PromptCommand::Exit));
         check("quit;", Some(PromptCommand::Exit));
         check("status", Some(PromptCommand::Status));
-        check("save \"my run.raft\"", Some(PromptCommand::Save("my run.raft")));
-        check("open", Some(PromptCommand::Open("")));
-        check("load first.raft", Some(PromptCommand::Open("first.raft")));
+        let save = |file, is_forced| Some(PromptCommand::Save { file, is_forced });
+        check("save \"my run.raft\"", save("my run.raft", false));
+        check("save \"my run\" --force", save("my run", true));
+        check("save --force a", save("a", true));
+        check("save a--force", save("a--force", false));
+        let open = |file, case| Some(PromptCommand::Open { file, case });
+        check("open", open("", None));
+        check("open \"a b\" --case \"c d\"", open("a b", Some("c d")));
+        check("load first.raft", open("first.raft", None));
         check("load c2 off", None);
         check("link", Some(PromptCommand::Link("")));
         check("link https://a.example/", Some(PromptCommand::Link("https://a.example/")));

@@ -52,9 +52,10 @@ impl Tester {
     }
 
     pub(super) fn write(&self) -> Result<(), String> {
-        self.0.iter().filter(|source| source.new != source.old).try_for_each(|source| {
-            super::write(&source.path, &source.new).map_err(|why| format!("{} {why}", source.name))
-        })
+        self.0
+            .iter()
+            .filter(|source| source.new != source.old)
+            .try_for_each(|source| super::write(&source.path, &source.new))
     }
 
     /// Says which files have calls.

@@ -1,12 +1,13 @@
 //! The options that limit the scope of `--every`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
 use super::super::Arguments;
 use crate::cli::file;
 use crate::raft::rules::Rule;
+use crate::script::Script;
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::{Line, parse_line};
@@ -79,6 +80,17 @@ enum OrderChoice {
     Any,
 }
 
+/// Reads the script of `--start`.
+fn read_start(path: &Path) -> Result<String, String> {
+    let text = file::read_text(path, MAX_SCRIPT_BYTES)?;
+    match Script::parse(&text).map_or(1, |script| script.cases.len()) {
+        1 => Ok(text),
+        several => {
+            Err(format!("there are {several} cases, but a search has one start: give it a file of its own"))
+        }
+    }
+}
+
 impl Arguments {
     /// Builds the search scope from the arguments, with the rule `broken` switched off.
     pub(super) fn scope(&self, broken: Option<Rule>) -> Result<Scope, String> {
@@ -90,8 +102,9 @@ impl Arguments {
             (None, _) => "",
         };
         let setup_script = match &options.start {
-            Some(path) => file::read_text(path, MAX_SCRIPT_BYTES)
-                .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))?,
+            Some(path) => {
+                read_start(path).map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))?
+            }
             None => setup_script(self.servers.unwrap_or(3), settings, broken),
         };
         let order = options.order.map_or(Order::Settled, Order::from);
