@@ -76,7 +76,7 @@ fn run_with_faults(seed: u64) -> (Vec<Change>, Vec<Change>) {
     assert_eq!(store.oldest_revision(), 0);
     let changes_of = |key: &str| {
         let since = |(revision, held): (u64, Option<&Record>)| {
-            (revision, Bytes::from(key), held.map(|record| record.value.clone()))
+            (revision, Bytes::from(key), held.map(|record| record.value.to_value()))
         };
         store.history(key.as_bytes()).into_iter().map(since).collect::<Vec<Change>>()
     };

@@ -17,7 +17,7 @@ use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::store::{self, Bytes, Command, Contents, Store, StoredRecord, shown};
+use crate::store::{self, Bytes, Command, Contents, Record, Store, shown};
 use crate::words::language::{Phrase, Slot, phrase};
 pub use countdown::describe_countdown;
 use difference::Excerpt;
@@ -325,7 +325,7 @@ impl Stores<'_> {
         };
         let differ = |pair: &&[(ServerId, &Store)]| {
             let [one, other] =
-                [pair[0].1, pair[1].1].map(|store| store.all_stored().map(|(key, it)| (key, &it.value)));
+                [pair[0].1, pair[1].1].map(|store| store.records().map(|(key, it)| (key, &it.value)));
             self.is_suspect && are_level([pair[0], pair[1]]) && !one.eq(other)
         };
         self.all.windows(2).find(differ).map(|pair| (pair[0].0, pair[1].0))
@@ -344,7 +344,7 @@ impl Stores<'_> {
         }
         let ends = self.all.first().into_iter().chain(self.all.last()).map(|(_, store)| *store);
         for store in ends.chain(&self.saved) {
-            for (key, _) in store.stored_with_prefix(prefix).take(MAX_OTHER_KEYS.max(all + 1)) {
+            for (key, _) in store.records_with_prefix(prefix).take(MAX_OTHER_KEYS.max(all + 1)) {
                 keys.entry(key).or_default();
             }
         }
@@ -385,17 +385,17 @@ impl Stores<'_> {
 
     /// Returns the different values of a key, newest first.
     fn versions(&self, key: &[u8]) -> Vec<Version<'_>> {
-        let is_same = |one: Option<&StoredRecord>, other: Option<&StoredRecord>| match one.zip(other) {
+        let is_same = |one: Option<&Record>, other: Option<&Record>| match one.zip(other) {
             Some((one, other)) if !self.is_suspect && one.revision == other.revision => true,
             Some((one, other)) => one.deadline == other.deadline && one.value == other.value,
             None => one.is_none() && other.is_none(),
         };
         let mut versions: Vec<Version> = Vec::new();
         if let Some(store) = &self.saved {
-            versions.push(Version { record: store.stored(key), store, holders: Vec::new() });
+            versions.push(Version { record: store.get(key), store, holders: Vec::new() });
         }
         for (id, store) in &self.all {
-            let record = store.stored(key);
+            let record = store.get(key);
             match versions.iter_mut().find(|version| is_same(version.record, record)) {
                 Some(version) => version.holders.push(*id),
                 None => versions.push(Version { record, store, holders: vec![*id] }),
@@ -409,7 +409,7 @@ impl Stores<'_> {
 /// A key's value on some servers.
 struct Version<'a> {
     /// `None` if they don't have the key.
-    record: Option<&'a StoredRecord>,
+    record: Option<&'a Record>,
     /// The store that is furthest ahead among theirs.
     store: &'a Store,
     holders: Vec<ServerId>,
@@ -452,7 +452,7 @@ fn lines_of(
     let is_opened = sight.opened.as_deref() == Some(key);
     let now = sight.now.max(cluster.now);
     let writes = if versions.len() > 1 { list_writes_of(key, writes) } else { Vec::new() };
-    let records: Vec<&StoredRecord> = versions.iter().filter_map(|version| version.record).collect();
+    let records: Vec<&Record> = versions.iter().filter_map(|version| version.record).collect();
     let values: Vec<&Contents> = records.iter().map(|record| &record.value).collect();
     let newest = versions.first().map(|version| version.store.applied());
     let is_lost = |holders: &[ServerId]| {
@@ -516,7 +516,7 @@ fn list_writes_of<'a>(key: &[u8], writes: &'a [(Index, Command)]) -> Vec<&'a Com
 
 /// Returns whether a store lacks a key because its time was up. `older` are the key's records in other stores.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn has_expired(store: &Store, key: &[u8], older: &[&StoredRecord], writes: &[&Command]) -> bool {
+fn has_expired(store: &Store, key: &[u8], older: &[&Record], writes: &[&Command]) -> bool {
     let deadline = match store.history(key).into_iter().rev().find_map(|(_, record)| record) {
         Some(last) => last.deadline,
         None => older.first().and_then(|record| record.deadline),
@@ -537,7 +537,7 @@ pub(super) fn describe_snapshot(machine: &Machine) -> String {
         return format!("{} kB", data.len() / 1_000);
     }
     let store = Store::from_snapshot(data).unwrap_or_default();
-    let mut records = store.all_stored();
+    let mut records = store.records();
     let mut parts = Vec::new();
     for (key, record) in records.by_ref().take(MAX_NAMED_KEYS) {
         parts.push(format!("{} = {}", shown::whole(key), print(&record.value, MAX_LETTERS)));

@@ -52,7 +52,7 @@ pub fn number_for_x(command: &Command) -> Option<u64> {
 #[inline(never)]
 fn stored_value(cluster: &Cluster) -> u64 {
     let numbers = cluster.machines.values().filter_map(|machine| {
-        let Contents::String(text) = &machine.host.as_ref()?.store.stored(b"x")?.value else { return None };
+        let Contents::String(text) = &machine.host.as_ref()?.store.get(b"x")?.value else { return None };
         std::str::from_utf8(text).ok()?.parse().ok()
     });
     numbers.max().unwrap_or(0)

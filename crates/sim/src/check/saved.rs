@@ -3,20 +3,20 @@
 use super::history::{Beginning, History, Moment, Step};
 use crate::raft::Time;
 use crate::sim::cluster::Cluster;
-use crate::store::{Command, MAX_TTL, StoredRecord, Value};
+use crate::store::{Command, MAX_TTL, Record, Value};
 
 /// Returns a history that begins with the contents of the saved stores. Their revisions aren't checked.
 #[inline(never)]
 pub(super) fn history(cluster: &Cluster) -> History {
     let (store, undecided) = cluster.decided_state();
-    let happened = store.all_stored().flat_map(|(key, record)| commands_to_recreate(key, record)).collect();
+    let happened = store.records().flat_map(|(key, record)| commands_to_recreate(key, record)).collect();
     let writes = undecided.into_iter().map(|request| request.command).filter(|command| !command.reads_only());
     let mut history = History::after(Beginning { happened, may_happen: writes.collect() });
     history.take(Moment { at: Time(0), step: Step::Unclear });
     history
 }
 
-fn commands_to_recreate(key: &[u8], record: &StoredRecord) -> impl Iterator<Item = Command> + use<> {
+fn commands_to_recreate(key: &[u8], record: &Record) -> impl Iterator<Item = Command> + use<> {
     let key = key.to_vec();
     // The judge has no clock, so any time to live will do.
     let expire = record.deadline.map(|_| Command::Expire { key: key.clone(), ttl: MAX_TTL });

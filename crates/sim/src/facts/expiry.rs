@@ -54,7 +54,7 @@ impl TimeLeft {
 
     /// Returns the countdown of a key's newest value; `None` if the key is gone or has no deadline.
     pub fn of_key(cluster: &Cluster, key: &[u8]) -> Option<TimeLeft> {
-        let deadline = find_furthest(cluster)?.host.as_ref()?.store.stored(key)?.deadline?;
+        let deadline = find_furthest(cluster)?.host.as_ref()?.store.get(key)?.deadline?;
         Some(TimeLeft::of(cluster, deadline, cluster.now))
     }
 }
@@ -142,7 +142,7 @@ impl LogTimeLag {
 /// Returns the keys with a time to live that one read looks at, each with its deadline.
 fn list_deadlines<'a>(store: &'a Store, read: &'a Command) -> Vec<(&'a [u8], u64)> {
     if let Command::Keys { prefix } = read {
-        return store.stored_with_prefix(prefix).filter_map(|(key, it)| Some((key, it.deadline?))).collect();
+        return store.records_with_prefix(prefix).filter_map(|(key, it)| Some((key, it.deadline?))).collect();
     }
-    read.keys().into_iter().filter_map(|key| Some((&key[..], store.stored(key)?.deadline?))).collect()
+    read.keys().into_iter().filter_map(|key| Some((&key[..], store.get(key)?.deadline?))).collect()
 }

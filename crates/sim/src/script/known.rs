@@ -34,12 +34,12 @@ impl KnownNames {
 
     /// Returns the keys of the store, as one would type them.
     pub fn keys(&self) -> impl Iterator<Item = String> {
-        self.store.all_stored().map(|(key, _)| text::word(key))
+        self.store.records().map(|(key, _)| text::word(key))
     }
 
     /// Returns the fields of a hash or the members of a set, as one would type them.
     pub fn parts(&self, key: &[u8]) -> Vec<String> {
-        match self.store.stored(key).map(|record| &record.value) {
+        match self.store.get(key).map(|record| &record.value) {
             Some(Contents::Hash(fields)) => fields.names().map(|field| text::word(field)).collect(),
             Some(Contents::Set(members)) => members.names().map(|member| text::word(member)).collect(),
             _ => Vec::new(),

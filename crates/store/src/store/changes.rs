@@ -6,11 +6,11 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::sync::Arc;
 
-use super::{Bytes, StoredRecord};
+use super::{Bytes, Record};
 
 /// The keys that one revision changed, sorted, with their previous records. This is a slice because most
 /// changes touch one key, and a `BTreeMap` node has room for eleven.
-pub(super) type Change = Arc<[(Bytes, Option<Arc<StoredRecord>>)]>;
+pub(super) type Change = Arc<[(Bytes, Option<Arc<Record>>)]>;
 
 /// Number of changes in a full chunk.
 const CHUNK_LEN: usize = 32;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::parse::whole_number;
 use super::{
-    Bytes, Command, Contents, Error, Items, Kind, MAX_LENGTH, Response, Store, StoredRecord, multi, revisions,
+    Bytes, Command, Contents, Error, Items, Kind, MAX_LENGTH, Record, Response, Store, multi, revisions,
 };
 
 impl Store {
@@ -41,7 +41,7 @@ impl Store {
                 self.set_deadline(key, Some(self.deadline_after(*ttl))).is_some(),
             ))),
             Command::Persist { key } => {
-                let had_deadline = self.stored(key).is_some_and(|record| record.deadline.is_some());
+                let had_deadline = self.get(key).is_some_and(|record| record.deadline.is_some());
                 self.set_deadline(key, None);
                 Ok(count_response(usize::from(had_deadline)))
             }
@@ -90,10 +90,8 @@ impl Store {
             }
             Command::SMembers { .. } => Ok(list(self.members(command)?.into_iter().flat_map(Items::names))),
             Command::SCard { .. } => Ok(count(self.members(command)?.map_or(0, Items::len))),
-            Command::Exists { keys } => {
-                Ok(count(keys.iter().filter(|key| self.stored(key).is_some()).count()))
-            }
-            Command::Type { key } => Ok(self.stored(key).map_or(Response::List(Vec::new()), |record| {
+            Command::Exists { keys } => Ok(count(keys.iter().filter(|key| self.get(key).is_some()).count())),
+            Command::Type { key } => Ok(self.get(key).map_or(Response::List(Vec::new()), |record| {
                 Response::Value(record.value.kind().to_string().to_lowercase().into())
             })),
             Command::Multi { commands } => {
@@ -102,12 +100,12 @@ impl Store {
             }
             Command::Watch { .. } => Ok(Response::Count(self.revision as i64)),
             Command::Unwatch => Ok(Response::Ok),
-            Command::History { key } => Ok(revisions::answer(self.versions(key))),
+            Command::History { key } => Ok(revisions::answer(self.history(key))),
             Command::Keys { prefix } => {
                 let from = self.records.range(prefix.clone()..).map(|(key, _)| key);
                 Ok(list(from.take_while(|key| key.starts_with(prefix))))
             }
-            Command::Ttl { key } => Ok(self.stored(key).map_or(Response::Nil, |record| {
+            Command::Ttl { key } => Ok(self.get(key).map_or(Response::Nil, |record| {
                 Response::Lasts(record.deadline.map(|deadline| deadline.saturating_sub(self.clock)))
             })),
             _ => panic!("{} writes, and is not for reading", command.name()),
@@ -140,7 +138,7 @@ impl Store {
         needs: Kind,
         view: impl FnOnce(&'a Contents) -> Option<&'a T>,
     ) -> Result<Option<&'a T>, Error> {
-        let Some(record) = self.stored(command.key()) else {
+        let Some(record) = self.get(command.key()) else {
             return Ok(None);
         };
         view(&record.value).map(Some).ok_or_else(|| wrong_type(command, &record.value, needs))
@@ -154,9 +152,9 @@ impl Store {
         put: impl FnOnce(&mut Contents) -> Option<T>,
     ) -> Result<T, Error> {
         let records = Arc::make_mut(&mut self.records);
-        let new = || Arc::new(StoredRecord::new(Contents::empty(needs), 0, None));
+        let new = || Arc::new(Record { value: Contents::empty(needs), revision: 0, deadline: None });
         let record = records.entry(command.key().into()).or_insert_with(new);
-        let value = &mut StoredRecord::edit(record).value;
+        let value = &mut Arc::make_mut(record).value;
         put(value).ok_or_else(|| wrong_type(command, value, needs))
     }
 
@@ -171,7 +169,7 @@ impl Store {
         let Some(record) = records.get_mut(command.key()) else {
             return Ok(0);
         };
-        let value = &mut StoredRecord::edit(record).value;
+        let value = &mut Arc::make_mut(record).value;
         take(value).ok_or_else(|| wrong_type(command, value, needs))
     }
 }

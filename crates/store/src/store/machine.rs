@@ -15,7 +15,7 @@ use std::sync::Arc;
 use super::changes::Changes;
 use super::revisions::PendingChange;
 use super::system::Disks;
-use super::{Bytes, Command, Error, Guarantee, Record, Request, Response, Session, StoredRecord, multi};
+use super::{Bytes, Command, Error, Guarantee, Record, Request, Response, Session, multi};
 
 /// The replicated state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub struct Store {
     pub(super) clock: u64,
     pub(super) revision: u64,
     /// Never contains an empty hash or set.
-    pub(super) records: Arc<BTreeMap<Bytes, Arc<StoredRecord>>>,
+    pub(super) records: Arc<BTreeMap<Bytes, Arc<Record>>>,
     /// An index of the deadlines in `records`, earliest first.
     pub(super) deadlines: Arc<BTreeSet<(u64, Bytes)>>,
     pub(super) sessions: Arc<BTreeMap<u32, Session>>,
@@ -136,14 +136,14 @@ impl Store {
         self.deadlines.first().map(|(deadline, _)| *deadline)
     }
 
-    /// Returns a key's record. The first call after a change copies its value.
+    /// Returns a key's record, or `None` if there is no such key.
     pub fn get(&self, key: &[u8]) -> Option<&Record> {
-        self.stored(key).map(StoredRecord::plain)
+        self.records.get(key).map(Arc::as_ref)
     }
 
     /// Iterates over all keys and their records, sorted by key.
     pub fn records(&self) -> impl Iterator<Item = (&[u8], &Record)> {
-        self.all_stored().map(|(key, record)| (key, record.plain()))
+        self.records.iter().map(|(key, record)| (key.as_slice(), record.as_ref()))
     }
 
     /// Iterates over the keys that begin with `prefix` and their records, sorted by key.
@@ -151,24 +151,6 @@ impl Store {
         &'a self,
         prefix: &'a [u8],
     ) -> impl Iterator<Item = (&'a [u8], &'a Record)> {
-        self.stored_with_prefix(prefix).map(|(key, record)| (key, record.plain()))
-    }
-
-    /// Like [`Store::get`], but copies nothing.
-    pub fn stored(&self, key: &[u8]) -> Option<&StoredRecord> {
-        self.records.get(key).map(Arc::as_ref)
-    }
-
-    /// Like [`Store::records`], but copies nothing.
-    pub fn all_stored(&self) -> impl Iterator<Item = (&[u8], &StoredRecord)> {
-        self.records.iter().map(|(key, record)| (key.as_slice(), record.as_ref()))
-    }
-
-    /// Like [`Store::records_with_prefix`], but copies nothing.
-    pub fn stored_with_prefix<'a>(
-        &'a self,
-        prefix: &'a [u8],
-    ) -> impl Iterator<Item = (&'a [u8], &'a StoredRecord)> {
         let from = self.records.range(prefix.to_vec()..).take_while(move |(key, _)| key.starts_with(prefix));
         from.map(|(key, record)| (key.as_slice(), record.as_ref()))
     }
@@ -219,7 +201,7 @@ impl Store {
         self.remove_emptied(part);
         if changed {
             let touched =
-                before.into_iter().filter(|(key, before)| before.is_some() || self.stored(key).is_some());
+                before.into_iter().filter(|(key, before)| before.is_some() || self.get(key).is_some());
             touched.for_each(|(key, before)| {
                 change.entry(key).or_insert(before);
             });
@@ -230,7 +212,7 @@ impl Store {
     /// Deletes the hashes and sets that the command left empty.
     fn remove_emptied(&mut self, command: &Command) {
         for key in command.keys() {
-            if self.stored(key).is_some_and(|record| record.value.is_empty_collection()) {
+            if self.get(key).is_some_and(|record| record.value.is_empty_collection()) {
                 self.remove(key);
             }
         }

@@ -9,16 +9,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::changes::Change;
-use super::{Bytes, Contents, Error, Record, Response, Store, StoredRecord};
+use super::{Bytes, Contents, Error, Record, Response, Store};
 
 /// A change in progress: the previous record of each key that it has touched.
-pub(super) type PendingChange = BTreeMap<Bytes, Option<Arc<StoredRecord>>>;
+pub(super) type PendingChange = BTreeMap<Bytes, Option<Arc<Record>>>;
 
 /// A revision, and a key's record from then on; `None` if the key was removed.
 pub type Version<'a> = (u64, Option<&'a Record>);
-
-/// A [`Version`] as the store keeps it.
-type StoredVersion<'a> = (u64, Option<&'a StoredRecord>);
 
 impl Store {
     /// The oldest revision that can be read.
@@ -49,18 +46,11 @@ impl Store {
     /// Returns a key's versions, oldest first: its record at the oldest kept revision, then one for each
     /// change. Deleted and expired keys have a history too.
     pub fn history(&self, key: &[u8]) -> Vec<Version<'_>> {
-        self.versions(key)
-            .into_iter()
-            .map(|(revision, record)| (revision, record.map(StoredRecord::plain)))
-            .collect()
-    }
-
-    pub(super) fn versions(&self, key: &[u8]) -> Vec<StoredVersion<'_>> {
         let numbered = (self.oldest_revision() + 1..).zip(self.changes.iter());
         let changes = numbered
             .filter_map(|(revision, change)| Some((revision, record_before(change, key)?.as_deref())));
-        let changes: Vec<StoredVersion> = changes.collect();
-        let now = self.stored(key);
+        let changes: Vec<Version> = changes.collect();
+        let now = self.get(key);
         let first = changes.first().map_or(now, |(_, before)| *before);
         let since = changes.iter().skip(1).map(|(_, before)| *before).chain([now]);
         let versions = changes.iter().map(|(revision, _)| *revision).zip(since);
@@ -78,7 +68,7 @@ impl Store {
         let records = Arc::make_mut(&mut self.records);
         for key in change.keys() {
             if let Some(record) = records.get_mut(key) {
-                StoredRecord::edit(record).revision = self.revision;
+                Arc::make_mut(record).revision = self.revision;
             }
         }
         self.changes.push(change.into_iter().collect());
@@ -88,7 +78,7 @@ impl Store {
     /// Restores the records that a change replaced.
     pub(super) fn undo<'a>(
         &mut self,
-        change: impl IntoIterator<Item = (&'a Bytes, &'a Option<Arc<StoredRecord>>)>,
+        change: impl IntoIterator<Item = (&'a Bytes, &'a Option<Arc<Record>>)>,
     ) {
         for (key, before) in change {
             self.remove(key);
@@ -101,7 +91,7 @@ impl Store {
     }
 
     /// Returns a shared handle to a key's record.
-    pub(super) fn shared_record(&self, key: &[u8]) -> Option<Arc<StoredRecord>> {
+    pub(super) fn shared_record(&self, key: &[u8]) -> Option<Arc<Record>> {
         self.records.get(key).cloned()
     }
 
@@ -115,19 +105,19 @@ impl Store {
 }
 
 /// Builds the response to `HISTORY`: each revision, followed by the key's value from then on.
-pub(super) fn answer(history: Vec<StoredVersion>) -> Response {
-    let held = |record: Option<&StoredRecord>| match record.map(|record| &record.value) {
+pub(super) fn answer(history: Vec<Version>) -> Response {
+    let held = |record: Option<&Record>| match record.map(|record| &record.value) {
         None => Response::Nil,
         Some(Contents::String(bytes)) => Response::Value(bytes.clone()),
         Some(Contents::Hash(fields)) => Response::List(fields.names_and_values().cloned().collect()),
         Some(Contents::Set(members)) => Response::List(members.names().cloned().collect()),
     };
-    let both = |(revision, record): StoredVersion| [Response::Count(revision as i64), held(record)];
+    let both = |(revision, record): Version| [Response::Count(revision as i64), held(record)];
     Response::Each(history.into_iter().flat_map(both).collect())
 }
 
 /// Returns a key's record before a change, or `None` if the change did not touch the key.
-pub(super) fn record_before<'a>(change: &'a Change, key: &[u8]) -> Option<&'a Option<Arc<StoredRecord>>> {
+pub(super) fn record_before<'a>(change: &'a Change, key: &[u8]) -> Option<&'a Option<Arc<Record>>> {
     change.iter().find(|(changed, _)| changed == key).map(|(_, before)| before)
 }
 
@@ -224,18 +214,6 @@ mod tests {
         let read = |line: &str| store.read(&random::request_of(line, 1).command, None).to_string();
         assert_eq!(read("HISTORY x"), "4; \"1\"; 5; nil");
         assert_eq!(store.as_of(4).unwrap().get(b"x").unwrap().revision, 4);
-    }
-
-    #[test]
-    fn a_record_that_was_read_shows_the_next_change() {
-        let mut store = check(0, "SSET s a -> 1");
-        for (line, index) in ["SSET s b", "EXPIRE s 1s", "SDEL s a"].into_iter().zip(2..) {
-            let before = store.get(b"s").cloned();
-            store.apply(index, 0, &random::request_of(line, index), Guarantee::ExactlyOnce);
-            assert_ne!(store.get(b"s"), before.as_ref(), "{line}");
-        }
-        let value = crate::store::Value::Set([b"b".to_vec()].into());
-        assert_eq!(store.get(b"s"), Some(&Record { value, revision: 4, deadline: Some(1_000_000) }));
     }
 
     proptest! {

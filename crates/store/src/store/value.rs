@@ -21,25 +21,7 @@ pub enum Kind {
     Set,
 }
 
-/// A key's value and metadata.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Record {
-    pub value: Value,
-    /// The revision that last changed the key.
-    pub revision: u64,
-    /// The log time at which the key expires, in microseconds; `None` if it never does.
-    pub deadline: Option<u64>,
-}
-
 impl Value {
-    pub fn empty(kind: Kind) -> Value {
-        match kind {
-            Kind::String => Value::String(Bytes::new()),
-            Kind::Hash => Value::Hash(BTreeMap::new()),
-            Kind::Set => Value::Set(BTreeSet::new()),
-        }
-    }
-
     pub fn kind(&self) -> Kind {
         match self {
             Value::String(_) => Kind::String,

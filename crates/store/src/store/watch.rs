@@ -69,7 +69,7 @@ impl Store {
     fn change_at(&self, key: &Bytes, revision: u64) -> KeyChange {
         let later = self.changes.iter_from((revision - self.oldest_revision()) as usize);
         let held_before = later.filter_map(|change| record_before(change, key)).next();
-        let held = held_before.map_or_else(|| self.stored(key), |record| record.as_deref());
+        let held = held_before.map_or_else(|| self.get(key), |record| record.as_deref());
         KeyChange { revision, key: key.clone(), value: held.map(|record| record.value.to_value()) }
     }
 }
@@ -157,7 +157,7 @@ mod tests {
                 known = report.upto;
             }
             let history = store.history(b"a").into_iter();
-            let expected: Vec<_> = history.map(|(revision, record)| (revision, record.map(|r| r.value.clone()))).collect();
+            let expected: Vec<_> = history.map(|(revision, record)| (revision, record.map(|r| r.value.to_value()))).collect();
             prop_assert_eq!(reported, expected);
         }
     }

@@ -10,7 +10,7 @@ use crate::raft::{Index, Micros, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::statement::Ends;
-use crate::store::{self, Contents, Store, StoredRecord};
+use crate::store::{self, Contents, Record, Store};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::faults::machine::clock_and_disk;
@@ -258,18 +258,18 @@ fn field((name, value): (impl Into<AttrValue>, String)) -> Html {
 }
 
 fn store_contents(store: &Store) -> Html {
-    let listed = || store.all_stored().take(MAX_LISTED_KEYS);
+    let listed = || store.records().take(MAX_LISTED_KEYS);
     let keys: Vec<store::Bytes> = listed().map(|(key, _)| key.to_vec()).collect();
     html! {
         <>
             <h3><span>{ phrase!("inspector.key_value").text() }</span><span>{ phrase!("state.revision", n = store.revision().to_string()).to_string() }</span></h3>
             <ul class="holdings">{ for listed().map(|(key, record)| record_row(key, record, &keys)) }</ul>
-            <p>{ if store.all_stored().next().is_none() { phrase!("state.empty").text() } else { "" } }</p>
+            <p>{ if store.records().next().is_none() { phrase!("state.empty").text() } else { "" } }</p>
         </>
     }
 }
 
-fn record_row(key: &[u8], record: &StoredRecord, keys: &[store::Bytes]) -> Html {
+fn record_row(key: &[u8], record: &Record, keys: &[store::Bytes]) -> Html {
     let name = store::shown::key(key, MAX_NAME_LETTERS / 2, keys);
     html! {
         <li key={store::text::escaped(key)} title={full_value(&record.value)}>
@@ -279,7 +279,7 @@ fn record_row(key: &[u8], record: &StoredRecord, keys: &[store::Bytes]) -> Html 
 }
 
 /// Formats a record's revision and, if it has one, its expiry in log time.
-fn record_metadata(record: &StoredRecord) -> String {
+fn record_metadata(record: &Record) -> String {
     match record.deadline.map(|deadline| words::format_rounded_time(Time(deadline))) {
         Some(time) => phrase!("record.until", n = record.revision, time = time).to_string(),
         None => phrase!("record.revision", n = record.revision).to_string(),

@@ -4,7 +4,7 @@ use crate::lesson::view::Reading;
 use crate::raft::ServerId;
 use crate::raft::note::Note;
 use crate::sim::event::Event;
-use crate::store::{Store, Value, text};
+use crate::store::{Contents, Store, text};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::state::model::Model;
@@ -48,8 +48,8 @@ fn describe_data(store: &Store) -> Line {
         return Line::Faint(phrase!("reading.no_data").to_string());
     };
     let data = match &record.value {
-        Value::String(value) => format!("{} = {}", text::word(key), text::word(value)),
-        Value::Hash(_) | Value::Set(_) => text::word(key),
+        Contents::String(value) => format!("{} = {}", text::word(key), text::word(value)),
+        Contents::Hash(_) | Contents::Set(_) => text::word(key),
     };
     Line::Strong(phrase!("reading.data", data = text::cut(&data, MAX_DATA_CHARS)).to_string())
 }

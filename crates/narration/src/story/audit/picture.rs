@@ -195,7 +195,7 @@ fn check_verdict(checked: &CheckedCluster, entries: &Entries) -> Result<(), Stri
     let data = Data::of(cluster, is_broken, &Sight::default());
     let hosts = data.groups.iter().flatten().flat_map(|id| &cluster.machines[id].host);
     let values =
-        |store: &Store| Vec::from_iter(store.all_stored().map(|(key, it)| (key.to_vec(), it.value.clone())));
+        |store: &Store| Vec::from_iter(store.records().map(|(key, it)| (key.to_vec(), it.value.clone())));
     let stores: Vec<_> = hosts.map(|host| values(&host.store)).collect();
     let is_true = match data.agreement {
         Agreement::Agree => !entries.is_any_gone() && stores.windows(2).all(|pair| pair[0] == pair[1]),

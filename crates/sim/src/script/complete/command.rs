@@ -63,7 +63,7 @@ fn candidates_for_argument(argument: &str, before: &[Word], known: &KnownNames) 
 
 /// Returns the string value of a key.
 fn stored_string(key: &[u8], known: &KnownNames) -> Option<String> {
-    match &known.store.stored(key)?.value {
+    match &known.store.get(key)?.value {
         crate::store::Contents::String(text) => Some(stored::word(text)),
         _ => None,
     }

@@ -204,7 +204,7 @@ impl CandidateSource<'_> {
             return None;
         }
         let words = if has_told { to_candidates(&["none", "compacted"]) } else { Vec::new() };
-        let records = self.known.store.all_stored();
+        let records = self.known.store.records();
         let items = records.flat_map(|(key, record)| items(key, &record.value, last.is("lacks")));
         Some(items.map(|item| Candidate::unchecked(item.to_string())).chain(words).collect())
     }

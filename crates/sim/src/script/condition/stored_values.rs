@@ -68,7 +68,7 @@ fn look_up_field(store: &Store, key: &[u8], field: &[u8], expected: Option<&Vec<
 }
 
 fn value<'a>(store: &'a Store, key: &[u8]) -> Option<&'a Contents> {
-    store.stored(key).map(|record| &record.value)
+    store.get(key).map(|record| &record.value)
 }
 
 fn format_assignment(path: &[u8], value: &[u8]) -> String {

@@ -45,5 +45,5 @@ fn a_tab_reopens_with_all_its_waiting_commands_in_order() {
 fn a_recorded_expiry_removes_only_its_own_key() {
     let model = open("expiry.raft", specimen("runs/expiry.raft"));
     let follower = model.frame.cluster.machines[&ServerId(2)].host.as_ref().unwrap();
-    assert_eq!(Vec::from_iter(follower.store.all_stored().map(|(key, _)| key.to_vec())), [b"session/9"]);
+    assert_eq!(Vec::from_iter(follower.store.records().map(|(key, _)| key.to_vec())), [b"session/9"]);
 }

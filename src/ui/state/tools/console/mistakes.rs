@@ -76,7 +76,7 @@ pub(crate) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistak
     let leader = cluster.machines.get(&cluster.leader()?)?.host.as_ref()?;
     // A new leader may not have applied the write that changed the key's type.
     let is_current = operation.revision.is_none() && leader.store.applied() >= cluster.highest_applied().0;
-    let record = leader.store.stored(command.key()).filter(|_| reads_whole && is_current)?;
+    let record = leader.store.get(command.key()).filter(|_| reads_whole && is_current)?;
     let (right, key) = (read_of(record.value.kind(), command.key()), text::name(command.key()));
     let reason = match record.value.kind() {
         Kind::String => phrase!("mistake.is_string", key = key),

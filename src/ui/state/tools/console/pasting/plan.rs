@@ -95,7 +95,7 @@ impl Plan {
         let store =
             stores.max_by_key(|it| it.applied()).filter(|it| it.applied() >= cluster.highest_applied().0)?;
         let mut keys: BTreeSet<Bytes> =
-            store.stored_with_prefix(prefix).map(|(key, _)| key.to_vec()).collect();
+            store.records_with_prefix(prefix).map(|(key, _)| key.to_vec()).collect();
         let mut add_written = |command: &Command| {
             let written =
                 command.keys().into_iter().filter(|key| !command.reads_only() && key.starts_with(prefix));

@@ -1,74 +1,26 @@
-//! Records as the store keeps them: cheap to copy and to compare, however large a hash or set is.
-//!
-//! The public [`Record`] holds plain collections, so making one copies every item. That happens only when a caller
-//! from outside asks for it.
+//! What the store keeps for a key. A record is cheap to copy and to compare, however large its hash or set is.
 //!
 //! A method that is called on the wrong type returns `None` and changes nothing. The store reports that as
 //! WRONGTYPE.
 
-use std::hash::{Hash, Hasher};
-use std::sync::{Arc, OnceLock};
+use super::{Bytes, Items, Kind, Value};
 
-use super::{Bytes, Items, Kind, Record, Value};
+/// A key's value and metadata.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Record {
+    pub value: Contents,
+    /// The revision that last changed the key.
+    pub revision: u64,
+    /// The log time at which the key expires, in microseconds; `None` if it never does.
+    pub deadline: Option<u64>,
+}
 
-/// The store's form of a [`Value`].
+/// The store's form of a [`Value`], whose clones share their items.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Contents {
     String(Bytes),
     Hash(Items),
     Set(Items),
-}
-
-/// The store's form of a [`Record`].
-#[derive(Debug)]
-pub struct StoredRecord {
-    pub value: Contents,
-    pub revision: u64,
-    pub deadline: Option<u64>,
-    plain: OnceLock<Box<Record>>,
-}
-
-impl StoredRecord {
-    pub(super) fn new(value: Contents, revision: u64, deadline: Option<u64>) -> StoredRecord {
-        StoredRecord { value, revision, deadline, plain: OnceLock::new() }
-    }
-
-    /// Returns the record for writing. Clones of the handle aren't affected.
-    pub(super) fn edit(record: &mut Arc<StoredRecord>) -> &mut StoredRecord {
-        let record = Arc::make_mut(record);
-        record.plain.take();
-        record
-    }
-
-    /// Returns the public form, which is kept until the record changes.
-    pub(super) fn plain(&self) -> &Record {
-        let (revision, deadline) = (self.revision, self.deadline);
-        self.plain.get_or_init(|| Box::new(Record { value: self.value.to_value(), revision, deadline }))
-    }
-
-    fn fields(&self) -> (u64, Option<u64>, &Contents) {
-        (self.revision, self.deadline, &self.value)
-    }
-}
-
-impl Clone for StoredRecord {
-    fn clone(&self) -> StoredRecord {
-        StoredRecord::new(self.value.clone(), self.revision, self.deadline)
-    }
-}
-
-impl PartialEq for StoredRecord {
-    fn eq(&self, other: &StoredRecord) -> bool {
-        self.fields() == other.fields()
-    }
-}
-
-impl Eq for StoredRecord {}
-
-impl Hash for StoredRecord {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.fields().hash(state);
-    }
 }
 
 impl Contents {
