@@ -8,7 +8,7 @@ use super::*;
 
 fn upgraded(settings: &str) -> MemoryCluster {
     let mut cluster = elected(settings);
-    cluster.record_disks();
+    cluster.record_disks(2);
     cluster.run(SECOND);
     cluster
 }
@@ -28,7 +28,7 @@ fn a_server_is_added_only_once_its_disk_is_committed() {
     let mut cluster = upgraded("");
     cluster.start(ServerId(4), Micros(0));
     cluster.run(SECOND);
-    cluster.record_disks();
+    cluster.record_disks(2);
     assert!(add(&mut cluster, ServerId(4)).unwrap_err().contains("S4's disk"));
     let leader = roles(&cluster)[0];
     assert_eq!(ask(&mut cluster, leader, "SET x 1").as_deref(), Ok("OK"));
@@ -132,7 +132,7 @@ fn a_join_begins_no_epoch_and_a_checkpoint_holds_the_data_once() {
 
     cluster.start(ServerId(4), Micros(0));
     cluster.run(SECOND);
-    cluster.record_disks();
+    cluster.record_disks(2);
     cluster.run(SECOND);
     add(&mut cluster, ServerId(4)).unwrap();
     cluster.run(SECOND);

@@ -3,6 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod format_2;
+mod format_3;
 #[path = "../common/long_runs.rs"]
 mod long_runs;
 mod random;

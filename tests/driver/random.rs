@@ -34,7 +34,7 @@ fn random_run(seed: u64) -> MemoryCluster {
         match below(40) {
             _ if step == 150 => cluster.start(ServerId(4), Micros(0)),
             // Most runs change to log format 2 on the way.
-            _ if step % 30 == 10 && step >= seed % 5 * 80 => cluster.record_disks(),
+            _ if step % 30 == 10 && step >= seed % 5 * 80 => cluster.record_disks(2 + seed as u8 % 2),
             _ if step % 40 == 39 => drop(cluster.with_node(id, |node, uptime| node.save(uptime))),
             0 => cluster.kill(id, below(3) as usize),
             1 if cluster.server(id).process.is_some() => cluster.server(id).is_paused = true,

@@ -88,7 +88,7 @@ fn unknown_names() {
     );
     check(
         "expect reply error OOPS",
-        "20: unknown error OOPS; expected one of WRONGTYPE, NOTANUMBER, OVERFLOW, TOOLONG, COMPACTED, FUTURE, SESSIONEXPIRED, NOTLEADER, BUSY: `expect [not] CONDITION`",
+        "20: unknown error OOPS; expected one of WRONGTYPE, NOTANUMBER, OVERFLOW, TOOLONG, COMPACTED, FUTURE, CASFAILED, SESSIONEXPIRED, NUMBERREUSED, NOTLEADER, BUSY: `expect [not] CONDITION`",
         "                   ^^^^",
     );
 }
@@ -176,7 +176,11 @@ fn missing_and_extra_arguments() {
 
 #[test]
 fn errors_in_store_commands_show_the_usage() {
-    check("SET x", "6: `SET` needs a value: `SET key value [TTL duration] [NX|XX]`", "     ^");
+    check(
+        "SET x",
+        "6: `SET` needs a value: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
+        "     ^",
+    );
     check("c2: HSET h k", "12: k has no `:`: `HSET key field:value …`", "           ^");
     check(
         "EXPIRE x 0ms",
@@ -202,7 +206,7 @@ fn errors_in_store_commands_show_the_usage() {
     );
     check(
         "SET x 1 TTL -5ms",
-        "13: expected a duration such as 500ms, from 1us to 3600s, found -5ms: `SET key value [TTL duration] [NX|XX]`",
+        "13: expected a duration such as 500ms, from 1us to 3600s, found -5ms: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
         "            ^^^^",
     );
     check("WATCH", "6: `WATCH` needs a key: `WATCH key | PREFIX prefix`", "     ^");

@@ -27,7 +27,7 @@ pub fn check(method: &Method, path: &str, headers: &HeaderMap) -> Result<(), Htt
         if !is_honoured {
             return Err(HttpError::invalid(format!(
                 "not done: the header {name} is not supported in this request. `PUT /kv/KEY` takes `If-Match: *` \
-                 or `If-None-Match: *`, and `CAS` at /do compares values"
+                 or `If-None-Match: *`, and `IFEQ` after `SET` or `DELEX` at /do compares values"
             )));
         }
     }

@@ -59,6 +59,13 @@ impl Handle {
         operation: Operation,
         name: Option<RequestName>,
     ) -> Result<Response, Failure> {
+        let format = operation.command.log_format();
+        if format > 1 && !self.call(move |node, _| node.has_log_format(format)).await {
+            // A server that has just started may not know the format yet. A named request may have been sent before.
+            self.catch_up()
+                .await
+                .map_err(|failure| if name.is_some() { Failure::Unknown } else { failure })?;
+        }
         if !operation.command.reads_only() {
             return self.submit(operation, name).await;
         }

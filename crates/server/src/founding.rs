@@ -113,8 +113,8 @@ fn create_cluster(
 ) -> Result<String, String> {
     let identity = new_identity(ClusterInfo { id: random_id(), ..old }, id);
     let mut store = inheritance(store, now.time);
-    // This begins log format 2 at once. In format 1, a local read before the first election could return an expired key.
-    store.serve_system(SystemCommand::Disks([(id.0, identity.contacts[&id].disk_id)].into()));
+    // This begins the newest log format at once. In format 1, a local read before the first election could return an expired key.
+    store.serve_system(SystemCommand::BeginFormat3([(id.0, identity.contacts[&id].disk_id)].into()));
     // A snapshot must cover at least one entry.
     store.apply_nothing(store.applied() + 1, 0);
     let configuration = Arc::new(only_voter(id));

@@ -156,6 +156,7 @@ async fn submit(
     match shared.node.request(operation, name).await {
         Ok(response) => Ok(response),
         Err(failure @ (Failure::TooLarge | Failure::Invalid)) => Err(HttpError::invalid(failure.to_string())),
+        Err(failure @ Failure::NotUpgraded) => Err(HttpError::refused(failure.to_string())),
         Err(failure @ Failure::Unknown) => {
             let why = match shared.node.call(|node, _| node.refusal()).await {
                 Some(Failure::Stopping) => format!("{failure}. This server is stopping; ask another one"),

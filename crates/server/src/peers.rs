@@ -1,7 +1,7 @@
 //! What a server finds out by asking the others for their status, because Raft doesn't tell it.
 //!
 //! A server without a leader looks for the others, and learns whether it was removed or another machine has its name.
-//! A leader learns when every member can read log format 2, and begins that.
+//! A leader learns when every member can read a newer log format, and begins that.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -14,12 +14,13 @@ use super::client::HttpError;
 use super::control::{Control, blocking};
 use super::log;
 use super::routes::Shared;
-use super::status::{LOG_FORMAT, Status};
+use super::status::Status;
 use crate::host::Host;
 use crate::live::gateway::Failure;
 use crate::live::node::Node;
 use crate::raft::{Index, Micros, ServerId};
 use crate::sim::statement::Statement;
+use crate::store::system::LOG_FORMAT;
 
 /// How often a server looks at its own state, and how long it waits after it has asked others.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -66,7 +67,7 @@ pub async fn watch(shared: Arc<Shared>, hints: Hints, marker: PathBuf) {
                 learn(&shared, other, is_joining).await;
             }
         }
-        // A new cluster begins format 2 before its first clients come.
+        // The server that is upgraded last lets the new format begin soon.
         let is_new = status.log_format < LOG_FORMAT && began.elapsed() < MAX_RECORD_TIME;
         sleep(if is_new && !is_lost { POLL_INTERVAL } else { ASK_INTERVAL }).await;
     }
@@ -105,24 +106,32 @@ async fn learn(shared: &Shared, other: Status, is_joining: bool) {
     shared.node.call(note).await;
 }
 
-/// Has a leader record the disks of its members and of `new` servers, and waits for that. With log format 1 it does
-/// nothing unless all of them run this release.
+/// Has a leader record the disks of its members and of `new` servers, in the newest format that all of them can read,
+/// and waits for that. Format 1 has no such entry.
 pub async fn record_disks(shared: &Shared, new: BTreeSet<ServerId>) {
     let (status, is_up_to_date) =
         shared.node.call(|node, uptime| (Status::of(node, uptime), has_applied_own_term(node))).await;
-    let mut servers: BTreeSet<ServerId> =
-        status.voters.iter().chain(&status.learners).chain(&new).copied().collect();
-    servers.retain(|id| !status.disks.contains_key(id) && status.contacts.contains_key(id));
-    if servers.is_empty() || !status.is_leader() || new.is_empty() && !is_up_to_date {
+    if !status.is_leader() || new.is_empty() && !is_up_to_date {
         return;
     }
-    if status.log_format < LOG_FORMAT && !all_run_this_release(shared, &status, &servers).await {
+    let mut servers: BTreeSet<ServerId> =
+        status.voters.iter().chain(&status.learners).chain(&new).copied().collect();
+    servers.retain(|id| status.contacts.contains_key(id));
+    let mut format = status.log_format;
+    if format < LOG_FORMAT {
+        format = format.max(find_common_format(shared, &status, &servers).await);
+    }
+    if format == status.log_format {
+        servers.retain(|id| !status.disks.contains_key(id));
+    }
+    if format == 1 || servers.is_empty() {
         return;
     }
     let wanted = servers.clone();
-    shared.node.call(move |node, uptime| node.record_disks(&wanted, uptime)).await;
+    shared.node.call(move |node, uptime| node.record_disks(&wanted, format, uptime)).await;
     let is_over = |now: &Status| {
-        !now.is_leader() || now.term != status.term || servers.iter().all(|id| now.disks.contains_key(id))
+        let is_applied = now.log_format >= format && servers.iter().all(|id| now.disks.contains_key(id));
+        !now.is_leader() || now.term != status.term || is_applied
     };
     let wait = async {
         while !is_over(&shared.node.call(Status::of).await) {
@@ -138,15 +147,17 @@ fn has_applied_own_term(node: &Node) -> bool {
     server.log.term(Index(store.applied())) == Some(server.current_term)
 }
 
-async fn all_run_this_release(shared: &Shared, own: &Status, servers: &BTreeSet<ServerId>) -> bool {
+/// Returns the newest format of the log that all these servers can read. One that doesn't answer counts as reading 1.
+async fn find_common_format(shared: &Shared, own: &Status, servers: &BTreeSet<ServerId>) -> u8 {
     let others = || servers.iter().filter(|id| **id != own.server).map(|id| (*id, &own.contacts[id]));
     let answers = ask(shared, own, others().map(|(_, contact)| contact.address.clone())).await;
-    others().all(|(id, contact)| {
+    let formats = others().map(|(id, contact)| {
         let is_its = |it: &&Status| {
             it.server == id && it.contacts.get(&id).is_some_and(|own| own.disk_id == contact.disk_id)
         };
-        answers.iter().find(is_its).is_some_and(|it| it.max_log_format >= LOG_FORMAT)
-    })
+        answers.iter().find(is_its).map_or(1, |it| it.max_log_format.max(1))
+    });
+    formats.fold(LOG_FORMAT, u8::min)
 }
 
 /// Makes a new server a voter, however long that takes.

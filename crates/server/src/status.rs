@@ -11,6 +11,7 @@ use crate::live::node::Node;
 use crate::live::settings::ClusterInfo;
 use crate::raft::server::Role;
 use crate::raft::{Index, Micros, ServerId, Term, Time};
+use crate::store::system::LOG_FORMAT;
 
 /// The body of `/status`. Servers are given by their numbers, and times in microseconds.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -61,9 +62,6 @@ pub struct Status {
     pub match_indexes: BTreeMap<ServerId, Index>,
 }
 
-/// The newest log format: see `store/system.rs`.
-pub(super) const LOG_FORMAT: u8 = 2;
-
 impl Status {
     pub(super) fn of(node: &mut Node, uptime: Micros) -> Status {
         let (current, server, store) = (node.current(), &node.host().server, &node.host().store);
@@ -105,7 +103,7 @@ impl Status {
             faults: current.faults.clone(),
             replay_checks: node.replay_checks,
             replay_difference: node.replay_difference.clone(),
-            log_format: if store.disks().is_some() { LOG_FORMAT } else { 1 },
+            log_format: store.log_format(),
             max_log_format: LOG_FORMAT,
             disks: store.disks().into_iter().flatten().map(|(id, disk)| (ServerId(*id), *disk)).collect(),
             match_indexes: progress.into_iter().flatten().map(|(id, it)| (*id, it.match_index)).collect(),

@@ -26,7 +26,7 @@ use crate::live::frame::Contacts;
 use crate::live::settings::ClusterInfo;
 use crate::raft::ServerId;
 use crate::raft::server::{Durable, Write};
-use crate::store::system;
+use crate::store::snapshot;
 
 /// The format of the disk, stored as the version of its identity. Format 1 has no write-ahead log.
 const FORMAT: u8 = 2;
@@ -313,7 +313,8 @@ impl Storage {
             writes if has_snapshot(&writes) => Some((self.written, DiskRecord::Whole(self.disk.clone()))),
             writes => Some((self.written, DiskRecord::Writes(writes))),
         };
-        let may_split = self.disk.snapshot.as_ref().is_some_and(|it| it.data.starts_with(&[system::VERSION]));
+        let may_split =
+            self.disk.snapshot.as_ref().is_some_and(|it| snapshot::log_format(&it.data) >= Some(2));
         commit(&self.database, changes_identity.then_some(&self.identity), record, may_split)?;
         log.clear();
         Ok(())

@@ -29,6 +29,30 @@ fn any_server_takes_requests_and_the_run_replays() {
 }
 
 #[test]
+fn a_new_cluster_guards_writes_and_request_numbers_from_its_first_answer() {
+    with_env(|env| {
+        let _server = env.serve(1, "");
+        for (line, body, status, answer) in [
+            ("POST /do?client=7&number=1", "SET lock other IFNE me", 200, "OK"),
+            ("POST /do?client=7&number=1", "SET b second", 409, "error NUMBERREUSED"),
+            ("PUT /kv/b?client=7&number=1", "second", 409, "error NUMBERREUSED"),
+            ("DELETE /kv/lock?client=7&number=1", "", 409, "error NUMBERREUSED"),
+            ("POST /do?client=7&number=1", "SET lock other IFNE me", 200, "OK"),
+            ("POST /do", "MULTI CAS lock me me; DEL lock EXEC", 409, "error CASFAILED"),
+            ("POST /do", "CAS lock other nil", 400, "`DELEX lock IFEQ other`"),
+            ("POST /do", "DELEX lock IFEQ me", 200, "0"),
+            ("POST /do", "MGET lock b", 200, "\"other\"; nil"),
+            ("POST /do", "DELEX lock IFEQ other", 200, "1"),
+        ] {
+            let (found, message) = env.http(1, line, "", body);
+            assert_contains(&message, answer);
+            assert_eq!(found, status, "{line} {body}");
+        }
+        env.replay(1, "expect linearizable");
+    });
+}
+
+#[test]
 fn bad_requests_get_their_reason() {
     with_env(|env| {
         let _server = env.serve(1, "");
@@ -200,6 +224,7 @@ fn restore_and_recover_keep_the_request_numbers_of_clients_but_not_those_of_serv
             env.raftarium(&format!("{command} --dir {folder}")).ends_with(0);
             let _server = env.serve(1, &format!("--dir {folder}"));
             assert_eq!(env.run(1, "INCR unnumbered"), "4");
+            assert_contains(&env.http(1, "POST /do?client=7&number=2", "", "INCR m").1, "NUMBERREUSED");
             assert_eq!(increment(2), "2\n");
             assert_contains(&increment(1), "SESSIONEXPIRED");
             assert_eq!(increment(3), "3\n");

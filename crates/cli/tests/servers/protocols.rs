@@ -43,6 +43,20 @@ fn the_redis_port_answers_as_redis_does() {
             ("TTL a;TTL z;EXPIRE t 0;EXISTS t", ":-1 :-2 :1 :0"),
             ("KEYS h*;DBSIZE;SCAN 0 MATCH s*", "*1 $1 h :5 *2 $1 0 *1 $1 s"),
             ("MULTI;DEL a;NOPE;EXEC;EXISTS a", "+OK +QUEUED -ERR -EXECABORT :1"),
+            ("SET l Me NX EX 5;SET l x IFEQ me;SET l Me ifeq Me EX 100;TTL l", "+OK $-1 +OK :100"),
+            (
+                "SET l b IFNE x KEEPTTL GET;SET l c GET IFNE b;TTL l;SET l c IFEQ b;TTL l",
+                "$2 Me $1 b :100 +OK :-1",
+            ),
+            ("DELEX l IFEQ b;DELEX l IFNE c;DELEX l ifeq c;DELEX l IFNE c;SET l d IFEQ c", ":0 :0 :1 :0 $-1"),
+            (
+                "MULTI;SET l d IFNE c;DELEX l IFEQ c;SETNX l e;DELEX l;EXEC",
+                "+OK +QUEUED +QUEUED +QUEUED +QUEUED *4 +OK :0 :0 :1",
+            ),
+            (
+                "SET a 1 NX IFEQ 3;SET a 1 IFEQ;DELEX a IFEQ;DELEX a IFDEQ 3;DELEX h IFNE 1",
+                "-ERR -ERR -ERR -ERR -WRONGTYPE",
+            ),
             ("GET h;MSET a;SET a 1 KEEPTTL;KEYS a*b;SELECT 1", "-WRONGTYPE -ERR -ERR -ERR -ERR"),
         ] {
             let answer = env.exchange(9, format!("{requests};QUIT;").replace(';', "\r\n").as_bytes());

@@ -10,8 +10,9 @@ use std::{fs, thread};
 
 use nix::sys::signal::Signal;
 use raftarium_raft::raft::ServerId;
+use raftarium_sim::store::system::LOG_FORMAT;
 
-use crate::harness::{Process, assert_contains, with_env};
+use crate::harness::{Process, TestEnv, assert_contains, with_env};
 use crate::timing::eventually;
 
 const READ: &str = "MULTI GET color; HGET h a; SHAS s m; GET lease; GET brief; GET n EXEC";
@@ -38,6 +39,15 @@ fn assert_opens(specimen: &str) {
             assert_eq!(env.run(n, READ), DATA);
         }
     });
+}
+
+fn assert_needs_upgrade(env: &TestEnv, server: u16) {
+    for line in ["DELEX color IFEQ blue", "SET color red IFNE red", "MULTI CAS color red red; DEL color EXEC"]
+    {
+        let (status, why) = env.http(server, "POST /do", "", line);
+        assert_contains(&why, "once every server is upgraded");
+        assert_eq!(status, 409);
+    }
 }
 
 #[test]
@@ -81,11 +91,13 @@ fn the_log_keeps_its_format_until_the_last_member_is_upgraded() {
             it.contacts[&ServerId(3)].address == env.address(3)
         });
         assert_eq!([1, 2].map(|n| env.status(n).log_format), [1, 1]);
+        assert_needs_upgrade(env, 2);
 
         let _last = env.serve(3, &env.join(1));
         (1..=3).for_each(|n| drop(env.wait_for_status(n, "three disks", |it| it.disks.len() == 3)));
         assert_eq!(env.run(3, READ), DATA);
         assert_eq!(env.http(3, "POST /do?client=7&number=1", "", "INCR n"), (200, "1\n".into()));
+        assert_eq!(env.run(3, "DELEX color IFEQ red"), "0");
         // The replay begins in the old journals.
         assert_contains(&env.replay(1, "expect linearizable"), "SET color blue");
     });
@@ -130,17 +142,23 @@ fn a_running_cluster_is_upgraded_one_server_at_a_time() {
             use_every_server();
             assert!((1..=3).all(|n| env.status(n).log_format == old_format));
             (1..=3).for_each(|n| drop(env.replay(n, "expect linearizable")));
+            if old_format < LOG_FORMAT {
+                (1..n).for_each(|upgraded| assert_needs_upgrade(env, upgraded));
+            }
             stop(servers.remove(0));
             servers.push(env.serve(n, ""));
             env.wait_until_ready(n);
         }
-        (1..=3).for_each(|n| drop(env.wait_for_status(n, "log format 2", |it| it.log_format == 2)));
+        (1..=3).for_each(|n| {
+            drop(env.wait_for_status(n, "the newest format", |it| it.log_format == LOG_FORMAT))
+        });
+        assert_eq!(env.run(1, "DELEX n IFEQ 0"), "0");
         use_every_server();
         env.replay(1, "expect linearizable");
         // An old server can join only if it reads the log's format.
         let late = serve_old(4, &env.join(1));
         match old_format {
-            2 => drop(late.wait_for("has joined")),
+            LOG_FORMAT => drop(late.wait_for("has joined")),
             _ => assert_contains(&late.ends_with(2), "later release"),
         }
     });

@@ -292,7 +292,9 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (_, Response::Error(error)) => {
             return finished(phrase!("result.refused"), Some(verbatim(error.sentence.clone())));
         }
-        (Command::SetIf { .. }, Response::Nil) => quote(shown::response(response)),
+        (Command::SetIf { .. } | Command::SetIfValue { .. }, Response::Nil) => {
+            quote(shown::response(response))
+        }
         (_, Response::Lasts(Some(_))) => phrase!("result.time_left", time = shown::response(response)),
         (_, Response::Ok) => phrase!("result.ok"),
         (Command::HGet { .. }, Response::Nil) => phrase!("result.no_field"),
@@ -300,7 +302,10 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (Command::HSet { fields, .. }, Response::Count(0)) => phrase!("result.overwritten", n = fields.len()),
         (Command::HSet { .. }, Response::Count(n)) => phrase!("result.fields", n = count(n)),
         (Command::SSet { .. }, Response::Count(n)) => phrase!("result.members", n = count(n)),
-        (Command::Del { .. } | Command::HDel { .. } | Command::SDel { .. }, Response::Count(n)) => {
+        (
+            Command::Del { .. } | Command::DelEx { .. } | Command::HDel { .. } | Command::SDel { .. },
+            Response::Count(n),
+        ) => {
             phrase!("result.deleted", n = count(n))
         }
         (Command::HGetAll { .. } | Command::SMembers { .. }, Response::List(items)) if items.is_empty() => {

@@ -521,7 +521,8 @@ fn has_expired(store: &Store, key: &[u8], older: &[&Record], writes: &[&Command]
         Some(last) => last.deadline,
         None => older.first().and_then(|record| record.deadline),
     };
-    let is_deleted = matches!(writes.first(), Some(Command::Del { .. } | Command::GetDel { .. }));
+    let is_deleted =
+        matches!(writes.first(), Some(Command::Del { .. } | Command::DelEx { .. } | Command::GetDel { .. }));
     !is_deleted && deadline.is_some_and(|deadline| deadline <= store.clock())
 }
 

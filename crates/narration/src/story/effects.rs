@@ -38,6 +38,8 @@ pub(super) fn explain(write: &Trace, why: NoChange) -> Phrase {
         NoChange::KeyExists => phrase!("unchanged.exists"),
         NoChange::KeyMissing => phrase!("unchanged.missing"),
         NoChange::OtherValue => phrase!("unchanged.other_value"),
+        NoChange::NoOtherValue => phrase!("unchanged.no_other_value"),
+        NoChange::Undone => phrase!("unchanged.undone"),
         NoChange::NothingToDelete => phrase!("unchanged.nothing"),
         NoChange::AlreadyMembers => phrase!("unchanged.members"),
         NoChange::NoDeadline => phrase!("unchanged.no_deadline"),

@@ -13,7 +13,7 @@ use crate::sim::packet::ClientRequest;
 use crate::sim::settings::{Reads, Settings};
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::{ClientId, Operation, ReadMode};
-use crate::store::{Request, Response, decode_request, encode_request};
+use crate::store::{Code, Command, Error, Request, Response, decode_request, encode_request};
 
 /// The maximum number of requests that one server works on at a time.
 pub const MAX_OPEN_REQUESTS: usize = 200;
@@ -72,6 +72,8 @@ pub enum Failure {
     Stopping,
     /// It was not done, because this server was removed from the cluster.
     Removed(ServerId),
+    /// It was not done, because the log's format is too old for the command.
+    NotUpgraded,
 }
 
 impl fmt::Display for Failure {
@@ -88,6 +90,9 @@ impl fmt::Display for Failure {
             Failure::Removed(id) => {
                 write!(f, "not done: {id} was removed and is not a member of the cluster; ask another server")
             }
+            Failure::NotUpgraded => f.write_str(
+                "not done: DELEX, IFEQ, IFNE and a CAS inside a transaction work only once every server is upgraded",
+            ),
             Failure::Unknown => {
                 f.write_str("outcome unknown: no leader confirmed the write in time, but it may still take effect")
             }
@@ -123,6 +128,9 @@ pub struct Gateway {
     /// The idle clients, each with its next number.
     idle: BTreeSet<RequestKey>,
     open: BTreeMap<RequestKey, OpenRequest>,
+    /// The number of the latest write of each client with a name, and the fingerprint of its command. An answer names only
+    /// the client and the number, so a late one would otherwise confirm another command with that number.
+    latest_writes: BTreeMap<ClientId, (u64, u64)>,
     leader: Option<(ServerId, Term)>,
     /// Why new requests are refused, or `None` if they are taken.
     refusal: Option<Failure>,
@@ -148,7 +156,15 @@ impl Gateway {
     pub fn new(id: ServerId, earlier_starts: u64, settings: Settings) -> Gateway {
         let clients = (u32::from(id.0)..=LAST_GATEWAY_CLIENT).step_by(MAX_SERVERS.into());
         let idle = clients.map(|client| (ClientId(client), earlier_starts * NUMBERS_PER_START + 1)).collect();
-        Gateway { id, settings, idle, open: BTreeMap::new(), leader: None, refusal: None }
+        Gateway {
+            id,
+            settings,
+            idle,
+            open: BTreeMap::new(),
+            latest_writes: BTreeMap::new(),
+            leader: None,
+            refusal: None,
+        }
     }
 
     pub(super) fn refusal(&self) -> Option<Failure> {
@@ -164,6 +180,16 @@ impl Gateway {
     /// Takes requests again, unless the server is stopping.
     pub(super) fn reopen(&mut self) {
         self.refusal.take_if(|it| *it != Failure::Stopping);
+    }
+
+    /// Refuses a write whose number this server has already taken for another command.
+    pub(super) fn check_number(&self, RequestName(key): RequestName, command: &Command) -> Result<(), Error> {
+        let (client, sequence) = key;
+        let differs =
+            |(number, fingerprint): &(u64, u64)| *number == sequence && *fingerprint != command.fingerprint();
+        let is_taken = self.latest_writes.get(&client).is_some_and(differs)
+            || self.open.get(&key).is_some_and(|open| open.operation.command != *command);
+        if is_taken && !command.reads_only() { Err(Error::number_reused(sequence)) } else { Ok(()) }
     }
 
     /// Takes a request. Reads need no name, because repeating them does no harm.
@@ -182,6 +208,9 @@ impl Gateway {
         if let Some(refusal) = self.refusal {
             // A named request may have been sent to another server too.
             return Err(if named.is_some() { Failure::Unknown } else { refusal });
+        }
+        if let Some((client, sequence)) = named {
+            self.latest_writes.insert(client, (sequence, operation.command.fingerprint()));
         }
         let key = named.or_else(|| self.idle.pop_first()).ok_or(Failure::Busy)?;
         let timeout = MIN_TIMEOUT.max(Micros(self.settings.server.election_timeout.1.0 * 4));
@@ -263,6 +292,10 @@ impl Gateway {
 
     fn finish(&mut self, key: RequestKey, result: Result<Response, Failure>) -> Option<Finished> {
         let request = self.open.remove(&key)?;
+        if matches!(&result, Ok(Response::Error(error)) if error.code == Code::NumberReused) {
+            // The number belongs to a command that another server took, and that may be repeated here.
+            self.latest_writes.remove(&key.0);
+        }
         if owner(key.0).is_some() {
             self.idle.insert((key.0, key.1 + 1));
         }

@@ -170,10 +170,11 @@ impl MemoryCluster {
         Some(servers.filter(|server| server.is_leader()).max_by_key(|server| server.current_term)?.id)
     }
 
-    /// Has the leader record the disks of all servers, as a real one does once they all can read log format 2.
-    pub fn record_disks(&mut self) {
+    /// Has the leader record the disks of all servers, as a real one does once they all can read a format of the log.
+    pub fn record_disks(&mut self, format: u8) {
         let servers = self.servers.keys().copied().collect();
-        self.leader().and_then(|id| self.with_node(id, |node, uptime| node.record_disks(&servers, uptime)));
+        self.leader()
+            .and_then(|id| self.with_node(id, |node, uptime| node.record_disks(&servers, format, uptime)));
     }
 
     pub fn newest_epoch(&self) -> Time {

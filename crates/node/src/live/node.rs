@@ -7,6 +7,7 @@
 //! clock forward if a frame comes from the future. So every message arrives after it was sent.
 
 mod disks;
+mod formats;
 mod requests;
 mod segments;
 
@@ -25,7 +26,7 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::sim::real;
 use crate::sim::settings::Settings;
 use crate::sim::statement::{ClientId, Operation, Refused};
-use crate::store::system::{self, SystemCommand};
+use crate::store::system::SystemCommand;
 use crate::store::{Response, snapshot};
 use disks::KnownDisks;
 use requests::Asked;
@@ -213,9 +214,17 @@ impl Node {
         name: Option<RequestName>,
         uptime: Micros,
     ) {
-        if let Err(failure) = self.gateway.submit(ticket, operation, name, self.time(uptime)) {
-            self.output.answers.push((ticket, Err(failure)));
-        }
+        let answer = if !self.has_log_format(operation.command.log_format()) {
+            Err(Failure::NotUpgraded)
+        } else if let Some(Err(error)) = name.map(|name| self.gateway.check_number(name, &operation.command))
+        {
+            Ok(Response::Error(error))
+        } else if let Err(failure) = self.gateway.submit(ticket, operation, name, self.time(uptime)) {
+            Err(failure)
+        } else {
+            return;
+        };
+        self.output.answers.push((ticket, answer));
     }
 
     /// Begins a membership change, a transfer or a snapshot.
@@ -264,6 +273,7 @@ impl Node {
         if self.host().server.next_deadline().is_some_and(|deadline| deadline <= now) {
             self.handle(JournalEvent::Timer, now);
         }
+        self.upgrade_alone(uptime);
         self.run_gateway(now);
         self.expire_keys(now);
         // A server confirms nothing while it writes a snapshot, so each has a limit of its own.
@@ -362,8 +372,7 @@ impl Node {
 
 /// Fails if a snapshot has another format version. Restoring it would leave the store empty.
 fn check_snapshot(snapshot: Option<&Snapshot>) -> Result<(), String> {
-    let is_known = snapshot
-        .is_none_or(|snapshot| matches!(snapshot.data.first(), Some(&(snapshot::VERSION | system::VERSION))));
+    let is_known = snapshot.is_none_or(|snapshot| snapshot::log_format(&snapshot.data).is_some());
     is_known.then_some(()).ok_or_else(|| describe_unreadable("the latest snapshot"))
 }
 

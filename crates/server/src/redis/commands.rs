@@ -9,7 +9,7 @@ use crate::store::{Bytes, Command, Limits, Response, text};
 use crate::store_errors;
 
 /// The names of all commands, those that the connection answers included.
-const KNOWN: &str = "APPEND AUTH CLIENT CONFIG DBSIZE DECR DECRBY DEL DISCARD ECHO EXEC EXISTS EXPIRE GET GETDEL GETSET HDEL \
+const KNOWN: &str = "APPEND AUTH CLIENT CONFIG DBSIZE DECR DECRBY DEL DELEX DISCARD ECHO EXEC EXISTS EXPIRE GET GETDEL GETSET HDEL \
     HEXISTS HGET HGETALL HISTORY HKEYS HLEN HMGET HMSET HSET HVALS INCR INCRBY KEYS MGET MSET MULTI PERSIST PEXPIRE PING \
     PSETEX PTTL SADD SCAN SCARD SELECT SET SETEX SETNX SISMEMBER SMEMBERS SMISMEMBER SREM STRLEN TTL TYPE UNLINK";
 
@@ -81,10 +81,12 @@ pub fn describe_unknown(name: &str) -> String {
             return format!("ERR wrong number of arguments for '{}' command", name.to_ascii_lowercase());
         }
         "EVAL" | "EVALSHA" | "EVAL_RO" | "EVALSHA_RO" | "SCRIPT" | "FCALL" | "FCALL_RO" | "FUNCTION" => {
-            "Raftarium runs no scripts. Libraries need them to release or extend a lock, so such a lock stays until it \
-             expires or you DEL it"
+            "Raftarium runs no scripts. Extend a lock with SET key id IFEQ id PX 10000, and release it with \
+             DELEX key IFEQ id"
         }
-        "WATCH" | "UNWATCH" => "Raftarium has no optimistic transactions; use SET with NX, or CAS over HTTP",
+        "WATCH" | "UNWATCH" => {
+            "Raftarium has no optimistic transactions; use SET with NX or IFEQ, or CAS over HTTP"
+        }
         _ => "Raftarium has only the commands in docs/clients.md",
     };
     format!("ERR unknown command {}: {advice}", text::name(name.as_bytes()))
@@ -107,6 +109,7 @@ fn rewrite(name: &str, all: &[&[u8]]) -> Result<Option<(Lines, ReplyShape)>, Str
         | ("HKEYS" | "HLEN" | "SMEMBERS" | "SCARD", [_])
         | ("APPEND" | "HGET", [_, _])
         | ("DEL" | "EXISTS", [_, ..])
+        | ("DELEX", [_] | [_, _, _])
         | ("HDEL", [_, _, ..]) => one(name, all, ReplyShape::First),
         ("SET", [key, value, options @ ..]) => (set(key, value, options)?, ReplyShape::First),
         ("SETNX", [key, value]) => (set(key, value, &[b"NX"])?, ReplyShape::Found),
@@ -153,21 +156,43 @@ fn rewrite(name: &str, all: &[&[u8]]) -> Result<Option<(Lines, ReplyShape)>, Str
     }))
 }
 
-fn set(key: &[u8], value: &[u8], options: &[&[u8]]) -> Result<Vec<Vec<Bytes>>, String> {
-    let (mut get, mut set, mut conditions) = (None, line("SET", &[key, value]), Vec::new());
-    let mut options = options.iter().map(|word| word.to_ascii_uppercase());
-    while let Some(option) = options.next() {
+fn set(key: &[u8], value: &[u8], options: &[&[u8]]) -> Result<Lines, String> {
+    let mut get = None;
+    let mut lifetime: Vec<Bytes> = Vec::new();
+    let mut condition: Vec<Bytes> = Vec::new();
+    let mut words = options.iter().copied();
+    while let Some(word) = words.next() {
+        let option = word.to_ascii_uppercase();
         match &option[..] {
-            b"NX" | b"XX" if conditions.iter().all(|other| *other == option) => conditions = vec![option],
-            b"NX" | b"XX" => return Err("NX and XX exclude each other".into()),
-            b"EX" | b"PX" if set.len() > 3 => return Err("it takes only one EX or PX".into()),
+            b"NX" | b"XX" if condition.iter().all(|other| *other == option) => condition = vec![option],
+            b"IFEQ" | b"IFNE" if condition.is_empty() => {
+                let old = words.next().ok_or("IFEQ and IFNE need a value")?;
+                condition = vec![option, old.to_vec()];
+            }
+            b"NX" | b"XX" if condition.len() == 1 => return Err("NX and XX exclude each other".into()),
+            b"NX" | b"XX" | b"IFEQ" | b"IFNE" => {
+                return Err("NX, XX, IFEQ and IFNE exclude each other".into());
+            }
+            b"EX" | b"PX" | b"KEEPTTL" if !lifetime.is_empty() => {
+                return Err("it takes only one EX or PX, and KEEPTTL with neither".into());
+            }
             b"GET" => get = Some(line("GET", &[key])),
-            b"EX" => set.extend(line("TTL", &[&duration(&options.next().unwrap_or_default(), "s")?])),
-            b"PX" => set.extend(line("TTL", &[&duration(&options.next().unwrap_or_default(), "ms")?])),
-            _ => return Err(format!("it takes EX, PX, NX, XX and GET, not {}", text::name(&option))),
+            b"EX" => lifetime = line("TTL", &[&duration(words.next().unwrap_or_default(), "s")?]),
+            b"PX" => lifetime = line("TTL", &[&duration(words.next().unwrap_or_default(), "ms")?]),
+            b"KEEPTTL" => lifetime = vec![option],
+            _ => {
+                return Err(format!(
+                    "it takes EX, PX, IFEQ, IFNE, NX, XX and GET, not {}",
+                    text::name(&option)
+                ));
+            }
         }
     }
-    Ok(get.into_iter().chain([[set, conditions].concat()]).collect())
+    let compares = condition.len() == 2;
+    if lifetime == [b"KEEPTTL"] && !compares {
+        return Err("it takes KEEPTTL only with IFEQ or IFNE".into());
+    }
+    Ok(get.into_iter().chain([[line("SET", &[key, value]), lifetime, condition].concat()]).collect())
 }
 
 fn keys(pattern: &[u8]) -> Result<Vec<Vec<Bytes>>, String> {

@@ -100,7 +100,7 @@ fn every_folder_above_a_file_is_synced_if_its_file_system_can() {
 
 #[test]
 fn large_records_are_kept_in_parts_only_in_log_format_2_and_are_there_after_a_restart() {
-    for (version, parts) in [(crate::store::snapshot::VERSION, 0), (system::VERSION, 4 + 2)] {
+    for (version, parts) in [(crate::store::snapshot::VERSION, 0), (crate::store::system::VERSION, 4 + 2)] {
         let (_temporary, folder) = new_folder();
         let mut storage = Storage::open(&folder).unwrap();
         for size in [500_000, 200_000] {

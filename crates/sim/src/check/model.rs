@@ -59,13 +59,13 @@ pub enum ExpectedAnswer {
 pub fn reads_only(command: &Command) -> bool {
     use Command::*;
     match command {
-        Multi { commands } => commands.iter().all(reads_only),
+        Multi { commands, .. } => commands.iter().all(reads_only),
         Get { .. } | StrLen { .. } | Exists { .. } | Type { .. } | Keys { .. } | Ttl { .. } => true,
         HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. } => true,
         SHas { .. } | SMembers { .. } | SCard { .. } => true,
         History { .. } | Watch { .. } | Unwatch => true,
-        Set { .. } | SetIf { .. } | Cas { .. } | Incr { .. } | Append { .. } => false,
-        Del { .. } | GetDel { .. } | Expire { .. } | Persist { .. } => false,
+        Set { .. } | SetIf { .. } | SetIfValue { .. } | Cas { .. } | Incr { .. } | Append { .. } => false,
+        Del { .. } | DelEx { .. } | GetDel { .. } | Expire { .. } | Persist { .. } => false,
         HSet { .. } | HDel { .. } | SSet { .. } | SDel { .. } => false,
     }
 }
@@ -154,7 +154,10 @@ impl ExpectedAnswer {
             Response::Yes => ExpectedAnswer::Is(true),
             Response::No => ExpectedAnswer::Is(false),
             Response::Lasts(end) => ExpectedAnswer::Ends(end.is_some()),
-            Response::Error(error) if error.code == Code::SessionExpired => return None,
+            // A replay may take the refusal of another command with the same number for this call's answer.
+            Response::Error(error) if matches!(error.code, Code::SessionExpired | Code::NumberReused) => {
+                return None;
+            }
             Response::Error(error) => ExpectedAnswer::Refused(error.code),
             Response::List(values) => ExpectedAnswer::All(values.clone()),
             Response::Each(answers) => ExpectedAnswer::Each(

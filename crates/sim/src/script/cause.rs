@@ -9,6 +9,8 @@ pub enum Cause {
     Synonym,
     /// The word at fault is an option of Redis that the store lacks. `usage` is the form that the store takes.
     MissingOption { usage: &'static str },
+    /// The word at fault is `nil` as the new value of `CAS`.
+    UnquotedNil,
     /// The word at fault is no value of this setting.
     WrongValue { setting: &'static str },
     /// The word at fault names something that the line has given already.

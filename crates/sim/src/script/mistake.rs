@@ -38,6 +38,7 @@ impl Error {
                 let values = SettingInfo::named(setting).map(SettingInfo::allowed).unwrap_or_default();
                 phrase!("mistake.value", word = word, setting = setting, values = values)
             }
+            Cause::UnquotedNil => phrase!("mistake.nil", word = word),
             Cause::Repeated => phrase!("mistake.repeated", word = word),
             Cause::FixedRule => phrase!("why.fixed.named", rule = format!("`{word}`")),
             Cause::CutByComment => phrase!("mistake.comment"),

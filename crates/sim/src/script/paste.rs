@@ -354,6 +354,13 @@ fn read_transaction(
         let exec = words.iter().find(is_end);
         let (command, end) = exec.map_or((&*text, ""), |exec| split_at_column(&text, exec.span.column));
         match parse_line(command) {
+            // It would be printed as a `CAS`, which guards its transaction.
+            Ok(Some(_))
+                if let [name, .., value] = &request_words(command)[..]
+                    && name.is("setnx") =>
+            {
+                commands.push(split_at_column(command, end_of(value)).0.trim().into());
+            }
             Ok(line) => commands.extend(line.map(|line| line.to_string())),
             Err(error) => {
                 let reason = error.translate(command);

@@ -171,7 +171,16 @@ fn supported_redis_commands_are_translated() {
     check("SET k v NX PX 3000", "SET k v TTL 3s NX");
     check("SET k v EX 10 XX", "SET k v TTL 10s XX");
     check("SET k v GET", "MULTI GET k; SET k v EXEC");
+    check("SET k v IFEQ ex PX 500", "SET k v TTL 500ms IFEQ ex");
+    check("set k v ex 10 ifne get", "SET k v TTL 10s IFNE get");
+    check("SET k v IFEQ w KEEPTTL", "SET k v KEEPTTL IFEQ w");
+    check("SET k v EX 1 GET IFNE w", "MULTI GET k; SET k v TTL 1s IFNE w EXEC");
+    check("DELEX k", "DEL k");
     check("SETNX k v", "CAS k nil v");
+    check("SETNX k nil", "CAS k nil \"nil\"");
+    check("MULTI SETNX k v; INCR n EXEC", "MULTI UNGUARDED CAS k nil v; INCR n EXEC");
+    check("MULTI SETNX k v; CAS n 1 2 EXEC", "MULTI SET k v NX; CAS n 1 2 EXEC");
+    check("multi unguarded incr n exec", "MULTI INCR n EXEC");
     check("SETEX k 10 v", "SET k v TTL 10s");
     check("GETSET k v", "MULTI GET k; SET k v EXEC");
     check("MGET a b", "MULTI GET a; GET b EXEC");
@@ -197,6 +206,11 @@ fn supported_redis_commands_are_translated() {
     check("GET 'a b'", "GET \"a b\"");
     let text = |line: &str| parse_line(line).unwrap_err().message;
     assert!(text("KEYS user:*:name").contains("prefix"));
+    for line in ["CAS k me nil", "cas k me NIL @S1", "MULTI CAS k me nil; INCR n EXEC"] {
+        assert!(text(line).contains("use `DELEX k IFEQ me`"), "{line}");
+    }
+    assert!(text("SET k v IFEQ w XX").contains("no option XX"));
+    assert!(text("SET k v IFEQ w EX 1 KEEPTTL").contains("no option KEEPTTL"));
     assert!(text("HVALS h").contains("`HGETALL key`"));
 }
 

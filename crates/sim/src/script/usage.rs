@@ -145,7 +145,7 @@ mod tests {
             let found = usage(line).unwrap();
             assert!(found.starts_with(expected), "{line}: {found}");
         };
-        check("set", "SET key value [TTL duration] [NX|XX] · set NAME=VALUE …");
+        check("set", "SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old] · set NAME=VALUE …");
         check("SET", "SET key value");
         check("SET lat", "SET key value");
         check("set x", "SET key value");

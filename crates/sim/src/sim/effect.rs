@@ -1,7 +1,7 @@
 //! Judges what a write did to the data. A committed entry may well change nothing, because its condition is only checked
 //! when a store applies it.
 
-use crate::store::{Command, Response};
+use crate::store::{Code, Command, Comparison, Response};
 
 /// What a store made of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,8 +21,12 @@ pub enum NoChange {
     KeyExists,
     /// `XX` didn't hold, or `EXPIRE` found no key.
     KeyMissing,
-    /// `CAS` didn't hold.
+    /// `CAS` or `IFEQ` didn't hold.
     OtherValue,
+    /// `IFNE` didn't hold.
+    NoOtherValue,
+    /// A `CAS` didn't hold, and undid its `MULTI`.
+    Undone,
     NothingToDelete,
     AlreadyMembers,
     /// `PERSIST` found no deadline.
@@ -34,8 +38,13 @@ impl Effect {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(command: &Command, response: &Response) -> Effect {
         match (command, response) {
+            (_, Response::Error(error)) if error.code == Code::CasFailed => {
+                Effect::Unchanged(NoChange::Undone)
+            }
             (_, Response::Error(_)) => Effect::Failed,
-            (Command::Multi { commands }, Response::Each(responses)) => of_transaction(commands, responses),
+            (Command::Multi { commands, .. }, Response::Each(responses)) => {
+                of_transaction(commands, responses)
+            }
             _ => match describe_refusal(command) {
                 Some((refusal, why)) if refusal == *response => Effect::Unchanged(why),
                 Some(_) | None => Effect::Done,
@@ -55,6 +64,8 @@ fn describe_refusal(command: &Command) -> Option<(Response, NoChange)> {
     Some(match command {
         Command::SetIf { exists: false, .. } => (Response::Nil, NoChange::KeyExists),
         Command::SetIf { exists: true, .. } => (Response::Nil, NoChange::KeyMissing),
+        Command::SetIfValue { comparison, .. } => (Response::Nil, describe_mismatch(comparison)),
+        Command::DelEx { comparison, .. } => (zero, describe_mismatch(comparison)),
         Command::Cas { .. } => (Response::No, NoChange::OtherValue),
         Command::GetDel { .. } => (Response::Nil, NoChange::NothingToDelete),
         Command::Del { .. } | Command::HDel { .. } | Command::SDel { .. } => {
@@ -67,6 +78,13 @@ fn describe_refusal(command: &Command) -> Option<(Response, NoChange)> {
     })
 }
 
+fn describe_mismatch(comparison: &Comparison) -> NoChange {
+    match comparison {
+        Comparison::Equal(_) => NoChange::OtherValue,
+        Comparison::NotEqual(_) => NoChange::NoOtherValue,
+    }
+}
+
 /// Judges a transaction by its writes. If none has changed anything, the first one gives the reason.
 fn of_transaction(commands: &[Command], responses: &[Response]) -> Effect {
     let mut has_written = false;
@@ -75,7 +93,13 @@ fn of_transaction(commands: &[Command], responses: &[Response]) -> Effect {
     for (command, response) in commands.iter().zip(responses).filter(|(command, _)| !command.reads_only()) {
         if let Effect::Unchanged(why) = Effect::of(command, response) {
             first_reason = first_reason.or(Some(why));
-            has_failed_condition |= matches!(command, Command::SetIf { .. } | Command::Cas { .. });
+            has_failed_condition |= matches!(
+                command,
+                Command::SetIf { .. }
+                    | Command::SetIfValue { .. }
+                    | Command::DelEx { .. }
+                    | Command::Cas { .. }
+            );
         } else {
             has_written = true;
         }

@@ -97,6 +97,7 @@ impl Kind {
                     Command::Set { key: of("k"), value, ttl: None },
                     Command::Incr { key: of("n"), by: 1 },
                 ],
+                is_guarded: false,
             },
         }
     }

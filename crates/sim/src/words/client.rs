@@ -21,7 +21,7 @@ pub fn payload(payload: &Payload) -> String {
 /// Returns the short label of an entry that a real server wrote by itself, or `None` for any other entry.
 pub fn system_label(payload: &Payload) -> Option<String> {
     let label = match system_command(payload)? {
-        SystemCommand::Disks(_) => phrase!("entry.disks"),
+        SystemCommand::Disks(_) | SystemCommand::BeginFormat3(_) => phrase!("entry.disks"),
         SystemCommand::Expire => phrase!("entry.expire"),
     };
     Some(label.to_string())
@@ -36,7 +36,7 @@ fn payload_phrase(payload: &Payload) -> Phrase {
         Payload::Command(bytes) => match store::decode_command(bytes) {
             Ok((request, _)) => phrase!("payload.command", command = &request.command),
             Err(_) => match system_command(payload) {
-                Some(SystemCommand::Disks(disks)) => {
+                Some(SystemCommand::Disks(disks) | SystemCommand::BeginFormat3(disks)) => {
                     phrase!("payload.disks", servers = Slot::list(disks.into_keys().map(ServerId)))
                 }
                 Some(SystemCommand::Expire) => phrase!("payload.expire"),

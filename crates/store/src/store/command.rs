@@ -8,7 +8,8 @@
 
 use std::fmt;
 
-use super::{Bytes, Usage, WatchTarget};
+use super::multi::UNGUARDED;
+use super::{Bytes, Comparison, Usage, WatchTarget};
 use super::{duration, text};
 
 /// A command of the store.
@@ -16,7 +17,9 @@ use super::{duration, text};
 /// [`Command::parse`] ensures that keys, fields and lists are not empty, and that nothing is longer than
 /// [`MAX_LENGTH`](super::MAX_LENGTH). A `ttl` is in microseconds of log time, and at least 1. A `Cas` with
 /// `expected: None` succeeds only if the key does not exist.
-/// `SetIf` is `SET … XX` if `exists` is true, and `SET … NX` otherwise.
+///
+/// `SetIf` is `SET … XX` if `exists` is true, and `SET … NX` otherwise. `SetIfValue` is `SET` with `IFEQ` or `IFNE`.
+/// Build a `Multi` with [`Command::multi`]: `is_guarded` is true only if the transaction has a `Cas`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
     Set { key: Bytes, value: Bytes, ttl: Option<u64> },
@@ -45,14 +48,31 @@ pub enum Command {
     SMembers { key: Bytes },
     SCard { key: Bytes },
     History { key: Bytes },
-    Multi { commands: Vec<Command> },
+    Multi { commands: Vec<Command>, is_guarded: bool },
     Watch { watched: WatchTarget },
     Unwatch,
     SetIf { key: Bytes, value: Bytes, ttl: Option<u64>, exists: bool },
+    SetIfValue { key: Bytes, value: Bytes, lifetime: Lifetime, comparison: Comparison },
+    DelEx { key: Bytes, comparison: Comparison },
+}
+
+/// How long a key lives after a `SET` with `IFEQ` or `IFNE`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Lifetime {
+    Unlimited,
+    /// `TTL`, in microseconds of log time.
+    Limited(u64),
+    /// `KEEPTTL`: the key keeps its deadline, if it has one.
+    Kept,
 }
 
 /// The argument of `CAS` that means "the key does not exist".
 pub(super) const ABSENT: &[u8] = b"nil";
+
+/// Returns whether a value reads like [`ABSENT`], so that as the new value of `CAS` it could be meant to delete the key.
+pub fn looks_absent(value: &[u8]) -> bool {
+    value.eq_ignore_ascii_case(ABSENT)
+}
 
 /// Number of characters that fit into a cell of the log view.
 const MAX_SHORT_CHARS: usize = 6;
@@ -61,9 +81,10 @@ impl Command {
     /// Returns the command's name in capitals.
     pub fn name(&self) -> &'static str {
         match self {
-            Command::Set { .. } | Command::SetIf { .. } => "SET",
+            Command::Set { .. } | Command::SetIf { .. } | Command::SetIfValue { .. } => "SET",
             Command::Get { .. } => "GET",
             Command::Del { .. } => "DEL",
+            Command::DelEx { .. } => "DELEX",
             Command::HSet { .. } => "HSET",
             Command::HGet { .. } => "HGET",
             Command::HDel { .. } => "HDEL",
@@ -102,13 +123,13 @@ impl Command {
     pub fn reads_only(&self) -> bool {
         use Command::*;
         match self {
-            Multi { commands } => commands.iter().all(Command::reads_only),
+            Multi { commands, .. } => commands.iter().all(Command::reads_only),
             Get { .. } | StrLen { .. } | Exists { .. } | Type { .. } | Keys { .. } | Ttl { .. } => true,
             HGet { .. } | HGetAll { .. } | HKeys { .. } | HLen { .. } => true,
             SHas { .. } | SMembers { .. } | SCard { .. } => true,
             History { .. } | Watch { .. } | Unwatch => true,
-            Set { .. } | SetIf { .. } | Cas { .. } | Incr { .. } | Append { .. } => false,
-            Del { .. } | GetDel { .. } | Expire { .. } | Persist { .. } => false,
+            Set { .. } | SetIf { .. } | SetIfValue { .. } | Cas { .. } | Incr { .. } | Append { .. } => false,
+            Del { .. } | DelEx { .. } | GetDel { .. } | Expire { .. } | Persist { .. } => false,
             HSet { .. } | HDel { .. } | SSet { .. } | SDel { .. } => false,
         }
     }
@@ -131,6 +152,8 @@ impl Command {
             Command::Watch { watched: WatchTarget { name: key, .. } }
             | Command::Set { key, .. }
             | Command::SetIf { key, .. }
+            | Command::SetIfValue { key, .. }
+            | Command::DelEx { key, .. }
             | Command::Get { key }
             | Command::HSet { key, .. }
             | Command::HGet { key, .. }
@@ -183,11 +206,22 @@ impl Command {
                     words.push(if *exists { "XX" } else { "NX" }.into());
                 }
             }
+            Command::SetIfValue { value, lifetime, comparison, .. } => {
+                words.push(value.clone());
+                match lifetime {
+                    Lifetime::Unlimited => {}
+                    Lifetime::Limited(ttl) => words.extend(["TTL".into(), duration::print(*ttl).into()]),
+                    Lifetime::Kept => words.push("KEEPTTL".into()),
+                }
+                words.extend(comparison.words());
+            }
+            Command::DelEx { comparison, .. } => words.extend(comparison.words()),
             Command::Expire { ttl, .. } => words.push(duration::print(*ttl).into()),
             Command::Append { value: word, .. }
             | Command::HGet { field: word, .. }
             | Command::SHas { member: word, .. } => words.push(word.clone()),
-            Command::Multi { commands } => {
+            Command::Multi { commands, .. } => {
+                words.extend(self.has_unguarded_cas().then(|| UNGUARDED.into()));
                 let parts: Vec<Vec<Bytes>> = commands.iter().map(Command::words).collect();
                 words.extend(parts.join(&Bytes::from(*b";")));
                 words.push("EXEC".into());
@@ -224,15 +258,17 @@ impl Command {
             Command::Ttl { .. } => format!("{key} ttl?"),
             Command::Incr { by, .. } => format!("{key}{by:+}"),
             Command::Append { value, .. } => format!("{key}…{}", text::escaped(value)),
-            Command::Cas { new, .. } | Command::SetIf { value: new, .. } => {
+            Command::Cas { new, .. }
+            | Command::SetIf { value: new, .. }
+            | Command::SetIfValue { value: new, .. } => {
                 format!("{key}→{}", text::escaped(new))
             }
-            Command::GetDel { .. } => format!("-{key}?"),
+            Command::GetDel { .. } | Command::DelEx { .. } => format!("-{key}?"),
             Command::Keys { prefix } => format!("{}*?", text::escaped(prefix)),
             Command::History { .. } => format!("{key}@?"),
             Command::Watch { .. } => format!("{key}!"),
             Command::Unwatch => "!".into(),
-            Command::Multi { commands } => {
+            Command::Multi { commands, .. } => {
                 format!("[{}]", commands.iter().map(Command::short).collect::<Vec<_>>().join(","))
             }
             _ => format!("{key}?"),
@@ -244,17 +280,28 @@ impl Command {
 /// Prints the command as a user would type it.
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Command::Multi { commands } = self {
+        if let Command::Multi { commands, .. } = self {
             let parts: Vec<String> = commands.iter().map(Command::to_string).collect();
-            return write!(f, "MULTI {} EXEC", parts.join("; "));
+            return f.write_str(&self.format_multi(&parts));
+        }
+        if let Command::Cas { key, expected, new } = self
+            && looks_absent(new)
+        {
+            let expected = text::word(expected.as_deref().unwrap_or(ABSENT));
+            return write!(f, "CAS {} {expected} {}", text::word(key), text::quoted(new));
         }
         if let Command::HSet { key, fields } = self {
             write!(f, "HSET {}", text::word(key))?;
             return fields.iter().try_for_each(|field| write!(f, " {}", format_field(field)));
         }
-        let words: Vec<String> = self.words().iter().map(|word| text::word(word)).collect();
-        f.write_str(&words.join(" "))
+        f.write_str(&format_words(&self.words()))
     }
+}
+
+/// Joins words with spaces, and quotes those that need it.
+pub(super) fn format_words(words: &[Bytes]) -> String {
+    let words: Vec<String> = words.iter().map(|word| text::word(word)).collect();
+    words.join(" ")
 }
 
 fn pair((field, value): &(Bytes, Bytes)) -> Bytes {
@@ -333,6 +380,10 @@ mod tests {
         check("expire x 1500us", "EXPIRE x 1500us");
         check("incr n 1", "INCR n");
         check("cas x nil 1", "CAS x nil 1");
+        check("cas x 1 nil", "CAS x 1 \"nil\"");
+        check("set x 2 keepttl ifeq a", "SET x 2 KEEPTTL IFEQ a");
+        check("delex x ifne a", "DELEX x IFNE a");
+        check("delex x", "DEL x");
         check("keys", "KEYS");
     }
 

@@ -7,7 +7,8 @@ use std::sync::Arc;
 
 use super::parse::whole_number;
 use super::{
-    Bytes, Command, Contents, Error, Items, Kind, MAX_LENGTH, Record, Response, Store, multi, revisions,
+    Bytes, Command, Contents, Error, Items, Kind, Lifetime, MAX_LENGTH, Record, Response, Store, multi,
+    revisions,
 };
 
 impl Store {
@@ -22,6 +23,22 @@ impl Store {
                 self.update_value(command, Kind::String, |held| held.replace(value))?;
                 self.set_deadline(key, ttl.map(|ttl| self.deadline_after(ttl)));
                 Ok((Response::Ok, true))
+            }
+            Command::SetIfValue { comparison, .. } if !comparison.holds(self.text(command)?) => {
+                Ok((Response::Nil, false))
+            }
+            Command::SetIfValue { key, value, lifetime, .. } => {
+                self.update_value(command, Kind::String, |held| held.replace(value))?;
+                match lifetime {
+                    Lifetime::Unlimited => self.set_deadline(key, None),
+                    Lifetime::Limited(ttl) => self.set_deadline(key, Some(self.deadline_after(*ttl))),
+                    Lifetime::Kept => None,
+                };
+                Ok((Response::Ok, true))
+            }
+            Command::DelEx { key, comparison } => {
+                let is_removed = comparison.holds(self.text(command)?) && self.remove(key);
+                Ok(count_response(usize::from(is_removed)))
             }
             Command::HSet { fields, .. } => {
                 let new = self.update_value(command, Kind::Hash, |held| held.put_fields(fields))?;
@@ -94,7 +111,7 @@ impl Store {
             Command::Type { key } => Ok(self.get(key).map_or(Response::List(Vec::new()), |record| {
                 Response::Value(record.value.kind().to_string().to_lowercase().into())
             })),
-            Command::Multi { commands } => {
+            Command::Multi { commands, .. } => {
                 let one = |part: &Command| self.answer(part).map_err(|error| multi::refused(part, error));
                 commands.iter().map(one).collect::<Result<_, _>>().map(Response::Each)
             }

@@ -32,6 +32,8 @@ pub struct Store {
     pub(super) changes: Changes,
     /// The disks of real servers. `None` in a simulation, and until the log has [format 2](super::system).
     pub(super) disks: Option<Arc<Disks>>,
+    /// Whether sessions remember their commands, as they do from [format 3](super::system) on.
+    pub(super) remembers_commands: bool,
 }
 
 /// The result of applying a request.
@@ -97,7 +99,9 @@ impl Store {
             return self.execute_request(request);
         }
         let once = guarantee == Guarantee::ExactlyOnce;
-        if let Some(response) = self.cached_response(request.client, request.sequence).filter(|_| once) {
+        if let Some(response) =
+            self.cached_response(request.client, request.sequence, &request.command).filter(|_| once)
+        {
             self.renew(request);
             return Applied { response, repeated: true, changed: false };
         }
@@ -178,11 +182,7 @@ impl Store {
         }
         let mut change = PendingChange::new();
         let answer = match command {
-            Command::Multi { commands } => {
-                let mut one =
-                    |part| self.execute_part(part, &mut change).map_err(|why| multi::refused(part, why));
-                commands.iter().map(&mut one).collect::<Result<_, _>>().map(Response::Each)
-            }
+            Command::Multi { commands, is_guarded } => self.execute_multi(commands, *is_guarded, &mut change),
             one => self.execute_part(one, &mut change),
         };
         if answer.is_err() {
@@ -191,6 +191,24 @@ impl Store {
         }
         let changed = self.finish_change(change);
         Applied { response: answer.unwrap_or_else(Response::Error), repeated: false, changed }
+    }
+
+    /// Executes the commands of a `MULTI` until one fails. The caller then undoes `change`.
+    fn execute_multi(
+        &mut self,
+        commands: &[Command],
+        is_guarded: bool,
+        change: &mut PendingChange,
+    ) -> Result<Response, Error> {
+        let mut responses = Vec::new();
+        for part in commands {
+            let response = self.execute_part(part, change).map_err(|why| multi::refused(part, why))?;
+            if is_guarded && matches!((part, &response), (Command::Cas { .. }, Response::No)) {
+                return Err(multi::refused(part, Error::cas_failed(part.key())));
+            }
+            responses.push(response);
+        }
+        Ok(Response::Each(responses))
     }
 
     /// Executes one command of a request, and adds the previous records of the keys it changed to `change`.
@@ -219,14 +237,14 @@ impl Store {
     }
 
     /// Returns the response for a duplicate request, or `None` if the request is new.
-    pub fn cached_response(&self, client: u32, sequence: u64) -> Option<Response> {
-        self.sessions.get(&client)?.cached_response(sequence)
+    pub fn cached_response(&self, client: u32, sequence: u64, command: &Command) -> Option<Response> {
+        self.sessions.get(&client)?.cached_response(sequence, command)
     }
 
     fn cache_response(&mut self, request: &Request, response: &Response) {
         let sessions = Arc::make_mut(&mut self.sessions);
         let session = sessions.entry(request.client).or_insert_with(|| Session::new(request.sequence));
-        session.cache_response(request, response.clone());
+        session.cache_response(request, response.clone(), self.remembers_commands);
         session.renew(request, self.clock);
         if self.disks.is_some() {
             session.limit_large_answers(self.clock);
@@ -388,6 +406,39 @@ mod tests {
             "#,
         );
         assert_eq!(store.revision(), 6);
+    }
+
+    #[test]
+    fn comparisons_mean_what_they_mean_in_redis() {
+        let store = check(
+            r#"
+            SET k a IFEQ a -> nil
+            SET k a IFEQ nil -> nil
+            DELEX k IFEQ a -> 0
+            DELEX k IFNE a -> 0
+            SET k a TTL 5s IFNE b -> OK
+            SET k b TTL 1s IFNE a -> nil
+            SET k b IFEQ A -> nil
+            SET k b KEEPTTL IFEQ a -> OK
+            TTL k -> 5s
+            SET k b TTL 9s IFEQ b -> OK
+            TTL k -> 9s
+            SET k "" IFNE a -> OK
+            TTL k -> none
+            DELEX k IFEQ b -> 0
+            DELEX k IFNE "" -> 0
+            DELEX k IFEQ "" -> 1
+            SET k a -> OK
+            DELEX k IFNE b -> 1
+            HSET h k:1 -> 1
+            SET h a IFEQ a -> error WRONGTYPE h holds a HASH, SET needs a STRING
+            SET h a IFNE a -> error WRONGTYPE h holds a HASH, SET needs a STRING
+            DELEX h IFEQ a -> error WRONGTYPE h holds a HASH, DELEX needs a STRING
+            DELEX h IFNE a -> error WRONGTYPE h holds a HASH, DELEX needs a STRING
+            DELEX h -> 1
+            "#,
+        );
+        assert_eq!((store.key_count(), store.revision()), (0, 9));
     }
 
     #[test]

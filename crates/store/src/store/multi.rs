@@ -3,18 +3,26 @@
 //! A transaction is one request, one entry and at most one revision. Each command sees the effects of the
 //! earlier ones. If one fails, all are rolled back, and the error names the one that failed.
 //!
+//! A `CAS` guards its transaction: if it doesn't hold, that counts as a failure. Redis's own conditions, such as `NX`,
+//! skip only their own command. So does a `CAS` in `MULTI UNGUARDED … EXEC`, which is what logs before format 3 and
+//! older runs contain.
+//!
 //! This differs from Redis, which queues the commands one by one and continues after a failure.
 
+use super::command::format_words;
 use super::{Bytes, Command, CommandError, Error, Limits, text};
 
 /// Maximum number of commands in a `MULTI`.
 pub const MAX_COMMANDS: usize = 100;
 
+/// The word after `MULTI` with which a `CAS` undoes nothing.
+pub(super) const UNGUARDED: &str = "UNGUARDED";
+
 /// The commands that are not allowed in a `MULTI`.
 const FORBIDDEN_COMMANDS: [&str; 4] = ["MULTI", "HISTORY", "WATCH", "UNWATCH"];
 
 impl Command {
-    /// Combines commands into a `MULTI`.
+    /// Combines commands into a `MULTI`, which each `CAS` among them guards.
     ///
     /// # Errors
     /// The position of the offending command, starting at 0, and the reason.
@@ -26,28 +34,56 @@ impl Command {
         let forbidden = commands.iter().position(|command| FORBIDDEN_COMMANDS.contains(&command.name()));
         match forbidden {
             Some(nth) => Err((nth, format!("`{}` is not allowed in a `MULTI`", commands[nth].name()))),
-            None => Ok(Command::Multi { commands }),
+            None => Ok(Command::Multi { is_guarded: has_cas(&commands), commands }),
         }
+    }
+
+    /// Lets a `MULTI` go on after a `CAS` that doesn't hold. Leaves other commands as they are.
+    pub fn remove_guard(&mut self) {
+        if let Command::Multi { is_guarded, .. } = self {
+            *is_guarded = false;
+        }
+    }
+
+    /// Whether this is a `MULTI` that a `CAS` can undo.
+    pub fn is_guarded(&self) -> bool {
+        matches!(self, Command::Multi { is_guarded: true, .. })
+    }
+
+    /// Whether this is a `MULTI` that must be written with [`UNGUARDED`].
+    pub(super) fn has_unguarded_cas(&self) -> bool {
+        matches!(self, Command::Multi { commands, is_guarded: false } if has_cas(commands))
+    }
+
+    /// Prints this `MULTI` around its printed commands.
+    pub(super) fn format_multi(&self, parts: &[String]) -> String {
+        let remark = if self.has_unguarded_cas() { format!("{UNGUARDED} ") } else { String::new() };
+        format!("MULTI {remark}{} EXEC", parts.join("; "))
     }
 
     /// Returns the commands of a `MULTI`, or else the command itself.
     pub fn parts(&self) -> &[Command] {
         match self {
-            Command::Multi { commands } => commands,
+            Command::Multi { commands, .. } => commands,
             one => std::slice::from_ref(one),
         }
     }
 }
 
+fn has_cas(commands: &[Command]) -> bool {
+    commands.iter().any(|command| matches!(command, Command::Cas { .. }))
+}
+
 /// Parses words that begin with `MULTI`. Any word that ends in `;` ends a command, so an argument cannot end
 /// in one. The script parser has quotes for that case, and calls [`Command::multi`] itself.
 pub(super) fn parse(words: &[Bytes], limits: Limits) -> Result<Command, CommandError> {
-    let body = match words {
-        [_, body @ .., last] if last.eq_ignore_ascii_case(b"EXEC") => body,
+    let is_unguarded = words.get(1).is_some_and(|word| word.eq_ignore_ascii_case(UNGUARDED.as_bytes()));
+    let mut start = 1 + usize::from(is_unguarded);
+    let body = match &words[start..] {
+        [body @ .., last] if last.eq_ignore_ascii_case(b"EXEC") => body,
         _ => return Err(CommandError { word: words.len(), message: syntax_help() }),
     };
     let (mut commands, mut starts) = (Vec::new(), Vec::new());
-    let mut start = 1;
     for stretch in body.split_inclusive(|word| word.ends_with(b";")) {
         let mut part = stretch.to_vec();
         if let Some(last) = part.last_mut() {
@@ -60,12 +96,15 @@ pub(super) fn parse(words: &[Bytes], limits: Limits) -> Result<Command, CommandE
         start += stretch.len();
     }
     let at = |nth: usize| starts.get(nth).copied().unwrap_or(words.len() - 1);
-    match body.last() {
-        Some(last) if last.ends_with(b";") => {
-            Err(CommandError { word: words.len() - 1, message: syntax_help() })
-        }
-        _ => Command::multi(commands).map_err(|(nth, message)| CommandError { word: at(nth), message }),
+    if body.last().is_some_and(|last| last.ends_with(b";")) {
+        return Err(CommandError { word: words.len() - 1, message: syntax_help() });
     }
+    let mut multi =
+        Command::multi(commands).map_err(|(nth, message)| CommandError { word: at(nth), message })?;
+    if is_unguarded {
+        multi.remove_guard();
+    }
+    Ok(multi)
 }
 
 fn syntax_help() -> String {
@@ -84,7 +123,9 @@ pub fn remove_part(error: &mut Error, part: &Command) -> bool {
 }
 
 fn name_part(part: &Command) -> String {
-    format!(" (in {}; nothing of the MULTI was done)", text::cut(&part.to_string(), 40))
+    // Sessions store this text, so all releases must agree on it. Here a `nil` has never had quotes.
+    let printed = if let Command::Cas { .. } = part { format_words(&part.words()) } else { part.to_string() };
+    format!(" (in {}; nothing of the MULTI was done)", text::cut(&printed, 40))
 }
 
 #[cfg(test)]
@@ -121,6 +162,13 @@ mod tests {
         check("MULTI SET z 1; DEL z EXEC", "OK; 1", 2);
         check("MULTI GET x; KEYS EXEC", "nil; none", 2);
         check("MULTI HSET h k:1; HDEL h k; SSET h a EXEC", "1; 1; 1", 3);
+        check("MULTI CAS k nil a; INCR n EXEC", "yes; 1", 4);
+        check(
+            "MULTI CAS k a a; SET k b NX; SET k b IFEQ c; DELEX k IFNE a; INCR n EXEC",
+            "yes; nil; nil; 0; 2",
+            5,
+        );
+        check("MULTI UNGUARDED CAS k b c; INCR n EXEC", "no; 3", 6);
     }
 
     #[test]
@@ -143,6 +191,18 @@ mod tests {
             "error WRONGTYPE h holds a HASH, SSET needs a SET (in SSET h a; nothing of the MULTI was done)",
         );
         check(
+            "MULTI DEL h; CAS x 1 2; CAS x 1 3; DEL x EXEC",
+            "error CASFAILED x doesn't hold the expected value (in CAS x 1 3; nothing of the MULTI was done)",
+        );
+        check(
+            "MULTI CAS x nil 2 EXEC",
+            "error CASFAILED x doesn't hold the expected value (in CAS x nil 2; nothing of the MULTI was done)",
+        );
+        check(
+            "MULTI UNGUARDED DEL x; CAS h 1 nil EXEC",
+            "error WRONGTYPE h holds a HASH, CAS needs a STRING (in CAS h 1 nil; nothing of the MULTI was done)",
+        );
+        check(
             "MULTI GET x; GET h EXEC",
             "error WRONGTYPE h holds a HASH, GET needs a STRING (in GET h; nothing of the MULTI was done)",
         );
@@ -163,7 +223,11 @@ mod tests {
             6,
             "expected a whole number of 64 bits, found z: `INCR key [n]`",
         );
-        check("MULTI SET x EXEC", 3, "`SET` needs a value: `SET key value [TTL duration] [NX|XX]`");
+        check(
+            "MULTI SET x EXEC",
+            3,
+            "`SET` needs a value: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
+        );
         check("MULTI GET x; HISTORY x EXEC", 3, "`HISTORY` is not allowed in a `MULTI`");
         let many = format!("MULTI {} EXEC", vec!["GET x"; MAX_COMMANDS + 1].join("; "));
         check(&many, 1, "`MULTI` takes 1 to 100 commands, found 101");

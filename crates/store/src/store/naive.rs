@@ -49,8 +49,15 @@ impl NaiveStore {
     fn multi(&mut self, words: &[Bytes]) -> String {
         let (before, now) = (self.clone(), self.now);
         let mut answers = vec![];
-        for part in words.split(|word| word == b";") {
-            let answer = self.apply(now, part);
+        let is_guarded = words[0] != b"UNGUARDED";
+        for part in words[usize::from(!is_guarded)..].split(|word| word == b";") {
+            let mut answer = self.apply(now, part);
+            if is_guarded && part[0] == b"CAS" && answer == "no" {
+                answer = format!(
+                    "error CASFAILED {} doesn't hold the expected value",
+                    String::from_utf8_lossy(&part[1])
+                );
+            }
             if answer.starts_with("error") {
                 *self = before;
                 let word = |word: &Bytes| match word.as_slice() {
@@ -79,7 +86,7 @@ impl NaiveStore {
     fn type_error(&self, command: &str, key: &Bytes) -> Option<String> {
         let needs = match command {
             "DEL" | "EXPIRE" | "PERSIST" | "TTL" | "EXISTS" | "TYPE" => return None,
-            "SET" | "GET" | "INCR" | "APPEND" | "CAS" | "GETDEL" | "STRLEN" => "STRING",
+            "SET" | "GET" | "INCR" | "APPEND" | "CAS" | "GETDEL" | "STRLEN" | "DELEX" => "STRING",
             _ if command.starts_with('H') => "HASH",
             _ => "SET",
         };
@@ -95,6 +102,21 @@ impl NaiveStore {
 
     fn execute(&mut self, command: &str, key: &Bytes, rest: &[Bytes]) -> String {
         match command {
+            "SET" | "DELEX"
+                if let [before @ .., how, compared] = rest
+                    && how.starts_with(b"IF") =>
+            {
+                let holds = (self.strings.get(key) == Some(compared)) == (how == b"IFEQ");
+                match (command, before) {
+                    ("DELEX", _) => u32::from(holds && self.delete(key)).to_string(),
+                    _ if !holds => "nil".into(),
+                    (_, [value, _keepttl]) => {
+                        self.strings.insert(key.clone(), value.clone());
+                        "OK".into()
+                    }
+                    _ => self.execute(command, key, before),
+                }
+            }
             "SET" if rest.len().is_multiple_of(2) && self.has(key) != (rest[rest.len() - 1] == b"XX") => {
                 "nil".into()
             }

@@ -3,7 +3,10 @@
 use std::fmt;
 
 use super::command::ABSENT;
-use super::{Bytes, Command, Limits, MAX_LENGTH, USAGES, Usage, WatchTarget, duration, multi, text};
+use super::{
+    Bytes, Command, Comparison, Lifetime, Limits, MAX_LENGTH, USAGES, Usage, WatchTarget, duration, multi,
+    text,
+};
 
 /// A parse error in a command.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -39,6 +42,7 @@ impl Command {
             "SET" => rest.set()?,
             "GET" => Command::Get { key: rest.name()? },
             "DEL" => Command::Del { keys: rest.one_or_more(Words::name)? },
+            "DELEX" => rest.delete_if()?,
             "HSET" => Command::HSet { key: rest.name()?, fields: rest.fields()? },
             "HGET" => Command::HGet { key: rest.name()?, field: rest.name()? },
             "HDEL" => Command::HDel { key: rest.name()?, fields: rest.one_or_more(Words::name)? },
@@ -97,16 +101,60 @@ struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
-    /// Reads `key value [TTL duration] [NX | XX]`.
+    /// Reads `key value [TTL duration] [NX | XX]`, or `key value [TTL duration | KEEPTTL]` and a comparison.
     fn set(&mut self) -> Result<Command, CommandError> {
         let (key, value, ttl) = (self.name()?, self.value()?, self.ttl()?);
-        let exists = match self.words.get(self.position) {
-            Some(word) if word.eq_ignore_ascii_case(b"XX") => true,
-            Some(word) if word.eq_ignore_ascii_case(b"NX") => false,
-            _ => return Ok(Command::Set { key, value, ttl }),
-        };
+        let start = self.position;
+        let keeps_ttl = ttl.is_none() && self.keyword("KEEPTTL");
+        if let Some(comparison) = self.comparison()? {
+            let lifetime =
+                if keeps_ttl { Lifetime::Kept } else { ttl.map_or(Lifetime::Unlimited, Lifetime::Limited) };
+            return Ok(Command::SetIfValue { key, value, lifetime, comparison });
+        }
+        self.position = start;
+        let exists = self.keyword("XX");
+        if exists || self.keyword("NX") {
+            return Ok(Command::SetIf { key, value, ttl, exists });
+        }
+        Ok(Command::Set { key, value, ttl })
+    }
+
+    /// Reads the arguments of `DELEX`. Without a comparison it is a `DEL`.
+    fn delete_if(&mut self) -> Result<Command, CommandError> {
+        let key = self.name()?;
+        match (self.comparison()?, self.words.get(self.position)) {
+            (Some(comparison), _) => Ok(Command::DelEx { key, comparison }),
+            (None, None) => Ok(Command::Del { keys: vec![key] }),
+            (None, Some(word)) => {
+                self.position += 1;
+                Err(self.error(format!("expected IFEQ or IFNE, found {}", text::name(word))))
+            }
+        }
+    }
+
+    /// Reads an optional `IFEQ value` or `IFNE value`, which ends the command.
+    fn comparison(&mut self) -> Result<Option<Comparison>, CommandError> {
+        let must_equal = self.keyword("IFEQ");
+        if !must_equal && !self.keyword("IFNE") {
+            return Ok(None);
+        }
+        let word = self.words.get(self.position);
         self.position += 1;
-        Ok(Command::SetIf { key, value, ttl, exists })
+        let word = word.ok_or_else(|| self.error_of_command("needs the expected value"))?;
+        let value = self.check_value("value", word)?;
+        if !self.is_at_end() {
+            self.position += 1;
+            return Err(self.error_of_command("ends with its condition"));
+        }
+        Ok(Some(if must_equal { Comparison::Equal(value) } else { Comparison::NotEqual(value) }))
+    }
+
+    /// Skips the next word if it is this keyword, in either case. Returns whether it was.
+    fn keyword(&mut self, keyword: &str) -> bool {
+        let is_next =
+            self.words.get(self.position).is_some_and(|word| word.eq_ignore_ascii_case(keyword.as_bytes()));
+        self.position += usize::from(is_next);
+        is_next
     }
 
     /// Reads a key or field, which must not be empty.
@@ -152,13 +200,7 @@ impl<'a> Words<'a> {
 
     /// Reads an optional `TTL 500ms`.
     fn ttl(&mut self) -> Result<Option<u64>, CommandError> {
-        match self.words.get(self.position) {
-            Some(word) if word.eq_ignore_ascii_case(b"TTL") => {
-                self.position += 1;
-                self.duration().map(Some)
-            }
-            _ => Ok(None),
-        }
+        self.keyword("TTL").then(|| self.duration()).transpose()
     }
 
     /// Reads a time to live, such as `500ms`.
@@ -222,6 +264,8 @@ impl<'a> Words<'a> {
                         self.error_of_command(&format!("ends with its value or a TTL, found {found}"))
                     );
                 }
+                let has_condition = self.usage.name == "SET" && (self.position - 1).is_multiple_of(2);
+                let last = if has_condition { "condition" } else { last };
                 Err(self.error_of_command(&format!("ends with its {last}")))
             }
         }
@@ -320,15 +364,41 @@ mod tests {
             let error = Command::parse(&random::words(line)).unwrap_err();
             assert_eq!((error.word, error.message.as_str()), (word, message), "{line}");
         };
-        check("SET", 1, "`SET` needs a key: `SET key value [TTL duration] [NX|XX]`");
-        check("set x", 2, "`SET` needs a value: `SET key value [TTL duration] [NX|XX]`");
+        check("SET", 1, "`SET` needs a key: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`");
+        check("set x", 2, "`SET` needs a value: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`");
         check(
             "SET x 1 2",
             3,
-            "`SET` ends with its value or a TTL, found 2: `SET key value [TTL duration] [NX|XX]`",
+            "`SET` ends with its value or a TTL, found 2: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
         );
-        check("SET x 1 TTL", 4, "`SET` needs a duration: `SET key value [TTL duration] [NX|XX]`");
-        check("SET x 1 TTL 5ms 6", 5, "`SET` ends with its duration: `SET key value [TTL duration] [NX|XX]`");
+        check(
+            "SET x 1 TTL",
+            4,
+            "`SET` needs a duration: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
+        );
+        check(
+            "SET x 1 TTL 5ms 6",
+            5,
+            "`SET` ends with its duration: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
+        );
+        check(
+            "SET x 1 IFEQ",
+            4,
+            "`SET` needs the expected value: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
+        );
+        check(
+            "SET x 1 IFEQ a NX",
+            5,
+            "`SET` ends with its condition: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
+        );
+        check(
+            "SET x 1 XX IFNE a",
+            4,
+            "`SET` ends with its condition: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`",
+        );
+        check("DELEX x y", 2, "expected IFEQ or IFNE, found y: `DELEX key [IFEQ value|IFNE value]`");
+        check("DELEX x IFEQ", 3, "`DELEX` needs the expected value: `DELEX key [IFEQ value|IFNE value]`");
+        check("DELEX x IFEQ a b", 4, "`DELEX` ends with its condition: `DELEX key [IFEQ value|IFNE value]`");
         check("GET x y z", 2, "`GET` ends with its key: `GET key`");
         check("DEL", 1, "`DEL` needs a key: `DEL key …`");
         check("DEL x \"\" y", 2, "a key may not be empty: `DEL key …`");
@@ -390,7 +460,7 @@ mod tests {
             let error = Command::parse(words).unwrap_err();
             let known = "; the store knows SET, GET, DEL, HSET, HGET, HDEL, SSET, SHAS, SDEL, EXPIRE, PERSIST, TTL, \
                          INCR, APPEND, CAS, GETDEL, STRLEN, EXISTS, TYPE, KEYS, HGETALL, HKEYS, HLEN, SMEMBERS, SCARD, HISTORY, MULTI, \
-                         WATCH, UNWATCH";
+                         WATCH, UNWATCH, DELEX";
             assert_eq!((error.word, error.message), (0, message.to_owned() + known));
         };
         check(&[], "no command");

@@ -62,6 +62,30 @@ pub enum Code {
     Future,
     /// The request is not new, and its answer is no longer stored.
     SessionExpired,
+    /// A `CAS` didn't hold, so its `MULTI` was undone.
+    CasFailed,
+    /// The request's number belongs to another command.
+    NumberReused,
+}
+
+impl Code {
+    /// Every code, each at the position of the byte that stands for it in encodings and digests.
+    pub const ALL: [Code; 9] = [
+        Code::WrongType,
+        Code::SessionExpired,
+        Code::NotANumber,
+        Code::Overflow,
+        Code::TooLong,
+        Code::Compacted,
+        Code::Future,
+        Code::CasFailed,
+        Code::NumberReused,
+    ];
+
+    /// Returns the code's position in [`Code::ALL`].
+    pub fn byte(self) -> u8 {
+        Code::ALL.iter().position(|code| *code == self).expect("every code is listed") as u8
+    }
 }
 
 impl Response {
@@ -148,6 +172,20 @@ impl Error {
         Error { code: Code::Future, sentence }
     }
 
+    pub(super) fn cas_failed(key: &[u8]) -> Error {
+        let sentence = format!("{} doesn't hold the expected value", text::name(key));
+        Error { code: Code::CasFailed, sentence }
+    }
+
+    /// Creates the error for a request whose number came before with another command.
+    pub fn number_reused(sequence: u64) -> Error {
+        let sentence = format!(
+            "request {sequence} came before with another command, so this one was not done; give each new write a \
+             higher number"
+        );
+        Error { code: Code::NumberReused, sentence }
+    }
+
     pub(super) fn session_expired(sequence: u64) -> Error {
         let sentence = format!("request {sequence} came before and its answer is forgotten");
         Error { code: Code::SessionExpired, sentence }
@@ -196,6 +234,8 @@ impl fmt::Display for Code {
             Code::Compacted => "COMPACTED",
             Code::Future => "FUTURE",
             Code::SessionExpired => "SESSIONEXPIRED",
+            Code::CasFailed => "CASFAILED",
+            Code::NumberReused => "NUMBERREUSED",
         })
     }
 }

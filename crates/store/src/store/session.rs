@@ -8,6 +8,9 @@
 //! duplicate whose answer was dropped is not executed. It gets SESSIONEXPIRED, which means that the outcome
 //! is unknown.
 //!
+//! Clients of real servers choose their own numbers, and may use one again after a restart. So from log format 3 on, a
+//! session also has a hash of its last command. Another command with that number gets NUMBERREUSED, and isn't executed.
+//!
 //! A session begins with its client's first command (D 6.3 uses a separate entry for that). It expires after
 //! a period of silence in log time. The leader puts that period into each request, so sessions expire at the
 //! same index on every server. An expired session loses its answers but keeps its last sequence number, so
@@ -72,6 +75,8 @@ pub enum Guarantee {
 pub struct Session {
     /// The highest sequence number executed.
     pub last_sequence: u64,
+    /// The [fingerprint](Command::fingerprint) of that request; `None` unless it was executed in log format 3.
+    pub last_command: Option<u64>,
     /// The answers that the client may ask for again.
     pub answers: BTreeMap<u64, Response>,
     /// The log time at which the session expires, in microseconds; `None` if it never will or already has.
@@ -80,7 +85,7 @@ pub struct Session {
 
 impl Session {
     pub(super) fn new(last_sequence: u64) -> Session {
-        Session { last_sequence, answers: BTreeMap::new(), expires: None }
+        Session { last_sequence, last_command: None, answers: BTreeMap::new(), expires: None }
     }
 
     /// Restarts the session's timeout.
@@ -114,7 +119,12 @@ impl Session {
     }
 
     /// Returns the response for a duplicate request, or `None` if the request is new.
-    pub(super) fn cached_response(&self, sequence: u64) -> Option<Response> {
+    pub(super) fn cached_response(&self, sequence: u64, command: &Command) -> Option<Response> {
+        if sequence == self.last_sequence
+            && self.last_command.is_some_and(|last| last != command.fingerprint())
+        {
+            return Some(Response::Error(Error::number_reused(sequence)));
+        }
         let forgotten = || Response::Error(Error::session_expired(sequence));
         let repeated = sequence <= self.last_sequence;
         repeated.then(|| self.answers.get(&sequence).cloned().unwrap_or_else(forgotten))
@@ -122,8 +132,11 @@ impl Session {
 
     /// Stores a response and drops those that the client no longer waits for. If a request is executed more
     /// than once, its first response is kept.
-    pub(super) fn cache_response(&mut self, request: &Request, response: Response) {
+    pub(super) fn cache_response(&mut self, request: &Request, response: Response, remembers_command: bool) {
         if request.sequence >= self.last_sequence {
+            if !self.answers.contains_key(&request.sequence) {
+                self.last_command = remembers_command.then(|| request.command.fingerprint());
+            }
             self.answers = self.answers.split_off(&request.first_outstanding);
             self.answers.entry(request.sequence).or_insert(response);
             self.last_sequence = request.sequence;

@@ -137,9 +137,9 @@ pub fn command(whole: &Command) -> String {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn print_without_escapes(whole: &Command) -> String {
     let mut words = Vec::new();
-    if let Command::Multi { commands } = whole {
+    if let Command::Multi { commands, .. } = whole {
         words.extend(commands.iter().map(command));
-        return format!("MULTI {} EXEC", words.join("; "));
+        return whole.format_multi(&words);
     }
     if let Command::HSet { key, fields } = whole {
         words.extend([whole.name().into(), word(key)]);

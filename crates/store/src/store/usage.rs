@@ -30,11 +30,17 @@ impl Usage {
 pub const USAGES: &[Usage] = &[
     Usage {
         name: "SET",
-        usage: "SET key value [TTL duration] [NX|XX]",
-        summary: "Sets a key to a value. With a TTL, the key expires after that much log time. With NX at the end it is \
-                  only set if it is new, with XX only if it exists; otherwise the answer is nil.",
+        usage: "SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]",
+        summary: "Sets a key to a value. With a TTL, the key expires after that much log time. With NX it is only set if \
+                  it is new, with XX only if it exists, with IFEQ only if it holds the old value, and with IFNE only if \
+                  it doesn't; otherwise the answer is nil.",
         answer: "OK",
-        examples: &["SET x 1", "SET greeting \"hello, world\"", "SET x 1 TTL 500ms"],
+        examples: &[
+            "SET x 1",
+            "SET greeting \"hello, world\"",
+            "SET x 1 TTL 500ms",
+            "SET lock me TTL 30s IFEQ me",
+        ],
     },
     Usage {
         name: "GET",
@@ -131,7 +137,7 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "CAS",
         usage: "CAS key expected new",
-        summary: "Sets a key only if it holds the expected value. Expecting nil means that the key must not exist. It never deletes a key.",
+        summary: "Sets a key only if it holds the expected value. Expecting nil means that the key must not exist. It never deletes a key; DELEX does.",
         answer: "yes, or no if it holds something else",
         examples: &["CAS x 1 2", "CAS x nil 1"],
     },
@@ -215,7 +221,8 @@ pub const USAGES: &[Usage] = &[
     Usage {
         name: "MULTI",
         usage: "MULTI command; … EXEC",
-        summary: "Runs several commands atomically, as one entry and one revision. If one fails, none takes effect.",
+        summary: "Runs several commands atomically, as one entry and one revision. If one fails, or a CAS \
+                  doesn't hold, none takes effect. NX, XX, IFEQ and IFNE skip only their own command.",
         answer: "their results, separated by `;`, or the first error",
         examples: &["MULTI SET x 1; INCR visits EXEC", "MULTI CAS x 1 2; GET y EXEC"],
     },
@@ -232,5 +239,12 @@ pub const USAGES: &[Usage] = &[
         summary: "Asks to stop watching.",
         answer: "OK",
         examples: &["UNWATCH"],
+    },
+    Usage {
+        name: "DELEX",
+        usage: "DELEX key [IFEQ value|IFNE value]",
+        summary: "Removes a key only if it holds this value (IFEQ), or another one (IFNE). Use it to release a lock.",
+        answer: "1, or 0 if nothing was removed",
+        examples: &["DELEX lock IFEQ me", "DELEX x IFNE 1"],
     },
 ];

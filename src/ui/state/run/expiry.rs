@@ -45,7 +45,10 @@ pub(crate) fn is_automatic(model: &Model) -> bool {
 fn gives_deadline(command: &Command) -> bool {
     matches!(
         command,
-        Command::Set { ttl: Some(_), .. } | Command::SetIf { ttl: Some(_), .. } | Command::Expire { .. }
+        Command::Set { ttl: Some(_), .. }
+            | Command::SetIf { ttl: Some(_), .. }
+            | Command::SetIfValue { lifetime: crate::store::Lifetime::Limited(_), .. }
+            | Command::Expire { .. }
     )
 }
 

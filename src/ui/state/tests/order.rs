@@ -23,6 +23,7 @@ const LINES: &[&str] = &[
     "GET k",
     "DEL k h s",
     "GETDEL k",
+    "DELEX k IFNE #",
     "INCR k",
     "APPEND k 0",
     "CAS k nil #",

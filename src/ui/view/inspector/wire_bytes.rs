@@ -207,7 +207,7 @@ impl Annotator<'_> {
     fn command(&mut self, command: &Command) {
         self.byte("command", command.name());
         match command {
-            Command::Multi { commands } => {
+            Command::Multi { commands, .. } => {
                 self.number("commands");
                 commands.iter().for_each(|part| self.command(part));
             }

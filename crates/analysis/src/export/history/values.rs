@@ -77,16 +77,7 @@ fn invalid_response_error(value: &Value) -> String {
 }
 
 fn parse_error(code: &Value, sentence: Option<&Value>) -> Result<Error, String> {
-    let all = [
-        Code::WrongType,
-        Code::NotANumber,
-        Code::Overflow,
-        Code::TooLong,
-        Code::Compacted,
-        Code::Future,
-        Code::SessionExpired,
-    ];
-    let found = all.into_iter().find(|known| code.as_str() == Some(&known.to_string()));
+    let found = Code::ALL.into_iter().find(|known| code.as_str() == Some(&known.to_string()));
     let code = found.ok_or_else(|| format!("no error is called {}", excerpt(code)))?;
     Ok(Error { code, sentence: sentence.and_then(Value::as_str).unwrap_or_default().to_owned() })
 }

@@ -15,6 +15,7 @@ use crate::script::{KnownNames, Script, help, hint, parse_lines};
 use crate::service::access::Secret;
 use crate::service::client::{Client, HttpError, LONG_TIMEOUT};
 use crate::service::status::Status;
+use crate::sim::statement::Statement;
 use crate::store::Response;
 
 const REAL_HELP: &str = "These are real servers. `run` waits, and `expect` checks the replay of their run.";
@@ -113,6 +114,16 @@ impl Remote {
     }
 
     fn send(&mut self, line: &Line) -> Result<Result<String, HttpError>, String> {
+        // An older server would run a guarded `MULTI` without its guard.
+        if let Line::Act(Statement::Ask { operation, .. }) = line
+            && operation.command.log_format() > 1
+            && operation.command.log_format() > self.find_server()?.max_log_format
+        {
+            return Err(
+                "not done: the server runs an older release, which lacks this command; upgrade it first"
+                    .into(),
+            );
+        }
         self.address().map(|address| self.client.post(&address, "/do", line.to_string().as_bytes()))
     }
 

@@ -86,6 +86,22 @@ fn the_answer_gives_the_reason_and_names_no_value() {
             "CAS lock w3 w2",
             "Nothing changed. The key didn't have the expected value. The attempt is still entry 4.",
         ),
+        (
+            "DELEX lock IFEQ w2",
+            "Nothing changed. The key didn't have the expected value. The attempt is still entry 4.",
+        ),
+        (
+            "SET lock w2 IFNE w1",
+            "Nothing changed. The key didn't have a different value. The attempt is still entry 4.",
+        ),
+        (
+            "MULTI CAS lock w2 w2; DEL lock EXEC",
+            "Nothing changed. A CAS didn't hold, so the whole MULTI was undone. The attempt is still entry 4.",
+        ),
+        (
+            "MULTI DELEX lock IFEQ w2; INCR n EXEC",
+            "Result: 0; 1. Saved, but one of its conditions didn't hold.",
+        ),
         ("HDEL h g", "Nothing changed. There was nothing to delete. The attempt is still entry 4."),
         ("HSET h f:2", "1 field overwritten. Saved."),
         (

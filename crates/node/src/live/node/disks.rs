@@ -71,21 +71,27 @@ impl Node {
     /// must be running on an old copy of its folder, made before `other` joined.
     fn is_alone_without(&self, other: ServerId) -> bool {
         let (server, store) = (&self.host().server, &self.host().store);
-        let mut logged = server.log.iter().filter_map(|(_, entry)| system_command(&entry.payload));
+        let mut logged =
+            server.log.iter().filter_map(|(_, entry)| system_command(&entry.payload)?.into_disks());
         server.configuration().voters == [server.id].into()
             && !store.disks().is_some_and(|disks| disks.contains_key(&other.0))
-            && !logged.any(|command| matches!(command, SystemCommand::Disks(it) if it.contains_key(&other.0)))
+            && !logged.any(|disks| disks.contains_key(&other.0))
     }
 
-    /// Appends an entry with the disks of these servers, unless this server doesn't lead or the entry would leave out
-    /// a member. The first such entry begins log format 2, so check first that all of them can read that.
-    pub fn record_disks(&mut self, servers: &BTreeSet<ServerId>, uptime: Micros) {
+    /// Appends an entry with the disks of these servers, unless this server doesn't lead.
+    ///
+    /// If `format` is newer than the log's, the entry begins it. So check first that all of `servers` can read it.
+    /// Nothing is appended then if a member is not among them.
+    pub fn record_disks(&mut self, servers: &BTreeSet<ServerId>, format: u8, uptime: Micros) {
         let disks: Disks =
             servers.iter().filter_map(|id| Some((id.0, self.contacts.get(id)?.disk_id))).collect();
         let host = self.host();
-        let is_covered = |id: &ServerId| disks.contains_key(&id.0) || host.store.disks().is_some();
+        let begins_format = format > host.store.log_format();
+        let is_covered = |id: &ServerId| disks.contains_key(&id.0) || !begins_format;
         if host.server.is_leader() && host.server.configuration().members().iter().all(is_covered) {
-            self.handle(JournalEvent::Proposed(SystemCommand::Disks(disks).encode()), self.time(uptime));
+            let command =
+                if begins_format && format == 3 { SystemCommand::BeginFormat3 } else { SystemCommand::Disks };
+            self.handle(JournalEvent::Proposed(command(disks).encode()), self.time(uptime));
         }
     }
 
@@ -134,12 +140,8 @@ impl Node {
         let mut agreed = self.disks.agreed.clone();
         // After a restart nothing is known to be committed. But a member's entry was before the member was added.
         let earlier = server.log.iter().rev().filter(|(at, _)| *at < index);
-        for command in earlier.filter_map(|(_, entry)| system_command(&entry.payload)) {
-            if let SystemCommand::Disks(disks) = command {
-                agreed.extend(
-                    disks.into_iter().filter(|(id, _)| server.configuration().contains(ServerId(*id))),
-                );
-            }
+        for disks in earlier.filter_map(|(_, entry)| system_command(&entry.payload)?.into_disks()) {
+            agreed.extend(disks.into_iter().filter(|(id, _)| server.configuration().contains(ServerId(*id))));
         }
         agreed.extend(applied.into_iter().flatten());
         self.disks = KnownDisks { agreed, read_at };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Node;
 use crate::host::{Answer, ReadPath};
 use crate::live::frame::FrameBody;
-use crate::live::gateway::{Failure, Finished, RequestKey};
+use crate::live::gateway::{Failure, Finished, RequestKey, owner};
 use crate::live::journal::JournalEvent;
 use crate::raft::{ServerId, Time};
 use crate::sim::packet::ClientRequest;
@@ -60,6 +60,18 @@ impl Node {
         // Two machines with one name would number their requests alike, and get each other's answers.
         if gateway != self.current.server && self.lacks_agreed_disk(gateway) {
             return self.reply(gateway, key, Answer::NotLeader(None));
+        }
+        // The other command's answer would be taken for this one's. Once that is settled, the store judges the retry.
+        if owner(key.0).is_none()
+            && self.host().is_serving_another(key.0.0, key.1, &request.operation.command)
+        {
+            if let Some(asked) = self.asked.get_mut(&key) {
+                asked.gateways.remove(&gateway);
+            }
+            return match gateway == self.current.server {
+                true => self.on_answer(key, Answer::Busy),
+                false => self.reply(gateway, key, Answer::Busy),
+            };
         }
         let new = || Asked { request: request.clone(), at: now, gateways: BTreeSet::new() };
         self.asked.entry(key).or_insert_with(new).gateways.insert(gateway);

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{ExpectedAnswer, State, StoreModel, value_of};
 use crate::check::linearize::Model;
-use crate::store::{Command, Contents};
+use crate::store::{Code, Command, Contents};
 
 /// Runs one of these commands, or returns `None` for any other.
 pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer> {
@@ -44,17 +44,20 @@ pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer
         Command::Keys { prefix } => {
             ExpectedAnswer::All(keys.keys().filter(|key| key.starts_with(prefix)).cloned().collect())
         }
-        Command::Multi { commands } => run_atomically(keys, commands),
+        Command::Multi { commands, is_guarded } => run_atomically(keys, commands, *is_guarded),
         _ => return None,
     })
 }
 
-fn run_atomically(keys: &mut State, commands: &[Command]) -> ExpectedAnswer {
+fn run_atomically(keys: &mut State, commands: &[Command], is_guarded: bool) -> ExpectedAnswer {
     let mut after = keys.clone();
     let mut all = Vec::new();
     for command in commands {
         match StoreModel::step(&mut after, command) {
             ExpectedAnswer::Refused(code) => return ExpectedAnswer::Refused(code),
+            ExpectedAnswer::Is(false) if is_guarded && matches!(command, Command::Cas { .. }) => {
+                return ExpectedAnswer::Refused(Code::CasFailed);
+            }
             answer => all.push(answer),
         }
     }

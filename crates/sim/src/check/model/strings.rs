@@ -1,7 +1,7 @@
 //! The model's string commands.
 
 use super::{ExpectedAnswer, ModelKey, State, store_value, value_of};
-use crate::store::{Bytes, Code, Command, Contents};
+use crate::store::{Bytes, Code, Command, Comparison, Contents, Lifetime};
 
 /// The maximum length of a value, in bytes.
 const MAX_VALUE_BYTES: usize = 4096;
@@ -32,6 +32,27 @@ pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer
                 Some(_) => ExpectedAnswer::Refused(Code::WrongType),
             }
         }
+        Command::SetIfValue { key, value, lifetime, comparison } => {
+            let answer = modify_string(keys, key, |text| {
+                if !fits(text.as_ref(), comparison) {
+                    return Ok(ExpectedAnswer::Found(None));
+                }
+                *text = Some(value.clone());
+                Ok(ExpectedAnswer::Done)
+            });
+            if answer == ExpectedAnswer::Done && *lifetime != Lifetime::Kept {
+                let kept = ModelKey {
+                    held: Contents::String(value.clone()),
+                    mortal: *lifetime != Lifetime::Unlimited,
+                };
+                keys.insert(key.clone(), kept.into());
+            }
+            answer
+        }
+        Command::DelEx { key, comparison } => modify_string(keys, key, |text| {
+            let removed = text.take_if(|held| fits(Some(held), comparison));
+            Ok(ExpectedAnswer::Many(removed.is_some().into()))
+        }),
         Command::Incr { key, by } => modify_string(keys, key, |text| {
             let held = match text {
                 None => 0,
@@ -63,6 +84,14 @@ pub(super) fn step(keys: &mut State, command: &Command) -> Option<ExpectedAnswer
         }),
         _ => return None,
     })
+}
+
+/// Returns whether a string, which is `None` if the key is missing, meets `IFEQ` or `IFNE`.
+fn fits(text: Option<&Bytes>, comparison: &Comparison) -> bool {
+    match comparison {
+        Comparison::Equal(value) => text.is_some_and(|text| text == value),
+        Comparison::NotEqual(value) => text.is_none_or(|text| text != value),
+    }
 }
 
 /// Modifies a string, which is `None` if the key is missing.

@@ -55,6 +55,8 @@ fn candidates_for_argument(argument: &str, before: &[Word], known: &KnownNames) 
         "expected" => {
             ["nil".into()].into_iter().chain(stored_string(&key, known)).map(Candidate::unchecked).collect()
         }
+        "IFEQ" => vec![Candidate::partial("IFEQ", "IFEQ x"), Candidate::partial("IFNE", "IFNE x")],
+        "value|IFNE" => stored_string(&key, known).into_iter().map(Candidate::unchecked).collect(),
         "duration" => vec![Candidate::of("500ms")],
         "TTL" => vec![Candidate::partial("TTL", "TTL 500ms")],
         _ => Vec::new(),

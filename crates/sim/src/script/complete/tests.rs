@@ -81,6 +81,8 @@ fn commands_complete_from_the_stores_contents() {
     check("HGET user ", &["home", "name"]);
     check("HSET user ", &["home:", "name:"]);
     check("SHAS tag ", &["m"]);
+    check("DELEX greeting I", &["IFEQ", "IFNE"]);
+    check("DELEX greeting IFEQ \"h", &["\"hello, world\""]);
     check("CAS greeting ", &["nil", "\"hello, world\""]);
     check("CAS greeting \"hello, w", &["\"hello, world\""]);
     check("WATCH ", &["greeting", "tag", "user", "x", "PREFIX"]);

@@ -62,7 +62,8 @@ const SUBJECTS: [Subject; 5] = [
             ("EXPIRE code 5s", || phrase!("help.expiry.3")),
             ("PERSIST code", || phrase!("help.expiry.4")),
             ("SET lock me NX TTL 30s", || phrase!("help.expiry.lock")),
-            ("DEL lock", || phrase!("help.expiry.unlock")),
+            ("SET lock me IFEQ me TTL 30s", || phrase!("help.expiry.renew")),
+            ("DELEX lock IFEQ me", || phrase!("help.expiry.unlock")),
         ],
     },
     Subject {

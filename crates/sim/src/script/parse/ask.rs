@@ -2,13 +2,15 @@
 
 use super::{options, redis};
 use crate::script::Error;
+use crate::script::cause::Cause;
 use crate::script::cursor::Cursor;
 use crate::script::error::Span;
 use crate::script::line::Line;
 use crate::script::text::{self, Word};
 use crate::script::values;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
-use crate::store::{Bytes, Command, Limits, Usage};
+use crate::store::command::looks_absent;
+use crate::store::{Bytes, Command, Limits, Usage, text as stored};
 
 /// The default client.
 pub const DEFAULT_CLIENT: ClientId = ClientId(1);
@@ -110,7 +112,26 @@ pub fn command(words: &[Word], end: Span, limits: Limits) -> Result<Command, Err
         None => Err(error),
         Some(ours) => parse_native_command(&ours?, end, limits),
     });
-    parsed.map_err(|error| options::find_missing(words).unwrap_or(error))
+    let command = parsed.map_err(|error| options::find_missing(words).unwrap_or(error))?;
+    check_new_value(&command, words)?;
+    Ok(command)
+}
+
+/// Refuses `CAS key old nil`, which looks as if it deleted the key.
+fn check_new_value(command: &Command, words: &[Word]) -> Result<(), Error> {
+    let (Command::Cas { key, expected, new }, [_, _, _, word]) = (command, words) else { return Ok(()) };
+    if word.is_quoted() || !looks_absent(new) {
+        return Ok(());
+    }
+    let deletion = match expected {
+        Some(old) => format!("DELEX {} IFEQ {}", stored::name(key), stored::name(old)),
+        None => "DELEX key IFEQ value".into(),
+    };
+    let message = format!(
+        "`CAS` never deletes a key; use `{deletion}`, or write {} to store that text",
+        stored::quoted(new)
+    );
+    Err(word.error(message).caused_by(Cause::UnquotedNil))
 }
 
 /// Calls the store's parser, and maps its error to a position.
@@ -194,7 +215,8 @@ fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
 
 /// Parses the commands between `MULTI` and `EXEC`. A quoted `;` does not separate them.
 fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Error> {
-    let parts = text::split_at_semicolons(body);
+    let is_unguarded = body.first().is_some_and(|word| word.is("unguarded"));
+    let parts = text::split_at_semicolons(&body[usize::from(is_unguarded)..]);
     let spans: Vec<Span> = parts.iter().map(|part| part.first().map_or(exec, |word| word.span)).collect();
     if let Some(nth) = parts.iter().position(Vec::is_empty) {
         return Err(Error::new(
@@ -204,8 +226,24 @@ fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Err
     }
     let ends = spans.iter().skip(1).copied().chain([exec]);
     let commands = parts.iter().zip(ends).map(|(part, end)| command(part, end, limits));
-    Command::multi(commands.collect::<Result<_, _>>()?)
-        .map_err(|(nth, message)| Error::new(spans[nth], message))
+    let mut commands: Vec<Command> = commands.collect::<Result<_, _>>()?;
+    // `SETNX` is read as a `CAS`, but must undo nothing. Beside a real guard it becomes `SET … NX`.
+    let is_setnx = |nth: usize| parts[nth][0].is("setnx");
+    let is_guard = |(nth, command)| matches!(command, &Command::Cas { .. }) && !is_setnx(nth);
+    let is_guarded = !is_unguarded && commands.iter().enumerate().any(is_guard);
+    for (nth, command) in commands.iter_mut().enumerate() {
+        if let Command::Cas { key, new, .. } = command
+            && is_guarded
+            && is_setnx(nth)
+        {
+            *command = Command::SetIf { key: key.clone(), value: new.clone(), ttl: None, exists: false };
+        }
+    }
+    let mut multi = Command::multi(commands).map_err(|(nth, message)| Error::new(spans[nth], message))?;
+    if !is_guarded {
+        multi.remove_guard();
+    }
+    Ok(multi)
 }
 
 /// Parses a text as one command.

@@ -133,14 +133,16 @@ fn item(word: &Word) -> Result<Item, Error> {
 }
 
 /// The error codes that `reply error` accepts.
-pub const ERROR_CODES: [&str; 9] = [
+pub const ERROR_CODES: [&str; 11] = [
     "WRONGTYPE",
     "NOTANUMBER",
     "OVERFLOW",
     "TOOLONG",
     "COMPACTED",
     "FUTURE",
+    "CASFAILED",
     "SESSIONEXPIRED",
+    "NUMBERREUSED",
     "NOTLEADER",
     "BUSY",
 ];

@@ -4,14 +4,15 @@ use crate::script::Error;
 use crate::script::cause::Cause;
 use crate::script::text::Word;
 
-/// The options of `SET` that the store has, and those that it lacks. `GET` works only as the sole option.
-const SET_OPTIONS: &[&str] = &["ttl", "ex", "px", "nx", "xx"];
-const MISSING_SET_OPTIONS: &[&str] = &["keepttl", "exat", "pxat", "ifeq", "ifne", "ifdeq", "ifdne", "get"];
+/// The options of `SET` that the store has, and those that it lacks. `KEEPTTL` needs `IFEQ` or `IFNE`, and so does `GET`
+/// unless it is the sole option.
+const SET_OPTIONS: &[&str] = &["ttl", "ex", "px", "nx", "xx", "ifeq", "ifne"];
+const MISSING_SET_OPTIONS: &[&str] = &["keepttl", "exat", "pxat", "ifdeq", "ifdne", "get"];
 const MISSING_EXPIRE_OPTIONS: &[&str] = &["nx", "xx", "gt", "lt"];
 
 /// Each command, the number of its arguments before any option, the options that the store lacks, and the store's form.
 const MISSING_OPTIONS: [(&str, usize, &[&str], &str); 4] = [
-    ("set", 2, MISSING_SET_OPTIONS, "SET key value [TTL duration] [NX | XX]"),
+    ("set", 2, MISSING_SET_OPTIONS, "SET key value [TTL duration] [NX | XX | IFEQ old | IFNE old]"),
     ("expire", 2, MISSING_EXPIRE_OPTIONS, "EXPIRE key duration"),
     ("pexpire", 2, MISSING_EXPIRE_OPTIONS, "EXPIRE key duration"),
     ("scan", 1, &["count", "type"], "KEYS [prefix]"),
@@ -50,13 +51,25 @@ pub(super) fn has_options_of_set(words: &[Word]) -> bool {
     are_options_of_set(&Vec::from_iter(texts.iter().map(String::as_str)))
 }
 
+/// Returns whether a word is `IFEQ` or `IFNE`.
+pub(super) fn is_comparison(word: &Word) -> bool {
+    word.is("ifeq") || word.is("ifne")
+}
+
+/// Returns whether a word begins a condition, of which a `SET` takes only one.
+pub(super) fn is_condition(word: &Word) -> bool {
+    word.is("nx") || word.is("xx") || is_comparison(word)
+}
+
 /// Returns the error for a refused command that has an option which the store lacks; `None` if it has no such option.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn find_missing(words: &[Word]) -> Option<Error> {
     let (name, rest) = words.split_first()?;
     let (_, arguments, missing, usage) = MISSING_OPTIONS.iter().find(|(command, ..)| name.is(command))?;
     let options = rest.get(*arguments..).filter(|it| !matches!(it, [only] if only.is("get")))?;
-    let option = missing.iter().find_map(|it| options.iter().find(|word| word.is(it)))?;
+    let option = missing.iter().find_map(|it| options.iter().find(|word| word.is(it)));
+    let option =
+        option.or_else(|| options.iter().filter(|word| name.is("set") && is_condition(word)).nth(1))?;
     if name.is("set") && !has_options_of_set(options) {
         return None;
     }

@@ -2,7 +2,7 @@
 //!
 //! This only happens after our own syntax has failed. For an unsupported command, the error names the closest one.
 
-use super::options::has_options_of_set;
+use super::options::{has_options_of_set, is_comparison, is_condition};
 use crate::script::Error;
 use crate::script::error::Span;
 use crate::script::measures;
@@ -165,22 +165,36 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
     }))
 }
 
-/// Translates the options of `SET`: `EX 10`, `PX 500`, `NX`, `XX`.
+/// Translates the options of `SET`: `EX 10`, `PX 500`, `NX`, `XX`, `IFEQ old` and `IFNE old`, in any order.
 fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Result<Vec<Word>, Error>> {
     let typed = |text: &str| Word::typed(text, first.span);
-    let (mut time, mut only): (Option<Vec<Word>>, Option<&Word>) = (None, None);
+    let compares = options.iter().any(is_comparison);
+    let mut lifetime: Option<Vec<Word>> = None;
+    let mut condition: Option<&[Word]> = None;
+    let mut gets = false;
     let mut rest = options;
     while let [option, more @ ..] = rest {
-        rest = more;
+        let from_option = std::mem::replace(&mut rest, more);
         let unit = [("ex", "s"), ("px", "ms"), ("ttl", "")].iter().find(|(name, _)| option.is(name));
         match unit {
-            Some((_, unit)) if time.is_none() => {
-                let is_option = |word: &Word| ["nx", "xx", "ex", "px"].iter().any(|name| word.is(name));
+            Some((_, unit)) if lifetime.is_none() => {
+                let is_option = |word: &Word| {
+                    is_condition(word) || ["ex", "px", "get", "keepttl"].iter().any(|name| word.is(name))
+                };
                 let end = more.iter().position(is_option).unwrap_or(more.len());
-                time = Some(with_unit(&more[..end], unit));
+                lifetime = Some([vec![typed("TTL")], with_unit(&more[..end], unit)].concat());
                 rest = &more[end..];
             }
-            None if only.is_none() && (option.is("nx") || option.is("xx")) => only = Some(option),
+            None if condition.is_none() && is_condition(option) => {
+                let (words, after) =
+                    from_option.split_at(from_option.len().min(1 + usize::from(is_comparison(option))));
+                condition = Some(words);
+                rest = after;
+            }
+            None if compares && lifetime.is_none() && option.is("keepttl") => {
+                lifetime = Some(vec![option.clone()])
+            }
+            None if compares && option.is("get") => gets = true,
             None if !has_options_of_set(options) => {
                 let words = std::iter::once(value).chain(options).map(Word::value);
                 let whole = text::quoted(&words.collect::<Vec<_>>().join(&b' '));
@@ -194,8 +208,11 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
             _ => return None,
         }
     }
-    let ttl = time.into_iter().flat_map(|time| [typed("TTL")].into_iter().chain(time));
-    Some(Ok([typed("SET"), key.clone(), value.clone()].into_iter().chain(ttl).chain(only.cloned()).collect()))
+    let mut set = vec![typed("SET"), key.clone(), value.clone()];
+    set.extend(lifetime.unwrap_or_default());
+    set.extend_from_slice(condition.unwrap_or_default());
+    let get = gets.then(|| vec![typed("GET"), key.clone()]);
+    Some(Ok(multi(first, get.into_iter().chain([set]))))
 }
 
 /// Normalizes a duration. A bare number gets `unit`.

@@ -6,7 +6,7 @@ use crate::script::settings::SettingInfo;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
-use crate::store::{Command, Kind, text};
+use crate::store::{Command, Comparison, Kind, text};
 use crate::ui::state::model::stage::Mistake;
 use crate::ui::state::tools::console::command;
 use crate::words::language::phrase;
@@ -28,6 +28,7 @@ fn offer_correction(cluster: &Cluster, line: &str, error: &Error, reason: &str) 
     let is_setting = rest.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name.trim()).is_some());
     let corrections = match first.to_lowercase().as_str() {
         _ if matches!(error.cause, Cause::MissingOption { .. }) => [None, None, None],
+        _ if error.cause == Cause::UnquotedNil => [deletion(line, error, reason), None, None],
         // A wrong value of a setting is no write.
         "set" if is_setting && first != "SET" => [None, None, None],
         "set" => [misspelt(line, error, reason), assignment(rest), unquoted(rest)],
@@ -62,7 +63,9 @@ pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &Erro
 fn describe(line: &str, error: &Error) -> String {
     match error.cause {
         Cause::Unknown { what: Vocabulary::Other, meant: None } => error.translate(line),
-        Cause::Unknown { .. } | Cause::MissingOption { .. } => error.describe_cause(line).to_string(),
+        Cause::Unknown { .. } | Cause::MissingOption { .. } | Cause::UnquotedNil => {
+            error.describe_cause(line).to_string()
+        }
         _ => error.translate(line),
     }
 }
@@ -128,6 +131,20 @@ fn full_width(line: &str) -> Option<Correction> {
     let (command, text) = line.split_at(line.find(|letter| !narrow(letter).is_ascii()).unwrap_or(line.len()));
     let corrected: String = command.chars().map(narrow).chain(text.chars()).collect();
     (corrected != line).then(|| (corrected, phrase!("mistake.full_width").to_string()))
+}
+
+/// Corrects `CAS lock me nil` to `DELEX lock IFEQ me`.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn deletion(line: &str, error: &Error, reason: &str) -> Option<Correction> {
+    let before = line.chars().take(error.column - 1);
+    let after = line.chars().skip(error.column - 1 + error.length);
+    let valid: String = before.chain(['x']).chain(after).collect();
+    let Line::Act(Statement::Ask { client, mut operation }) = script::parse_line(&valid).ok()?? else {
+        return None;
+    };
+    let Command::Cas { key, expected: Some(old), .. } = operation.command else { return None };
+    operation.command = Command::DelEx { key, comparison: Comparison::Equal(old) };
+    Some((Statement::Ask { client, operation }.to_string(), reason.into()))
 }
 
 /// Corrects `crash all` and `start all`, by naming the servers that are up or down.
@@ -239,6 +256,7 @@ mod tests {
             ("SET todo please get milk", Some("SET todo \"please get milk\"")),
             ("SET todo call my ex", Some("SET todo \"call my ex\"")),
             ("set k v ex 10 keepttl", None),
+            ("c2: CAS lock me nil", Some("c2: DELEX lock IFEQ me")),
             ("HSET pet kind=cat", Some("HSET pet kind:cat")),
             ("GTE name", Some("GET name")),
             ("gte name", Some("GET name")),
