@@ -13,6 +13,7 @@ const STATIC_TEXTS = {
   '#waiting': ['message.waiting'],
   '#new-version': ['message.new_version', 'message.reload', 'dialog.close'],
   '#moved': ['page.moved', 'dialog.close'],
+  '#sign-in': ['page.sign_in', 'page.sign_in.link', 'dialog.close'],
   '#broken h1': ['message.something_page'],
   '#broken h1 + p': ['message.nothing_lost'],
   '#broken .row': ['message.save_run', 'message.open_again', 'message.start_with'],

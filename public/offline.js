@@ -1,4 +1,4 @@
-// Registers the service worker, and shows when a new version is ready, or the site has moved. Only releases load this, because
+// Registers the service worker, and shows when a new version is ready, or why the host gives none. Only releases load this, because
 // cached files would hide changes during development.
 const serviceWorker = (() => {
   try {
@@ -18,7 +18,7 @@ if (serviceWorker) {
   };
   serviceWorker.addEventListener('message', ({ data }) => {
     if (data === 'the host has no release') return location.reload();
-    const id = data === 'the site has moved' ? 'moved' : 'new-version';
+    const id = { 'the site has moved': 'moved', 'the host may want a login': 'sign-in' }[data] ?? 'new-version';
     for (const notice of notices) notice.hidden = notice.id !== id;
   });
   document.getElementById('reload').addEventListener('click', () => location.reload());

@@ -24,6 +24,8 @@ const CASES = new URL('cases.txt', here).href;
 // What the copy of a plain page says if the host no longer has the page. Plain pages are always in English.
 const OUTDATED_NOTICE =
   '<p role="status"><b>This page has moved or is gone. You see a copy that may be out of date.</b></p>';
+// The parameter of the link in index.html that goes past the copy, to the host.
+const FROM_HOST = 'from-host';
 const MAX_ATTEMPTS = 3;
 const MAX_REQUEST_MILLIS = 20000;
 const MAX_PLAIN_PAGE_MILLIS = 3000;
@@ -40,8 +42,9 @@ addEventListener('activate', (event) => event.waitUntil(clients.claim()));
 addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(here.href)) return;
-  const opensPlainPage = request.mode === 'navigate' && isPlainPage(request.url);
-  event.respondWith(opensPlainPage ? openPlainPage(event) : answer(event));
+  const navigates = request.mode === 'navigate';
+  if (navigates && new URL(request.url).searchParams.has(FROM_HOST)) event.respondWith(askHost(request));
+  else event.respondWith(navigates && isPlainPage(request.url) ? openPlainPage(event) : answer(event));
 });
 
 // A page sends the name of its script to ask for updates, and after it the code of its translation if it has one. If it
@@ -68,7 +71,7 @@ addEventListener('message', (event) =>
       // Without any version, the storage was too full for the update, and a reload opens the host's.
       port?.postMessage(newest === own ? 'none' : 'newer');
       if (newest && newest !== own && cached) source.postMessage('a new version waits');
-      else if (!isUpdated && (await hasMoved())) source.postMessage('the site has moved');
+      else if (!isUpdated) await reportRefusal(source);
       if (newest && language)
         await keepLanguage(newest, language).catch(() => {
           /* Offline: the next visit tries again. */
@@ -83,18 +86,25 @@ async function reportDownload(port, own) {
   if (host && !own?.endsWith(host.id)) port.postMessage('downloading');
 }
 
-// Returns whether an update failed because the page's address answers 404, or redirects. A redirect to a login page that
-// answers 200 doesn't count.
-async function hasMoved() {
+// Tells a page why its update failed, if the site has moved or the host may want a login. A failed connection is no news.
+async function reportRefusal(page) {
   const ask = (redirect) =>
     fetch(here, { cache: 'no-store', redirect, signal: AbortSignal.timeout(MAX_REQUEST_MILLIS) }).catch(
       () => undefined,
     );
   // A script isn't told why a request failed, so only this request can tell a redirect from a failed connection.
   const direct = await ask('manual');
-  if (direct?.type !== 'opaqueredirect') return isGone(direct);
-  const target = await ask('follow');
-  return !target?.ok || (await target.text()).includes('data-wasm=');
+  const isRedirected = direct?.type === 'opaqueredirect';
+  if (isGone(direct) || (isRedirected && (await isApp(await ask('follow'))))) page.postMessage('the site has moved');
+  // Another origin's answer can't be read without CORS headers, so a new address and a login page look the same.
+  else if (isRedirected || [401, 403].includes(direct?.status)) page.postMessage('the host may want a login');
+}
+
+// Shows what the host answers instead of the app, such as its login page. Once the host serves the app again, this leads back to
+// the copy, because the host's page must not run with the files of another version.
+async function askHost(request) {
+  const response = await fetch(request, { cache: 'no-store' });
+  return (await isApp(response.clone())) ? Response.redirect(here) : response;
 }
 
 async function openPlainPage(event) {
@@ -162,6 +172,7 @@ async function addToVersion(version, url) {
 }
 
 const isGone = (response) => [404, 410].includes(response?.status);
+const isApp = async (response) => response?.ok && (await response.text()).includes('data-wasm=');
 const isPage = (url) => ['', 'index', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
 const isPlainPage = (url) => url && `${url.split(/[?#]/)[0]}/`.startsWith(texts.href);
 const find = (cacheName, url, ignoreSearch) => caches.match(url, { cacheName, ignoreSearch });

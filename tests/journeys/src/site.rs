@@ -129,6 +129,11 @@ impl Site {
         *self.state.replacement.lock().expect("no request panics") = Some(replacement);
     }
 
+    /// Serves the site again.
+    pub fn end_replacement(&self) {
+        *self.state.replacement.lock().expect("no request panics") = None;
+    }
+
     /// Stops answering requests, as if the network were down.
     pub fn go_offline(&self) {
         self.state.offline.store(true, Ordering::SeqCst);

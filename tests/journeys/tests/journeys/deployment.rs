@@ -424,11 +424,8 @@ fn the_offline_copy_of_a_site_that_has_moved_works_and_says_so() {
         page.navigate(&site.address).await;
         wait_until_kept(&page).await;
         let with_cors = Site::start(false);
-        let without_cors = Site::start(false);
-        without_cors.replace(Replacement::LoginPage);
         for (replacement, has_moved) in [
             (Some(Replacement::NotFound), true),
-            (Some(Replacement::Redirect(without_cors.address)), true),
             (Some(Replacement::Redirect(with_cors.address)), true),
             (Some(Replacement::LoginPage), false),
             (None, false),
@@ -446,6 +443,30 @@ fn the_offline_copy_of_a_site_that_has_moved_works_and_says_so() {
                 false => assert!(!page.text().await.contains(OUT_OF_DATE), "{replacement:?}"),
             }
         }
+    });
+}
+
+#[test]
+fn the_offline_copy_leads_to_a_login_page_on_another_origin_and_back() {
+    journey_allowing_errors("a login that has run out", async |page: Page| {
+        let site = Site::start(false);
+        page.navigate(&site.address).await;
+        wait_until_kept(&page).await;
+        let login = Site::start(false);
+        login.replace(Replacement::LoginPage);
+        site.replace(Replacement::Redirect(login.address));
+        page.navigate("about:blank").await;
+        page.navigate(&site.address).await;
+        page.wait_for_text("or you need to sign in").await;
+        assert!(!page.text().await.contains(OUT_OF_DATE));
+
+        let link: String = page.eval("return document.querySelector('#sign-in a').href", vec![]).await;
+        page.navigate(&link).await;
+        page.wait_for_text("Log in").await;
+        site.end_replacement();
+        page.navigate(&link).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        assert_eq!(page.eval::<String>("return location.href", vec![]).await, site.address);
     });
 }
 
