@@ -14,6 +14,7 @@ pub mod describe;
 pub mod html;
 pub mod marks;
 pub mod means;
+pub mod outline;
 #[cfg(feature = "texts")]
 pub mod parcel;
 pub mod pasted;

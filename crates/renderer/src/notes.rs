@@ -8,11 +8,19 @@ use crate::script::print_span;
 
 /// Renders the page.
 pub fn render_page(course: &Course) -> String {
-    let mut body = "<h1>For lecturers</h1>\n<p class=\"question\">What to say and what to ask the room, step by step. In the \
-        app, P presents and the notes open in a window of their own.</p>\n\
-        <p><a href=\"teaching.html\">Plans for 45 and 90 minutes, with an assignment</a></p>\n\
-        <p><a href=\"writing.html\">How to write a lesson</a></p>\n"
-        .to_owned();
+    let has_notes = course.lessons.iter().flat_map(|lesson| &lesson.steps).any(|step| !step.notes.is_empty());
+    let introduction = match has_notes {
+        true => {
+            "What to say and what to ask the room, step by step. In the app, P presents and the notes open in a window \
+             of their own."
+        }
+        false => "This site has no speaker's notes. In the app, P presents.",
+    };
+    let mut body = format!(
+        "<h1>For lecturers</h1>\n<p class=\"question\">{introduction}</p>\n\
+         <p><a href=\"teaching.html\">Plans for 45 and 90 minutes, with an assignment</a></p>\n\
+         <p><a href=\"writing.html\">How to write a lesson</a></p>\n"
+    );
     course.lessons.iter().for_each(|lesson| body += &render_lesson(lesson));
     page("notes.html", "For lecturers", "What to say and what to ask the room in a lecture on Raft.", &body)
 }

@@ -37,3 +37,59 @@ fn list_files(files: &[(String, String)]) -> String {
     let cached = files.iter().filter(|(name, _)| !name.starts_with(manual::FOLDER));
     cached.map(|(name, text)| format!("{name} {:08x}\n", checksum(&[text.as_bytes()]))).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LESSON: &str = "---\ntitle: One\nminutes: 5\nquestion: Who leads?\n---\n\n## First\n\nThe end (§5.2).\n\n\
+        ```notes 60s\nWait for hands.\n```\n";
+    const CHALLENGE: &str = "---\ntitle: Crash\nlevel: 1\npar: 1\n---\n\nCrash one (§5.2).\n\n```show\ncluster 3\n```\n\n\
+        ```do\nThe last is down.\ngoal: S3 state=crashed\nhint: Press it.\n```\n\n\
+        ```solution\nnote \"The trick\"\nkill S3\n```\n";
+    const GERMAN_CHALLENGE: &str = "text.1 = Einer soll abstürzen (§5.2).\ndo.1 = Der letzte ist aus.\nhint.1 = Drücke ihn.\nnote.1 = Der Trick\n";
+
+    /// Returns the names of the rendered files that have one of these texts, after `change` has changed the course.
+    fn find_files(change: fn(&mut Course), wanted: &[&str]) -> Vec<String> {
+        let texts = [
+            ("a/lesson.md", LESSON),
+            ("challenges/crash.md", CHALLENGE),
+            ("challenges/earlier/crash.1.md", &CHALLENGE.replace("cluster 3", "cluster 4")),
+            ("languages/de/a.txt", "first.speaker.1 = Warte auf Hände.\n"),
+            ("languages/de/challenges/crash.txt", GERMAN_CHALLENGE),
+        ];
+        let texts: Files = texts.into_iter().map(|(path, text)| (path.into(), text.into())).collect();
+        let (mut course, faults) = Course::read(&texts, &fallback::lists());
+        assert_eq!(faults, []);
+        change(&mut course);
+        let is_manual = |text: &str| text.contains("<div class=\"manual\">");
+        let mut files = render(&course, &texts);
+        files.retain(|_, text| !is_manual(text) && wanted.iter().any(|part| text.contains(part)));
+        // *Figure 2* has scripts of ours.
+        files.into_keys().filter(|name| !name.ends_with(crate::lesson::data::FIGURE_2_FILE)).collect()
+    }
+
+    #[test]
+    fn no_file_has_a_withheld_solution_in_any_edition_or_language() {
+        let solution = ["kill S3", "The trick", "Der Trick"];
+        let published = find_files(Course::withhold_notes, &solution);
+        for name in
+            ["challenge-crash.json", "challenges.all.json", "challenges.html", "languages/de/phrases.txt"]
+        {
+            assert!(published.contains(&name.into()), "{name} in {published:?}");
+        }
+        assert_eq!(find_files(Course::withhold_solutions, &solution), [""; 0]);
+        let translated = find_files(Course::withhold_solutions, &["Drücke ihn"]);
+        assert!(translated.contains(&"languages/de/challenge-crash.json".into()), "{translated:?}");
+    }
+
+    #[test]
+    fn no_file_has_withheld_notes_in_any_language() {
+        let notes = ["Wait for hands", "Warte auf Hände"];
+        assert_eq!(
+            find_files(Course::withhold_solutions, &notes),
+            ["a.json", "languages/de/a.json", "notes.html"]
+        );
+        assert_eq!(find_files(Course::withhold_notes, &notes), [""; 0]);
+    }
+}

@@ -175,6 +175,9 @@ fn render_task(task: &Task, diagram: &str) -> String {
     for (at, hint) in task.hints.iter().enumerate() {
         body += &collapsed_section(&format!("Hint {}", at + 1), &format!("<p>{}</p>", render_inline(hint)));
     }
+    if task.outline.is_some() {
+        return body + "</div>\n";
+    }
     let then =
         task.explanation.as_ref().map(|then| format!("<p>{}</p>\n", render_inline(then))).unwrap_or_default();
     body + &collapsed_section(
@@ -200,12 +203,7 @@ fn render_challenges(sheets: &[Sheet]) -> String {
         body += &collapsed_section("The script with which it begins", &render_script(&challenge.start.text));
         body += &format!("{}</section>\n", render_task(&sheet.task, ""));
     }
-    page(
-        "challenges.html",
-        "Challenges",
-        "Goals to reach on a live Raft cluster, with hints and solutions.",
-        &body,
-    )
+    page("challenges.html", "Challenges", "Goals to reach on a live Raft cluster, with hints.", &body)
 }
 
 fn render_entries(course: &Course, file: &str, title: &str, description: &str, entries: &[Entry]) -> String {

@@ -54,9 +54,16 @@ pub enum Lesson {
         /// The output folder. It is created if necessary.
         #[arg(value_name = "OUT")]
         out: PathBuf,
-        /// Write a complete site for any static host: the app, with these lessons as its course.
+        /// Write a complete site for any static host: the app, with these lessons as its course. It leaves out the
+        /// challenges' solutions and the speaker's notes.
         #[arg(long)]
         site: bool,
+        /// Publish the challenges' solutions on the site.
+        #[arg(long, requires = "site")]
+        with_solutions: bool,
+        /// Publish the speaker's notes on the site.
+        #[arg(long, requires = "site")]
+        with_notes: bool,
         /// Also replace files in OUT that aren't from an earlier build, or that have been changed since.
         #[arg(long)]
         force: bool,
@@ -88,7 +95,7 @@ pub fn lesson(arguments: &Lesson) -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    let (course, mut faults) = Course::read(&files, &fallback::lists());
+    let (mut course, mut faults) = Course::read(&files, &fallback::lists());
     let mut output = Output::new();
     if matches!(arguments, Lesson::Check { .. }) {
         faults.extend(check(&course));
@@ -145,9 +152,20 @@ pub fn lesson(arguments: &Lesson) -> ExitCode {
     }
     let written = match arguments {
         Lesson::Check { .. } => Ok(()),
-        Lesson::Build { out, site, force, .. } => build(&course, &files, *site).and_then(|built| {
-            OutFolder { path: out, is_site: *site, is_forced: *force }.write(built, &folder, files.keys())
-        }),
+        Lesson::Build { out, site, force, with_solutions, with_notes, .. } => {
+            if *site && !with_solutions {
+                course.withhold_solutions();
+                output
+                    .line("The site leaves out the challenges' solutions; --with-solutions publishes them.");
+            }
+            if *site && !with_notes {
+                course.withhold_notes();
+                output.line("The site leaves out the speaker's notes; --with-notes publishes them.");
+            }
+            build(&course, &files, *site).and_then(|built| {
+                OutFolder { path: out, is_site: *site, is_forced: *force }.write(built, &folder, files.keys())
+            })
+        }
         Lesson::Translate { code, names, .. } => {
             languages::prepare(&course, &files, code, names).and_then(|files| {
                 update_translation(&folder, &files)?;

@@ -28,6 +28,7 @@ const MAX_RESUMPTIONS: usize = 16;
 pub struct Assignment<'a> {
     pub goals: &'a [Goal],
     pub means: &'a Means,
+    /// The solution, or its outline if a site withholds it.
     pub solution: &'a str,
     /// `None` for a lesson's task.
     pub challenge: Option<&'a Challenge>,

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::code::Code;
 use super::markdown::{self, Section};
+use super::outline::Outline;
 use super::read::{self, Lesson, Sheet};
 use super::verdict::find_edition;
 use super::{Challenge, Fault, Passage};
@@ -104,6 +105,26 @@ impl Course {
     /// Returns the current and earlier editions of all challenges.
     pub fn editions(&self) -> impl Iterator<Item = &Challenge> {
         self.challenges.iter().chain(&self.earlier_editions).map(|sheet| &sheet.challenge)
+    }
+
+    /// Replaces the solution of each edition of each challenge by its outline, so that nothing can render it.
+    ///
+    /// A task in a lesson keeps its solution, because the lesson's next step begins with it.
+    pub fn withhold_solutions(&mut self) {
+        for sheet in self.challenges.iter_mut().chain(&mut self.earlier_editions) {
+            let solution = std::mem::take(&mut sheet.task.solution.text);
+            sheet.task.outline.get_or_insert_with(|| Outline::of(&solution));
+        }
+    }
+
+    /// Removes the speaker's notes, so that nothing can render them.
+    pub fn withhold_notes(&mut self) {
+        for step in self.lessons.iter_mut().flat_map(|lesson| &mut lesson.steps) {
+            step.notes.clear();
+        }
+        for sheet in self.challenges.iter_mut().chain(&mut self.earlier_editions) {
+            sheet.notes.clear();
+        }
     }
 
     /// Returns the list that is stored in this file, if any.

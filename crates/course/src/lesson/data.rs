@@ -17,6 +17,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::outline::{Outline, count_first_actions};
 use super::{Challenge, Goal, Means};
 
 pub use question::{AnswerMethod, Ask, Choice};
@@ -146,11 +147,31 @@ pub struct Task {
     pub then: Option<String>,
     #[serde(skip_serializing_if = "is_default")]
     pub dial: Option<Dial>,
-    /// A script that reaches the goal.
+    /// A script that reaches the goal; empty if the site withholds it.
     pub solution: String,
+    /// What takes the place of a withheld solution; `None` if the solution is there.
+    #[serde(skip_serializing_if = "is_default")]
+    pub outline: Option<Outline>,
     /// The statements that its text allows.
     #[serde(default, skip_serializing_if = "is_default")]
     pub means: Means,
+}
+
+impl Task {
+    /// Returns whether the solution can be shown and played.
+    pub fn has_solution(&self) -> bool {
+        self.outline.is_none()
+    }
+
+    /// Returns the script from which the page derives the task's buttons and layout: the solution, or its outline.
+    pub fn actions(&self) -> &str {
+        self.outline.as_ref().map_or(&self.solution, |outline| &outline.script)
+    }
+
+    /// Returns how many actions the solution takes before it lets time pass.
+    pub fn count_first_actions(&self) -> usize {
+        self.outline.as_ref().map_or_else(|| count_first_actions(&self.solution), |it| it.first_actions)
+    }
 }
 
 /// A slider in a task, which changes one setting.

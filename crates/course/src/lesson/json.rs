@@ -165,6 +165,7 @@ fn render_task(task: &Task) -> data::Task {
         then: task.explanation.as_ref().map(render_inline),
         dial: task.dial.clone(),
         solution: task.solution.text.clone(),
+        outline: task.outline.clone(),
         means: task.means.clone(),
     }
 }

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use super::attempt::Assignment;
 use super::data::Dial;
 use super::markdown::{Block, Page, Section, VIEW, page};
+use super::outline::Outline;
 use super::view::View;
 use super::{Challenge, Fault, Goal, Means, Passage};
 use crate::raft::Micros;
@@ -83,8 +84,10 @@ pub struct Task {
     pub explanation: Option<Passage>,
     /// A slider for the setting that the task is about.
     pub dial: Option<Dial>,
-    /// A script that reaches the goal.
+    /// A script that reaches the goal; empty if it is withheld.
     pub solution: Passage,
+    /// What takes the place of a withheld solution; `None` if the solution is there.
+    pub outline: Option<Outline>,
     /// The statements that its text allows.
     pub means: Means,
 }
@@ -344,7 +347,7 @@ impl Reader<'_> {
             return None;
         };
         let text = Passage { text: text.join("\n").trim().into(), ..body.clone() };
-        Some(Task { text, goals, hints, explanation: then, dial, solution, means })
+        Some(Task { text, goals, hints, explanation: then, dial, solution, outline: None, means })
     }
 
     fn read_question(&mut self, block: &Block, reveal: Option<&Block>) -> Option<Ask> {

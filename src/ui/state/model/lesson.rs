@@ -227,13 +227,18 @@ impl LessonState {
         }
     }
 
+    /// Returns whether a task or challenge is open whose solution can be shown. A teacher's site may withhold it.
+    pub(crate) fn has_solution(&self) -> bool {
+        self.task().is_some_and(Task::has_solution)
+    }
+
     /// Returns what the open task or challenge is judged by.
     pub(crate) fn assignment(&self) -> Option<Assignment<'_>> {
-        let Task { goals, means, solution, .. } = self.task()?;
+        let task = self.task()?;
         Some(Assignment {
-            goals,
-            means,
-            solution,
+            goals: &task.goals,
+            means: &task.means,
+            solution: task.actions(),
             challenge: self.sheet.as_ref().map(|sheet| &sheet.challenge),
         })
     }

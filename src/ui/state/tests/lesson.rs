@@ -34,10 +34,12 @@ use crate::words::{self, Weight};
 /// The course as the page loads it.
 pub(crate) fn files() -> &'static BTreeMap<String, String> {
     static FILES: OnceLock<BTreeMap<String, String>> = OnceLock::new();
-    FILES.get_or_init(|| {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
-        json::files(&Course::read(&read(&folder).unwrap(), &Files::new()).0).into_iter().collect()
-    })
+    FILES.get_or_init(|| json::files(&course()).into_iter().collect())
+}
+
+fn course() -> Course {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
+    Course::read(&read(&folder).unwrap(), &Files::new()).0
 }
 
 fn learn(model: &mut Model, learn: LessonMsg) {

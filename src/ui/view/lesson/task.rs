@@ -35,7 +35,7 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
                 if challenge.is_some() { <b class="goal-label">{ phrase!("task.goal").text() }</b> }
                 { prose(&task.html) }
             </div>
-            if needs_action_buttons(&task.solution) { { action_buttons.clone() } }
+            if needs_action_buttons(task.actions()) { { action_buttons.clone() } }
             <TaskControls controls={at.outlook.controls.clone()} send={send.clone()}>{ run_buttons(task, props) }</TaskControls>
             if let Some(dial) = &task.dial {
                 <Slider dial={dial.clone()} settings={at.outlook.settings.clone()} send={send.clone()} />
@@ -101,7 +101,7 @@ fn dead_end(why: &str, send: &Callback<Msg>) -> Html {
 
 /// Draws the buttons that advance a paused run, and the one that opens the settings.
 fn run_buttons(task: &Task, Props { learning, send, .. }: &Props) -> Html {
-    let lines: Vec<Line> = parse_lines(&task.solution).collect();
+    let lines: Vec<Line> = parse_lines(task.actions()).collect();
     let acts = lines.iter().any(|line| matches!(line, Line::Act(_)));
     let waits = lines.iter().any(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
     let sets = task.dial.is_none() && lines.iter().any(|line| matches!(line, Line::Act(Statement::Set(_))));
@@ -158,7 +158,7 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
                 { one(phrase!("task.hint").text(), at.hints < task.hints.len(), LessonMsg::Hint) }
             }
             { one(phrase!("task.reset").text(), at.actions > 0 || is_played || at.outlook.dead_end.is_some(), LessonMsg::Again) }
-            if !locks.has(Lock::Solutions) { { one(solution, !is_played, LessonMsg::Solution) } }
+            if task.has_solution() && !locks.has(Lock::Solutions) { { one(solution, !is_played, LessonMsg::Solution) } }
         </>
     }
 }

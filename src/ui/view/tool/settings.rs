@@ -54,7 +54,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// Returns the settings that the solution of the open task changes.
 fn list_wanted_settings(model: &Model) -> Vec<Setting> {
-    let lines = model.learning.task().into_iter().flat_map(|task| parse_lines(&task.solution));
+    let lines = model.learning.task().into_iter().flat_map(|task| parse_lines(task.actions()));
     lines
         .flat_map(|line| if let Line::Act(Statement::Set(settings)) = line { settings } else { Vec::new() })
         .collect()

@@ -51,16 +51,27 @@ fn a_leader_is_elected_and_the_lessons_are_there() {
 #[ignore = "`cargo xtask test --all` installs the program first"]
 fn a_site_has_the_app_and_only_its_owners_lessons() {
     let folder = std::env::temp_dir().join(format!("raftarium-site-{}", std::process::id()));
-    let lesson = "---\ntitle: Mine\nminutes: 5\nquestion: Who leads?\n---\n## Three servers\n\nWatch them (§5.2).\n\n```show\ncluster 3\n```\n";
+    let lesson = "---\ntitle: Mine\nminutes: 5\nquestion: Who leads?\n---\n## Three servers\n\nWatch them (§5.2).\n\n```show\ncluster 3\n```\n\n```notes\nWait for hands.\n```\n";
+    let challenge = "---\ntitle: Crash\nlevel: 1\npar: 1\n---\nCrash one (§5.2).\n\n```show\ncluster 3\n```\n\n\
+        ```do\nS2 is down.\ngoal: S2 state=crashed\nhint: Press it.\n```\n\n```solution\nkill S2\n```\n";
     fs::create_dir_all(folder.join("course/mine")).unwrap();
     fs::write(folder.join("course/mine/lesson.md"), lesson).unwrap();
-    let built = installed()
-        .args(["lesson", "build", "course", "out", "--site"])
-        .current_dir(&folder)
-        .output()
-        .unwrap();
-    assert!(built.status.success(), "{built:?}");
+    fs::create_dir_all(folder.join("course/challenges")).unwrap();
+    fs::write(folder.join("course/challenges/crash.md"), challenge).unwrap();
     let read = |name: &str| fs::read_to_string(folder.join("out").join(name)).unwrap();
+    for (flags, expected) in [
+        (&["--with-solutions"][..], [true, false]),
+        (&["--with-notes"], [false, true]),
+        (&[], [false, false]),
+    ] {
+        let mut build = installed();
+        build.args(["lesson", "build", "course", "out", "--site"]).args(flags).current_dir(&folder);
+        let built = build.output().unwrap();
+        assert!(built.status.success(), "{built:?}");
+        let has_solution = read("lessons/challenge-crash.json").contains("kill S2\\n");
+        let has_notes = read("lessons/notes.html").contains("Wait for hands");
+        assert_eq!([has_solution, has_notes], expected, "{flags:?}");
+    }
     let contents: serde_json::Value = serde_json::from_str(&read("lessons/index.json")).unwrap();
     let titles: Vec<_> =
         contents["lessons"].as_array().unwrap().iter().map(|lesson| &lesson["title"]).collect();

@@ -57,11 +57,12 @@ pub(crate) fn restore(model: &mut Model, bookmark: &StepBookmark) {
         Some(Part::Ask(ask)) => ask.choices.len(),
         Some(Part::Read | Part::Do(_) | Part::Challenge(_)) | None => 0,
     };
+    let has_solution = model.learning.has_solution();
     let at = &mut state_mut(model).at;
     if bookmark.is_answered {
         at.answer = AnswerState::Given(bookmark.choice.filter(|choice| *choice < choices));
     }
-    if bookmark.has_played_solution {
+    if bookmark.has_played_solution && has_solution {
         at.solution = SolutionState::Played;
     }
     at.typed.clone_from(&bookmark.typed);

@@ -3,10 +3,9 @@
 //! A copy of the run is played ahead to choose a pace that is easy to watch and never takes long. A further action
 //! during playback happens at the moment on screen.
 
-use crate::lesson::data::{Sheet, Task};
+use crate::lesson::data::Task;
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
-use crate::script::{Line, parse_line};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{ClientId, Statement};
@@ -223,16 +222,8 @@ fn stays_paused(playback: &Playback, player: &Player, learning: &LessonState, an
     };
     let is_by_hand = !player.checked().cluster.settings.timers;
     is_by_hand
-        || answer == AwaitedEffect::Cluster && count_actions(player, learning) < count_first_actions(sheet)
-}
-
-/// Returns how many actions the solution takes before it lets time pass.
-fn count_first_actions(sheet: &Sheet) -> usize {
-    let lines = sheet.task.solution.lines().filter_map(|line| parse_line(line).ok().flatten());
-    lines
-        .filter(|line| !matches!(line, Line::Expect(_)))
-        .take_while(|line| matches!(line, Line::Act(_)))
-        .count()
+        || answer == AwaitedEffect::Cluster
+            && count_actions(player, learning) < sheet.task.count_first_actions()
 }
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.

@@ -97,6 +97,7 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Answer(choice) => answers::choose(&mut model.learning, choice),
         LessonMsg::Number(text) => answers::type_number(&mut model.learning, &text),
         LessonMsg::AnswerPicked => answers::answer_picked(&mut model.learning),
+        LessonMsg::Solution if !model.learning.has_solution() => Sequel::Nothing,
         LessonMsg::Solution => show_or_play_solution(&mut state_mut(model).at),
         LessonMsg::Again => restart(&mut state_mut(model).at),
         LessonMsg::TakeOver => {
@@ -144,8 +145,7 @@ fn advance_within_step(
 ) -> Option<Sequel> {
     let asks = matches!(learning.step().map(|step| &step.part), Some(Part::Ask(_)));
     let at = &learning.at;
-    let is_unsolved =
-        learning.task().is_some() && at.reached.is_none() && at.solution != SolutionState::Played;
+    let is_unsolved = learning.has_solution() && at.reached.is_none() && at.solution != SolutionState::Played;
     match playhead.is_within_stretch() {
         true if playhead.playback.playing => playhead.play_on(None),
         true => playhead.playback.play(),
@@ -221,7 +221,7 @@ pub(crate) fn show_outcome(model: &mut Model) {
             learning.at.explanation =
                 learning.offered_close_up().map_or(Explanation::Reason, |_| Explanation::CloseUp);
         }
-    } else if learning.task().is_some() {
+    } else if learning.has_solution() {
         learning.at.solution = SolutionState::Played;
     }
     load_step_run(model, false);

@@ -142,7 +142,7 @@ fn lines_of_step(step: &Step) -> Vec<Line> {
 }
 
 fn lines_of_task(task: &Task) -> Vec<Line> {
-    task.goals.iter().map(expect).chain(parse_lines(&task.solution)).collect()
+    task.goals.iter().map(expect).chain(parse_lines(task.actions())).collect()
 }
 
 fn expect(goal: &Goal) -> Line {

@@ -52,9 +52,9 @@ fn opening_requests(script: &str, cluster: &Cluster) -> Vec<UpcomingRequest> {
         .collect()
 }
 
-/// Returns the solution of the task on screen.
+/// Returns the solution of the task on screen, or its outline.
 fn solution(learning: &LessonState) -> Option<&str> {
-    Some(&learning.task().filter(|_| learning.is_staged())?.solution)
+    Some(learning.task().filter(|_| learning.is_staged())?.actions())
 }
 
 /// Returns the write that the open task is about; `None` unless its solution has exactly one `SET`.
@@ -90,7 +90,7 @@ pub(crate) fn names_client(text: &str, statement: &Statement) -> bool {
 /// unless the solution releases them.
 pub(crate) fn delivery_statements(task: &Task) -> Vec<Statement> {
     let (mut statements, mut settles) = (Vec::new(), false);
-    for line in parse_lines(&task.solution) {
+    for line in parse_lines(task.actions()) {
         settles |= matches!(line, Line::Act(Statement::Settle(_)));
         if let Line::Act(release @ Statement::Release(_)) = line {
             statements.push(release);

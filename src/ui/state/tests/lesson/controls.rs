@@ -1,10 +1,13 @@
 //! Tests what a step offers: the buttons that its solution needs, and no action that it would refuse.
 
 use super::*;
-use crate::lesson::means::needs_action_buttons;
+use crate::lesson::means::{needs_action_buttons, parse_lines};
+use crate::lesson::verdict::verify_code;
+use crate::script::Line;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::stage::{answers, menu};
 use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::find::palette;
 
@@ -150,4 +153,66 @@ fn help_explains_each_statement_that_a_task_is_limited_to() {
         ["timeout", "election-timeout", "stickiness"].iter().all(|it| topics.contains(*it)),
         "{topics:?}"
     );
+}
+
+/// Opens a challenge on a site that withholds the solutions.
+fn open_without_solution(id: &str) -> Model {
+    static FILES: OnceLock<BTreeMap<String, String>> = OnceLock::new();
+    let files = FILES.get_or_init(|| {
+        let mut course = course();
+        course.withhold_solutions();
+        json::files(&course).into_iter().collect()
+    });
+    let mut model = new_model();
+    let link = Link::challenge(id);
+    update(&mut model, Msg::Learn(LessonMsg::Open(link.clone())));
+    let text = Ok(files[&format!("{}.json", link.file)].clone());
+    update(&mut model, Msg::Learn(LessonMsg::Loaded { file: link.file, text }));
+    model
+}
+
+/// Describes all that the page derives from a challenge's solution.
+fn describe_derived(model: &mut Model) -> String {
+    learn(model, LessonMsg::Skip);
+    let (learning, task) = (&model.learning, model.learning.task().unwrap());
+    let has_line = |is_wanted: fn(Line) -> bool| parse_lines(task.actions()).any(is_wanted);
+    let waits = has_line(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
+    let sets = has_line(|line| matches!(line, Line::Act(Statement::Set(_))));
+    let buttons = (needs_action_buttons(task.actions()), requests::delivery_statements(task), waits, sets);
+    let write = requests::task_write(learning).map(|(_, command)| command);
+    let layout = (learning.at.subject, learning.at.shows_logs);
+    format!("{:#?}", (&learning.at.outlook, buttons, write, layout, task.count_first_actions()))
+}
+
+#[test]
+fn every_challenge_has_the_same_buttons_and_layout_without_its_solution() {
+    for sheet in course().challenges {
+        let id = &sheet.challenge.id;
+        let mut withheld = open_without_solution(id);
+        assert_eq!(withheld.learning.task().unwrap().solution, "", "{id}");
+        assert_eq!(describe_derived(&mut withheld), describe_derived(&mut open(Link::challenge(id))), "{id}");
+    }
+}
+
+#[test]
+fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
+    let mut model = open_without_solution("elect-s3");
+    for msg in [LessonMsg::Skip, LessonMsg::Solution, LessonMsg::Solution] {
+        learn(&mut model, msg);
+    }
+    lesson::steps::show_outcome(&mut model);
+    assert_eq!(model.learning.at.solution, SolutionState::Closed);
+    enter_line(&mut model, "timeout S3");
+    watch(&mut model);
+    let Some(Ok((_, Some(code)))) = &model.learning.at.reached else { panic!("{:?}", model.learning.at) };
+    let mut withheld = course();
+    withheld.withhold_solutions();
+    assert!(verify_code(withheld.editions(), code).is_ok());
+
+    let mut presented = open_without_solution("elect-s3");
+    presented.screen.present = true;
+    for msg in [LessonMsg::Skip, LessonMsg::Next] {
+        learn(&mut presented, msg);
+    }
+    assert_eq!(presented.learning.at.solution, SolutionState::Closed);
 }
