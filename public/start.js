@@ -143,6 +143,8 @@ export async function start(js, wasm, later) {
   const parts = later.map((_, place) => place + 1);
   const rest = Object.fromEntries(parts.map((part) => [`load${part}`, () => join(part)]));
   globalThis.rest = rest;
+  // The development build fetches its English phrases with this.
+  globalThis.fetchSync = fetchSync;
   // Load all parts first in a worker, for a link or a translation (which need most of them), and with a service worker
   // (which synchronous requests bypass).
   const needsAll = typeof document === 'undefined' || location.hash || globalThis.language || isKept();

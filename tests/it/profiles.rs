@@ -1,4 +1,4 @@
-//! Tests that no profile strips a procedural macro. `Cargo.toml` says why.
+//! Tests what our build profiles must ensure. `Cargo.toml` gives the reasons.
 
 use std::process::Command;
 
@@ -33,5 +33,15 @@ fn no_profile_strips_a_procedural_macro() {
             let strip = unit["profile"]["strip"].to_string();
             assert!(strip.contains("None"), "{profile} strips {}: {strip}", unit["target"]["name"]);
         }
+    }
+}
+
+#[test]
+fn only_the_development_page_leaves_the_english_phrases_out() {
+    for profile in ["page", "web", "test", "release"] {
+        let plan = plan_build(profile);
+        let sim = plan.iter().find(|unit| unit["target"]["name"] == "raftarium_sim").unwrap();
+        assert_eq!(sim["features"], serde_json::json!(["page"]));
+        assert_eq!(sim["profile"]["debug_assertions"], profile == "page", "{profile}");
     }
 }

@@ -26,16 +26,27 @@ const RENDERED_FOLDER: &str = "target/lessons";
 const RENDERED_STAMP: &str = "target/lessons.stamp";
 
 /// The folders and files whose changes make a development build render the lessons again.
-const LESSON_SOURCES: [&str; 8] = [
+const LESSON_SOURCES: [&str; 7] = [
     "lessons",
     "docs",
     "crates/course/src/lesson",
     "crates/renderer",
-    "crates/sim/src/words/languages",
     "styles/fonts.css",
     "styles/plain.css",
     "styles/tokens.css",
 ];
+
+/// The English phrases. The renderer has them compiled in, for the plain pages and to check translations.
+const PHRASES_FOLDER: &str = "crates/sim/src/words/languages";
+
+/// When the lessons are rendered again.
+#[derive(Clone, Copy)]
+enum Renewal {
+    Always,
+    IfChanged,
+    /// For a page that is being served. A changed label alone doesn't count, because it would compile the renderer.
+    IfMoreThanLabelsChanged,
+}
 
 /// Says how long the first build takes. `benches/README.md` has the measurements.
 pub(crate) fn first_build_time(profile: Profile) -> &'static str {
@@ -54,7 +65,7 @@ pub fn build(profile: Profile) -> Outcome {
     tools::add_target()?;
     println!("xtask: Building the page into dist/ ({})", first_build_time(profile));
     run(build_tool("page")?.args(["make", "--to"]).arg(&dist))?;
-    render_lessons_into(&dist, true)
+    render_lessons_into(&dist, Renewal::IfChanged)
 }
 
 /// Renders the lessons into Trunk's staging folder, or else into `dist/`. Debug builds reuse the output until a lesson
@@ -67,7 +78,8 @@ pub fn render_lessons() -> Outcome {
         );
     }
     let page = env::var_os("TRUNK_STAGING_DIR").map_or_else(|| root().join("dist"), PathBuf::from);
-    render_lessons_into(&page, env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug"))
+    let is_served = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug");
+    render_lessons_into(&page, if is_served { Renewal::IfMoreThanLabelsChanged } else { Renewal::Always })
 }
 
 /// Plays all lessons. It uses the small renderer, which compiles much faster than the command line.
@@ -78,11 +90,16 @@ pub(crate) fn check_lessons() -> Outcome {
     })
 }
 
-fn render_lessons_into(page: &Path, working: bool) -> Outcome {
+fn render_lessons_into(page: &Path, renewal: Renewal) -> Outcome {
     let rendered = root().join(RENDERED_FOLDER);
     let stamp = root().join(RENDERED_STAMP);
-    let changed = LESSON_SOURCES.map(|source| latest_change(&root().join(source)));
-    if !working || !rendered.is_dir() || changed.iter().max() >= Some(&latest_change(&stamp)) {
+    let has_changed = |source: &str| latest_change(&root().join(source)) >= latest_change(&stamp);
+    let is_due = match renewal {
+        Renewal::Always => true,
+        Renewal::IfChanged => LESSON_SOURCES.into_iter().chain([PHRASES_FOLDER]).any(has_changed),
+        Renewal::IfMoreThanLabelsChanged => LESSON_SOURCES.into_iter().any(has_changed),
+    };
+    if is_due || !rendered.is_dir() {
         let start = SystemTime::now();
         println!("xtask: Rendering the lessons ({LESSONS_TIME})");
         let mut renderer = build_tool("lessons")?;
@@ -134,7 +151,7 @@ pub fn build_for_journeys(folder: &Path) -> Outcome {
     tools::add_target()?;
     tools::build_own_tools()?;
     run(command(built_program("page")).args(["make", "--given", "--to"]).arg(folder))?;
-    render_lessons_into(folder, true)
+    render_lessons_into(folder, Renewal::IfChanged)
 }
 
 /// Builds the release page for publishing: its version names the commit.
@@ -170,7 +187,7 @@ pub(crate) fn build_release_with(
     }
     make.args(["make", "--release", "--to"]).arg(folder).envs(variables.iter().copied());
     run(add_wasm_opt_argument(&mut make)?)?;
-    render_lessons_into(folder, false)?;
+    render_lessons_into(folder, Renewal::Always)?;
     finish::post_process(folder, browser)
 }
 
@@ -243,7 +260,8 @@ mod tests {
 
     #[test]
     fn all_sources_of_the_lessons_exist() {
-        assert_eq!(LESSON_SOURCES.iter().find(|source| !root().join(source).exists()), None);
+        let mut sources = LESSON_SOURCES.into_iter().chain([PHRASES_FOLDER]);
+        assert_eq!(sources.find(|source| !root().join(source).exists()), None);
     }
 
     #[test]

@@ -1,19 +1,38 @@
 //! The language of the page. `public/language.js` chooses and fetches it before the app starts.
 
 use js_sys::{Array, Function, Reflect};
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::UrlSearchParams;
 
 use crate::ui::browser::fetching::fetch_text;
 use crate::ui::browser::{current_fragment, storage, window};
 use crate::ui::state::model::screen::LanguageChoice;
-use crate::words::language::current;
+use crate::words::language::{NEEDS_ENGLISH, current, supply_english};
 
 /// The folder in which `lesson build` puts the languages.
 pub(crate) const FOLDER: &str = "lessons/languages";
 
 /// The storage key of the language that was chosen in the menu.
 const LANGUAGE_KEY: &str = "language";
+
+#[wasm_bindgen]
+extern "C" {
+    /// Fetches a file of the site, and blocks meanwhile. `start.js` defines it, in the page and in its worker.
+    #[wasm_bindgen(js_name = fetchSync)]
+    fn fetch_sync(address: &str) -> Vec<u8>;
+}
+
+/// Lets the development build fetch each file of English phrases when it first needs one. A release has them compiled in.
+///
+/// The fetch blocks, so that both builds start in the same order. Call this before any text is rendered.
+pub(crate) fn fetch_english_on_demand() {
+    if NEEDS_ENGLISH {
+        supply_english(|name| {
+            String::from_utf8_lossy(&fetch_sync(&format!("languages/{name}"))).into_owned()
+        });
+    }
+}
 
 /// Returns a field of what `language.js` found; `None` for English.
 fn found(field: &str) -> Option<String> {

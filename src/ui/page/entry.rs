@@ -9,6 +9,7 @@ use crate::ui::view::notes::Notes;
 /// Draws the page that the address asks for. In a web worker, it serves the page's requests instead.
 pub fn start_page() {
     panic_backup::install_hook();
+    language::fetch_english_on_demand();
     let Some(window) = web_sys::window() else { return worker_side::serve() };
     language::select();
     let page = window.document().expect("a window has a page");

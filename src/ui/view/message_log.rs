@@ -44,6 +44,7 @@ thread_local! {
 /// Returns `undefined` if the log is shown, and otherwise why not. For a damaged text, that is the number of a line, which
 /// the page explains in the visitor's language.
 pub fn open(name: String, file: Vec<u8>) -> JsValue {
+    crate::ui::browser::language::fetch_english_on_demand();
     match Run::judge(file, MAX_PAGE_BYTES, decode, &Corrections::default()) {
         Err(Refusal::NotText { line }) => line.into(),
         Err(refusal) => refusal.into_clause().into(),

@@ -33,6 +33,9 @@ pub fn write_page(settings: &Settings, programs: &[Program], to: &Path) -> Outco
     let mut page = html.clone();
     for link in links(&html) {
         let instead = match link.attribute("rel")? {
+            "copy-dir" if link.has("data-only-in-development") && settings.profile == Profile::Release => {
+                made.leave_out_folder(&link)?
+            }
             "rust" => made.add_program(settings, &link, programs)?,
             "css" => {
                 format!("<link rel=\"stylesheet\" href=\"./{}\"/>", made.copy_with_hash(settings, &link)?)
@@ -173,6 +176,14 @@ impl BuildOutput<'_> {
             let content = read(&entry.path())?;
             content.hash(&mut self.all_but_styles);
             self.write(&format!("{name}/{}", entry.file_name().to_string_lossy()), &content)?;
+        }
+        Ok(String::new())
+    }
+
+    /// Removes the copy of a link's folder that a development build may have left.
+    fn leave_out_folder(&self, link: &Link) -> Outcome<String> {
+        if let Some(name) = Path::new(link.attribute("href")?).file_name() {
+            let _ = fs::remove_dir_all(self.folder.join(name)); // Usually there is none.
         }
         Ok(String::new())
     }

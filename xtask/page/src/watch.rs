@@ -35,7 +35,7 @@ pub fn watch(settings: &Settings, to: &Path) -> Outcome {
                 Err(why) => report_failure(&why, BuildEvent::PageFailed),
             }
             let changed = watcher.wait_for_changes();
-            rebuild = decide(&changed, &settings.root.join("styles"), builder.sources.as_deref());
+            rebuild = decide(&changed, &settings.root, builder.sources.as_deref());
         }
     })
 }
@@ -54,19 +54,19 @@ struct Builder<'a> {
 impl Builder<'_> {
     fn build(&mut self, rebuild: Rebuild) -> Outcome {
         match rebuild {
-            Rebuild::Styles => self.write_styles(),
-            Rebuild::StylesFirst => {
-                let _ = self.write_styles(); // If the error lasts, the whole build reports it.
+            Rebuild::Files => self.write_files(),
+            Rebuild::FilesFirst => {
+                let _ = self.write_files(); // If the error lasts, the whole build reports it.
                 self.build_everything()
             }
             Rebuild::Everything => self.build_everything(),
         }
     }
 
-    fn write_styles(&self) -> Outcome {
+    fn write_files(&self) -> Outcome {
         let Some(programs) = &self.programs else { return Ok(()) };
         write_page(self.settings, programs, self.to)?;
-        println!("page: Updated the styles");
+        println!("page: Updated without compiling");
         Ok(())
     }
 
@@ -79,7 +79,7 @@ impl Builder<'_> {
     }
 }
 
-/// Renders the lessons after each build. That can take a minute, in which a changed stylesheet must not wait.
+/// Renders the lessons after each build. That can take a minute, in which a changed stylesheet or label must not wait.
 fn render_lessons_on_request(settings: &Settings, to: &Path, children: &Children, requests: Receiver<()>) {
     while requests.recv().is_ok() {
         requests.try_iter().for_each(drop); // One rendering serves all earlier builds.

@@ -14,6 +14,7 @@
 //! English, but it may only use names and slots that English has.
 
 pub mod current;
+mod english;
 mod everyday;
 mod messages;
 mod paper;
@@ -26,6 +27,7 @@ use std::sync::LazyLock;
 
 use crate::raft::rules::Rule;
 
+pub use english::{NEEDS_ENGLISH, supply_english};
 pub use messages::translate;
 pub use rule_names::name_rule;
 pub use tables::TableText;
@@ -92,17 +94,10 @@ const SCENARIO_PREFIX: &str = "scenario.";
 /// The same for the captions of situations, which a first visit doesn't load.
 const SITUATION_PREFIX: &str = "situation.";
 
-const FIRST_ENGLISH_FILE: &str = include_str!("languages/english-first.txt");
-const STAGE_ENGLISH_FILE: &str = include_str!("languages/english.txt");
-const LATER_ENGLISH_FILE: &str = include_str!("languages/english-later.txt");
-
 // English is in three files. The page loads and parses each only when something asks for one of its phrases.
-static ENGLISH: LazyLock<Language> =
-    LazyLock::new(|| Language::read(FIRST_ENGLISH_FILE).expect("a test reads it too"));
-static STAGE_ENGLISH: LazyLock<Language> =
-    LazyLock::new(|| Language::read(STAGE_ENGLISH_FILE).expect("a test reads it too"));
-static LATER_ENGLISH: LazyLock<Language> =
-    LazyLock::new(|| Language::read(LATER_ENGLISH_FILE).expect("a test reads it too"));
+static ENGLISH: LazyLock<Language> = LazyLock::new(|| english::FIRST.parse());
+static STAGE_ENGLISH: LazyLock<Language> = LazyLock::new(|| english::STAGE.parse());
+static LATER_ENGLISH: LazyLock<Language> = LazyLock::new(|| english::LATER.parse());
 
 impl Language {
     /// Returns English, which has every phrase.
@@ -286,8 +281,8 @@ fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
 
 /// Returns the name and the English of everything that a language's `phrases.txt` may translate.
 pub fn english_phrases() -> Vec<(String, String)> {
-    let files = [FIRST_ENGLISH_FILE, STAGE_ENGLISH_FILE, LATER_ENGLISH_FILE, paper::PAPER_ENGLISH_FILE];
-    let lines = files.into_iter().flat_map(phrase_lines);
+    let files = [english::FIRST, english::STAGE, english::LATER, english::PAPER].map(english::File::text);
+    let lines = files.iter().flat_map(|text| phrase_lines(text));
     lines
         .map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()))
         .chain(TableText::all().map(TableText::entry).map(|(key, english)| (key, english.into())))

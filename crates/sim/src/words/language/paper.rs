@@ -6,15 +6,12 @@
 
 use std::sync::LazyLock;
 
-use super::{Language, Part};
+use super::{Language, Part, english};
 
 /// The beginning of the names of the twins.
 pub(super) const PREFIX: &str = "paper.";
 
-pub(super) const PAPER_ENGLISH_FILE: &str = include_str!("../languages/english-paper.txt");
-
-static PAPER_ENGLISH: LazyLock<Language> =
-    LazyLock::new(|| Language::read(PAPER_ENGLISH_FILE).expect("a test reads it too"));
+static PAPER_ENGLISH: LazyLock<Language> = LazyLock::new(|| english::PAPER.parse());
 
 /// Returns the parts of an English twin, given its full name, such as `paper.side.cannot_save`.
 pub(super) fn twin_named(name: &str) -> Option<&'static Vec<Part>> {
@@ -36,7 +33,7 @@ impl Language {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{LATER_ENGLISH_FILE, STAGE_ENGLISH_FILE, parse_template, phrase_lines, slot_names};
+    use super::super::{parse_template, phrase_lines, slot_names};
     use super::*;
 
     /// The phrases of the stage in which "save" doesn't mean "commit".
@@ -73,8 +70,9 @@ mod tests {
 
     #[test]
     fn a_twin_was_written_for_todays_phrase_and_has_its_slots() {
-        let lines: Vec<&str> = PAPER_ENGLISH_FILE.lines().collect();
-        for (line, name, _) in phrase_lines(PAPER_ENGLISH_FILE) {
+        let file = english::PAPER.text();
+        let lines: Vec<&str> = file.lines().collect();
+        for (line, name, _) in phrase_lines(&file) {
             let name = name.unwrap();
             let everyday = Language::english().parts(&name[PREFIX.len()..]).expect(name);
             let source = lines[line - 2].strip_prefix("#: ").expect(name);
@@ -87,8 +85,9 @@ mod tests {
     fn the_stage_has_no_everyday_word_for_committing_in_the_papers_words() {
         let english = Language::english();
         let is_of_stage = |name: &str| STAGE_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
-        let later = phrase_lines(LATER_ENGLISH_FILE).filter(|it| is_of_stage(it.1.unwrap()));
-        let names = phrase_lines(STAGE_ENGLISH_FILE).chain(later).map(|(_, name, _)| name.unwrap());
+        let [stage, later] = [english::STAGE, english::LATER].map(english::File::text);
+        let later = phrase_lines(&later).filter(|it| is_of_stage(it.1.unwrap()));
+        let names = phrase_lines(&stage).chain(later).map(|(_, name, _)| name.unwrap());
         let is_everyday = |part: &Part| match part {
             Part::Text(text) | Part::Choice { one: text, .. } => {
                 ["save", "saving", "receipt"].iter().any(|word| text.to_lowercase().contains(word))

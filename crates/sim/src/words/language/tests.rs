@@ -106,8 +106,9 @@ fn no_phrase_about_a_disk_calls_its_work_a_write() {
         let mut words = text.split(|it: char| !it.is_alphabetic());
         text.contains("disk") && words.any(|word| ["write", "writes"].contains(&word))
     };
-    let scenarios = phrase_lines(LATER_ENGLISH_FILE).filter(|it| it.1.unwrap().starts_with(SCENARIO_PREFIX));
-    let phrases = phrase_lines(STAGE_ENGLISH_FILE).chain(scenarios);
+    let [stage, later] = [english::STAGE, english::LATER].map(english::File::text);
+    let scenarios = phrase_lines(&later).filter(|it| it.1.unwrap().starts_with(SCENARIO_PREFIX));
+    let phrases = phrase_lines(&stage).chain(scenarios);
     let found: Vec<_> = phrases.filter(is_confusing).filter_map(|it| it.1).collect();
     assert_eq!(found, ["scenario.slow-disk.note.1"], "only these mean a client's writes");
 }
