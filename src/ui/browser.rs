@@ -215,6 +215,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         | SideEffect::OpenNoRun
         | SideEffect::FetchRun(_)
         | SideEffect::ForgetRun(_)
+        | SideEffect::DeleteRun { .. }
         | SideEffect::Learn(LessonEffect::Keep(_)) => {
             send_all(effects::run_effect(&Local, model, &effect), send)
         }

@@ -19,7 +19,7 @@ const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english
 const EXCEPTIONS: &str = include_str!("english_in_code.txt");
 
 /// The number of phrases that are found by their English text. Lower it whenever one goes.
-const MAX_MATCHED_MESSAGES: usize = 318;
+const MAX_MATCHED_MESSAGES: usize = 317;
 
 /// The literals that only look like texts: keys, commands and CSS.
 const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|ReadIndex|blocks 500ms|tick won|line dashed|latency=.*|link S1 .*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|heal|help|kill|link|partition|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";

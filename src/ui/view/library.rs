@@ -39,7 +39,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
             <>
                 { lecture::offer(model, send) }
                 if let Some(script) = &model.script.draft { { draft::view(script, send) } }
-                <div class="saved-runs">{ runs::draw(&model.runs, &model.pending.borrow(), send) }{ lecture::view(phrase!("playlist.title"), model, send) }</div>
+                <div class="saved-runs">{ runs::draw(model, send) }{ lecture::view(phrase!("playlist.title"), model, send) }</div>
                 <div class="runs">{ backup::view(&learning.said, send) }</div>
             </>
         },

@@ -5,13 +5,22 @@ use yew::prelude::*;
 
 use crate::ui::browser::picker;
 use crate::ui::browser::run_files::import;
+use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
-use crate::ui::state::model::storage::Pending;
-use crate::words::language::{phrase, translate};
+use crate::ui::state::model::storage::DeletedRun;
+use crate::words::language::{Phrase, phrase, translate};
 
-/// Like [`view`], and marks the runs that the storage has refused.
-pub(super) fn draw(runs: &Runs, pending: &Pending, send: &Callback<Msg>) -> Html {
+/// Renders the list of runs. It marks those that the storage has refused, and those that the lecture has.
+pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
+    let runs = &model.runs;
+    let mut rows: Vec<Html> = runs.kept.iter().map(|run| saved_run_row(run, model, send)).collect();
+    if let Some(deleted) = model.pending.borrow().deleted.last() {
+        rows.insert(
+            runs.kept.partition_point(|run| run.name < deleted.name),
+            deleted_run_row(deleted, runs, send),
+        );
+    }
     let change = |change: RunsMsg| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
 
     let rename = send.reform(|event: Event| {
@@ -24,7 +33,7 @@ pub(super) fn draw(runs: &Runs, pending: &Pending, send: &Callback<Msg>) -> Html
             <label for="run-name">{ phrase!("runs.current_run").text() }</label>
             <input id="run-name" type="text" value={runs.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
             <p role="status">{ save_status(runs, is_saved) }</p>
-            <ul>{ for runs.kept.iter().map(|run| saved_run_row(run, runs, pending, send)) }</ul>
+            <ul>{ for rows }</ul>
             <div class="row">
                 { import_button(send) }
                 <button class="btn" onclick={change(RunsMsg::Export)}>{ phrase!("runs.export_raft").text() }</button>
@@ -75,32 +84,63 @@ fn save_status(runs: &Runs, is_saved: bool) -> String {
 
 fn saved_run_row(
     SavedRunInfo { name, size, modified }: &SavedRunInfo,
-    runs: &Runs,
-    pending: &Pending,
+    model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
     let open = send.reform({
         let name = name.clone();
         move |_: MouseEvent| Msg::Runs(RunsMsg::Open(name.clone()))
     });
-    // After the first click of a double click, the next run's button is under the pointer.
-    let delete = Callback::from({
-        let name = name.clone();
-        let send = send.clone();
-        move |click: MouseEvent| {
-            if click.detail() < 2 {
-                send.emit(Msg::Runs(RunsMsg::Forget(name.clone())));
-            }
-        }
-    });
-    let is_open = *name == runs.name;
+    let is_open = *name == model.runs.name;
+    let is_listed = model.lecture.items.iter().any(|item| item.run_name() == Some(name));
     let label = if is_open { phrase!("runs.open_now").text() } else { phrase!("runs.open").text() };
-    html! {
-        <li key={name.clone()}>
-            <b>{ translate(name) }</b>{ modified.then(|| html! { <span class="modified modified-run-tag">{ phrase!("runs.modified_raft").text() }</span> }) }<small>{ format!("{} kB", size / 1_000 + 1) }</small>
-            if pending.runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
+    let content = html! {
+        <>
+            <b>{ translate(name) }</b>
+            if *modified { <span class="modified modified-run-tag">{ phrase!("runs.modified_raft").text() }</span> }
+            if is_listed { <small>{ phrase!("runs.listed").text() }</small> }
+            <small>{ format!("{} kB", size / 1_000 + 1) }</small>
+            if model.pending.borrow().runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
             <button class="btn" disabled={is_open} aria-label={format!("{label} {}", translate(name))} onclick={open}>{ label }</button>
-            <button class="btn" aria-label={phrase!("runs.delete.named", name = translate(name)).to_string()} onclick={delete}>{ phrase!("runs.delete").text() }</button>
+        </>
+    };
+    let labels = [phrase!("runs.delete"), phrase!("runs.delete.named", name = translate(name))];
+    row(name, content, labels, RunsMsg::Forget(name.clone()), send)
+}
+
+/// Renders what takes the place of the run that was deleted last.
+fn deleted_run_row(DeletedRun { name, items, .. }: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html {
+    let is_name_taken = runs.has(name);
+    let news = match () {
+        _ if !items.is_empty() => phrase!("runs.deleted.listed", name = translate(name)).to_string(),
+        _ if is_name_taken => phrase!("runs.deleted.earlier", name = translate(name)).to_string(),
+        _ => phrase!("runs.deleted", name = translate(name)).to_string(),
+    };
+    let labels = [phrase!("branches.undo"), phrase!("runs.restore.named", name = translate(name))];
+    // No run has an empty name.
+    let key = if is_name_taken { "" } else { name };
+    row(key, html! { <span class="deleted">{ news }</span> }, labels, RunsMsg::UndoDeletion, send)
+}
+
+/// Renders a row that ends with *Delete* or *Undo*. That button stays the same element, so it keeps the focus.
+fn row(
+    key: &str,
+    content: Html,
+    [label, full_label]: [Phrase; 2],
+    msg: RunsMsg,
+    send: &Callback<Msg>,
+) -> Html {
+    let send = send.clone();
+    // After the first click of a double click, another button is under the pointer.
+    let onclick = move |click: MouseEvent| {
+        if click.detail() < 2 {
+            send.emit(Msg::Runs(msg.clone()));
+        }
+    };
+    html! {
+        <li {key}>
+            { content }
+            <button class="btn" aria-label={full_label.to_string()} {onclick}>{ label.text() }</button>
         </li>
     }
 }

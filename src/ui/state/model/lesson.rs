@@ -63,6 +63,8 @@ pub struct LessonState {
     pub(crate) editions: LoadState<Vec<Sheet>>,
     /// The table of result codes, or `None` if it is closed.
     pub(crate) results: Option<Rc<Results>>,
+    /// The table that was closed, which opens again as it was.
+    pub(crate) closed_results: Option<Rc<Results>>,
     /// Whether the open step or challenge is an item of a lecture, so that *Next* leads to the next item.
     pub(crate) is_in_lecture: bool,
     /// Whether it is the last item of a plan.
@@ -225,6 +227,11 @@ impl LessonState {
             (None, Some(Part::Do(task))) => Some(task),
             _ => None,
         }
+    }
+
+    /// Closes the table of result codes, and keeps what was pasted.
+    pub(crate) fn close_results(&mut self) {
+        self.closed_results = self.results.take().or(self.closed_results.take());
     }
 
     /// Returns whether a task or challenge is open whose solution can be shown. A teacher's site may withhold it.

@@ -19,6 +19,8 @@ pub(crate) struct LogEditor {
     pub logs: StartingLogs,
     /// The table of `logs` written as text, or whatever the user has typed in its place.
     pub text: String,
+    /// The text with which the editor opened.
+    pub first_text: String,
     /// Why the text can't be read, or the run can't start; `None` if nothing is wrong.
     pub error: Option<String>,
 }

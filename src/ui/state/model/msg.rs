@@ -274,8 +274,10 @@ pub enum SideEffect {
     KeepText { name: String, text: String },
     /// Load a saved run.
     FetchRun(String),
-    /// Delete a saved run.
+    /// Delete a saved run for good.
     ForgetRun(String),
+    /// Delete a saved run, and keep it for *Undo*.
+    DeleteRun { name: String, was_open: bool },
     /// Save the open run under its new name and, if that succeeds, delete the copy with this old name.
     RenameRun(String),
     /// Copy the page's URL with this fragment, or an `<iframe>` of it if `frame` gives a size.

@@ -61,6 +61,8 @@ pub enum RunsMsg {
     Opened { name: String, text: Result<String, String> },
     /// Deletes a saved run.
     Forget(String),
+    /// Brings back the run that was deleted last.
+    UndoDeletion,
     /// Asks the user for a file to open.
     Import,
     /// Saves the open run to a file that the user chooses.

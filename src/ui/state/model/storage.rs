@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::ui::state::model::activity::PlaceId;
 use crate::ui::state::model::lecture::item::{Item, LectureEdit};
 use crate::ui::state::model::lecture::{Cursor, NamedRun};
 use crate::ui::state::model::runs::{SavedRunInfo, TextHash};
@@ -22,6 +23,8 @@ pub(crate) struct Pending {
     pub opened_file: Option<String>,
     /// The runs that the storage has refused, by name.
     pub runs: BTreeMap<String, UnsavedRun>,
+    /// What *Undo* can bring back until the tab reloads. The latest deletion is the last.
+    pub deleted: Vec<DeletedRun>,
     /// The changes to the lecture that aren't stored yet, oldest first. Every list of the lecture includes them.
     pub edits: Vec<LectureEdit>,
     /// Whether the storage has refused `edits`.
@@ -41,6 +44,22 @@ pub(crate) struct UnsavedRun {
     pub replaces: Option<TextHash>,
 }
 
+/// A run that the visitor has deleted, or its unsaved version that they have discarded.
+#[derive(Clone, Debug)]
+pub(crate) struct DeletedRun {
+    pub name: String,
+    pub text: String,
+    /// The items that the lecture lost with it, with their positions, which ascend.
+    pub items: Vec<(usize, Item)>,
+    /// Whether a fresh cluster took its place.
+    pub was_open: bool,
+    /// Where the visitor was right after the deletion.
+    pub undo_position: UndoPosition,
+}
+
+/// A place, and the number of its undo steps.
+pub(crate) type UndoPosition = (PlaceId, usize);
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
     /// Reads the storage again, and stores what is pending.
@@ -50,6 +69,8 @@ pub(crate) enum Request {
         name: String,
         seen: TextHash,
     },
+    /// Brings back the run that was deleted last.
+    RestoreRun,
     /// Stores the runs of a received lecture. With `presents`, it is then presented.
     KeepLecture {
         runs: Vec<NamedRun>,
@@ -90,6 +111,11 @@ pub enum StorageMsg {
     Reused(String),
     /// Another tab has changed or deleted the open run, which has this name.
     Outdated(String),
+    /// A deleted run is back under this name.
+    Restored {
+        name: String,
+        reopening: Reopening,
+    },
     /// A file was read. Unlike in `RunsMsg::Opened`, its name never means a saved run.
     FileRead {
         name: String,
@@ -97,6 +123,11 @@ pub enum StorageMsg {
     },
     /// The visitor has edited the text of a script with wrong lines, or with `None` has closed it.
     DraftEdited(Option<String>),
+    /// Brings back the text of a script that was closed.
+    DraftRestored {
+        name: String,
+        text: String,
+    },
     /// Gives up the open run's changes, which the storage has refused.
     Discard,
     SaveBackup,
@@ -104,4 +135,15 @@ pub enum StorageMsg {
     BackupWritten(Result<String, String>),
     /// The number of runs that a backup has added; `None` if the storage had no room for them.
     BackupMerged(Option<usize>),
+}
+
+/// What the page shows once a deleted run is back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reopening {
+    /// The open run stays, because the deleted one wasn't open, or the visitor has gone on.
+    Stay,
+    /// The place that the deletion closed, with its waiting commands.
+    Return,
+    /// The run, which has had to take another name.
+    Open,
 }

@@ -16,6 +16,7 @@
 //! 4. What the storage refuses stays in [`Pending`], and is tried again. The tab lists, opens and exports it meanwhile.
 
 pub(crate) mod backup;
+mod deleted;
 pub(crate) mod effects;
 
 use std::cell::{Cell, RefCell};

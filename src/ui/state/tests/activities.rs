@@ -1,5 +1,6 @@
 //! Properties of every activity, and of every pair of activities, in a simulated browser tab.
 
+mod deleting;
 mod history;
 mod language;
 mod lecture;

@@ -140,7 +140,10 @@ fn unsaved_run_cannot_be_closed() {
     // Deleting another run retries the save at once.
     model.errands.clear();
     change(&mut model, RunsMsg::Forget("another".into()));
-    assert_eq!(model.errands, [SideEffect::ForgetRun("another".into()), SideEffect::KeepRun]);
+    assert_eq!(
+        model.errands,
+        [SideEffect::DeleteRun { name: "another".into(), was_open: false }, SideEffect::KeepRun]
+    );
     let name = model.runs.name.clone();
     change(&mut model, RunsMsg::Forget(name));
     assert!(model.player.recording().acts.is_empty());

@@ -116,7 +116,14 @@ fn undo_removal(model: &mut Model) {
     let Some(Removal { mut removed, added, had_paper_words }) = model.lecture.removals.pop() else {
         return;
     };
-    removed.retain(|(_, item)| item.run_name().is_none_or(|name| model.runs.has(name)));
+    let is_gone = |(_, item): &mut (usize, Item)| item.run_name().is_some_and(|name| !model.runs.has(name));
+    // The item of a deleted run comes back with that run.
+    for (position, item) in removed.extract_if(.., is_gone) {
+        let deleted = &mut model.pending.borrow_mut().deleted;
+        if let Some(run) = deleted.iter_mut().rfind(|run| item.run_name() == Some(&run.name)) {
+            run.items.insert(run.items.partition_point(|(other, _)| *other < position), (position, item));
+        }
+    }
     edit(model, LectureEdit::Withdraw(added));
     edit(model, LectureEdit::Restore(removed));
     set_wording(model, had_paper_words);

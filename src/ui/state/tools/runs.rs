@@ -1,6 +1,7 @@
 //! Manages named runs. The open run is saved after every change, and cannot be closed while it has unsaved
 //! changes.
 
+mod deleting;
 pub(crate) mod file_kind;
 pub(crate) mod opening;
 pub(crate) mod storage_reports;
@@ -66,7 +67,8 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             }
         }
         RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
-        RunsMsg::Forget(name) => delete(model, name),
+        RunsMsg::Forget(name) => deleting::delete(model, name),
+        RunsMsg::UndoDeletion => model.request_storage(Request::RestoreRun),
         RunsMsg::Import => model.errands.push(SideEffect::Import),
         RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),
         RunsMsg::Saved(status) => model.runs.said = status,
@@ -145,43 +147,6 @@ fn rename(runs: &mut Runs, branches: &mut Branches, lecture: &mut Lecture, name:
         item.rename_run(&[(&old, &runs.name)].into());
     }
     Some(old)
-}
-
-fn delete(model: &mut Model, name: String) {
-    LectureEdit::RemoveRun(name.clone()).apply(&mut model.lecture.items);
-    close_without_saving(model, &name);
-    model.runs.said = format!("{name} is deleted.");
-    let had_no_room = model.runs.trouble.is_some();
-    model.errands.push(SideEffect::ForgetRun(name));
-    // Try saving the open run again, because there may be space now.
-    if had_no_room {
-        schedule_save(model);
-    }
-}
-
-/// Closes the open run without the changes that couldn't be saved. A version that was stored earlier stays.
-fn discard_changes(model: &mut Model) {
-    let name = model.runs.name.clone();
-    close_without_saving(model, &name);
-    model.pending.borrow_mut().runs.remove(&name);
-    model.request_storage(Request::Refresh);
-}
-
-/// Closes a run if it is open, and removes it from what Back and Undo return to until the storage lists it again.
-fn close_without_saving(model: &mut Model, name: &str) {
-    if name == model.runs.name {
-        let dialog = model.screen.dialog;
-        model.runs.trouble = None;
-        start_new_run(model, Model::first_setup(), NewPace::AsBefore);
-        model
-            .errands
-            .retain(|effect| !matches!(effect, SideEffect::KeepText { name: saved, .. } if *saved == name));
-        model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
-        model.screen.dialog = dialog;
-    }
-    model.pending.borrow_mut().texts.remove(name);
-    model.branches.undo_stack.retain(|step| step.run_name != name);
-    model.branches.redo_stack.retain(|step| step.run_name != name);
 }
 
 impl Model {

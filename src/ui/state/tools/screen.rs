@@ -153,7 +153,7 @@ pub(crate) fn open_library(model: &mut Model, shelf: Shelf) {
 pub(crate) fn open_homework_form(model: &mut Model) {
     open_library(model, Shelf::Teaching);
     let learning = Rc::make_mut(&mut model.learning);
-    learning.results = None;
+    learning.close_results();
     learning.shows_homework_form = true;
 }
 

@@ -98,7 +98,7 @@ pub(crate) fn leave(model: &mut Model) {
     if model.activity() == Activity::Course && !shows_results {
         model.go(Move::Leave);
     } else if model.learning.results.is_some() {
-        state_mut(model).results = None;
+        state_mut(model).close_results();
     }
 }
 

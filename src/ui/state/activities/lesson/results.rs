@@ -28,6 +28,11 @@ pub(crate) fn show(model: &mut Model, text: Option<String>) {
         opening::leave(model);
     }
     model.screen.open_library(Shelf::Teaching);
+    if text.is_none() && model.learning.results.is_none() {
+        let learning = state_mut(model);
+        learning.results = learning.closed_results.take();
+        load_editions(model);
+    }
     if text.is_some() || model.learning.results.is_none() {
         let results = model.learning.results.as_deref();
         let homework = results.map(|results| results.homework.clone());

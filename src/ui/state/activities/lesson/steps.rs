@@ -15,6 +15,7 @@ use crate::ui::state::activities::lesson::show;
 use crate::ui::state::activities::lesson::sync::has_left_script;
 use crate::ui::state::activities::lesson::{answers, evidence, options, slide, state_mut, subject};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::{BranchMsg, UndoStep};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::LessonState;
@@ -24,13 +25,15 @@ use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{AnswerState, Explanation, SolutionState, StepState};
 use crate::ui::state::model::lesson::progress::StepOutcome;
 use crate::ui::state::model::lesson::stage::{self, StagedRun};
-use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::time::{notes, seek};
+use crate::words::language::phrase;
 
 /// What is left to do after the state of a step has changed.
 #[must_use]
@@ -99,7 +102,7 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::AnswerPicked => answers::answer_picked(&mut model.learning),
         LessonMsg::Solution if !model.learning.has_solution() => Sequel::Nothing,
         LessonMsg::Solution => show_or_play_solution(&mut state_mut(model).at),
-        LessonMsg::Again => restart(&mut state_mut(model).at),
+        LessonMsg::Again => return start_again(model),
         LessonMsg::TakeOver => {
             mark_stop(&mut model.learning, &model.player);
             return adopt_run(model);
@@ -403,6 +406,23 @@ fn show_or_play_solution(at: &mut StepState) -> Sequel {
     } else {
         at.solution = SolutionState::Played;
         Sequel::Play
+    }
+}
+
+/// Begins the step again. *Undo* brings an unfinished attempt at its task back.
+fn start_again(model: &mut Model) {
+    let at = &model.learning.at;
+    // The actions of a played solution must not come back as the learner's own.
+    let is_own = at.actions > 0 && at.reached.is_none() && at.solution != SolutionState::Played;
+    let has_attempt = is_own && model.learning.is_staged() && model.learning.task().is_some();
+    let attempt = has_attempt.then(|| UndoStep::of(model));
+    let sequel = restart(&mut state_mut(model).at);
+    carry_out(model, sequel);
+    if let Some(attempt) = attempt {
+        model.branches.undo_stack.push(attempt);
+        let undo = Msg::Fork(BranchMsg::Undo);
+        model.notice =
+            Some(Notice::new(phrase!("task.is_reset").to_string(), phrase!("branches.undo").text(), undo));
     }
 }
 

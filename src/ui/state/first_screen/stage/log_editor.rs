@@ -13,7 +13,7 @@ use crate::ui::state::model::puzzles::{Mode, PuzzleMsg};
 use crate::ui::state::run::starting_logs;
 use crate::words::language::{Phrase, phrase};
 
-/// Opens the editor with the present logs, unless a lesson's run is open.
+/// Opens the editor with the present logs, unless a lesson's run is open. Earlier edits of the same logs are kept.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open(model: &mut Model) {
     model.screen.dialog = None;
@@ -21,7 +21,11 @@ pub(crate) fn open(model: &mut Model) {
         return model.notice = Some(Notice { text: phrase!("editor.in_lesson").to_string(), offer: None });
     }
     let logs = starting_logs::read(&model.frame.cluster);
-    model.stage.log_editor = Some(Rc::new(LogEditor { text: print(&logs.table), logs, error: None }));
+    let text = print(&logs.table);
+    if model.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {
+        model.stage.log_editor =
+            Some(Rc::new(LogEditor { first_text: text.clone(), text, logs, error: None }));
+    }
     model.screen.open_tool(Tool::Editor);
 }
 

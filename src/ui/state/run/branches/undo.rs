@@ -1,12 +1,16 @@
 //! Undo and redo for statements, notes, branches and replaced runs. Each step is a snapshot of the whole run,
 //! including its branches, its waiting commands and the playhead. When no step is left, Undo returns to the place before the run was opened.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use crate::recording::Recording;
+use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Move;
-use crate::ui::state::model::branches::Branches;
+use crate::ui::state::model::branches::{Branch, Branches};
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::storage::{Request, UndoPosition};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
 use crate::ui::state::time::seek::sync_with_player;
@@ -115,7 +119,32 @@ pub fn replace_run<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Re
     Ok(begun)
 }
 
+/// Returns what tells whether the visitor has gone elsewhere, or has done something that can be undone.
+pub(crate) fn find_position(model: &Model) -> UndoPosition {
+    (model.visit.place(), model.branches.undo_stack.len())
+}
+
+/// Returns whether the visitor's latest step has written a caption, or has named a branch.
+pub(crate) fn has_written_words(model: &Model) -> bool {
+    let Some(before) = model.branches.undo_stack.last() else { return false };
+    let is_renamed = |old: &Branch| model.branches.get(old.id).is_some_and(|now| now.name != old.name);
+    let runs = before.branches.iter().map(|branch| &*branch.run).chain([&*before.run]);
+    let earlier: BTreeSet<&str> = runs.flat_map(list_captions).collect();
+    before.branches.iter().any(is_renamed)
+        || list_captions(model.player.recording()).any(|caption| !earlier.contains(caption))
+}
+
+fn list_captions(run: &Recording) -> impl Iterator<Item = &str> {
+    run.acts
+        .iter()
+        .filter_map(|act| if let Statement::Note(text) = &act.statement { Some(&**text) } else { None })
+}
+
 pub(crate) fn undo(model: &mut Model) {
+    let deletion = model.pending.borrow().deleted.last().map(|run| run.undo_position);
+    if deletion == Some(find_position(model)) {
+        return model.request_storage(Request::RestoreRun);
+    }
     let Some(state) = model.branches.undo_stack.pop() else {
         if !model.go(Move::Undo) {
             model.playhead().print(LineContent::Remark("There is nothing to undo.".into()));

@@ -12,6 +12,7 @@ use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::runs::{RunsMsg, is_numbered};
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::{Request, StorageMsg};
+use crate::ui::state::run::branches::undo;
 use crate::ui::state::run::{autosave, saved_run};
 use crate::words::language::phrase;
 
@@ -28,6 +29,9 @@ pub(crate) fn run_effect(storage: &dyn Storage, model: &Model, effect: &SideEffe
         SideEffect::KeepText { name, text } => access.save_closed_run(name, text),
         SideEffect::RenameRun(old) => access.rename_open_run(old),
         SideEffect::ForgetRun(name) => access.work.delete_run(name),
+        SideEffect::DeleteRun { name, was_open } => {
+            access.work.delete_for_undo(name, *was_open, undo::find_position(model));
+        }
         SideEffect::OpenNoRun => access.work.set_open(""),
         _ => return Vec::new(),
     }
@@ -48,6 +52,11 @@ pub(crate) fn run_requests(storage: &dyn Storage, model: &Model) -> Vec<Msg> {
             // Redo may have brought the run back meanwhile.
             Request::Withdraw { name, .. } if name == access.name && autosave::needs_saving(model) => {}
             Request::Withdraw { name, seen } => access.work.withdraw_run(&name, seen),
+            Request::RestoreRun => {
+                if let Some(report) = access.work.restore_run(undo::find_position(model)) {
+                    access.report(report);
+                }
+            }
             Request::KeepLecture { runs, presents } => access.keep_lecture(&runs, presents),
             Request::KeepLecturePlace(_) if model.screen.embedded => {}
             Request::KeepLecturePlace(place) => access.work.save_lecture_place(place),
@@ -118,6 +127,9 @@ impl<'a> Access<'a> {
         if super::load_run(self.work.storage, &self.name).is_some() {
             self.set_open();
         }
+        if undo::has_written_words(self.model) {
+            self.work.storage.ask_to_persist();
+        }
         self.report_if_outdated();
     }
 
@@ -133,6 +145,7 @@ impl<'a> Access<'a> {
         let text = saved_run::write(self.model);
         self.name = self.work.rename_run(old, &self.name, &text, &self.model.runs.seen);
         self.set_open();
+        self.work.storage.ask_to_persist();
     }
 
     fn save_closed_run(&mut self, name: &str, text: &str) {

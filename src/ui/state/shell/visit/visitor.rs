@@ -111,6 +111,7 @@ fn carry_course(from: &LessonState, to: &mut LessonState) {
     to.misconceptions = from.misconceptions.clone();
     to.editions = from.editions.clone();
     to.results = from.results.clone();
+    to.closed_results = from.closed_results.clone();
     to.bank = from.bank.clone();
     to.is_own_course = from.is_own_course;
     to.progress = from.progress.clone();

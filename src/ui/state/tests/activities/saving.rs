@@ -38,12 +38,12 @@ pub(super) fn notice(tab: &Tab) -> &str {
     tab.model.notice.as_ref().map_or("", |notice| &notice.text)
 }
 
-fn press_offer(tab: &mut Tab) {
+pub(super) fn press_offer(tab: &mut Tab) {
     let (_, msg) = tab.model.notice.clone().unwrap().offer.unwrap();
     tab.send(msg);
 }
 
-fn drop_file(tab: &mut Tab, name: &str, text: &str) {
+pub(super) fn drop_file(tab: &mut Tab, name: &str, text: &str) {
     tell(tab, StorageMsg::FileRead { name: name.into(), text: Ok(text.into()) });
 }
 
@@ -51,7 +51,7 @@ fn stored_names(tab: &Tab) -> Vec<String> {
     tab.storage.runs().into_keys().collect()
 }
 
-fn tab_with_a_run() -> Tab {
+pub(super) fn tab_with_a_run() -> Tab {
     let mut tab = Tab::open("");
     type_line(&mut tab, "run 10ms");
     type_line(&mut tab, "kill S1");
@@ -163,12 +163,23 @@ fn the_only_statement_stays_undone() {
 }
 
 #[test]
-fn persistence_is_asked_for_at_a_playlist_or_a_result_code() {
-    let reasons: [fn(&mut Tab); 2] =
-        [|tab| edit_lecture(tab, LectureMsg::Add(Item::of_run("Run 1"))), |tab| solve(tab, "elect-s3")];
+fn persistence_is_asked_for_at_a_lecture_a_result_code_a_caption_or_a_name() {
+    let reasons: [fn(&mut Tab); 5] = [
+        |tab| edit_lecture(tab, LectureMsg::Add(Item::of_run("Run 1"))),
+        |tab| solve(tab, "elect-s3"),
+        |tab| type_line(tab, "note \"S2 is down\""),
+        |tab| tab.send(Msg::Runs(RunsMsg::Name("Mine".into()))),
+        |tab| tab.send(Msg::Fork(BranchMsg::Name(0, "Mine".into()))),
+    ];
     for give_reason in reasons {
-        let mut tab = tab_with_a_run();
-        tab.click_link(QUESTION);
+        // Other people's captions are no reason, because Firefox asks its user for permission.
+        let mut tab = Tab::open("#scenario=crash");
+        type_line(&mut tab, "kill S2");
+        tab.send(Msg::Fork(BranchMsg::Open(0)));
+        tab.send(Msg::Stage(StageMsg::OpeningScreen));
+        for line in ["run 10ms", "kill S1", "go 5ms", "kill S2"] {
+            type_line(&mut tab, line);
+        }
         assert!(!tab.storage.is_persistent.get());
         give_reason(&mut tab);
         assert!(tab.storage.is_persistent.get());

@@ -8,6 +8,7 @@ use crate::script::{self, Script};
 use crate::ui::state::activities::lesson::{progress_file, subject};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lecture::Arrival;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
@@ -15,6 +16,8 @@ use crate::ui::state::model::runs::{RunsMsg, SavedRunInfo};
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::script_runner::ScriptDraft;
 use crate::ui::state::model::script_runner::ScriptRunner;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::run::autosave::{may_leave, schedule_save};
 use crate::ui::state::run::loading;
 use crate::ui::state::run::notes::open_story;
@@ -138,8 +141,25 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
 /// Replaces the text of the script that is being corrected, or with `None` closes it.
 pub(super) fn edit_draft(model: &mut Model, text: Option<String>) {
     let draft = &mut Rc::make_mut(&mut model.script).draft;
-    *draft = draft.take().zip(text).map(|(draft, text)| ScriptDraft { text, ..draft });
+    match (draft.take(), text) {
+        (Some(old), Some(text)) => *draft = Some(ScriptDraft { text, ..old }),
+        (Some(ScriptDraft { name, text }), None) => {
+            let news = phrase!("open.discarded", name = &name).to_string();
+            let undo = Msg::Stage(StageMsg::Storage(StorageMsg::DraftRestored { name, text }));
+            model.notice = Some(Notice::new(news, phrase!("branches.undo").text(), undo));
+            // The library would cover the notice.
+            model.screen.close_library();
+        }
+        (None, _) => {}
+    }
     model.runs.said.clear();
+}
+
+/// Goes on with the correction of a script that was closed.
+pub(super) fn restore_draft(model: &mut Model, name: String, text: String) {
+    Rc::make_mut(&mut model.script).draft = Some(ScriptDraft { name, text });
+    model.notice = None;
+    model.screen.open_library(Shelf::Runs);
 }
 
 /// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.

@@ -14,7 +14,7 @@ use crate::ui::state::run::autosave;
 use crate::ui::state::run::storage::{backup, is_seen};
 use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::tools::lecture::playing;
-use crate::ui::state::tools::runs::set_trouble;
+use crate::ui::state::tools::runs::{deleting, set_trouble};
 use crate::words::language::{phrase, translate};
 
 /// Handles a report, and returns the message that continues it, if there is one.
@@ -43,7 +43,9 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
             return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
         }
         StorageMsg::DraftEdited(text) => super::opening::edit_draft(model, text),
-        StorageMsg::Discard => super::discard_changes(model),
+        StorageMsg::DraftRestored { name, text } => super::opening::restore_draft(model, name, text),
+        StorageMsg::Discard => deleting::discard_changes(model),
+        StorageMsg::Restored { name, reopening } => return deleting::show_restored(model, name, reopening),
         StorageMsg::SaveBackup => model.request_storage(Request::SaveBackup),
         StorageMsg::BackupWritten(Ok(text)) => {
             model.errands.push(SideEffect::HandOver { name: backup::FILE_NAME.into(), text });
