@@ -1,12 +1,12 @@
 // Storage in files.
 
 import assert from 'node:assert/strict';
-import { appendFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import files from 'node:fs/promises';
 import path from 'node:path';
 import { test } from 'node:test';
 import { fileAgent, Raft } from 'raftarium';
-import { newFolder } from './support/tools.js';
+import { checkout, newFolder } from './support/tools.js';
 
 const node = { id: 'a' };
 
@@ -128,4 +128,20 @@ test('the longest ids get files of their own too', async () => {
   const ids = ['1', '2'].map((end) => 'X'.repeat(250) + end);
   for (const id of ids) await agent.persist({ id }, { id });
   for (const id of ids) assert.deepEqual(await agent.restore({ id }), [{ id }]);
+});
+
+test('the file of 1884b4c1 starts its lone founder, with the commands that JSON changed then', async () => {
+  const folder = newFolder();
+  copyFileSync(path.join(checkout, 'tests/specimens/library/node-a-1884b4c1.jsonl'), path.join(folder, 'node-a.jsonl'));
+  let list = [];
+  const stateMachine = {
+    apply: (command) => list.push(command),
+    snapshot: () => list,
+    restore: (saved) => (list = saved),
+  };
+  const raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine });
+  await raft.dispatch('serviceStarted', { node });
+  await raft.propose('new');
+  await raft.destroy();
+  assert.deepEqual(list, [1, 'two', { three: 3 }, [4], '1970-01-01T00:00:00.000Z', {}, null, 'new']);
 });
