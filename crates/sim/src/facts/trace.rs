@@ -14,7 +14,7 @@ use crate::sim::fate::{Fate, request_in_entry};
 use crate::sim::machine::Machine;
 use crate::sim::packet::Body;
 use crate::sim::statement::ClientId;
-use crate::store::{Command, Guarantee, Response, decode_command, shown};
+use crate::store::{Code, Command, Guarantee, Response, decode_command, shown};
 
 /// Maximum number of entries searched at the end of each log. It is above the default of `max-uncommitted`.
 const MAX_SEARCHED_ENTRIES: u64 = 1024;
@@ -112,10 +112,12 @@ impl<'a> Trace<'a> {
     }
 
     /// Returns whether the store has answered with an error, so that the write changed no data. An expired session is
-    /// no such error, because an earlier copy of the request may have taken effect.
+    /// no such error, because an earlier copy of the request may have taken effect. Neither is a `CAS` that
+    /// has undone its `MULTI`, which is described like any other condition.
     pub fn has_failed(&self) -> bool {
         let outcome = self.call.end.as_ref().map(|end| &end.outcome);
-        matches!(outcome, Some(Outcome::Answered(Response::Error(_)))) && !self.call.is_unknown()
+        matches!(outcome, Some(Outcome::Answered(Response::Error(error))) if error.code != Code::CasFailed)
+            && !self.call.is_unknown()
     }
 
     /// Returns what the write did to the data; `None` until a store has applied it.

@@ -23,6 +23,9 @@ fn write(map: &mut BTreeMap<u8, u8>, (kind, key, value): (u8, u8, u8)) -> (Strin
         2 => (format!("CAS k{key} 0 {value}"), held == Some(0)),
         3 => (format!("MULTI GET k{key}; SET k{key} {value} NX EXEC"), held.is_none()),
         4 => return (format!("DEL k{key}"), map.remove(&key).is_some()),
+        5 => (format!("SET k{key} {value} IFNE 0"), held != Some(0)),
+        6 => (format!("MULTI HSET h g:1; CAS k{key} 0 {value} EXEC"), held == Some(0)),
+        7 => return (format!("DELEX k{key} IFEQ 0"), held == Some(0) && map.remove(&key).is_some()),
         _ => return (format!("HSET h f:{value}"), true),
     };
     map.extend(is_done.then_some((key, value)));
@@ -46,7 +49,7 @@ fn list_sentences(cluster: &Cluster, statement: &Statement, since: crate::raft::
 proptest! {
     #[test]
     fn a_write_that_changes_nothing_is_never_called_saved(
-        writes in vec((0..6u8, 0..2u8, 0..2u8), 3..7),
+        writes in vec((0..9u8, 0..2u8, 0..2u8), 3..7),
         loses_answers: bool,
     ) {
         let cut = if loses_answers { "cut S1 -> c1" } else { "" };

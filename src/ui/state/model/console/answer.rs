@@ -8,7 +8,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::sim::watch::WatchEvent;
-use crate::store::{Command, KeyChange, Response, Value, shown};
+use crate::store::{Code, Command, KeyChange, Response, Value, shown};
 use crate::story::answers::{Answer, describe_log_time, describe_missing_result, describe_peculiarity};
 use crate::words;
 use crate::words::language::{Phrase, phrase, translate};
@@ -125,6 +125,9 @@ pub fn describe_call(call: &Call, replication: Option<&ReplicationState>) -> (St
         Reply::Awaited => ("…".into(), describe_pending(call, replication)),
         Reply::Answered(Response::Error(error), _) if call.is_unknown() => {
             (error.code.to_string(), format!("{}.", translate(&error.sentence)))
+        }
+        Reply::Answered(Response::Error(error), _) if error.code == Code::CasFailed => {
+            (error.code.to_string(), phrase!("unchanged.undone").to_string())
         }
         Reply::Answered(Response::Error(error), _) => (error.code.to_string(), translate(&error.sentence)),
         Reply::Answered(response, _) => {
