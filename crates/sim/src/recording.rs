@@ -96,7 +96,7 @@ fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
 /// Returns the script lines for a set-up.
 pub fn setup_lines(setup: &Setup) -> Vec<Line> {
     let mut lines = vec![Line::Cluster(setup.servers), Line::Seed(setup.seed)];
-    let settings = changed_settings(&setup.settings, setup.rules);
+    let settings = changed_settings(&setup.settings);
     if !settings.is_empty() {
         lines.push(Line::Act(Statement::Set(settings)));
     }

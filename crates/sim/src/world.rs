@@ -73,12 +73,12 @@ impl World {
         let (dice, setup) = (&mut world.dice, &mut world.setup);
         for _ in 0..dice.throw(8) {
             // A conflicting setting is skipped.
-            let _ = setup.set_all(&[settings::any_setting(dice)]);
+            let _ = setup.settings.set_all(&[settings::any_setting(dice)]);
         }
         if dice.one_in(4) {
             let _ = setup.settings.set(dice.pick(&RARE_SETTINGS));
         }
-        let _ = setup.set_all(fixed);
+        let _ = setup.settings.set_all(fixed);
         if dice.one_in(8) {
             setup.given = initial_state::random_initial_states(dice, setup.servers);
         }

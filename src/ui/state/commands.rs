@@ -199,7 +199,7 @@ pub(crate) fn release_during_jump(model: &mut Model) {
 /// caller must then sync the model with the player.
 pub(crate) fn release_until(model: &mut Model, end: Time) {
     // A run from before the setting `expiry` gets that setting at its end.
-    let has_expiry = model.player.checked().cluster.rules.has_expiry();
+    let has_expiry = model.player.checked().cluster.settings.expiry;
     if !has_expiry
         && model.goal.is_none()
         && model.stage.is_idle()

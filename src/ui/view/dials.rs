@@ -22,7 +22,7 @@ use crate::words::language::{phrase, translate};
 
 /// Draws the panel. The drop-down lists come first if they have one of the settings that a task has `wanted`.
 pub(crate) fn draw_panel(moment: &Moment, wanted: &[Setting], send: &Callback<Msg>) -> Html {
-    let settings = &all(&moment.cluster.settings, moment.cluster.rules);
+    let settings = &all(&moment.cluster.settings);
     let are_lists_first =
         wanted.iter().any(|it| CHOICES.iter().any(|(name, _)| *name == name_and_value(*it).0));
     let slider = |(name, turn): &(&'static str, slider::ValueKind)| {

@@ -94,7 +94,7 @@ impl Decision {
     /// Figure 2.
     pub fn of(server: &Server, from: ServerId, message: &Message, skipped: Option<Rule>) -> Decision {
         let mut copy = server.clone();
-        copy.rules = copy.rules.with_back_up(BackUp::Entry);
+        copy.options.back_up = BackUp::Entry;
         if let Some(rule) = skipped {
             copy.rules.break_rule(rule);
         }

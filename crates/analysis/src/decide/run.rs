@@ -133,7 +133,7 @@ impl Run {
         let line = format!("set timers=off fsync=0ms noop=off max-batch={max_batch}");
         let Statement::Set(settings) = parse_statement(&line)? else { return None };
         let mut setup = Setup { servers, ..Setup::default() };
-        setup.set_all(&settings).ok()?;
+        setup.settings.set_all(&settings).ok()?;
         Some(setup)
     }
 

@@ -52,7 +52,7 @@ impl Coverage {
     pub(super) fn record_statement(&mut self, statement: &Statement, cluster: &Cluster) {
         let kind = StatementKind::of(statement);
         *self.statements.entry(kind).or_default() += 1;
-        for setting in changed_settings(&cluster.settings, cluster.rules).iter().map(SettingKind::of) {
+        for setting in changed_settings(&cluster.settings).iter().map(SettingKind::of) {
             *self.settings.entry(setting).or_default() += 1;
             *self.pairs.entry((kind, setting)).or_default() += 1;
         }

@@ -10,7 +10,6 @@ use super::run::{Length, SearchRun, SearchStep, Target};
 use super::starting_points::AllRulesRun;
 use crate::check::CheckedCluster;
 use crate::raft::ServerId;
-use crate::raft::rules::Rules;
 use crate::script::line::Line;
 use crate::script::settings::changed_settings;
 use crate::sim::settings::{Setting, Settings};
@@ -45,13 +44,7 @@ impl FailingRun {
 
     pub fn cost(&self) -> Cost {
         let Length { events, messages } = self.length;
-        (
-            events,
-            messages,
-            self.setup.servers,
-            changed_settings(&self.setup.settings, self.setup.rules).len(),
-            self.steps.len(),
-        )
+        (events, messages, self.setup.servers, changed_settings(&self.setup.settings).len(), self.steps.len())
     }
 
     /// Shrinks the run until no further reduction is found.
@@ -183,12 +176,11 @@ fn reset_settings(best: &mut FailingRun, target: Target) {
     // Keep the latency if the run waits, or messages would be delivered automatically.
     let passes = best.steps.iter().any(|step| matches!(step, SearchStep::Pass(_)));
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
-    let changed = |setup: &Setup| changed_settings(&setup.settings, setup.rules).into_iter();
+    let changed = |setup: &Setup| changed_settings(&setup.settings).into_iter();
     for setting in changed(&best.setup).filter(may_go) {
-        let rules = best.setup.rules.broken().fold(Rules::default(), Rules::without);
-        let mut setup = Setup { settings: manual_settings(), rules, ..best.setup.clone() };
+        let mut setup = Setup { settings: manual_settings(), ..best.setup.clone() };
         let others = changed(&best.setup).filter(|other| *other != setting);
-        if setup.set_all(&others.collect::<Vec<_>>()).is_ok() {
+        if setup.settings.set_all(&others.collect::<Vec<_>>()).is_ok() {
             best.try_variant(&setup, &best.steps.clone(), target);
         }
     }

@@ -11,6 +11,7 @@ use super::milestones::MilestoneCounts;
 use super::run::{SearchRun, SearchStep, Target};
 use super::scenario::Scenario;
 use crate::check::CheckedCluster;
+use crate::raft::rules::Rules;
 use crate::raft::server::{Role, Server};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Setup;
@@ -87,7 +88,7 @@ pub(super) struct AllRulesRun {
 impl AllRulesRun {
     /// Creates the twin of a run that hasn't started.
     pub fn new(setup: &Setup) -> Option<AllRulesRun> {
-        let setup = Setup { rules: setup.rules.with_all_mended(), ..setup.clone() };
+        let setup = Setup { rules: Rules::default(), ..setup.clone() };
         Some(AllRulesRun { run: SearchRun::new(&CheckedCluster::new(&setup).ok()?), replayed_steps: 0 })
     }
 

@@ -20,8 +20,8 @@ use crate::fuzz::coverage::Coverage;
 use crate::fuzz::{FuzzRun, Plan};
 use crate::raft::rules::{Rule, Rules};
 use crate::script::{Line, parse_line};
-use crate::sim::settings::Setting;
-use crate::sim::statement::{Setup, Statement};
+use crate::sim::settings::{Setting, Settings};
+use crate::sim::statement::Statement;
 
 use bar::Bar;
 
@@ -178,7 +178,7 @@ fn parse_settings(text: &str) -> Result<FixedSettings, String> {
     }
     match parse_line(&format!("set {text}")) {
         Ok(Some(Line::Act(Statement::Set(settings)))) => {
-            Setup::default().set_all(&settings)?;
+            Settings::default().set_all(&settings)?;
             Ok(FixedSettings(settings))
         }
         Ok(_) => Err("expected settings, such as \"prevote=on loss=5%\"".into()),

@@ -293,9 +293,7 @@ fn list_all_repairs(cluster: &Cluster) -> Vec<Repair> {
 fn is_in_force(cluster: &Cluster, statement: &Statement) -> bool {
     match statement {
         Statement::Mend(rules) => rules.iter().all(|rule| cluster.rules.keep(*rule)),
-        Statement::Set(wanted) => {
-            wanted.iter().all(|it| settings::all(&cluster.settings, cluster.rules).contains(it))
-        }
+        Statement::Set(wanted) => wanted.iter().all(|it| settings::all(&cluster.settings).contains(it)),
         Statement::Disk(id, None) => cluster.machines.get(id).is_none_or(|it| it.disk.fault.is_none()),
         _ => false,
     }

@@ -44,7 +44,7 @@ fn waits_for_voters(cluster: &Cluster, id: ServerId) -> bool {
         }
     };
     is_next_step_due
-        && server.rules.changes() == Changes::Careful
+        && server.options.changes == Changes::Careful
         && server.configuration_index() <= server.commit_index
         && leader.transfer.is_none()
 }

@@ -101,7 +101,7 @@ impl Server {
 
     /// Whether a change may rely on this server. The dissertation doesn't ask.
     fn is_taken_as_up(&self, id: ServerId, now: Time) -> bool {
-        self.rules.changes() == Changes::Book || self.has_answered_recently(id, now)
+        self.options.changes == Changes::Book || self.has_answered_recently(id, now)
     }
 
     /// Sends heartbeats if a change is only waiting to hear from voters. With timers off, nothing else would prompt
@@ -303,7 +303,7 @@ impl Server {
     /// previous one. Another leader's change may have gone further than this one knows.
     pub(super) fn previous_configuration(&self) -> Option<Configuration> {
         let Role::Leader(leader) = &self.role else { return None };
-        if self.rules.changes() == Changes::Book {
+        if self.options.changes == Changes::Book {
             return None;
         }
         let index = self.configuration_index();

@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use super::Micros;
 
 /// The settings of one server. They may change while it runs.
+///
+/// Real servers store this struct by position. So later fields are not encoded, and real servers keep their defaults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Options {
     /// Each election timeout is drawn from this range, both ends included (§5.2).
@@ -36,6 +38,10 @@ pub struct Options {
     pub lease: bool,
     /// The maximum clock drift that leases allow for, in parts per million.
     pub clock_drift: u32,
+    #[serde(skip)]
+    pub changes: Changes,
+    #[serde(skip)]
+    pub back_up: BackUp,
 }
 
 /// How changes of voters are made.
@@ -47,21 +53,21 @@ pub enum Membership {
     Joint,
 }
 
-/// Whether a leader guards a change of voters against ending without a majority. [`Rules`](super::Rules) holds it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
+/// Whether a leader guards a change of voters against ending without a majority.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Changes {
     /// It waits until a majority of the new voters answers, and takes back a change that can't finish.
+    #[default]
     Careful,
     /// It does neither, as in the dissertation (D 4).
     Book,
 }
 
-/// How far a leader lowers nextIndex when a follower refuses AppendEntries. [`Rules`](super::Rules) holds it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
+/// How far a leader lowers nextIndex when a follower refuses AppendEntries.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum BackUp {
     /// Past the whole conflicting term, or to the end of the follower's log (§5.3).
+    #[default]
     Term,
     /// By one entry (Figure 2).
     Entry,
@@ -101,6 +107,8 @@ impl Default for Options {
             snapshot_chunk: 0,
             lease: false,
             clock_drift: 0,
+            changes: Changes::default(),
+            back_up: BackUp::default(),
         }
     }
 }

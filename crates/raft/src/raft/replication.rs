@@ -219,7 +219,7 @@ impl Server {
             context.note(Note::AnswerIgnored { from, why: Rule::MatchNeverGoesBack });
             return;
         }
-        let to = match self.rules.back_up() {
+        let to = match self.options.back_up {
             BackUp::Entry => refused,
             BackUp::Term => self.next_index_after_refusal(&reply).clamp(matched.next(), refused),
         };

@@ -3,11 +3,7 @@
 //! Every rule is a guard that is checked at one place in the core. Switching a rule off skips its check, its wait or
 //! its action.
 
-use std::hash::{Hash, Hasher};
-
 use serde::{Deserialize, Serialize};
-
-use super::options::{BackUp, Changes};
 
 /// The description of one rule.
 #[derive(Debug)]
@@ -274,67 +270,10 @@ impl Rule {
 }
 
 /// Which rules are in force. At first all are; a run with one off is *modified Raft*.
-///
-/// It also has the settings that `Options` can't get as fields, because programs build that struct, and real servers have
-/// stored its layout. No setting makes Raft modified.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "PackedRules", into = "PackedRules")]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Rules {
     /// A bit set with one bit for each rule that is off.
     broken: u128,
-    changes: Changes,
-    back_up: BackUp,
-    /// Only the simulator's clients read it.
-    has_quick_retry: bool,
-    /// Only the simulator reads it.
-    has_expiry: bool,
-}
-
-/// The form in which [`Rules`] is encoded and hashed. The settings take the highest bits, and zero means the default.
-#[derive(Default, Hash, Serialize, Deserialize)]
-#[serde(rename = "Rules")]
-struct PackedRules {
-    broken: u128,
-}
-
-impl From<Rules> for PackedRules {
-    fn from(Rules { broken, changes, back_up, has_quick_retry, has_expiry }: Rules) -> PackedRules {
-        let bit = |position: u32, is_set: bool| u128::from(is_set) << position;
-        let settings = bit(127, changes == Changes::Book)
-            | bit(126, back_up == BackUp::Entry)
-            | bit(125, has_quick_retry)
-            | bit(124, has_expiry);
-        PackedRules { broken: broken | settings }
-    }
-}
-
-impl From<PackedRules> for Rules {
-    fn from(PackedRules { mut broken }: PackedRules) -> Rules {
-        let mut take_bit = |position: u32| {
-            let is_set = broken & (1 << position) != 0;
-            broken &= !(1 << position);
-            is_set
-        };
-        Rules {
-            changes: if take_bit(127) { Changes::Book } else { Changes::Careful },
-            back_up: if take_bit(126) { BackUp::Entry } else { BackUp::Term },
-            has_quick_retry: take_bit(125),
-            has_expiry: take_bit(124),
-            broken,
-        }
-    }
-}
-
-impl Default for Rules {
-    fn default() -> Rules {
-        PackedRules::default().into()
-    }
-}
-
-impl Hash for Rules {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        PackedRules::from(*self).hash(state);
-    }
 }
 
 impl Rules {
@@ -346,51 +285,6 @@ impl Rules {
     /// Whether any is switched off.
     pub fn are_modified(self) -> bool {
         self.broken != 0
-    }
-
-    /// Returns the setting `changes`.
-    pub fn changes(self) -> Changes {
-        self.changes
-    }
-
-    /// Returns the same with another value of the setting `changes`.
-    pub fn with_changes(self, changes: Changes) -> Rules {
-        Rules { changes, ..self }
-    }
-
-    /// Returns the setting `back-up`.
-    pub fn back_up(self) -> BackUp {
-        self.back_up
-    }
-
-    /// Returns a copy of these rules in which the setting `back-up` has the given value.
-    pub fn with_back_up(self, back_up: BackUp) -> Rules {
-        Rules { back_up, ..self }
-    }
-
-    /// Returns the setting `quick-retry`.
-    pub fn has_quick_retry(self) -> bool {
-        self.has_quick_retry
-    }
-
-    /// Returns a copy of these rules in which the setting `quick-retry` has the given value.
-    pub fn with_quick_retry(self, on: bool) -> Rules {
-        Rules { has_quick_retry: on, ..self }
-    }
-
-    /// Returns the setting `expiry`.
-    pub fn has_expiry(self) -> bool {
-        self.has_expiry
-    }
-
-    /// Returns a copy of these rules in which the setting `expiry` has the given value.
-    pub fn with_expiry(self, on: bool) -> Rules {
-        Rules { has_expiry: on, ..self }
-    }
-
-    /// Returns a copy in which all rules are switched on. The settings keep their values.
-    pub fn with_all_mended(self) -> Rules {
-        Rules { broken: 0, ..self }
     }
 
     /// Returns the same with this rule switched off.
@@ -417,25 +311,16 @@ impl Rules {
 
 #[cfg(test)]
 mod tests {
-    use std::hash::{BuildHasher, RandomState};
-
     use super::*;
+    use crate::raft::options::{BackUp, Changes, Options};
 
     #[test]
-    fn settings_are_encoded_and_hashed_as_the_highest_bits() {
-        let (rules, hasher) = (Rules::default().without(Rule::StepDown), RandomState::new());
-        for (rules, bits) in [
-            (Rules::default(), 0_u128),
-            (rules.with_changes(Changes::Book), (1 << 127) | 2),
-            (rules.with_back_up(BackUp::Entry), (1 << 126) | 2),
-            (rules.with_quick_retry(true), (1 << 125) | 2),
-            (rules.with_expiry(true), (1 << 124) | 2),
-        ] {
-            let bytes = postcard::to_allocvec(&bits).unwrap();
-            assert_eq!(postcard::to_allocvec(&rules).unwrap(), bytes);
-            assert_eq!(postcard::from_bytes(&bytes), Ok(rules));
-            assert_eq!(hasher.hash_one(rules), hasher.hash_one(bits));
-        }
+    fn rules_and_options_keep_the_bytes_that_real_servers_have_stored() {
+        let options = Options { changes: Changes::Book, back_up: BackUp::Entry, ..Options::default() };
+        let stored = [240, 147, 9, 224, 167, 18, 208, 134, 3, 0, 0, 0, 1, 0, 0, 16, 1, 232, 7, 0, 0, 0, 2];
+        let rules = Rules::default().without(Rule::StepDown);
+        assert_eq!(postcard::to_allocvec(&(options, rules)).unwrap(), stored);
+        assert_eq!(postcard::from_bytes(&stored), Ok((Options::default(), rules)));
     }
 
     #[test]

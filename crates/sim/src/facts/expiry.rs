@@ -133,7 +133,7 @@ impl LogTimeLag {
         }
         let is_local = call.operation.how == ReadMode::Local
             || call.operation.how == ReadMode::AsSet && call.read_mode == Reads::Local;
-        let has_own_time = call.observed.appended_in.0 > 0 || is_local && cluster.rules.has_expiry();
+        let has_own_time = call.observed.appended_in.0 > 0 || is_local && cluster.settings.expiry;
         let is_noticeable = !has_own_time && answered_at >= store.clock() + MIN_NOTICED_LAG.0;
         (command.reads_time() && is_noticeable && !deadlines.is_empty()).then_some(LogTimeLag::SlowCountdown)
     }

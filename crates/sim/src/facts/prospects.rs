@@ -108,7 +108,7 @@ fn spreading_configurations(cluster: &Cluster) -> Vec<Configuration> {
     for server in running_servers(cluster) {
         let Role::Leader(leader) = &server.role else { continue };
         let index = server.configuration_index();
-        let may_go_back = cluster.rules.changes() == Changes::Careful && index > server.commit_index;
+        let may_go_back = cluster.settings.server.changes == Changes::Careful && index > server.commit_index;
         all.push(server.configuration().clone());
         all.extend(may_go_back.then(|| at(&server.log, index.previous().max(server.log.prefix.index))));
         all.extend(

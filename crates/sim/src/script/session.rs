@@ -263,7 +263,7 @@ impl Session {
     fn set_up(&mut self, statement: &Statement) -> LineResult {
         match statement {
             Statement::Set(settings) => {
-                if let Err(why) = self.setup.set_all(settings) {
+                if let Err(why) = self.setup.settings.set_all(settings) {
                     return LineResult::Refused(why);
                 }
             }

@@ -10,7 +10,6 @@ use super::text::Word;
 use super::values;
 use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes, Membership};
-use crate::raft::rules::Rules;
 use crate::sim::settings::{Reads, Setting, Settings, Share};
 use crate::words::language::{phrase, translate_row};
 
@@ -354,13 +353,13 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
 }
 
 /// Returns the settings that differ from their defaults.
-pub fn changed_settings(settings: &Settings, rules: Rules) -> Vec<Setting> {
-    let (all, usual) = (all(settings, rules), all(&Settings::default(), Rules::default()));
+pub fn changed_settings(settings: &Settings) -> Vec<Setting> {
+    let (all, usual) = (all(settings), all(&Settings::default()));
     all.into_iter().zip(usual).filter(|(is, usual)| is != usual).map(|(is, _)| is).collect()
 }
 
 /// Returns every setting with its value, in the order of the table.
-pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
+pub fn all(settings: &Settings) -> [Setting; SETTINGS.len()] {
     let Settings { server, link, .. } = settings;
     [
         Setting::ElectionTimeout(server.election_timeout.0, server.election_timeout.1),
@@ -377,7 +376,7 @@ pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
         Setting::Reads(settings.reads),
         Setting::Sessions(settings.sessions),
         Setting::Membership(server.membership),
-        Setting::Changes(rules.changes()),
+        Setting::Changes(server.changes),
         Setting::EarlySend(server.early_send),
         Setting::Noop(server.noop),
         Setting::SnapshotEvery(settings.snapshot_every),
@@ -388,9 +387,9 @@ pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
         Setting::MaxUncommitted(server.max_uncommitted),
         Setting::SessionTimeout(settings.session_timeout),
         Setting::Revisions(settings.revisions),
-        Setting::BackUp(rules.back_up()),
-        Setting::QuickRetry(rules.has_quick_retry()),
-        Setting::Expiry(rules.has_expiry()),
+        Setting::BackUp(server.back_up),
+        Setting::QuickRetry(settings.quick_retry),
+        Setting::Expiry(settings.expiry),
     ]
 }
 
@@ -462,7 +461,7 @@ mod tests {
             let mut settings = Settings::default();
             settings.set(setting).unwrap();
             assert_eq!(settings, Settings::default(), "{text}");
-            assert!(all(&settings, Rules::default()).contains(&setting), "{text}");
+            assert!(all(&settings).contains(&setting), "{text}");
             for value in info.offers() {
                 let offered = format!("{}={value}", info.name);
                 assert_eq!(parse(&offered).unwrap().to_string(), offered);

@@ -140,7 +140,7 @@ impl Cluster {
 impl Cluster {
     fn set(&mut self, settings: &[Setting]) -> ActResult {
         let mut new = self.settings.clone();
-        new.set_with_rules(&mut self.rules, settings).map_err(Refused)?;
+        new.set_all(settings).map_err(Refused)?;
         let old = std::mem::replace(&mut self.settings, new);
         if self.settings.server.clock_drift != old.server.clock_drift {
             let drift = Share(self.settings.server.clock_drift);

@@ -88,7 +88,7 @@ impl Cluster {
         let retries = client.open.as_ref().is_some_and(|call| call.operation.at.is_none());
         // A real client retries by itself, and the journals say when.
         let waits = self.is_replay() && retries && !matches!(reply.answer, Answer::Done(_));
-        if reaction == Reaction::Wait && self.rules.has_quick_retry() {
+        if reaction == Reaction::Wait && self.settings.quick_retry {
             self.schedule_quick_retry(id, by);
         }
         let reaction = if waits { Reaction::Wait } else { self.override_uncertain_refusal(id, reaction) };

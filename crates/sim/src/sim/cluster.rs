@@ -234,7 +234,7 @@ impl Cluster {
         let watches = watches
             .map(|(id, w)| (w.deadline.at, w.deadline.queue_order, NextEvent::WatchTimer(*id, w.number)));
         let loads = self.loads.iter().map(|(id, load)| (load.at, load.queue_order, NextEvent::Load(*id)));
-        let expiry = if self.rules.has_expiry() { self.next_expiry() } else { None };
+        let expiry = if self.settings.expiry { self.next_expiry() } else { None };
         let expiry = expiry.map(|(at, id)| (at, u64::MAX, NextEvent::Expiry(id)));
         let timers = timers.chain(clients).chain(watches).chain(loads).chain(expiry);
         let timers = timers.filter(|_| self.settings.timers);

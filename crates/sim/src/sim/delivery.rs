@@ -129,7 +129,7 @@ impl Cluster {
             return self.with_host(server, |host, call| real::serve(host, request, &settings, call));
         }
         let (path, request) = (self.read_path(request), request.for_store(&self.settings));
-        if self.rules.has_expiry() {
+        if self.settings.expiry {
             return self.with_host(server, |host, call| serve_with_expiry(host, request, path, call));
         }
         self.with_host(server, |host, call| host.request(request, path, call));

@@ -2,10 +2,8 @@
 
 use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes, Membership, Options};
-use crate::raft::rules::Rules;
 
-/// Everything that `set NAME=VALUE` can set, with the values a run begins with. Only `changes`, `back-up`,
-/// `quick-retry` and `expiry` are in [`Rules`].
+/// Everything that `set NAME=VALUE` can set, with the values a run begins with.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The servers' options.
@@ -28,6 +26,10 @@ pub struct Settings {
     pub session_timeout: Micros,
     /// How many old revisions the store keeps.
     pub revisions: u64,
+    /// Whether a refused client that learns of no leader asks the next server before its timeout.
+    pub quick_retry: bool,
+    /// Whether a leader appends an entry when a key's time is up.
+    pub expiry: bool,
 }
 
 /// What one direction of a link does to messages.
@@ -109,13 +111,13 @@ pub enum Setting {
     SessionTimeout(Micros),
     /// `revisions=1000`
     Revisions(u64),
-    /// `changes=careful`. It belongs to the rules: see [`Setup::set_all`](super::statement::Setup::set_all).
+    /// `changes=careful`
     Changes(Changes),
-    /// `back-up=term`. Like `changes`, it is stored in `Rules`, not in `Settings`.
+    /// `back-up=term`
     BackUp(BackUp),
-    /// `quick-retry=off`. Like `changes`, it is stored in `Rules`, not in `Settings`.
+    /// `quick-retry=off`
     QuickRetry(bool),
-    /// `expiry=off`. Like `changes`, it is stored in `Rules`, not in `Settings`.
+    /// `expiry=off`
     Expiry(bool),
 }
 
@@ -131,30 +133,16 @@ impl Settings {
     /// Changes all of these settings, or none.
     ///
     /// # Errors
-    /// If the resulting settings conflict, or one of them is `changes=book`, `back-up=entry`, `quick-retry=on` or
-    /// `expiry=on`.
+    /// If the resulting settings conflict.
     pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
-        for setting in settings {
-            let mut rules = Rules::default();
-            self.clone().put(*setting, &mut rules);
-            if rules != Rules::default() {
-                return Err(format!("`{setting}` belongs to the rules: set it with `Setup::set_all`"));
-            }
-        }
-        self.set_with_rules(&mut Rules::default(), settings)
-    }
-
-    /// Works like [`set_all`](Settings::set_all), but also accepts the settings that belong to the rules, and stores
-    /// them in `rules`.
-    pub(super) fn set_with_rules(&mut self, rules: &mut Rules, settings: &[Setting]) -> Result<(), String> {
-        let (mut new, mut new_rules) = (self.clone(), *rules);
-        settings.iter().for_each(|setting| new.put(*setting, &mut new_rules));
+        let mut new = self.clone();
+        settings.iter().for_each(|setting| new.put(*setting));
         new.check()?;
-        (*self, *rules) = (new, new_rules);
+        *self = new;
         Ok(())
     }
 
-    fn put(&mut self, setting: Setting, rules: &mut Rules) {
+    fn put(&mut self, setting: Setting) {
         let server = &mut self.server;
         match setting {
             Setting::ElectionTimeout(low, high) => server.election_timeout = (low, high),
@@ -171,10 +159,10 @@ impl Settings {
             }
             Setting::Sessions(on) => self.sessions = on,
             Setting::Membership(membership) => server.membership = membership,
-            Setting::Changes(changes) => *rules = rules.with_changes(changes),
-            Setting::BackUp(back_up) => *rules = rules.with_back_up(back_up),
-            Setting::QuickRetry(on) => *rules = rules.with_quick_retry(on),
-            Setting::Expiry(on) => *rules = rules.with_expiry(on),
+            Setting::Changes(changes) => server.changes = changes,
+            Setting::BackUp(back_up) => server.back_up = back_up,
+            Setting::QuickRetry(on) => self.quick_retry = on,
+            Setting::Expiry(on) => self.expiry = on,
             Setting::EarlySend(on) => server.early_send = on,
             Setting::Noop(on) => server.noop = on,
             Setting::SnapshotEvery(entries) => self.snapshot_every = entries,
@@ -222,6 +210,8 @@ impl Default for Settings {
             client_timeout: Micros::millis(500),
             session_timeout: Micros(0),
             revisions: crate::store::DEFAULT_REVISIONS,
+            quick_retry: false,
+            expiry: false,
         }
     }
 }

@@ -265,16 +265,6 @@ impl Statement {
     }
 }
 
-impl Setup {
-    /// Changes all of these settings, or none.
-    ///
-    /// # Errors
-    /// If the resulting settings conflict.
-    pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
-        self.settings.set_with_rules(&mut self.rules, settings)
-    }
-}
-
 impl Default for Setup {
     fn default() -> Setup {
         Setup {

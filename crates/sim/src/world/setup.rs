@@ -27,7 +27,7 @@ fn merge_settings(drawn: &[Setting], fixed: &[Setting]) -> Setup {
     let tries = amends.into_iter().filter_map(|amend| {
         let mut setup = Setup::default();
         let all: Vec<Setting> = drawn.iter().copied().chain(amend).chain(fixed.iter().copied()).collect();
-        setup.set_all(&all).is_ok().then_some(setup)
+        setup.settings.set_all(&all).is_ok().then_some(setup)
     });
     tries.into_iter().next().unwrap_or_default()
 }

@@ -75,7 +75,7 @@ fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase;
     let mut changed = recording.clone();
     let titles = match parsed.ok_or(expected)? {
         Line::Act(Statement::Set(settings)) => {
-            changed.setup.set_all(&settings)?;
+            changed.setup.settings.set_all(&settings)?;
             retain(&mut changed, |statement| remove_settings(statement, &settings));
             [recording, &changed].map(|run| name_by_settings(run, &settings))
         }
@@ -107,7 +107,7 @@ fn name_by_rules(run: &Recording, rules: &[Rule]) -> Phrase {
 
 /// Names the last value that a run gives to each of the compared settings.
 fn name_by_settings(run: &Recording, compared: &[Setting]) -> Phrase {
-    let mut values = script::settings::all(&run.setup.settings, run.setup.rules).to_vec();
+    let mut values = script::settings::all(&run.setup.settings).to_vec();
     for act in run.acts.iter() {
         if let Statement::Set(later) = &act.statement {
             values.extend_from_slice(later);

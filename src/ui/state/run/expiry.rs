@@ -23,7 +23,7 @@ pub(super) fn switch_on_for(model: &mut Model, statement: &Statement) {
 /// Switches expiry on if a run that has keys with deadlines goes on beyond its end. Call this before time passes.
 pub(crate) fn switch_on_at_end(model: &mut Model) {
     let cluster = &model.player.checked().cluster;
-    if cluster.rules.has_expiry() || !crate::facts::has_deadlines(cluster) {
+    if cluster.settings.expiry || !crate::facts::has_deadlines(cluster) {
         return;
     }
     if is_present(model) && !cluster.is_replay() && !notes::are_told(model) && may_switch_on(model) {
@@ -39,7 +39,7 @@ pub(crate) fn is_automatic(model: &Model) -> bool {
         && !notes::are_told(model)
         && cluster.settings.timers
         && !cluster.is_replay()
-        && (cluster.rules.has_expiry() || may_switch_on(model))
+        && (cluster.settings.expiry || may_switch_on(model))
 }
 
 fn gives_deadline(command: &Command) -> bool {
@@ -57,7 +57,7 @@ fn gives_deadline(command: &Command) -> bool {
 fn may_switch_on(model: &Model) -> bool {
     let switches_off = |statement: &Statement| matches!(statement, Statement::Set(settings) if settings.contains(&Setting::Expiry(false)));
     let mut executed = model.player.recording().acts.iter().take(model.player.executed_statement_count());
-    !model.player.checked().cluster.rules.has_expiry()
+    !model.player.checked().cluster.settings.expiry
         && model.is_visitors_run()
         && !executed.any(|act| switches_off(&act.statement))
 }

@@ -107,7 +107,7 @@ fn a_script_and_the_past_of_an_earlier_run_get_no_proposal() {
 fn a_key_expires_after_a_script_has_ended_unless_the_visitor_forbids_it() {
     for (line, holders) in [("heal", 0), ("set expiry=off", 3)] {
         let mut model = open_file("cluster 3\ntimeout S1\nrun 1s\nSET a 1 TTL 9s".into());
-        assert!(!model.frame.cluster.rules.has_expiry());
+        assert!(!model.frame.cluster.settings.expiry);
         enter_all(&mut model, &[line, "SET lock me TTL 1s", "run 5s"]);
         assert_eq!(count_holders(&model), holders, "{line}");
     }

@@ -74,7 +74,6 @@ fn options(info: &SettingInfo, counts: &[u64]) -> Vec<Setting> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::rules::Rules;
     use crate::script::settings::all;
     use crate::sim::settings::Settings;
     use crate::ui::view::dials::{info, value};
@@ -84,7 +83,7 @@ mod tests {
         for (name, counts) in CHOICES {
             let options = options(info(name), counts);
             assert!(options.len() >= counts.len().max(2), "{name}");
-            assert!(options.contains(&value(&all(&Settings::default(), Rules::default()), name)), "{name}");
+            assert!(options.contains(&value(&all(&Settings::default()), name)), "{name}");
         }
     }
 }

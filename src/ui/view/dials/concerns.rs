@@ -110,7 +110,10 @@ fn summary(cluster: &Cluster) -> Phrase {
     let settings = &cluster.settings;
     // The page switches expiry on by itself.
     let changed: Vec<String> =
-        changed_settings(settings, cluster.rules.with_expiry(false)).iter().map(Setting::to_string).collect();
+        changed_settings(&crate::sim::settings::Settings { expiry: false, ..settings.clone() })
+            .iter()
+            .map(Setting::to_string)
+            .collect();
     match (changed.is_empty(), settings.timers) {
         (true, _) => phrase!("settings.default"),
         (_, false) => phrase!("settings.no_timers"),

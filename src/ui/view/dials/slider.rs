@@ -266,7 +266,7 @@ mod tests {
 
     #[test]
     fn every_default_value_is_a_slider_position() {
-        let settings = crate::script::settings::all(&Settings::default(), crate::raft::Rules::default());
+        let settings = crate::script::settings::all(&Settings::default());
         for (name, turn) in SLIDERS {
             let (low, high) = range_bounds(value(&settings, name));
             let stops = turn.stops(info(name));

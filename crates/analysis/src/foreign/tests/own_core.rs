@@ -287,7 +287,7 @@ fn play_seed(seed: u64, broken: Option<Rule>) -> (Writer, Dice, BTreeMap<String,
             Setting::ElectionTimeout(slow(shortest), slow(longest)),
             Setting::Heartbeat(slow(options.heartbeat)),
         ];
-        world.setup.set_all(&timers).unwrap();
+        world.setup.settings.set_all(&timers).unwrap();
     }
     let mut cluster = Cluster::new(&world.setup).unwrap();
     let starts = cluster.machines.keys().map(|id| json!({"event": "start", "server": id.to_string()}));

@@ -49,10 +49,7 @@ fn find_alike(settings: &[Setting], setting: Setting) -> Option<Setting> {
 
 /// Returns what was assumed in a run that the learner leaves.
 pub(super) fn read_assumptions(cluster: &Cluster) -> Assumptions {
-    Assumptions {
-        settings: all(&cluster.settings, cluster.rules).to_vec(),
-        broken_rules: cluster.rules.broken().collect(),
-    }
+    Assumptions { settings: all(&cluster.settings).to_vec(), broken_rules: cluster.rules.broken().collect() }
 }
 
 /// Returns what the step before assumes, for a learner who hasn't come from there. A task's solution is left out, because
@@ -110,11 +107,10 @@ pub(crate) fn list_rules(learning: &LessonState, cluster: &Cluster) -> Vec<(Rule
 /// Returns the options to show with the picture. A lesson for beginners shows none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn list(learning: &LessonState, cluster: &Cluster) -> Vec<Setting> {
-    let unusual = changed_settings(&cluster.settings, cluster.rules);
+    let unusual = changed_settings(&cluster.settings);
     let earlier = learning.at.earlier.as_ref().map_or(&[][..], |earlier| &earlier.settings);
     let has_changed = |now: Setting| find_alike(earlier, now).is_some_and(|before| before != now);
-    let options = all(&cluster.settings, cluster.rules)
-        .into_iter()
-        .filter(|it| is_option(*it) && !learning.is_lesson_for_beginners());
+    let options =
+        all(&cluster.settings).into_iter().filter(|it| is_option(*it) && !learning.is_lesson_for_beginners());
     options.filter(|it| unusual.contains(it) || has_changed(*it)).collect()
 }

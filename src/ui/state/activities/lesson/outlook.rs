@@ -35,7 +35,7 @@ fn assess(player: &Player, learning: &LessonState) -> Option<Outlook> {
     Some(Outlook {
         dead_end: assignment.why_too_late(checked, at.actions).filter(|_| is_trying),
         controls: controls::list(assignment, &checked.cluster),
-        settings: settings::all(&checked.cluster.settings, checked.cluster.rules).to_vec(),
+        settings: settings::all(&checked.cluster.settings).to_vec(),
         has_slow_writes: controls::has_slow_writes(&checked.cluster),
         client: Some(default_client(assignment.solution, &checked.cluster)),
         ..Outlook::default()

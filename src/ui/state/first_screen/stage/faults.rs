@@ -7,7 +7,6 @@ use std::mem::discriminant;
 
 use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
 use crate::raft::Micros;
-use crate::raft::rules::Rules;
 use crate::script::settings::{all, changed_settings, name_and_value};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
@@ -51,10 +50,10 @@ fn find(model: &Model) -> Vec<Choice> {
 
 /// Returns the changed settings as faults, one for each. The settings with which the search controls a run are one fault together.
 fn settings(cluster: &Cluster, setup: &Setup) -> Vec<Fault> {
-    let defaults = all(&Settings::default(), Rules::default());
+    let defaults = all(&Settings::default());
     let mut faults = Vec::new();
     let mut restarts = Vec::new();
-    for setting in changed_settings(&cluster.settings, cluster.rules) {
+    for setting in changed_settings(&cluster.settings) {
         let default =
             defaults.into_iter().find(|it| discriminant(it) == discriminant(&setting)).unwrap_or(setting);
         match describe(setting) {
@@ -89,7 +88,7 @@ fn is_device_of_search(setting: Setting, setup: &Setup) -> bool {
     setup.rules.are_modified()
         && !setup.settings.timers
         && matches!(setting, Setting::Timers(_) | Setting::Fsync(..) | Setting::Latency(..))
-        && all(&setup.settings, setup.rules).contains(&setting)
+        && all(&setup.settings).contains(&setting)
 }
 
 /// Describes a setting that *Network and size* offers; `None` for any other setting.

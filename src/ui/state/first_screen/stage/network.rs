@@ -66,7 +66,7 @@ pub(crate) fn rows(model: &Model) -> Vec<Row> {
     let setting = |label: String, setting: Setting| Choice {
         is_current: Some(
             link_values(&cluster.settings.link).contains(&setting)
-                || setting == Setting::BackUp(cluster.rules.back_up()),
+                || setting == Setting::BackUp(cluster.settings.server.back_up),
         ),
         ..Choice::of_statements(model, label, &set_everywhere(cluster, setting))
     };

@@ -36,7 +36,7 @@ pub(crate) fn is_offered(model: &Model) -> bool {
     (model.has_paper_words() || notes::are_told(model))
         && network::is_offered(model)
         && !model.player.recording().is_real()
-        && model.frame.cluster.rules.back_up() == BackUp::Term
+        && model.frame.cluster.settings.server.back_up == BackUp::Term
         && assignment::lock_against(model, &Msg::Stage(StageMsg::RepairByEntry)).is_none()
         && first_jump(model).is_some()
 }

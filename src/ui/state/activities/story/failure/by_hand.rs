@@ -18,6 +18,7 @@ pub(crate) fn record(script: &str) -> Option<Recording> {
     scripted.seek(end);
     let fsync = if setup.settings.fsync.1 == Micros(0) { Micros(0) } else { HOUR };
     setup
+        .settings
         .set_all(&[Setting::Timers(false), Setting::Latency(HOUR, HOUR), Setting::Fsync(fsync, fsync)])
         .ok()?;
     let mut by_hand = Player::new(setup).ok()?;
