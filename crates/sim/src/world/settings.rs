@@ -34,28 +34,21 @@ fn random_setting(dice: &mut Dice, kind: SettingKind) -> Setting {
             Setting::Reads(dice.pick(&[Reads::Index, Reads::Lease, Reads::Lease, Reads::Log, Reads::Local]))
         }
         SettingKind::Sessions => Setting::Sessions(dice.one_in(2)),
-        SettingKind::Membership => dice.pick(&[
-            Setting::Membership(Membership::Single),
-            Setting::Membership(Membership::Joint),
-            Setting::Changes(Changes::Careful),
-            Setting::Changes(Changes::Book),
-        ]),
+        SettingKind::Membership => Setting::Membership(dice.pick(&[Membership::Single, Membership::Joint])),
         SettingKind::EarlySend => Setting::EarlySend(dice.one_in(2)),
         SettingKind::Noop => Setting::Noop(dice.one_in(2)),
         SettingKind::SnapshotEvery => Setting::SnapshotEvery(dice.pick(&[0, 1, 3, 10])),
         SettingKind::SnapshotChunk => Setting::SnapshotChunk(dice.pick(&[0, 1, 7, 100])),
-        SettingKind::MaxBatch => dice.pick(&[
-            Setting::MaxBatch(1),
-            Setting::MaxBatch(2),
-            Setting::MaxBatch(16),
-            Setting::BackUp(BackUp::Term),
-            Setting::BackUp(BackUp::Entry),
-        ]),
+        SettingKind::MaxBatch => Setting::MaxBatch(dice.pick(&[1, 2, 16])),
         SettingKind::MaxInflight => Setting::MaxInflight(dice.pick(&[1, 2, 8])),
         SettingKind::ClientTimeout => Setting::ClientTimeout(Micros::millis(50 + dice.throw(1_000))),
         SettingKind::MaxUncommitted => Setting::MaxUncommitted(dice.pick(&[1, 3, 1_000])),
         SettingKind::SessionTimeout => Setting::SessionTimeout(Micros::millis(dice.pick(&[0, 300, 2_000]))),
         SettingKind::Revisions => Setting::Revisions(dice.pick(&[1, 2, 1_000])),
+        SettingKind::Changes => Setting::Changes(dice.pick(&[Changes::Careful, Changes::Book])),
+        SettingKind::BackUp => Setting::BackUp(dice.pick(&[BackUp::Term, BackUp::Entry])),
+        SettingKind::QuickRetry => Setting::QuickRetry(dice.one_in(2)),
+        SettingKind::Expiry => Setting::Expiry(dice.one_in(2)),
     }
 }
 
