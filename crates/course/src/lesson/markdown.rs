@@ -12,11 +12,7 @@ use super::target::Target;
 use super::{Fault, Passage};
 
 /// The words that may follow a block's opening fence.
-pub const DIRECTIVES: [&str; 7] = ["show", "ask", "reveal", "do", "solution", "challenge", "notes"];
-
-/// One more word that may follow a block's opening fence. Adding it to [`DIRECTIVES`] would change the length, and so
-/// the type, of that public array.
-pub(super) const VIEW: &str = "view";
+pub const DIRECTIVES: &[&str] = &["show", "ask", "reveal", "do", "solution", "challenge", "notes", "view"];
 
 /// A Markdown file, split into its parts.
 #[derive(Clone, Debug)]
@@ -45,7 +41,7 @@ pub struct Section {
 /// A fenced block with a directive.
 #[derive(Clone, Debug)]
 pub struct Block {
-    /// One of [`DIRECTIVES`], or `view`.
+    /// One of [`DIRECTIVES`].
     pub word: String,
     /// The rest of the opening fence's line.
     pub argument: String,
@@ -202,12 +198,11 @@ impl SectionSplitter<'_> {
         let small = word.to_lowercase();
         match small.as_str() {
             "" | "text" => return,
-            word if DIRECTIVES.contains(&word) || word == VIEW => {}
+            word if DIRECTIVES.contains(&word) => {}
             word => {
                 let known = DIRECTIVES.join(", ");
-                let message = format!(
-                    "unknown directive `{word}`; there are {known}, {VIEW}, and text for what is only shown"
-                );
+                let message =
+                    format!("unknown directive `{word}`; there are {known}, and text for what is only shown");
                 faults.push(self.source.fault_at(lines.start - 1, message));
                 return;
             }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::attempt::Assignment;
 use super::data::Dial;
-use super::markdown::{Block, Page, Section, VIEW, page};
+use super::markdown::{Block, Page, Section, page};
 use super::outline::Outline;
 use super::view::View;
 use super::{Challenge, Fault, Goal, Means, Passage};
@@ -249,7 +249,7 @@ impl Reader<'_> {
 
     /// Returns the step's script `show`. If the step has a `view` block, a comment that names the view is appended.
     fn add_view(&mut self, show: Option<Passage>, blocks: &[Block]) -> Option<Passage> {
-        let Some(Block { argument, body, .. }) = self.unique_block(blocks, VIEW) else { return show };
+        let Some(Block { argument, body, .. }) = self.unique_block(blocks, "view") else { return show };
         let block = format!("{argument} {}", body.text);
         if View::named(&block).is_none() {
             self.faults.push(body.fault_above(
