@@ -24,7 +24,7 @@ pub(super) struct Diagrams {
 
 /// Returns the figures of each step.
 pub(super) fn draw(lesson: &Lesson) -> Vec<Diagrams> {
-    let choice = |step: &crate::lesson::read::Step| View::of(&step.show.as_ref()?.text);
+    let choice = |step: &crate::lesson::read::Step| Some(step.view.as_ref()?.view);
     let last = lesson.steps.iter().rposition(|step| choice(step) == Some(View::History));
     let (mut stage, mut view, mut count) = (Stage::default(), View::Ring, 0);
     let mut all = Vec::new();

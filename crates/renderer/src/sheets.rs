@@ -13,7 +13,6 @@ use crate::lesson::markdown::{html, html_inline};
 use crate::lesson::means::strip_expectations;
 use crate::lesson::read::{Ask, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::target::Target;
-use crate::lesson::view::View;
 
 /// Returns the name and content of each file.
 pub fn render_pages(course: &Course) -> Vec<(String, String)> {
@@ -122,8 +121,7 @@ fn render_step(course: &Course, lesson: &str, number: usize, step: &Step, diagra
     body += &format!(
         "<p class=\"do-it\"><a href=\"../#lesson={lesson}&amp;step={id}\">Open this step in the app</a></p>\n"
     );
-    if let Some(show) = step.show.as_ref().map(|show| View::strip(&show.text)).filter(|show| !show.is_empty())
-    {
+    if let Some(show) = step.show.as_ref().map(|show| &show.text).filter(|show| !show.is_empty()) {
         body += &collapsed_section("The script of this step", &render_script(show));
     }
     body += &match &step.part {

@@ -1,5 +1,6 @@
 //! A challenge's start, goals and limits, and how an attempt is graded.
 
+use super::view::ViewBlock;
 use super::{Goal, Passage, Stage};
 use crate::raft::{Micros, Time};
 use crate::recording::Timed;
@@ -32,6 +33,8 @@ pub struct Challenge {
     pub without: Vec<String>,
     /// The script that sets up the cluster.
     pub start: Passage,
+    /// `None` for the ring.
+    pub view: Option<ViewBlock>,
     /// Conditions that must all hold at the same moment.
     pub goals: Vec<Goal>,
 }

@@ -162,10 +162,16 @@ fn parse_recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
     None
 }
 
-/// Returns the checksum of a challenge's start and goals, which identifies its edition.
+/// Returns the checksum of a challenge's start, view and goals, which identifies its edition.
 fn edition_checksum(challenge: &Challenge) -> u32 {
     let goals: Vec<&str> = challenge.goals.iter().map(|goal| goal.said.text.as_str()).collect();
-    checksum(&[challenge.start.text.as_bytes(), goals.join("\n").as_bytes()])
+    let mut start = challenge.start.text.clone();
+    if let Some(view) = &challenge.view {
+        // Existing codes have the checksum of exactly this form.
+        let line_end = if start.is_empty() || start.ends_with('\n') { "" } else { "\n" };
+        start += &format!("{line_end}# view: {}", view.text);
+    }
+    checksum(&[start.as_bytes(), goals.join("\n").as_bytes()])
 }
 
 /// Returns the FNV-1a hash of the parts, each followed by a zero byte.

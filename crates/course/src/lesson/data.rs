@@ -18,6 +18,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::outline::{Outline, count_first_actions};
+use super::view::ViewBlock;
 use super::{Challenge, Goal, Means};
 
 pub use question::{AnswerMethod, Ask, Choice};
@@ -108,6 +109,9 @@ pub struct Step {
     /// The script that plays when the step opens; empty if there is none.
     #[serde(default, skip_serializing_if = "is_default")]
     pub show: String,
+    /// `None` if the step keeps the previous step's view.
+    #[serde(skip_serializing_if = "is_default")]
+    pub view: Option<ViewBlock>,
     /// The notes in `show`, at which playback pauses. `None` if there is no script.
     #[serde(skip_serializing_if = "is_default")]
     pub cues: Option<Vec<String>>,

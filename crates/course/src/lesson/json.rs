@@ -128,6 +128,7 @@ fn render_step(step: &Step) -> data::Step {
         title: step.title.text.clone(),
         html: render_prose(&step.prose),
         show: step.show.clone().map(String::from).unwrap_or_default(),
+        view: step.view.clone(),
         cues: step.show.as_ref().map(cues),
         part: match &step.part {
             Part::Read => data::Part::Read,

@@ -10,7 +10,7 @@ use super::attempt::Assignment;
 use super::data::Dial;
 use super::markdown::{Block, Page, Section, page};
 use super::outline::Outline;
-use super::view::View;
+use super::view::ViewBlock;
 use super::{Challenge, Fault, Goal, Means, Passage};
 use crate::raft::Micros;
 use crate::script::parse_line;
@@ -52,6 +52,8 @@ pub struct Step {
     pub prose: Passage,
     /// The script that is played when it begins.
     pub show: Option<Passage>,
+    /// `None` if the step keeps the previous step's view.
+    pub view: Option<ViewBlock>,
     pub part: Part,
     /// The speaker's notes.
     pub notes: Vec<Passage>,
@@ -169,14 +171,19 @@ pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (O
     head.report_unknown_keys(&["title", "level", "par", "most", "within", "only", "without"]);
     let mut reader = Reader { scripts, faults };
     let step = reader.read_step(&intro);
-    let (Part::Do(task), Some(start)) = (step.part, step.show) else {
+    let view = step.view;
+    // A challenge with only a `view` block begins with the default cluster.
+    let start =
+        step.show.or_else(|| view.as_ref().map(|_| Passage { text: String::new(), ..intro.prose.clone() }));
+    let (Part::Do(task), Some(start)) = (step.part, start) else {
         reader.faults.push(
             intro.prose.fault("a challenge has a `show` with which it begins, and a `do` with its goal"),
         );
         return (None, reader.faults);
     };
     let goals = task.goals.clone();
-    let challenge = Challenge { id: id.into(), title, level, par, most, within, only, without, start, goals };
+    let challenge =
+        Challenge { id: id.into(), title, level, par, most, within, only, without, start, view, goals };
     (Some(Sheet { challenge, prose: step.prose, task, notes: step.notes }), reader.faults)
 }
 
@@ -212,7 +219,7 @@ impl Reader<'_> {
     fn read_step(&mut self, section: &Section) -> Step {
         let blocks = &section.blocks;
         let show = self.unique_block(blocks, "show").and_then(|block| self.read_script(block));
-        let show = self.add_view(show, blocks);
+        let view = self.unique_block(blocks, "view").and_then(|block| self.read_view(block));
         let found = ["ask", "do", "challenge"].map(|word| self.unique_block(blocks, word));
         if found.iter().flatten().count() > 1 {
             self.faults.push(
@@ -241,26 +248,16 @@ impl Reader<'_> {
             title: section.title.clone(),
             prose: section.prose.clone(),
             show,
+            view,
             part: part.unwrap_or(Part::Read),
             notes: notes.collect(),
             time: self.lecture_duration(blocks),
         }
     }
 
-    /// Returns the step's script `show`. If the step has a `view` block, a comment that names the view is appended.
-    fn add_view(&mut self, show: Option<Passage>, blocks: &[Block]) -> Option<Passage> {
-        let Some(Block { argument, body, .. }) = self.unique_block(blocks, "view") else { return show };
-        let block = format!("{argument} {}", body.text);
-        if View::named(&block).is_none() {
-            self.faults.push(body.fault_above(
-                "expected `ring` or `history` in a `view` block, or a close-up such as `inside S2`. \
-                 A line `labels:` may follow, with one of `commitIndex`, `nextIndex`, `data` and `deleted`, \
-                 and a line `subject:` with `ring`, `logs` or `data`",
-            ));
-            return show;
-        }
-        let show = show.unwrap_or_else(|| Passage { text: String::new(), ..body.clone() });
-        Some(Passage { text: View::add_to(&show.text, &block), ..show })
+    fn read_view(&mut self, Block { argument, body, .. }: &Block) -> Option<ViewBlock> {
+        let view = ViewBlock::try_from(format!("{argument} {}", body.text));
+        view.map_err(|expected| self.faults.push(body.fault_above(expected))).ok()
     }
 
     /// Returns the sum of the durations that the notes give.

@@ -28,6 +28,7 @@ fn elect_s2() -> Challenge {
         only: None,
         without: vec!["kill S1".into()],
         start: passage("set timers=off fsync=0ms"),
+        view: None,
         goals: vec![goal("leader S2")],
     }
 }

@@ -1,46 +1,29 @@
-//! The view that a step chooses: the ring, the History, or the ring with the close-up of a server.
-//!
-//! An author chooses the view with a `view` block. The choice is stored as a comment at the end of the step's script,
-//! so that the format of rendered lessons needs no new field.
+//! A `view` block: whether a step shows the ring, the History or the close-up of a server, and what the picture stresses.
+
+use serde::{Deserialize, Serialize};
 
 use crate::raft::ServerId;
 
-const COMMENT: &str = "# view: ";
 const LABELS: &str = "labels:";
 const SUBJECT: &str = "subject:";
 
-/// The part of the picture that an author gives the room to during one step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NamedSubject {
+/// What a `view` block chooses. JSON keeps only the text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct ViewBlock {
+    /// The block in small letters and on one line. It is part of a challenge's edition.
+    pub(super) text: String,
+    pub view: View,
+    pub labels: Option<Reading>,
+    pub subject: Option<NamedSubject>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum View {
+    #[default]
     Ring,
-    Logs,
-    Data,
-}
-
-impl NamedSubject {
-    /// Returns the subject that a step's script names, if any.
-    pub fn of(script: &str) -> Option<NamedSubject> {
-        NamedSubject::named(find_value(script.lines().next_back()?.strip_prefix(COMMENT)?, SUBJECT)?)
-    }
-
-    fn named(name: &str) -> Option<NamedSubject> {
-        match name.trim().to_ascii_lowercase().as_str() {
-            "ring" => Some(NamedSubject::Ring),
-            "logs" => Some(NamedSubject::Logs),
-            "data" => Some(NamedSubject::Data),
-            _ => None,
-        }
-    }
-}
-
-/// Returns a text up to its first key.
-fn cut_at_key(text: &str) -> &str {
-    &text[..[LABELS, SUBJECT].into_iter().filter_map(|key| text.find(key)).min().unwrap_or(text.len())]
-}
-
-/// Returns what follows a key in a block; `None` if the block lacks the key.
-fn find_value<'a>(block: &'a str, key: &str) -> Option<&'a str> {
-    Some(cut_at_key(block.split_once(key)?.1))
+    History,
+    Inside(ServerId),
 }
 
 /// A value that the ring shows beside each server during one step.
@@ -52,14 +35,52 @@ pub enum Reading {
     Deleted,
 }
 
-impl Reading {
-    /// Returns the reading that a step's script chooses, if any.
-    pub fn of(script: &str) -> Option<Reading> {
-        Reading::named(find_value(script.lines().next_back()?.strip_prefix(COMMENT)?, LABELS)?)
-    }
+/// The part of the picture that an author gives the room to during one step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NamedSubject {
+    Ring,
+    Logs,
+    Data,
+}
 
+impl TryFrom<String> for ViewBlock {
+    type Error = &'static str;
+
+    fn try_from(block: String) -> Result<ViewBlock, &'static str> {
+        let expected = "expected `ring` or `history` in a `view` block, or a close-up such as `inside S2`. \
+                        A line `labels:` may follow, with one of `commitIndex`, `nextIndex`, `data` and `deleted`, \
+                        and a line `subject:` with `ring`, `logs` or `data`";
+        let text = block.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>().join(" ");
+        let view = View::named(cut_at_key(&text)).ok_or(expected)?;
+        let labels =
+            find_value(&text, LABELS).map(|name| Reading::named(name).ok_or(expected)).transpose()?;
+        let subject =
+            find_value(&text, SUBJECT).map(|name| NamedSubject::named(name).ok_or(expected)).transpose()?;
+        Ok(ViewBlock { text, view, labels, subject })
+    }
+}
+
+impl From<ViewBlock> for String {
+    fn from(block: ViewBlock) -> String {
+        block.text
+    }
+}
+
+impl View {
+    fn named(name: &str) -> Option<View> {
+        match name {
+            "ring" => Some(View::Ring),
+            "history" => Some(View::History),
+            _ => {
+                Some(View::Inside(ServerId(name.strip_prefix("inside s")?.parse().ok().filter(|n| *n > 0)?)))
+            }
+        }
+    }
+}
+
+impl Reading {
     fn named(name: &str) -> Option<Reading> {
-        match name.trim().to_ascii_lowercase().as_str() {
+        match name {
             "commitindex" => Some(Reading::CommitIndex),
             "nextindex" => Some(Reading::NextIndex),
             "data" => Some(Reading::Data),
@@ -69,47 +90,23 @@ impl Reading {
     }
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum View {
-    #[default]
-    Ring,
-    History,
-    Inside(ServerId),
-}
-
-impl View {
-    /// Returns the view that a step's script chooses; `None` if the step keeps the previous step's view.
-    pub fn of(script: &str) -> Option<View> {
-        View::named(script.lines().next_back()?.strip_prefix(COMMENT)?)
-    }
-
-    /// Returns a script without the comment that chooses a view.
-    pub fn strip(script: &str) -> &str {
-        View::of(script).and(script.rsplit_once(COMMENT)).map_or(script, |(before, _)| before)
-    }
-
-    pub(super) fn named(block: &str) -> Option<View> {
-        if let Some(name) = find_value(block, LABELS) {
-            Reading::named(name)?;
-        }
-        if let Some(name) = find_value(block, SUBJECT) {
-            NamedSubject::named(name)?;
-        }
-        match cut_at_key(block).to_ascii_lowercase().split_whitespace().collect::<Vec<_>>()[..] {
-            ["ring"] => Some(View::Ring),
-            ["history"] => Some(View::History),
-            ["inside", server] => {
-                Some(View::Inside(ServerId(server.strip_prefix('s')?.parse().ok().filter(|n| *n > 0)?)))
-            }
+impl NamedSubject {
+    fn named(name: &str) -> Option<NamedSubject> {
+        match name {
+            "ring" => Some(NamedSubject::Ring),
+            "logs" => Some(NamedSubject::Logs),
+            "data" => Some(NamedSubject::Data),
             _ => None,
         }
     }
+}
 
-    /// Returns a script that also chooses what a `view` block says.
-    #[cfg(feature = "texts")]
-    pub(super) fn add_to(script: &str, block: &str) -> String {
-        let end = if script.is_empty() || script.ends_with('\n') { "" } else { "\n" };
-        let name = block.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>().join(" ");
-        format!("{script}{end}{COMMENT}{name}")
-    }
+/// Returns a text up to its first key, without surrounding spaces.
+fn cut_at_key(text: &str) -> &str {
+    text[..[LABELS, SUBJECT].into_iter().filter_map(|key| text.find(key)).min().unwrap_or(text.len())].trim()
+}
+
+/// Returns what follows a key in a block; `None` if the block lacks the key.
+fn find_value<'a>(block: &'a str, key: &str) -> Option<&'a str> {
+    Some(cut_at_key(block.split_once(key)?.1))
 }

@@ -235,6 +235,7 @@ fn watch(model: &mut Model, run: Run) {
         title,
         html: paragraph(&text) + key.as_deref().unwrap_or_default(),
         show: script,
+        view: None,
         cues: None,
         part: Part::Read,
         notes: String::new(),

@@ -291,11 +291,11 @@ impl LessonState {
         if let Some(sheet) = &self.sheet {
             // The view of the step around a challenge is for the explanation, once the goal is reached.
             let solved_step = self.step().filter(|_| self.at.reached.is_some());
-            let view = solved_step.and_then(|step| View::of(&step.show));
-            return Some(view.or_else(|| View::of(&sheet.challenge.start.text)).unwrap_or_default());
+            let view = solved_step.and_then(|step| step.view.as_ref()).or(sheet.challenge.view.as_ref());
+            return Some(view.map(|block| block.view).unwrap_or_default());
         }
         let mut steps = self.lesson.as_ref()?.steps.iter().take(self.at.step + 1).rev();
-        Some(steps.find_map(|step| View::of(&step.show)).unwrap_or_default())
+        Some(steps.find_map(|step| Some(step.view.as_ref()?.view)).unwrap_or_default())
     }
 
     /// Returns the server whose close-up explains the step's question or challenge. That close-up opens only on request,

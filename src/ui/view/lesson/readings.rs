@@ -19,7 +19,7 @@ const MAX_DATA_CHARS: usize = 12;
 pub(crate) fn list(model: &Model) -> Vec<(ServerId, Vec<Line>)> {
     let learning = &model.learning;
     let step = learning.step().filter(|_| learning.is_staged());
-    let Some(reading) = step.and_then(|step| Reading::of(&step.show)) else { return Vec::new() };
+    let Some(reading) = step.and_then(|step| step.view.as_ref()?.labels) else { return Vec::new() };
     let hosts = || model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     let highest_commit = hosts().map(|host| host.server.commit_index).max();
     let mut labels = Vec::new();

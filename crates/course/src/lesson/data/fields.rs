@@ -4,6 +4,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::{Ask, Part, Sheet, Task};
+use crate::lesson::view::ViewBlock;
 use crate::lesson::{Challenge, Goal, Passage};
 use crate::raft::Micros;
 use crate::script::print_span;
@@ -56,6 +57,8 @@ pub struct ChallengeKeys {
     without: Vec<String>,
     #[serde(rename = "show")]
     start: Passage,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    view: Option<ViewBlock>,
     #[serde(skip)]
     goals: Vec<Goal>,
 }

@@ -6,7 +6,7 @@
 use crate::lesson::Goal;
 use crate::lesson::data::{Part, Step, Task};
 use crate::lesson::means::parse_lines;
-use crate::lesson::view::{NamedSubject, Reading};
+use crate::lesson::view::NamedSubject;
 use crate::raft::Index;
 use crate::raft::log::{Log, Payload};
 use crate::script::Line;
@@ -84,11 +84,15 @@ pub(super) fn of_step(learning: &LessonState) -> Subject {
         (None, Some(step)) => (step.show.as_str(), is_about_logs(step) || spells_out_logs(step)),
         (None, None) => ("", false),
     };
-    let named = NamedSubject::of(show);
+    let view = learning
+        .sheet
+        .as_ref()
+        .map_or_else(|| learning.step()?.view.as_ref(), |sheet| sheet.challenge.view.as_ref());
+    let named = view.and_then(|view| view.subject);
     let has_logs = match named {
         Some(named) => named == NamedSubject::Logs,
         // The author's labels are in the ring, and beginners watch the servers.
-        None if Reading::of(show).is_some() || learning.is_lesson_for_beginners() => false,
+        None if view.is_some_and(|view| view.labels.is_some()) || learning.is_lesson_for_beginners() => false,
         None => {
             is_logs_checked
                 || parse_lines(show).any(|line| matches!(line, Line::Given(it) if !it.log.is_empty()))
@@ -226,7 +230,7 @@ pub(super) fn needs_logs(learning: &LessonState, at_end: &Cluster) -> bool {
     let is_subject = learning.step().is_some_and(|step| {
         let is_revealed = learning.at.answer != AnswerState::Open;
         let reveals_change = matches!(&step.part, Part::Ask(ask) if is_revealed && parse_lines(&ask.reveal).any(|line| involves_logs(&line)));
-        reveals_change || NamedSubject::of(&step.show) == Some(NamedSubject::Logs) || is_about_logs(step) || spells_out_logs(step)
+        reveals_change || step.view.as_ref().is_some_and(|view| view.subject == Some(NamedSubject::Logs)) || is_about_logs(step) || spells_out_logs(step)
     });
     // The first leader's no-op alone decides nothing.
     let has_entries = at_end.machines.values().map(Machine::log).any(|log| {
