@@ -11,7 +11,7 @@ pub const EXPECTED: &str = "39bf9564cd3bcd87";
 
 /// Returns the digest of the moment at which [`LINK`] opens.
 pub fn digest() -> String {
-    let Link { recording, now, .. } = Link::decode(LINK).expect("it was made here");
+    let (Link { recording, now, .. }, _) = Link::decode(LINK).expect("it was made here");
     let mut player = Player::open(recording).expect("five servers");
     player.go_to(now);
     player.digest().to_string()

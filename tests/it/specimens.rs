@@ -99,7 +99,7 @@ fn links_open() {
         let mut lines = text.lines();
         let fragment = lines.next().and_then(|line| line.strip_prefix("# Link ")).expect("a link");
         let opens = lines.next().and_then(|line| line.strip_prefix("# Opens at ")).expect("how it opens");
-        let link = Link::decode(fragment).unwrap_or_else(|why| panic!("{name}: {why}"));
+        let (link, _) = Link::decode(fragment).unwrap_or_else(|why| panic!("{name}: {why}"));
         assert!(fragment.starts_with(MARK));
         assert_eq!(describe_link_options(&link), opens, "{name}");
         let recorded = Recording::from_script(&text).unwrap_or_else(|why| panic!("{name}: {why:?}"));

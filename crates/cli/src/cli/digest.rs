@@ -47,7 +47,7 @@ pub fn digest(arguments: &Digest) -> ExitCode {
 fn digest_file(path: &Path, case: Option<&str>, at: Option<u64>) -> Result<String, String> {
     let (recording, end, now, origin) = match file::read_input(path, MAX_SCRIPT_BYTES)? {
         Input::Link(link) => {
-            let (link, origin) = Link::decode_with_origin(&link).map_err(|why| why.to_string())?;
+            let (link, origin) = Link::decode(&link).map_err(|why| why.to_string())?;
             let Link { recording, end, now, .. } = link;
             (recording, end, now, origin)
         }

@@ -70,7 +70,7 @@ pub fn read_script(path: &Path, max_bytes: usize) -> Result<String, String> {
 }
 
 fn script_of_link(link: &str) -> Result<String, String> {
-    let (link, origin) = Link::decode_with_origin(link).map_err(|why| why.to_string())?;
+    let (link, origin) = Link::decode(link).map_err(|why| why.to_string())?;
     if let Some(text) = replay_warning(&link.recording, link.end, &origin) {
         eprintln!("{text}");
     }

@@ -276,7 +276,7 @@ mod tests {
     fn a_run_is_encoded_in_the_url() {
         let script = tempfile::NamedTempFile::new().unwrap();
         fs::write(&script, "timeout S1\nrun 1s").unwrap();
-        let link = Link::decode(&encode_fragment(script.path(), None).unwrap()).unwrap();
+        let (link, _) = Link::decode(&encode_fragment(script.path(), None).unwrap()).unwrap();
         assert_eq!((link.now, link.options.playing), (Moment::default(), true));
         assert!(link.recording.to_script(link.end).contains("timeout S1"));
         assert!(

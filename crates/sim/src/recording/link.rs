@@ -106,18 +106,11 @@ impl Link {
     }
 
     /// Decodes the link in a text, which may wrap or surround it. The part after `#run=` alone is accepted too.
+    /// Also returns which version recorded the run.
     ///
     /// # Errors
     /// If the text holds no valid link.
-    pub fn decode(text: &str) -> Result<Link, LinkError> {
-        Link::decode_with_origin(text).map(|(link, _)| link)
-    }
-
-    /// Works like [`decode`](Link::decode), and also returns which version recorded the run.
-    ///
-    /// # Errors
-    /// If the text holds no valid link.
-    pub fn decode_with_origin(text: &str) -> Result<(Link, Origin), LinkError> {
+    pub fn decode(text: &str) -> Result<(Link, Origin), LinkError> {
         read(&Link::unpack(text)?)
     }
 

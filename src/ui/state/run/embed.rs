@@ -83,7 +83,7 @@ pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> Strin
 
 /// Clears the embedded option in a run's link. Other fragments are returned unchanged.
 pub fn without_embed_option(fragment: &str) -> String {
-    match Link::decode_with_origin(fragment) {
+    match Link::decode(fragment) {
         Ok((mut link, origin)) if fragment.starts_with(MARK) && link.options.embedded => {
             link.options.embedded = false;
             link.encode_with(&origin)

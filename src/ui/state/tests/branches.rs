@@ -272,7 +272,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     assert_eq!(other.telling.told, model.telling.told);
     assert!(other.screen.folded && !other.playback.playing);
     update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Here)));
-    let link = Link::decode(&model.sharing.fragment).unwrap();
+    let (link, _) = Link::decode(&model.sharing.fragment).unwrap();
     assert_eq!((link.now.at, link.options.without_console), (model.latest, true));
 }
 

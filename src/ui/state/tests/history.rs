@@ -163,7 +163,7 @@ fn an_older_link_that_names_a_visible_part_opens_at_its_moment() {
     let mut model = showing(&writes(2));
     update(&mut model, Msg::Turn(Direction::Back));
     update(&mut model, Msg::Share(ShareMsg::Show));
-    let mut link = Link::decode(&model.sharing.fragment).unwrap();
+    let (mut link, _) = Link::decode(&model.sharing.fragment).unwrap();
     link.view.seen = Some((0, 20_000));
     let other = Model::in_new_tab(StartupInput {
         fragment: link.encode(),

@@ -64,7 +64,7 @@ fn links_open_in_the_page() {
     for name in ["page-membership", "page-sessions-switched", "page-assignment", "page-modified-raft"] {
         let text = specimen(&format!("links/{name}.raft"));
         let fragment = text.lines().next().unwrap().trim_start_matches("# Link ").to_owned();
-        let link = Link::decode(&fragment).unwrap();
+        let (link, _) = Link::decode(&fragment).unwrap();
         let model = Model::at_address(&fragment);
         assert_eq!(*model.player.recording(), link.recording, "{name}");
         assert_eq!((model.now, model.latest, model.locks), (link.now.at, link.end, link.options.locks));

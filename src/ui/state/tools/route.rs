@@ -146,7 +146,7 @@ fn find_link(text: &str, parameters: &Parameters) -> Target {
     if has_link(text) {
         let add_name =
             |(link, origin)| Box::new(SharedRun { link, origin, name: RunLink::decode_name(text) });
-        return Target::Run(RunLink::decode_with_origin(text).map(add_name));
+        return Target::Run(RunLink::decode(text).map(add_name));
     }
     match Link::among(parameters) {
         Some(link) => Target::Lesson { link, homework: read_homework(parameters) },

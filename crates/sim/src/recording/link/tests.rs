@@ -36,7 +36,7 @@ fn a_run_round_trips_through_a_link() {
     for seed in 0..25 {
         let player = random_run(seed, 400);
         let link = link_of(&player);
-        let again = Link::decode(&format!("https://example.org/?x=1{}", link.encode())).unwrap();
+        let (again, _) = Link::decode(&format!("https://example.org/?x=1{}", link.encode())).unwrap();
         assert_eq!(again, link, "seed {seed}");
         let mut other = Player::open(again.recording).unwrap();
         other.go_to(link.now);
@@ -53,12 +53,12 @@ const FIXTURES: [(&str, &str); 2] = include!("fixtures.in");
 #[test]
 fn links_of_the_first_version_open() {
     for (fragment, script) in FIXTURES {
-        let link = Link::decode(fragment).unwrap();
+        let (link, _) = Link::decode(fragment).unwrap();
         assert_eq!(link.recording.to_script(link.end), script);
         assert_eq!(link.now, Moment::end_of(Time(1_500_000)));
         assert_eq!(link.view, View::default());
     }
-    assert!(Link::decode(FIXTURES[1].0).unwrap().options.playing);
+    assert!(Link::decode(FIXTURES[1].0).unwrap().0.options.playing);
 }
 
 /// A version 2 assignment, which must keep its locks.
@@ -66,7 +66,7 @@ const ASSIGNMENT: (&str, &str) = include!("assignment.in");
 
 #[test]
 fn version_2_links_open_with_their_locks() {
-    let link = Link::decode(ASSIGNMENT.0).unwrap();
+    let (link, _) = Link::decode(ASSIGNMENT.0).unwrap();
     assert_eq!(link.recording.to_script(link.end), ASSIGNMENT.1);
     assert_eq!(link.options.locks.print(), "settings,faults,solutions");
     assert_eq!(link.encode_with(&Origin::default()), ASSIGNMENT.0);
@@ -88,8 +88,8 @@ fn the_origin_adds_few_characters() {
         let fragment = link.encode_with(&origin);
         let without = link.encode_with(&Origin::default());
         assert!(fragment.len() <= without.len() + 64, "{} and {}", fragment.len(), without.len());
-        assert_eq!(Link::decode_with_origin(&fragment), Ok((link.clone(), origin)));
-        assert_eq!(Link::decode_with_origin(&without), Ok((link, Origin::default())));
+        assert_eq!(Link::decode(&fragment), Ok((link.clone(), origin)));
+        assert_eq!(Link::decode(&without), Ok((link, Origin::default())));
     }
 }
 
@@ -112,7 +112,7 @@ fn options_round_trip() {
         };
         let now = Moment { at: Time(7), after: chosen(3).then_some(2) };
         let link = Link { end: Time(9), now, options, view, ..Link::default() };
-        assert_eq!(Link::decode(&link.encode()), Ok(link));
+        assert_eq!(Link::decode(&link.encode()), Ok((link, Origin::current())));
     }
 }
 

@@ -227,7 +227,10 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
         enter_line(&mut model, line);
     }
     send(&mut model, Msg::Share(ShareMsg::Show));
-    assert_eq!(model.sharing.digest.unwrap().1.at, RunLink::decode(&model.sharing.fragment).unwrap().now.at);
+    assert_eq!(
+        model.sharing.digest.unwrap().1.at,
+        RunLink::decode(&model.sharing.fragment).unwrap().0.now.at
+    );
     let mut reader = new_model();
     reader.playback.still = true;
     send(&mut reader, Msg::linked(model.sharing.fragment));
