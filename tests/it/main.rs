@@ -21,6 +21,7 @@ mod listing;
 #[path = "../common/long_runs.rs"]
 mod long_runs;
 mod observation;
+mod old_meanings;
 mod palette;
 mod pasted_commands;
 mod phrases;

@@ -61,7 +61,12 @@ fn branches(text: &str) -> Vec<(Recording, Time)> {
             None => {}
         }
     }
-    scripts.iter().map(|script| Recording::from_script(script).expect("a recording")).collect()
+    scripts.iter().map(|script| read_stored(script)).collect()
+}
+
+fn read_stored(script: &str) -> (Recording, Time) {
+    let (recording, end, _) = Recording::from_stored(script).expect("a recording");
+    (recording, end)
 }
 
 /// Plays a recording to its end, ignoring statements that the current core refuses.
@@ -102,7 +107,7 @@ fn links_open() {
         let (link, _) = Link::decode(fragment).unwrap_or_else(|why| panic!("{name}: {why}"));
         assert!(fragment.starts_with(MARK));
         assert_eq!(describe_link_options(&link), opens, "{name}");
-        let recorded = Recording::from_script(&text).unwrap_or_else(|why| panic!("{name}: {why:?}"));
+        let recorded = read_stored(&text);
         assert!((&link.recording, link.end) == (&recorded.0, recorded.1), "{name}: it holds another run");
         play(&name, link.recording, link.end);
     }
@@ -112,7 +117,7 @@ fn links_open() {
 fn a_lesson_in_a_link_opens() {
     let link = fs::read_to_string(folder().join("own-lesson.txt")).expect("a specimen");
     let files = parcel::decode(&link).expect("a link").expect("a lesson");
-    let texts: Vec<&String> = files.values().collect();
+    let texts: Vec<&String> = files.values().filter(|text| !text.is_empty()).collect();
     assert!(
         texts[0].starts_with("---\ntitle: One leader\n") && texts[0].ends_with("leader S1\n```\n"),
         "{texts:?}"
@@ -214,7 +219,7 @@ fn current_digests() -> BTreeMap<String, String> {
         played.insert(name, format!("{:016x}", replay_digest(recording, end)));
     };
     for (name, text) in files("links") {
-        play(format!("links/{name}"), Recording::from_script(&text).expect("a recording"));
+        play(format!("links/{name}"), read_stored(&text));
     }
     for (folder, runs) in [("runs", files("runs")), ("browser", browser_saved_runs())] {
         for (name, text) in runs {

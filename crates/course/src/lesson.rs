@@ -9,6 +9,7 @@
 pub mod attempt;
 pub mod challenge;
 pub mod code;
+mod conversion;
 pub mod data;
 pub mod describe;
 pub mod html;

@@ -17,6 +17,7 @@ use crate::raft::ServerId;
 use crate::raft::membership::Change;
 use crate::script::line::Line;
 use crate::script::parse_lines;
+use crate::sim::partition::add_other_side;
 use crate::sim::statement::Statement;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(25);
@@ -173,13 +174,16 @@ impl<'a> Control<'a> {
         }
     }
 
-    fn inject_fault(&mut self, fault: Fault) -> Result<(), HttpError> {
+    fn inject_fault(&mut self, mut fault: Fault) -> Result<(), HttpError> {
         let (status, mut unknown) = (self.status(None)?, None);
         fault
             .statement()
             .each_server(&mut |id| unknown = unknown.or((!status.contacts.contains_key(id)).then_some(*id)));
         if let Some(id) = unknown {
             return Err(HttpError::refused(format!("there is no {id}")));
+        }
+        if let Fault::Partition(groups) = &mut fault {
+            add_other_side(groups, status.contacts.keys().copied());
         }
         let before = status.faults.changed_at;
         Instruction::Fault(fault).send(self.client, &status.address)?;

@@ -17,6 +17,7 @@ mod text;
 mod values;
 
 pub mod line;
+pub mod meanings;
 
 pub mod conditions;
 pub mod fields;
@@ -29,6 +30,7 @@ mod print;
 mod real;
 
 pub mod condition;
+pub mod conversion;
 pub mod file;
 pub mod run;
 pub mod session;

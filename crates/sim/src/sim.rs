@@ -5,6 +5,7 @@
 
 pub mod event;
 pub mod packet;
+pub mod partition;
 pub mod settings;
 pub mod statement;
 

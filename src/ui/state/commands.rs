@@ -20,7 +20,7 @@ use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::ui::state::model::queue::{Waiting, WaitingId};
 use crate::ui::state::model::stage::Stage;
-use crate::ui::state::run::{apply, autosave, branches, expiry};
+use crate::ui::state::run::{apply, autosave, branches};
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek::{is_present, sync_with_player};
 use crate::words::language::phrase;
@@ -187,7 +187,6 @@ pub(crate) fn release_due(model: &mut Model) -> bool {
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
 pub(crate) fn release_during_jump(model: &mut Model) {
-    expiry::switch_on_at_end(model);
     let is_batched = model.stage.queue.len() > UNBATCHED_COMMANDS;
     let hurried = model.hurries;
     model.hurries |= is_batched;
@@ -198,18 +197,6 @@ pub(crate) fn release_during_jump(model: &mut Model) {
 /// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due. The
 /// caller must then sync the model with the player.
 pub(crate) fn release_until(model: &mut Model, end: Time) {
-    // A run from before the setting `expiry` gets that setting at its end.
-    let has_expiry = model.player.checked().cluster.settings.expiry;
-    if !has_expiry
-        && model.goal.is_none()
-        && model.stage.is_idle()
-        && end > model.latest
-        && !is_present(model)
-    {
-        let present = Moment::end_of(model.latest);
-        model.playhead().seek_towards(present);
-    }
-    expiry::switch_on_at_end(model);
     if model.stage.is_idle() || model.goal.is_some() {
         return;
     }

@@ -9,7 +9,6 @@ pub mod branches;
 pub mod compare_runs;
 pub(crate) mod demo;
 pub mod embed;
-pub(crate) mod expiry;
 pub(crate) mod loading;
 pub(crate) mod notes;
 pub mod plan;

@@ -17,11 +17,7 @@ use crate::words::language::{Phrase, phrase, translate};
 /// Draws the details: who leads, what was changed, and each guarantee with its state.
 pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
     let cluster = &frame.cluster;
-    let settings: Vec<String> =
-        changed_settings(&crate::sim::settings::Settings { expiry: false, ..cluster.settings.clone() })
-            .iter()
-            .map(ToString::to_string)
-            .collect();
+    let settings: Vec<String> = changed_settings(&cluster.settings).iter().map(ToString::to_string).collect();
     let leader =
         cluster.leader().map_or_else(|| phrase!("health.leader.none").to_string(), |id| id.to_string());
     let settings =

@@ -17,7 +17,7 @@ fn count(report: &str, name: &str) -> u64 {
 
 #[test]
 fn fuzzing_finds_no_fault_and_exercises_everything() {
-    let seeds = sized(6, 300);
+    let seeds = sized(8, 300);
     let (report, status) = fuzz(&format!("--seeds 0..{seeds}"));
     assert_eq!(status, Some(0), "{report}");
     assert!(report.starts_with(&format!("{seeds} seeds, ")), "{report}");

@@ -33,6 +33,8 @@ pub struct Challenge {
     pub without: Vec<String>,
     /// The script that sets up the cluster.
     pub start: Passage,
+    /// That script as its author wrote it; `None` unless `start` was converted from the old meanings.
+    pub written_start: Option<String>,
     /// `None` for the ring.
     pub view: Option<ViewBlock>,
     /// Conditions that must all hold at the same moment.

@@ -2,7 +2,7 @@
 //!
 //! A code is `NAME.BYTES`: the challenge's name, then in base64 a version, a checksum of the challenge, a checksum of
 //! the code, the [origin](Origin) on its own line, and the recording. That has one statement a line, with the time
-//! since the previous one and its position among simultaneous events. Version 1 has no origin. The checksums catch
+//! since the previous one and its position among simultaneous events. The checksums catch
 //! copying errors, not forgery: only the replay proves a result.
 
 use base64::Engine;
@@ -12,11 +12,15 @@ use super::challenge::{Challenge, Grade};
 use super::pasted;
 use crate::raft::Time;
 use crate::recording::{Origin, Timed};
-use crate::script::{Line, parse_line};
+use crate::script::Line;
+use crate::script::meanings::Meanings;
+use crate::script::parse::parse_line_in;
 
 /// The current format version.
-const VERSION: u8 = 2;
-/// The old format version, which doesn't include an [`Origin`].
+const VERSION: u8 = 3;
+/// The same format, for an attempt at a challenge whose start was read with the old meanings.
+const VERSION_WITH_OLD_START: u8 = 2;
+/// The first format version, which also doesn't include an [`Origin`].
 const VERSION_WITHOUT_ORIGIN: u8 = 1;
 /// The maximum length of a code, in bytes.
 pub const MAX_CODE_BYTES: usize = 64 << 10;
@@ -28,7 +32,9 @@ pub struct Code {
     pub challenge: String,
     /// The checksum of the challenge for which it was made.
     challenge_checksum: u32,
-    /// The learner's actions.
+    /// How the challenge's start was read. A lesson from an old link has the old meanings in every release.
+    start_meanings: Meanings,
+    /// The learner's actions as they were stored. [`Code::prepare`] returns them in the form that plays.
     pub acts: Vec<Timed>,
     /// When the goal was reached: the time, and the number of events at that time.
     pub end: (Time, u32),
@@ -53,6 +59,7 @@ impl Code {
         Code {
             challenge: challenge.id.clone(),
             challenge_checksum: edition_checksum(challenge),
+            start_meanings: if challenge.written_start.is_some() { Meanings::Old } else { Meanings::Current },
             acts: acts.to_vec(),
             end,
             origin,
@@ -68,7 +75,8 @@ impl Code {
             before = act.at;
         }
         text += &format!("{}/{}", self.end.0.0.saturating_sub(before.0), self.end.1);
-        let mut bytes = vec![VERSION];
+        let mut bytes =
+            vec![if self.start_meanings == Meanings::Old { VERSION_WITH_OLD_START } else { VERSION }];
         bytes.extend(self.challenge_checksum.to_be_bytes());
         bytes.extend(checksum(&[self.challenge.as_bytes(), &bytes, text.as_bytes()]).to_be_bytes());
         bytes.extend(text.as_bytes());
@@ -96,7 +104,7 @@ impl Code {
         let altered = || "the code was altered or is incomplete: its checksum does not fit".to_owned();
         let bytes = URL_SAFE_NO_PAD.decode(rest).map_err(|_| altered())?;
         let (head, body) = bytes.split_at_checked(9).ok_or_else(altered)?;
-        if ![VERSION_WITHOUT_ORIGIN, VERSION].contains(&head[0]) {
+        if !(VERSION_WITHOUT_ORIGIN..=VERSION).contains(&head[0]) {
             return Err(format!("the code is of another version: {}, expected {VERSION}", head[0]));
         }
         let number = |at: usize| u32::from_be_bytes([head[at], head[at + 1], head[at + 2], head[at + 3]]);
@@ -112,8 +120,25 @@ impl Code {
                 .and_then(|(line, rest)| Some((Origin::read(line)?, rest)))
                 .ok_or(no_recording)?,
         };
-        let (acts, end) = parse_recording(body).ok_or(no_recording)?;
-        Ok(Code { challenge: name.into(), challenge_checksum: number(1), acts, end, origin })
+        let (acts, end) = parse_recording(body, origin.meanings()).ok_or(no_recording)?;
+        let start_meanings = if head[0] == VERSION { Meanings::Current } else { Meanings::Old };
+        Ok(Code { challenge: name.into(), challenge_checksum: number(1), start_meanings, acts, end, origin })
+    }
+
+    /// Returns the challenge and the actions, both converted so that they play as they did for the learner.
+    pub fn prepare(&self, challenge: &Challenge) -> (Challenge, Vec<Timed>) {
+        let (challenge, mut conversion) = challenge.read_in(self.start_meanings);
+        let mut acts = self.acts.clone();
+        if self.origin.meanings() == Meanings::Old {
+            for act in &mut acts {
+                let mut line = Line::Act(act.statement.clone());
+                conversion.convert_line(&mut line);
+                if let Line::Act(statement) = line {
+                    act.statement = statement;
+                }
+            }
+        }
+        (challenge, acts)
     }
 
     /// Replays the attempt, and returns its grade if it reaches the goal.
@@ -121,13 +146,14 @@ impl Code {
     /// # Errors
     /// If the attempt fails, or plays differently in the version that made it.
     pub fn confirm(&self, challenge: &Challenge) -> Result<Grade, VerifyError> {
-        challenge.count_actions(&self.acts).map_err(VerifyError::Failed)?;
-        challenge.grade(&self.acts, self.end).map_err(|why| {
+        let (challenge, acts) = self.prepare(challenge);
+        challenge.count_actions(&acts).map_err(VerifyError::Failed)?;
+        challenge.grade(&acts, self.end).map_err(|why| {
             let plays_alike = || {
-                let played = challenge.play(&self.acts, self.end);
+                let played = challenge.play(&acts, self.end);
                 played.is_ok_and(|(stage, _)| stage.origin().trail == self.origin.trail)
             };
-            match self.origin.is_current() || plays_alike() {
+            match self.origin.clone().after_conversion().is_current() || plays_alike() {
                 true => VerifyError::Failed(why),
                 false => VerifyError::OtherVersion(why),
             }
@@ -141,7 +167,7 @@ impl Code {
 }
 
 /// Parses a code's actions and its end.
-fn parse_recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
+fn parse_recording(text: &str, meanings: Meanings) -> Option<(Vec<Timed>, (Time, u32))> {
     let (mut acts, mut now) = (Vec::new(), 0_u64);
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
@@ -153,7 +179,7 @@ fn parse_recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
         match (source, lines.peek()) {
             (None, None) => return Some((acts, (at, nth))),
             (Some(source), Some(_)) => {
-                let Ok(Some(Line::Act(statement))) = parse_line(source) else { return None };
+                let Ok(Some(Line::Act(statement))) = parse_line_in(source, meanings) else { return None };
                 acts.push(Timed { at, nth, statement });
             }
             _ => return None,
@@ -165,7 +191,7 @@ fn parse_recording(text: &str) -> Option<(Vec<Timed>, (Time, u32))> {
 /// Returns the checksum of a challenge's start, view and goals, which identifies its edition.
 fn edition_checksum(challenge: &Challenge) -> u32 {
     let goals: Vec<&str> = challenge.goals.iter().map(|goal| goal.said.text.as_str()).collect();
-    let mut start = challenge.start.text.clone();
+    let mut start = challenge.written_start.as_ref().unwrap_or(&challenge.start.text).clone();
     if let Some(view) = &challenge.view {
         // Existing codes have the checksum of exactly this form.
         let line_end = if start.is_empty() || start.ends_with('\n') { "" } else { "\n" };

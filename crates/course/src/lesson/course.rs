@@ -8,6 +8,7 @@ use std::sync::Arc;
 use super::code::Code;
 use super::markdown::{self, Section};
 use super::outline::Outline;
+use super::parcel::OLD_MEANINGS_FILE;
 use super::read::{self, Lesson, Sheet};
 use super::verdict::find_edition;
 use super::{Challenge, Fault, Passage};
@@ -86,6 +87,9 @@ impl Course {
                 .entries_for_file(path)
                 .into_iter()
                 .for_each(|list| *list = page.sections.iter().map(entry).collect());
+        }
+        if files.contains_key(OLD_MEANINGS_FILE) {
+            course.convert();
         }
         course.lessons.sort_by(|a, b| (a.position, &a.id).cmp(&(b.position, &b.id)));
         course.challenges.sort_by_key(|sheet| (sheet.challenge.level, sheet.challenge.id.clone()));

@@ -7,17 +7,31 @@ use crate::recording::link::packed::{Format, PackError};
 use crate::words::language::phrase;
 
 pub const MARK: &str = "#own-lesson=";
-const FORMAT: Format = Format { mark: MARK, version: 1, max_bytes: 256 << 10 };
+const FORMAT: Format = Format { mark: MARK, version: 2, max_bytes: 256 << 10 };
+/// The same format, for scripts that have the [old meanings](crate::script::meanings).
+const OLD_FORMAT: Format = Format { version: 1, ..FORMAT };
+
+/// An empty file that marks the files from a link of version 1. It stays with them, so they are shared as version 1 again.
+pub(super) const OLD_MEANINGS_FILE: &str = "old-meanings";
 
 /// Returns the fragment that holds these files, or says that they are too large.
 pub fn encode(files: &Files) -> Result<String, &'static str> {
-    FORMAT.pack(&serde_json::json!(files).to_string()).map_err(describe)
+    let mut files = files.clone();
+    let format = if files.remove(OLD_MEANINGS_FILE).is_some() { OLD_FORMAT } else { FORMAT };
+    format.pack(&serde_json::json!(files).to_string()).map_err(describe)
 }
 
 /// Returns the files of the link in a text, or why they can't be read. Returns `None` if it has no such link.
 pub fn decode(text: &str) -> Option<Result<Files, &'static str>> {
-    let read = |text: Vec<u8>| serde_json::from_slice(&text).map_err(|_| PackError::Damaged);
-    Some(FORMAT.unpack(text)?.and_then(read).map_err(describe))
+    let read = |text: Vec<u8>| serde_json::from_slice::<Files>(&text).map_err(|_| PackError::Damaged);
+    let files = match OLD_FORMAT.unpack(text)? {
+        Err(PackError::Newer) => FORMAT.unpack(text)?.and_then(read),
+        old => old.and_then(read).map(|mut files| {
+            files.insert(OLD_MEANINGS_FILE.into(), String::new());
+            files
+        }),
+    };
+    Some(files.map_err(describe))
 }
 
 fn describe(error: PackError) -> &'static str {
@@ -44,7 +58,8 @@ pub fn id_of(name: &str) -> String {
 
 /// Returns the file at `path` with all that it needs: the challenges and scripts that it names, and the two lists.
 pub fn select(files: &Files, path: &str) -> Files {
-    let is_main = |other: &str| [path, "glossary.md", "misconceptions.md"].contains(&other);
+    let is_main =
+        |other: &str| [path, "glossary.md", "misconceptions.md", OLD_MEANINGS_FILE].contains(&other);
     let mut chosen: Files = files.clone().into_iter().filter(|(other, _)| is_main(other)).collect();
     // A lesson names challenges, and both name scripts.
     for (start, end) in [("challenges/", ".md"), ("", ".raft")] {
@@ -84,8 +99,12 @@ mod tests {
     }
 
     #[test]
-    fn a_link_of_version_1_opens() {
-        assert_eq!(decode("#own-lesson=AXicq1ZK1M9JLS7Oz9PLTVGyUjq8UqkWAEpeB0o"), Some(Ok(files("é"))));
+    fn a_link_of_version_1_opens_and_is_shared_with_the_old_meanings() {
+        let mut expected = files("é");
+        expected.insert(OLD_MEANINGS_FILE.into(), String::new());
+        let old = decode("#own-lesson=AXicq1ZK1M9JLS7Oz9PLTVGyUjq8UqkWAEpeB0o").unwrap().unwrap();
+        assert_eq!(old, expected);
+        assert_eq!(decode(&encode(&select(&old, "a/lesson.md")).unwrap()), Some(Ok(expected)));
     }
 
     #[test]

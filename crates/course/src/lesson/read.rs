@@ -182,8 +182,20 @@ pub fn challenge(id: &str, file: &Arc<str>, text: &str, scripts: &Scripts) -> (O
         return (None, reader.faults);
     };
     let goals = task.goals.clone();
-    let challenge =
-        Challenge { id: id.into(), title, level, par, most, within, only, without, start, view, goals };
+    let challenge = Challenge {
+        id: id.into(),
+        title,
+        level,
+        par,
+        most,
+        within,
+        only,
+        without,
+        start,
+        written_start: None,
+        view,
+        goals,
+    };
     (Some(Sheet { challenge, prose: step.prose, task, notes: step.notes }), reader.faults)
 }
 

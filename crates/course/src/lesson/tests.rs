@@ -28,6 +28,7 @@ fn elect_s2() -> Challenge {
         only: None,
         without: vec!["kill S1".into()],
         start: passage("set timers=off fsync=0ms"),
+        written_start: None,
         view: None,
         goals: vec![goal("leader S2")],
     }
@@ -154,4 +155,12 @@ fn only_the_invariants_of_the_first_release_must_be_expected() {
     assert_eq!(stage.check(&goal("violated shared-majorities")), Ok(()));
     let faults = stage.play(&passage("timeout S2\nsettle"));
     assert!(faults[0].message.starts_with("leader-completeness is broken"), "{faults:?}");
+}
+
+#[test]
+fn a_view_is_part_of_the_edition_as_it_was_in_the_script() {
+    let view = "Inside S2\nlabels:  data".to_owned().try_into().ok();
+    let commented = passage("set timers=off fsync=0ms\n# view: inside s2 labels: data");
+    let code = Code::new(&Challenge { start: commented, ..elect_s2() }, &[], (Time(0), 0));
+    assert!(code.is_for(&Challenge { view, ..elect_s2() }) && !code.is_for(&elect_s2()));
 }

@@ -206,7 +206,7 @@ fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     if minority == 0 {
         return (title, phrase!("story.split.two"), Vec::new());
     }
-    // A server that is left out would be a side of its own.
+    // The servers that are left out would form a third side.
     let voters: BTreeSet<ServerId> =
         scene.voters.iter().chain(old.into_iter().flatten()).chain(&scene.leader).copied().collect();
     // Without a leader, prefer to isolate a server that was down, so that the others can elect a leader at once.

@@ -190,9 +190,11 @@ fn without_advice(cause: &Phrase, consequence: &Phrase) -> Reason {
 
 /// Returns the event of the latest statement, unless that was long ago.
 fn latest_action(events: &[Event]) -> Option<&Event> {
-    events.iter().rev().take(MAX_EVENTS_SINCE_ACTION).find(
-        |event| matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry() && !it.switches_expiry_on()),
-    )
+    events
+        .iter()
+        .rev()
+        .take(MAX_EVENTS_SINCE_ACTION)
+        .find(|event| matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry()))
 }
 
 /// Explains the answer to a read that got an old value, if that read is the user's latest action.

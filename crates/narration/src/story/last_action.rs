@@ -130,8 +130,7 @@ pub fn is_automatic(
         return matches!(
             statement,
             Statement::Note(_) | Statement::Real(_) | Statement::Timeout(Party::Client(_))
-        ) || statement.switches_expiry_on()
-            || places_new_server(at, statement, before);
+        ) || places_new_server(at, statement, before);
     };
     let follows_removal = before.iter().find_map(|(_, earlier)| match earlier {
         Statement::Remove { server, .. } if server == id => Some(true),

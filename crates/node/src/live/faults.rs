@@ -10,6 +10,7 @@ use crate::sim::statement::{Ends, Party, Statement};
 /// A change of the [`Faults`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fault {
+    /// Unlike in the statement, a server that is in no group is alone. Journals and earlier releases read it that way.
     Partition(Vec<Vec<ServerId>>),
     /// Cuts or heals a link, in one direction or both.
     Link {

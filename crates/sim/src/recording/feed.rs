@@ -3,16 +3,21 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::{Player, ReadError, Recording, Timed};
+use super::{Player, ReadError, Recording, Timed, setup_lines};
 use crate::raft::Time;
+use crate::script::conversion::Conversion;
 use crate::script::line::Line;
-use crate::script::parse_line;
+use crate::script::meanings::Meanings;
+use crate::script::parse::{parse_line, parse_line_in};
 use crate::sim::statement::Statement;
 
 /// A growing recording. Text is only parsed on demand, so receiving it is cheap however fast it comes.
 #[derive(Clone, Debug)]
 pub struct Feed {
     recording: Recording,
+    /// The old meanings if the server runs an earlier release.
+    meanings: Meanings,
+    conversion: Conversion,
     /// The pieces that aren't parsed yet, each with the offset of its next line.
     unread: VecDeque<(Rc<str>, usize)>,
     unread_bytes: usize,
@@ -33,7 +38,11 @@ impl Feed {
             Ok(_) | Err(ReadError::OnlyScript(_)) => return Err("it has no saved servers".into()),
         };
         let (unread, unread_bytes, read_until, received_until) = Default::default();
-        let mut feed = Feed { recording, unread, unread_bytes, read_until, received_until };
+        let mut conversion = Conversion::default();
+        setup_lines(&recording.setup).iter_mut().for_each(|line| conversion.convert_line(line));
+        let meanings = Meanings::of_script(head);
+        let mut feed =
+            Feed { recording, meanings, conversion, unread, unread_bytes, read_until, received_until };
         feed.push(rest);
         Ok(feed)
     }
@@ -58,7 +67,12 @@ impl Feed {
         for _ in 0..max {
             let Some((text, offset)) = self.unread.front_mut() else { break };
             let line = text[*offset..].split_inclusive('\n').next().unwrap_or_default();
-            if let Some(parsed) = parse_line(line.trim_end()).map_err(|error| error.message)? {
+            if let Some(mut parsed) =
+                parse_line_in(line.trim_end(), self.meanings).map_err(|error| error.message)?
+            {
+                if self.meanings == Meanings::Old {
+                    self.conversion.convert_line(&mut parsed);
+                }
                 let timed = into_timed(parsed).filter(|(at, _)| *at >= self.read_until);
                 let (at, act) = timed.ok_or("a line has no time, or is out of order")?;
                 self.recording.acts.extend(act);

@@ -26,6 +26,8 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 use super::{Moment, Origin, ReadError, Recording};
 use crate::raft::Time;
+use crate::script::conversion::restore_script;
+use crate::script::meanings::Meanings;
 use crate::store::octets::{Reader, Writer};
 use crate::words::language::phrase;
 
@@ -98,7 +100,12 @@ impl Link {
         first.extend(name.map(opening::write_name));
         // The default origin need not be written.
         let comment = if *origin == Origin::default() { String::new() } else { origin.comment() };
-        let text = format!("{first}\n{comment}{}", self.recording.to_script(self.end));
+        let mut script = self.recording.to_script(self.end);
+        if origin.meanings() == Meanings::Old {
+            // The page offers to open such a link in the release that made the run.
+            script = restore_script(&script);
+        }
+        let text = format!("{first}\n{comment}{script}");
         let mut writer =
             Writer::new(if self.options.locks.is_empty() { VERSION_WITHOUT_LOCKS } else { VERSION });
         writer.bytes(&compress_to_vec_zlib(text.as_bytes(), COMPRESSION_LEVEL));
@@ -171,8 +178,7 @@ fn read(text: &str) -> Result<(Link, Origin), LinkError> {
     let unread = || LinkError::Unread(ReadError::NoScript("its first line is not a time".into()));
     let (first, script) = text.split_once('\n').ok_or_else(unread)?;
     let (now, options, view) = opening::read(first).ok_or_else(unread)?;
-    let (recording, end) = Recording::from_script(script).map_err(LinkError::Unread)?;
-    let origin = Origin::of_script(script).unwrap_or_default();
+    let (recording, end, origin) = Recording::from_stored(script).map_err(LinkError::Unread)?;
     Ok((Link { recording, end, now: now.within(end), options, view }, origin))
 }
 

@@ -13,19 +13,14 @@ use std::fmt;
 use super::digest_trail::{Comparison, DigestTrail, Divergence, EventPosition};
 use super::player::Player;
 use crate::raft::Time;
+use crate::script::meanings::{CORE_PREFIX, LAST_OLD_CORE, Meanings, find_core};
 use crate::sim::event::EventId;
 use crate::words;
 
 /// The version of the core, meaning all code that decides how a recording plays.
 ///
 /// Raise it by one when runs play differently, as `cargo it specimens` often detects, and run that with `UPDATE=1`.
-pub const CORE: u32 = 4;
-
-/// The prefix of the comment.
-pub(super) const COMMENT_PREFIX: &str = "# Core ";
-
-/// The prefix of files that the page saves. In release 0.1.0 it is their only marker.
-pub(super) const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, ";
+pub const CORE: u32 = 5;
 
 /// The core version that made a recording, and digests of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,11 +49,25 @@ impl Origin {
         self.core_version == CORE
     }
 
-    /// Finds the origin in a script's leading comments. Returns `None` for a handwritten script.
+    /// Returns the meanings of the text that this version stored.
+    pub fn meanings(&self) -> Meanings {
+        Meanings::of_core(self.core_version)
+    }
+
+    /// Returns the origin of the run once its text is converted. The last core with the old meanings differs from the
+    /// next one in nothing else.
+    pub fn after_conversion(mut self) -> Origin {
+        if self.core_version == LAST_OLD_CORE {
+            self.core_version += 1;
+        }
+        self
+    }
+
+    /// Returns the origin of the recording that a script is read as. Returns `None` for a handwritten script.
     pub fn of_script(text: &str) -> Option<Origin> {
-        let comments = || text.lines().take_while(|line| line.starts_with('#'));
-        let marked = comments().find_map(|line| Origin::read(line.strip_prefix(COMMENT_PREFIX)?));
-        marked.or_else(|| text.starts_with(SAVED_FILE_PREFIX).then(Origin::default))
+        let (core_version, digests) = find_core(text)?;
+        let trail = DigestTrail::read(digests).unwrap_or_default();
+        Some(Origin { core_version, trail }.after_conversion())
     }
 
     /// Parses the [`Display`](fmt::Display) form, or returns `None` if it is invalid.
@@ -72,7 +81,7 @@ impl Origin {
 
     /// Returns the comment line that goes before the script.
     pub fn comment(&self) -> String {
-        format!("{COMMENT_PREFIX}{self}\n")
+        format!("{CORE_PREFIX}{self}\n")
     }
 
     /// Names the recording's version, as the subject of a sentence.
@@ -195,6 +204,7 @@ mod tests {
     use super::*;
     use crate::fixture::parse_statement;
     use crate::recording::{Moment, Recording};
+    use crate::script::meanings::SAVED_FILE_PREFIX;
     use crate::sim::statement::Setup;
 
     /// Plays these lines, half a second apart.

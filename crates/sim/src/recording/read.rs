@@ -1,9 +1,10 @@
 //! Parses a recording from its script form.
 
-use super::{Recording, Timed};
+use super::{Origin, Recording, Timed};
 use crate::raft::Time;
 use crate::script::Script;
 use crate::script::line::Line;
+use crate::script::meanings::Meanings;
 use crate::sim::statement::Statement;
 
 /// The reason why a text is not a recording.
@@ -21,7 +22,22 @@ impl Recording {
     /// # Errors
     /// If the text is invalid, or is a script in a form that recordings do not have.
     pub fn from_script(text: &str) -> Result<(Recording, Time), ReadError> {
-        let script = Script::parse(text).map_err(|unreadable| {
+        Recording::read(text, Meanings::of_script(text))
+    }
+
+    /// Parses a recording that only a program can have written, such as a link's. Without an origin, release 0.1.0 wrote it.
+    ///
+    /// # Errors
+    /// As for [`from_script`](Recording::from_script).
+    pub fn from_stored(text: &str) -> Result<(Recording, Time, Origin), ReadError> {
+        let meanings =
+            if Origin::of_script(text).is_some() { Meanings::of_script(text) } else { Meanings::Old };
+        let (recording, end) = Recording::read(text, meanings)?;
+        Ok((recording, end, Origin::of_script(text).unwrap_or_default()))
+    }
+
+    fn read(text: &str, meanings: Meanings) -> Result<(Recording, Time), ReadError> {
+        let script = Script::parse_in(text, meanings).map_err(|unreadable| {
             let first = unreadable.errors.first().map(|(error, _)| (error.line, error.message.as_str()));
             let (line, message) = first.unwrap_or_default();
             ReadError::NoScript(format!("line {line}: {message}"))

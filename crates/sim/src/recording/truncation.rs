@@ -1,8 +1,9 @@
 //! Detects recordings that were truncated by a download, a mail or a chat.
 
 use super::Recording;
-use super::origin::{COMMENT_PREFIX, Origin, SAVED_FILE_PREFIX};
+use super::origin::Origin;
 use crate::raft::Time;
+use crate::script::meanings::{CORE_PREFIX, SAVED_FILE_PREFIX};
 
 /// A header comment that declares that the file ends with [`END_MARKER`]. The marker is needed because a truncated
 /// statement can look like a valid last line.
@@ -17,7 +18,7 @@ impl Recording {
 
     /// Returns whether a text is a recording without its last line, which gives the end time: `at 1862ms`.
     pub fn is_cut_short(text: &str) -> bool {
-        let begins = |line: &str| line.starts_with(SAVED_FILE_PREFIX) || line.starts_with(COMMENT_PREFIX);
+        let begins = |line: &str| line.starts_with(SAVED_FILE_PREFIX) || line.starts_with(CORE_PREFIX);
         let ends = |line: &str| {
             let time = line.trim_end().strip_prefix("at ");
             time.is_some_and(|time| crate::store::duration::parse(time).is_some())

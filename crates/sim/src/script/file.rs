@@ -6,10 +6,12 @@
 use std::collections::BTreeSet;
 
 use super::cause::Cause;
+use super::conversion::convert_script;
 use super::error::{Error, Kind, Span, excerpt};
 use super::line::Line;
+use super::meanings::Meanings;
 use super::names::Names;
-use super::parse::parse_lines;
+use super::parse::parse_lines_in;
 
 /// Maximum size of a script.
 pub const MAX_SCRIPT_BYTES: usize = 16 << 20;
@@ -55,13 +57,21 @@ pub struct ScriptErrors {
 }
 
 impl Script {
-    /// Reads a script.
+    /// Reads a script. One that an earlier release has stored is [converted](super::conversion).
     ///
     /// # Errors
     /// One for each line that does not parse or names an unknown server or client.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
+        Script::parse_in(text, Meanings::of_script(text))
+    }
+
+    /// Reads a script whose meanings are known from elsewhere than its comments.
+    pub(crate) fn parse_in(text: &str, meanings: Meanings) -> Result<Script, ScriptErrors> {
         let mut errors = Vec::new();
-        let lines = read(text, &mut errors);
+        let mut lines = read(text, meanings, &mut errors);
+        if meanings == Meanings::Old {
+            convert_script(&mut lines);
+        }
         let cases = cases(&lines);
         for case in &cases {
             check(case, &lines, &mut errors);
@@ -108,13 +118,13 @@ impl ScriptErrors {
     }
 }
 
-fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
+fn read(text: &str, meanings: Meanings, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let all: Vec<&str> = text.lines().collect();
     let mut parsed = Vec::new();
     let mut index = 0;
     while index < all.len() {
-        let (text, statements, taken) = parse_wrapped_line(&all[index..]);
+        let (text, statements, taken) = parse_wrapped_line(&all[index..], meanings);
         let number = index + 1;
         index += taken;
         let source = |line| Source { number, text: text.clone(), line };
@@ -139,17 +149,17 @@ fn read(text: &str, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
 
 /// Parses the first line, joined with the next ones if an email program wrapped it. Also returns the number of lines
 /// used.
-fn parse_wrapped_line(lines: &[&str]) -> (String, Result<Vec<Line>, Error>, usize) {
-    let first = parse_lines(lines[0]);
+fn parse_wrapped_line(lines: &[&str], meanings: Meanings) -> (String, Result<Vec<Line>, Error>, usize) {
+    let first = parse_lines_in(lines[0], meanings);
     if first.is_err() && lines[0].chars().count() >= MIN_WRAPPED_LENGTH {
         let mut text = lines[0].trim_end().to_owned();
         for (taken, next) in lines.iter().enumerate().skip(1).take(MAX_JOINED_LINES) {
-            if next.trim().is_empty() || parse_lines(next).is_ok() {
+            if next.trim().is_empty() || parse_lines_in(next, meanings).is_ok() {
                 break;
             }
             // A quoted email has a `>` at the start of each line.
             text = format!("{text} {}", next.trim_start_matches(|c: char| c == '>' || c.is_whitespace()));
-            if let Ok(statements) = parse_lines(&text) {
+            if let Ok(statements) = parse_lines_in(&text, meanings) {
                 return (text, Ok(statements), taken + 1);
             }
         }

@@ -21,6 +21,7 @@ use super::cause::{Cause, Vocabulary};
 use super::cursor::Cursor;
 use super::error::{Error, Span};
 use super::line::Line;
+use super::meanings::Meanings;
 use super::statements::{STATEMENTS, StatementInfo};
 use super::suggest;
 use super::synonyms;
@@ -39,10 +40,17 @@ const MAX_LENIENT_LINE_BYTES: usize = 10_000;
 ///
 /// If the exact syntax fails, other spellings are tried: `run 10 ms`, `crash S1`.
 pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
-    exact_line(line).or_else(|error| {
+    parse_line_in(line, Meanings::Current)
+}
+
+/// Parses a line that may have the old meanings. The caller must then [convert](super::conversion) it.
+pub fn parse_line_in(line: &str, meanings: Meanings) -> Result<Option<Line>, Error> {
+    exact_line_in(line, meanings).or_else(|error| {
         // Code pasted from a chat is often wrapped in backticks.
         let line = line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line);
-        let Some(words) = text::words(line).ok().filter(|_| line.len() <= MAX_LENIENT_LINE_BYTES) else {
+        let Some(words) =
+            text::words_in(line, meanings).ok().filter(|_| line.len() <= MAX_LENIENT_LINE_BYTES)
+        else {
             return Err(error);
         };
         let words = without_prompt(&words);
@@ -58,17 +66,25 @@ pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
 
 /// Parses a line without trying other spellings.
 pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, Error> {
-    let words = without_prompt(&text::words(line)?);
+    exact_line_in(line, Meanings::Current)
+}
+
+fn exact_line_in(line: &str, meanings: Meanings) -> Result<Option<Line>, Error> {
+    let words = without_prompt(&text::words_in(line, meanings)?);
     if words.is_empty() { Ok(None) } else { statement(&words).map(Some) }
 }
 
 /// Parses a line that may hold several statements, such as `kill S1, S2`.
 pub fn parse_lines(line: &str) -> Result<Vec<Line>, Error> {
-    parse_line(line).map(|line| line.into_iter().collect()).or_else(|error| {
+    parse_lines_in(line, Meanings::Current)
+}
+
+pub(super) fn parse_lines_in(line: &str, meanings: Meanings) -> Result<Vec<Line>, Error> {
+    parse_line_in(line, meanings).map(|line| line.into_iter().collect()).or_else(|error| {
         if line.len() > MAX_LENIENT_LINE_BYTES {
             return Err(error);
         }
-        let words = text::words(line).map(|words| without_prompt(&words)).unwrap_or_default();
+        let words = text::words_in(line, meanings).map(|words| without_prompt(&words)).unwrap_or_default();
         let parts = lenient::split_statements(&words);
         let read =
             |words: &Vec<Word>| statement(words).ok().or_else(|| statement(&lenient::rewritten(words)?).ok());

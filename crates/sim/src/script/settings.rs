@@ -199,7 +199,7 @@ pub const SETTINGS: &[SettingInfo] = {
         ),
         row(
             "expiry",
-            "off",
+            "on",
             Switch(Setting::Expiry),
             "The leader appends an entry when a key's time is up, and serves TTL through the log.",
         ),

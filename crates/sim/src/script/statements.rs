@@ -247,8 +247,8 @@ pub const STATEMENTS: &[StatementInfo] = &[
         name: "partition",
         usage: "partition S1 S2 | S3 …",
         summary: "Splits the servers into groups that cannot reach each other. This replaces earlier cuts between \
-                  servers. A server that is not named is isolated.",
-        examples: &["partition S1 S2 | S3 S4 S5", "partition S2 S3"],
+                  servers. The servers that are not named form one more group.",
+        examples: &["partition S1 S2 | S3 S4 S5", "partition S1"],
         chapter: Chapter::Faults,
         arguments: &[Server, Word("|")],
         parse: fault::partition,

@@ -5,7 +5,6 @@ use super::parse::{ask, parse_line, parse_lines};
 use super::settings::SettingInfo;
 use super::statements::StatementInfo;
 use super::text::{self, Word};
-use super::values;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
@@ -48,7 +47,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("KEYS", &["list", "ls"]),
 ];
 
-/// Statements whose synonyms take other arguments: `isolate S3` does not mean `partition S3`.
+/// Statements whose synonyms take other arguments: `isolate S1 S2` may not mean `partition S1 S2`.
 const TAKE_DIFFERENT_ARGUMENTS: [&str; 3] = ["partition", "link", "transfer"];
 
 /// The commands that only work at a prompt, with their descriptions.
@@ -89,22 +88,15 @@ fn canonical_name(word: &Word) -> Option<&'static str> {
 /// Returns the corrected line for a synonym, or the usage if its arguments do not fit.
 pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
-    // The usage alone invites `partition S3`, which separates all servers from each other.
-    if let [server] = rest
-        && word.is("isolate")
-        && let Ok(id) = values::server(server)
-    {
-        let others: Vec<String> =
-            (1..=3).map(ServerId).filter(|it| *it != id).map(|it| it.to_string()).collect();
-        return Some(format!("partition {} | {} …", server.name(), others.join(" ")));
-    }
     let words: Vec<String> = rest.iter().map(Word::name).collect();
     // In `slow disk S3 500ms`, the rest is the statement that was meant.
     if word.is("slow") && rest.first().is_some_and(|next| next.is("disk")) {
         return StatementInfo::named("disk").map(|info| info.usage.into());
     }
     let same = format!("{name} {}", words.join(" "));
-    if !TAKE_DIFFERENT_ARGUMENTS.contains(name) && !rest.is_empty() && parse_line(&same).is_ok() {
+    let has_same_arguments =
+        !TAKE_DIFFERENT_ARGUMENTS.contains(name) || word.is("isolate") && rest.len() == 1;
+    if has_same_arguments && !rest.is_empty() && parse_line(&same).is_ok() {
         return Some(same);
     }
     let command = || Usage::of(name.as_bytes()).map(|usage| usage.usage);
@@ -175,7 +167,7 @@ mod tests {
             assert_eq!(parse_line(line).unwrap_err().message, expected, "{line}")
         };
         check("Restart", "unknown statement Restart; that is `start S1`");
-        check("isolate S3", "unknown statement isolate; that is `partition S3 | S1 S2 …`");
+        check("isolate S3", "unknown statement isolate; that is `partition S3`");
         for (name, others) in SYNONYMS {
             for other in *others {
                 let word = &text::words(other).unwrap()[0];

@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 use super::Error;
 use super::error::Span;
+use super::meanings::Meanings;
 use crate::sim::packet::Comparison;
 
 /// One word: its bytes, and which of them were quoted.
@@ -21,6 +22,7 @@ pub(super) struct Word {
     letters: Vec<WordByte>,
     /// Whether it contains quotes, even empty ones.
     quoted: bool,
+    meanings: Meanings,
     /// The line that it is in.
     source: Rc<[char]>,
 }
@@ -33,7 +35,7 @@ struct WordByte {
     column: usize,
 }
 
-pub(super) use reader::{comment, words};
+pub(super) use reader::{comment, words, words_in};
 
 /// Splits words at each unquoted `;`. Returns at least one part; parts may be empty.
 pub(super) fn split_at_semicolons(words: &[Word]) -> Vec<Vec<Word>> {
@@ -54,7 +56,13 @@ impl Word {
     /// Creates an unquoted word that replaces the text at `span`.
     pub fn typed(text: &str, span: Span) -> Word {
         let letter = |byte| WordByte { byte, quoted: false, column: span.column };
-        Word { span, letters: text.bytes().map(letter).collect(), quoted: false, source: Rc::new([]) }
+        Word {
+            span,
+            letters: text.bytes().map(letter).collect(),
+            quoted: false,
+            meanings: Meanings::Current,
+            source: Rc::new([]),
+        }
     }
 
     /// Concatenates two words.
@@ -64,6 +72,7 @@ impl Word {
             span: self.span.to(next.span),
             letters,
             quoted: self.quoted || next.quoted,
+            meanings: self.meanings,
             source: self.source.clone(),
         }
     }
@@ -72,7 +81,13 @@ impl Word {
     pub fn up_to(&self, last: &Word) -> Word {
         let span = self.span.to(last.span);
         let from = span.column - 1;
-        let mut word = Word { span, letters: Vec::new(), quoted: true, source: self.source.clone() };
+        let mut word = Word {
+            span,
+            letters: Vec::new(),
+            quoted: true,
+            meanings: self.meanings,
+            source: self.source.clone(),
+        };
         for (index, c) in self.source.iter().enumerate().skip(from).take(span.length) {
             word.push(*c, true, index + 1);
         }
@@ -106,6 +121,11 @@ impl Word {
     /// Returns whether it begins with this character outside quotes.
     pub fn starts_with_unquoted(&self, byte: u8) -> bool {
         self.letters.first().is_some_and(|l| l.byte == byte && !l.quoted)
+    }
+
+    /// Returns how the word's line is read. A line with the old meanings must not meet any refusal that was added since.
+    pub fn meanings(&self) -> Meanings {
+        self.meanings
     }
 
     /// Returns whether any part of it is quoted.
@@ -224,7 +244,7 @@ impl Word {
         let quoted =
             letters.iter().any(|l| l.quoted) || letters.is_empty() && end > start && !self.source.is_empty();
         let span = Span { column: start, length: end.saturating_sub(start).max(1) };
-        Word { span, letters, quoted, source: self.source.clone() }
+        Word { span, letters, quoted, meanings: self.meanings, source: self.source.clone() }
     }
 }
 

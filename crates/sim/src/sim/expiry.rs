@@ -1,14 +1,12 @@
 //! Lets a leader append the entry with which keys expire, and remembers which keys have expired.
 //!
-//! Keys expire in log time, which stands still while nobody writes. With `expiry=on`, a leader therefore has one more
-//! timer, as a real server has.
+//! Keys expire in log time, which stands still while nobody writes. Unless `expiry` is off, a leader therefore has
+//! one more timer, as a real server has.
 
 use super::cluster::Cluster;
 use super::event::Trigger;
 use super::expired::{Expiry, MAX_NAMED_KEYS};
 use super::machine::Machine;
-use super::settings::Setting;
-use super::statement::Statement;
 use crate::host::{EXPIRY_INTERVAL, system_command};
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Time};
@@ -17,13 +15,6 @@ use crate::store::system::SystemCommand;
 
 /// The number of the latest expiries that are remembered.
 const MAX_KEPT_EXPIRIES: usize = 512;
-
-impl Statement {
-    /// Returns whether this is `set expiry=on` and nothing else, which the page records by itself.
-    pub fn switches_expiry_on(&self) -> bool {
-        matches!(self, Statement::Set(settings) if settings[..] == [Setting::Expiry(true)])
-    }
-}
 
 impl Cluster {
     /// Returns the time and the leader of the next proposal, unless an event changes them first.

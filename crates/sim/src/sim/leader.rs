@@ -1,14 +1,15 @@
-//! Resolves the word `leader` in statements such as `kill leader`. Recordings contain the actual server.
+//! Finds the servers that a statement only implies, as in `kill leader` and `partition S1`. Recordings name them.
 
 use std::borrow::Cow;
 
 use super::cluster::Cluster;
 use super::packet::Pattern;
+use super::partition::{add_other_side, list_unnamed};
 use super::statement::{Refused, Statement};
 use crate::raft::ServerId;
 
 impl Cluster {
-    /// Replaces `leader` in a statement with the current leader.
+    /// Replaces `leader` in a statement with the current leader, and names the other side of a `partition`.
     ///
     /// # Errors
     /// If the statement needs a leader and there is none.
@@ -17,7 +18,20 @@ impl Cluster {
         if !may_name_leader(statement) {
             return Ok(Cow::Borrowed(statement));
         }
-        statement.with_leader(self.leader()).map(Cow::Owned)
+        let mut resolved = statement.with_leader(self.leader())?;
+        // Removed servers stay unnamed, so that no sentence lists them as a side.
+        if let Statement::Partition(groups) = &mut resolved
+            && self.leaves_out_member(groups)
+        {
+            add_other_side(groups, self.machines.keys().copied());
+        }
+        Ok(Cow::Owned(resolved))
+    }
+
+    /// Returns whether a server in the groups knows of a member that is in none of them.
+    fn leaves_out_member(&self, groups: &[Vec<ServerId>]) -> bool {
+        let hosts = groups.iter().flatten().filter_map(|id| self.machines.get(id)?.host.as_ref());
+        !list_unnamed(groups, hosts.flat_map(|host| host.server.configuration().members())).is_empty()
     }
 }
 

@@ -117,7 +117,7 @@ pub enum Setting {
     BackUp(BackUp),
     /// `quick-retry=off`
     QuickRetry(bool),
-    /// `expiry=off`
+    /// `expiry=on`
     Expiry(bool),
 }
 
@@ -211,7 +211,7 @@ impl Default for Settings {
             session_timeout: Micros(0),
             revisions: crate::store::DEFAULT_REVISIONS,
             quick_retry: false,
-            expiry: false,
+            expiry: true,
         }
     }
 }

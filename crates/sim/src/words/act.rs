@@ -112,8 +112,7 @@ fn describe_message(which: &Pattern, handled: Option<&Packet>) -> Slot {
 /// Describes a partition. Servers outside all groups are isolated, but the statement doesn't list them.
 fn describe_partition(groups: &[Vec<ServerId>]) -> Phrase {
     match groups {
-        [group] if group.len() < 2 => phrase!("act.partition.all"),
-        [group] => phrase!("act.partition.one", group = Slot::list(group)),
+        [group] => phrase!("act.partition.side", group = Slot::list(group), n = group.len()),
         [one, other] => {
             phrase!("act.partition.two", one = Slot::list(one), other = Slot::list(other), n = one.len())
         }

@@ -123,11 +123,14 @@ impl Demo {
         comments
     }
 
-    /// Reads those comments in a saved run. Ignores damaged ones.
-    pub fn read(saved_run: &str) -> Demo {
+    /// Reads those comments in a saved run, whose open branch was read as `run`. Ignores damaged ones.
+    pub fn read(saved_run: &str, run: &Recording) -> Demo {
         let comments = saved_run.lines().filter_map(|line| line.strip_prefix(MARK_COMMENT));
-        let no_ending_after =
-            saved_run.lines().find_map(|line| line.strip_prefix(NO_ENDING_COMMENT)?.parse().ok());
+        let stored = saved_run.lines().find_map(|line| line.strip_prefix(NO_ENDING_COMMENT)?.parse().ok());
+        // The hash is that of the line as it was stored. Converting an old run may have changed that line.
+        let last_line = saved_run.lines().rev().find_map(|line| line.strip_prefix("at ")?.split_once(' '));
+        let is_last = stored.is_some() && stored == last_line.map(|(_, statement)| hash_text(statement));
+        let no_ending_after = if is_last { hash_last_line(run) } else { stored };
         Demo { backdrops: comments.filter_map(read_backdrop).collect(), no_ending_after, ..Demo::default() }
     }
 }

@@ -10,7 +10,7 @@ use crate::ui::state::model::branches::{StepScope, UndoStep};
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::last_statement::{LastStatement, last_event_id};
 use crate::ui::state::run::autosave;
-use crate::ui::state::run::{branches, expiry, notes};
+use crate::ui::state::run::{branches, notes};
 use crate::ui::state::time::notes::{are_told, find_story_to_keep, is_item_without_captions};
 use crate::ui::state::time::playhead::Playhead;
 
@@ -47,7 +47,6 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
     }
     let departure = Departure::of(model, statement);
     branches::push_step(model);
-    expiry::switch_on_for(model, statement);
     let before = last_event_id(&model.player);
     let done = match statement {
         Statement::Note(text) => notes::insert(&mut model.playhead(), text),

@@ -39,7 +39,7 @@ pub(crate) fn reopen_saved_run(
         model.playhead().print(LineContent::Remark(text.clone()));
         model.notice.get_or_insert(Notice { text, offer: None });
     }
-    model.demo = Demo::read(text);
+    model.demo = Demo::read(text, model.player.recording());
     model.guide.ending_edition = None;
     // The run may be saved before the next message, and only the marks that were found are saved.
     update_marks(&mut model.demo, &model.player);

@@ -5,6 +5,7 @@ pub(crate) mod unsent;
 
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, ReadError, Recording};
+use crate::script::meanings::Meanings;
 use crate::store::duration;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::branches::Branches;
@@ -111,6 +112,19 @@ pub(crate) fn hash_content(text: &str) -> TextHash {
     // Earlier releases repeated this comment, and only the first one is read.
     let ending = text.lines().find(|line| line.starts_with(NO_ENDING_COMMENT)).unwrap_or_default();
     hash_text(&(branches::list_content(text, |line| !is_derived(line)) + ending))
+}
+
+/// Returns whether two saved runs have the same content, also if only one of them has been converted from the old meanings.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn is_copy_of(one: &str, other: &str) -> bool {
+    let convert = |text: &str| {
+        let run = read(text).ok()?;
+        let converted = serialize(&run.recording, &run.branches, run.end, run.now, 0);
+        Some((hash_content(&converted), text.contains(NO_ENDING_COMMENT)))
+    };
+    hash_content(one) == hash_content(other)
+        || Meanings::of_script(one) != Meanings::of_script(other)
+            && convert(one).is_some_and(|run| Some(run) == convert(other))
 }
 
 /// Returns the end time in a saved run's last line; `None` if that line is something else.

@@ -224,10 +224,9 @@ impl SavedWork<'_> {
         let mut used = BTreeSet::new();
         let mut added: Vec<String> = Vec::new();
         for NamedRun { name, text } in runs {
-            let content = hash_content(text);
             let name = free_name(name, name, |name| {
                 used.contains(name)
-                    || self.load_run(name).is_some_and(|known| hash_content(&known) != content)
+                    || self.load_run(name).is_some_and(|known| !saved_run::is_copy_of(text, &known))
             });
             if self.load_run(&name).is_none() {
                 if !self.storage.set(&run_key(&name), text) {

@@ -42,7 +42,7 @@ use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::{Skip, StageMsg};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave::schedule_save;
-use crate::ui::state::run::{assignment, branches, compare_runs, expiry};
+use crate::ui::state::run::{assignment, branches, compare_runs};
 use crate::ui::state::shell::visit::{address, reload};
 use crate::ui::state::shell::{article, next, typing};
 use crate::ui::state::time::inside;
@@ -323,9 +323,6 @@ fn prepare(model: &mut Model, msg: &Msg) {
         history::sync(model, None);
     }
     stage::before_message(&mut model.stage, &model.screen, msg);
-    if let Msg::Step(Direction::Onward) | Msg::Turn(Direction::Onward) | Msg::Page(Direction::Onward) = msg {
-        expiry::switch_on_at_end(model);
-    }
 }
 
 /// Brings all features up to date after a handler. `wall` is the real time that has passed, if the message was a tick.
@@ -620,7 +617,6 @@ fn tick(model: &mut Model, wall: f64) {
         if model.player.checked().cluster.is_replay() && !story::is_under_way(model) {
             return tracking::play_past(model, wall);
         }
-        expiry::switch_on_at_end(model);
         if !lesson::show::advance(model, wall) {
             model.playback.advance(&mut model.player, wall);
         } else if !model.playback.playing {

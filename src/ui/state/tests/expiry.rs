@@ -1,4 +1,4 @@
-//! Free play switches `expiry` on, so that keys expire by themselves in every copy of the run.
+//! Keys expire by themselves in every copy of the run.
 
 use proptest::prelude::*;
 
@@ -75,7 +75,7 @@ fn the_leader_proposes_at_the_deadline_however_time_passes() {
         assert_eq!((list_proposals(&model), count_holders(&model)), (vec![deadline], 0), "way {nth}");
         assert_eq!(model.branches.all.len(), start.branches.all.len());
         assert_eq!(model.branches.undo_stack.len(), start.branches.undo_stack.len());
-        assert_eq!(statements(&model), ["timeout S1", "set expiry=on", "SET lock me TTL 300ms @S1"]);
+        assert_eq!(statements(&model), ["timeout S1", "SET lock me TTL 300ms @S1"]);
     }
 }
 
@@ -90,26 +90,12 @@ fn an_expiry_is_replayed_from_a_saved_run_and_after_undo() {
 }
 
 #[test]
-fn a_script_and_the_past_of_an_earlier_run_get_no_proposal() {
-    let script = open_file("cluster 3\ntimeout S1\nrun 1s\nSET lock me TTL 100ms\nrun 1s".into());
-    assert_eq!((list_proposals(&script), count_holders(&script)), (vec![], 3));
-    let mut model = open_file(saved_run::write(&script));
-    enter_all(&mut model, &["go 1000 ms", "run 1s"]);
-    assert_eq!((list_proposals(&model), count_holders(&model)), (vec![], 3));
-    for lines in [&["run 1s"][..], &["go 1500 ms", "run 1s"], &["step 40"]] {
-        let mut model = copy(&model);
-        enter_all(&mut model, lines);
-        assert_eq!((list_proposals(&model), count_holders(&model)), (vec![Time(2_000_000)], 0), "{lines:?}");
-    }
-}
-
-#[test]
-fn a_key_expires_after_a_script_has_ended_unless_the_visitor_forbids_it() {
-    for (line, holders) in [("heal", 0), ("set expiry=off", 3)] {
-        let mut model = open_file("cluster 3\ntimeout S1\nrun 1s\nSET a 1 TTL 9s".into());
-        assert!(!model.frame.cluster.settings.expiry);
-        enter_all(&mut model, &[line, "SET lock me TTL 1s", "run 5s"]);
-        assert_eq!(count_holders(&model), holders, "{line}");
+fn a_key_expires_in_a_script_unless_the_script_forbids_it() {
+    for (setting, holders) in [("", 0), ("set expiry=off", 3)] {
+        let model =
+            open_file(format!("cluster 3\n{setting}\ntimeout S1\nrun 1s\nSET lock me TTL 100ms\nrun 1s"));
+        assert_eq!(count_holders(&model), holders, "{setting}");
+        assert_eq!(count_holders(&open_file(saved_run::write(&model))), holders, "{setting}");
     }
 }
 
@@ -127,7 +113,7 @@ fn an_expiry_names_its_key_and_is_no_fault() {
     enter(&mut model, "run 1s");
     assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
     let text = model.transcript.to_text();
-    assert!(text.ends_with("# lock has expired.\n") && !text.contains("expiry=on"), "{text}");
+    assert!(text.ends_with("# lock has expired.\n"), "{text}");
     assert_eq!(faults::list(&model), []);
     enter(&mut model, "go 300 ms");
     assert!(!model.transcript.to_text().contains("expired"));
@@ -239,7 +225,7 @@ fn an_expiry_and_the_kill_after_a_slow_removal_are_not_the_visitors_actions() {
     );
     let acts = model.player.recording().acts.iter();
     let automatic = acts.filter(|act| is_automatic(&model.frame.cluster, act.at, &act.statement, &[]));
-    assert_eq!(Vec::from_iter(automatic.map(|act| act.statement.to_string())), ["set expiry=on", "kill S3"]);
+    assert_eq!(Vec::from_iter(automatic.map(|act| act.statement.to_string())), ["kill S3"]);
 }
 
 #[test]

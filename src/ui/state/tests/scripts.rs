@@ -255,7 +255,7 @@ fn all_wrong_lines_are_named_with_the_spelling_that_works() {
     update(&mut link, Msg::linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
     for model in [opened(text), link] {
         let notice = model.notice.unwrap().text;
-        for part in ["Line 2", "reply OK", "Line 3", "partition leader | S1", "Line 4", "S9"] {
+        for part in ["Line 2", "reply OK", "Line 3", "`partition leader`", "Line 4", "S9"] {
             assert!(notice.contains(part), "{notice}");
         }
     }

@@ -3,6 +3,7 @@
 mod demos_and_rounds;
 mod lecture_and_backup;
 mod named_runs;
+mod old_meanings;
 mod tabs;
 
 use std::fs;

@@ -191,17 +191,14 @@ fn faster_writes_name_the_disks_that_stay_slow() {
 }
 
 #[test]
-fn a_partition_says_that_unnamed_servers_are_alone_and_offers_to_join_them() {
+fn the_servers_that_a_partition_does_not_name_form_one_side() {
     let mut model = settled();
-    enter(&mut model, "partition S1 S2 S3 S4");
-    assert_eq!(replies(&model)[0], "partition S1 S2 S3 S4 → Done.");
-    enter(&mut model, "partition leader");
-    assert_eq!(replies(&model)[0], "partition leader → Done.");
-    enter(&mut model, "partition S4 S5");
-    let expected = "partition S4 S5 → Done. S1, S2 and S3 weren't named, so each of them is alone. [Put them on one side]";
-    assert_eq!(replies(&model)[0], expected);
-    press_offer(&mut model, "Put them on one side");
-    assert_eq!(replies(&model)[0], "partition S4 S5 | S1 S2 S3 → Done.");
+    for (line, sides) in
+        [("partition leader", "S1 | S2 S3 S4 S5"), ("partition S4 | S2", "S4 | S2 | S1 S3 S5")]
+    {
+        enter(&mut model, line);
+        assert_eq!(statements(&model).last().unwrap(), &format!("partition {sides}"));
+    }
 }
 
 #[test]

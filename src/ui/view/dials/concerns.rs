@@ -108,12 +108,7 @@ fn draw_concern(concern: Option<&Concern>, cluster: &Cluster) -> Html {
 /// Lists the settings that differ from their defaults.
 fn summary(cluster: &Cluster) -> Phrase {
     let settings = &cluster.settings;
-    // The page switches expiry on by itself.
-    let changed: Vec<String> =
-        changed_settings(&crate::sim::settings::Settings { expiry: false, ..settings.clone() })
-            .iter()
-            .map(Setting::to_string)
-            .collect();
+    let changed: Vec<String> = changed_settings(settings).iter().map(Setting::to_string).collect();
     match (changed.is_empty(), settings.timers) {
         (true, _) => phrase!("settings.default"),
         (_, false) => phrase!("settings.no_timers"),

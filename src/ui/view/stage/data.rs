@@ -15,7 +15,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::{SkipTarget, StageMsg};
-use crate::ui::state::run::expiry::is_automatic;
+use crate::ui::state::time::notes;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
     count_fitting, mark_pointed_key, move_focus_with_arrows, tab_index, use_measure,
@@ -52,10 +52,21 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let has_deadlines = facts::has_deadlines(&model.frame.cluster);
     let expiry = Expiry {
         now: if has_deadlines { model.player.now() } else { Time(0) },
-        can_skip: has_deadlines && is_automatic(model),
+        can_skip: has_deadlines && expires_by_itself(model),
         skip: model.stage.skip.map(|skip| skip.target),
     };
     html! { <DataSheet moment={Moment(model.frame.clone())} quiz={model.learning.is_asking()} has_example={guide::begins_with_idle_write(model)} {expiry} send={send.clone()} /> }
+}
+
+/// Returns whether the keys of the visitor's own run expire while time passes. A leader needs its timers for that.
+fn expires_by_itself(model: &Model) -> bool {
+    let cluster = &model.frame.cluster;
+    let settings = &cluster.settings;
+    model.is_visitors_run()
+        && !notes::are_told(model)
+        && settings.timers
+        && settings.expiry
+        && !cluster.is_replay()
 }
 
 /// What the lines of keys with a time to live need.

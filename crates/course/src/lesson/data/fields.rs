@@ -58,6 +58,8 @@ pub struct ChallengeKeys {
     #[serde(rename = "show")]
     start: Passage,
     #[serde(skip_serializing_if = "Option::is_none")]
+    written_start: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     view: Option<ViewBlock>,
     #[serde(skip)]
     goals: Vec<Goal>,

@@ -52,7 +52,8 @@ impl Concern {
 /// Returns whether the actions of a code for another edition reach a challenge's goal at any moment. The code ends where its
 /// own goal was reached, so time runs on for a while, as it would on the page.
 fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
-    if challenge.grade(&code.acts, code.end).is_ok() {
+    let (challenge, acts) = &code.prepare(challenge);
+    if challenge.grade(acts, code.end).is_ok() {
         return true;
     }
     let mut stage = Stage::default();
@@ -60,7 +61,7 @@ fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
     let (begin, _) = stage.now();
     let own_begin = code.end.0.0.saturating_sub(took.0);
     let shift = |at: Time| begin + Micros(at.0.saturating_sub(own_begin));
-    for act in &code.acts {
+    for act in acts {
         if wait_for_goal(challenge, &mut stage, shift(act.at)) {
             return true;
         }

@@ -23,6 +23,7 @@ fn challenge(id: &str, title: &str, goal: &str) -> Challenge {
         only: None,
         without: Vec::new(),
         start: START.to_owned().into(),
+        written_start: None,
         view: None,
         goals: vec![Goal::try_from(Passage::from(goal.to_owned())).unwrap()],
     }

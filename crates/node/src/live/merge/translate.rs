@@ -17,6 +17,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::machine::InboxItem;
 use crate::sim::packet::Packet;
+use crate::sim::partition::list_unnamed;
 use crate::sim::real::{Durations, RealEvent};
 use crate::sim::statement::{ClientId, Party, Setup, Statement};
 use crate::words;
@@ -251,6 +252,13 @@ impl Translator {
         let changes = cause.map_or_else(|| faults.changes_from(&self.faults), |cause| vec![cause]);
         self.faults = faults;
         for mut statement in changes.iter().map(Fault::statement) {
+            if let Statement::Partition(groups) = &mut statement {
+                // The groups may name former members that the replay lacks.
+                let machines = &self.cluster.machines;
+                groups.iter_mut().for_each(|group| group.retain(|id| machines.contains_key(id)));
+                groups.retain(|group| !group.is_empty());
+                groups.extend(list_unnamed(groups, machines.keys().copied()).into_iter().map(|id| vec![id]));
+            }
             let mut are_all_here = true;
             statement.each_server(&mut |id| are_all_here &= self.cluster.machines.contains_key(id));
             if are_all_here {

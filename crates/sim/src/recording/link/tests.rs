@@ -89,7 +89,10 @@ fn the_origin_adds_few_characters() {
         let without = link.encode_with(&Origin::default());
         assert!(fragment.len() <= without.len() + 64, "{} and {}", fragment.len(), without.len());
         assert_eq!(Link::decode(&fragment), Ok((link.clone(), origin)));
-        assert_eq!(Link::decode(&without), Ok((link, Origin::default())));
+        assert_eq!(
+            Link::decode(&without).map(|(link, origin)| (link.end, origin)),
+            Ok((link.end, Origin::default()))
+        );
     }
 }
 

@@ -6,6 +6,7 @@ use crate::script::cause::Cause;
 use crate::script::cursor::Cursor;
 use crate::script::error::Span;
 use crate::script::line::Line;
+use crate::script::meanings::Meanings;
 use crate::script::text::{self, Word};
 use crate::script::values;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
@@ -120,7 +121,7 @@ pub fn command(words: &[Word], end: Span, limits: Limits) -> Result<Command, Err
 /// Refuses `CAS key old nil`, which looks as if it deleted the key.
 fn check_new_value(command: &Command, words: &[Word]) -> Result<(), Error> {
     let (Command::Cas { key, expected, new }, [_, _, _, word]) = (command, words) else { return Ok(()) };
-    if word.is_quoted() || !looks_absent(new) {
+    if word.is_quoted() || !looks_absent(new) || word.meanings() == Meanings::Old {
         return Ok(());
     }
     let deletion = match expected {
@@ -230,7 +231,8 @@ fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Err
     // `SETNX` is read as a `CAS`, but must undo nothing. Beside a real guard it becomes `SET … NX`.
     let is_setnx = |nth: usize| parts[nth][0].is("setnx");
     let is_guard = |(nth, command)| matches!(command, &Command::Cas { .. }) && !is_setnx(nth);
-    let is_guarded = !is_unguarded && commands.iter().enumerate().any(is_guard);
+    let may_guard = !is_unguarded && body[0].meanings() == Meanings::Current;
+    let is_guarded = may_guard && commands.iter().enumerate().any(is_guard);
     for (nth, command) in commands.iter_mut().enumerate() {
         if let Command::Cas { key, new, .. } = command
             && is_guarded
@@ -247,8 +249,8 @@ fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Err
 }
 
 /// Parses a text as one command.
-pub fn parse_command_text(line: &str) -> Result<Command, Error> {
-    let words = text::words(line)?;
+pub fn parse_command_text(line: &str, meanings: Meanings) -> Result<Command, Error> {
+    let words = text::words_in(line, meanings)?;
     command(&words, Span { column: 1, length: 1 }, Limits::SCRIPT)
 }
 

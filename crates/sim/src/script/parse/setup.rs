@@ -122,6 +122,7 @@ fn command_entry(part: &Word) -> Result<(Term, Command), Error> {
         text.split_once(':').ok_or_else(|| part.error("expected an entry such as \"1:SET x 1\""))?;
     let term = term.parse().ok().filter(|term| (1..=MAX_NUMBER).contains(term));
     let term = term.ok_or_else(|| part.error("expected a term before the `:`, as in \"1:SET x 1\""))?;
-    let command = ask::parse_command_text(command).map_err(|error| part.error(error.message))?;
+    let command =
+        ask::parse_command_text(command, part.meanings()).map_err(|error| part.error(error.message))?;
     Ok((Term(term), command))
 }

@@ -6,10 +6,16 @@ use super::quotes::{is_opening, json_end, quotation_at};
 use super::{Word, WordByte};
 use crate::script::Error;
 use crate::script::error::Span;
+use crate::script::meanings::Meanings;
 
 /// Returns the words of a line.
 pub fn words(line: &str) -> Result<Vec<Word>, Error> {
-    Reader::new(line).words()
+    words_in(line, Meanings::Current)
+}
+
+/// Returns the words of a line that is read with these meanings.
+pub fn words_in(line: &str, meanings: Meanings) -> Result<Vec<Word>, Error> {
+    Reader { meanings, ..Reader::new(line) }.words()
 }
 
 /// Returns where the comment of a line begins. `None` if it has none, or cannot be read.
@@ -25,6 +31,7 @@ const SEPARATORS: [char; 10] = ['=', ':', ',', '.', '/', '-', ';', '<', '>', '*'
 /// Reads a line from left to right.
 struct Reader {
     line: Rc<[char]>,
+    meanings: Meanings,
     position: usize,
     /// Number of characters scanned without finding a closing quote.
     searched: usize,
@@ -35,7 +42,7 @@ const MAX_SEARCHED_CHARS: usize = 1_000_000;
 
 impl Reader {
     fn new(line: &str) -> Reader {
-        Reader { line: line.chars().collect(), position: 0, searched: 0 }
+        Reader { line: line.chars().collect(), meanings: Meanings::Current, position: 0, searched: 0 }
     }
 
     /// Reads all words, up to the end or the comment.
@@ -56,7 +63,13 @@ impl Reader {
             return Ok(None);
         }
         let span = at(start + 1);
-        let mut word = Word { span, letters: Vec::new(), quoted: false, source: self.line.clone() };
+        let mut word = Word {
+            span,
+            letters: Vec::new(),
+            quoted: false,
+            meanings: self.meanings,
+            source: self.line.clone(),
+        };
         let mut may_quote = true;
         let mut end = start;
         while let Some(c) = self.peek().filter(|c| !c.is_whitespace()) {

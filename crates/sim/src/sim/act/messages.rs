@@ -17,11 +17,12 @@ impl Cluster {
         if let Some(id) = named.iter().find(|id| !self.machines.contains_key(id)) {
             return refuse(format!("there is no {id}"));
         }
+        // The unnamed servers all have the group `None`.
         let group = |id: ServerId| groups.iter().position(|g| g.contains(&id));
         let ids: Vec<ServerId> = self.machines.keys().copied().collect();
         for from in &ids {
             for to in ids.iter().filter(|to| *to != from) {
-                let together = group(*from).is_some() && group(*from) == group(*to);
+                let together = group(*from) == group(*to);
                 let ends = Ends { from: (*from).into(), to: (*to).into(), both: false };
                 self.network.set_cut(ends, !together);
             }

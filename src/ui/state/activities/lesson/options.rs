@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use crate::facts::has_deadlines;
 use crate::lesson::data::Part;
 use crate::lesson::means::parse_lines;
 use crate::lesson::stage::begins_new_run;
@@ -112,5 +113,7 @@ pub(crate) fn list(learning: &LessonState, cluster: &Cluster) -> Vec<Setting> {
     let has_changed = |now: Setting| find_alike(earlier, now).is_some_and(|before| before != now);
     let options =
         all(&cluster.settings).into_iter().filter(|it| is_option(*it) && !learning.is_lesson_for_beginners());
-    options.filter(|it| unusual.contains(it) || has_changed(*it)).collect()
+    // A lesson from an old link has `expiry=off` throughout.
+    let matters = |setting: &Setting| !matches!(setting, Setting::Expiry(_)) || has_deadlines(cluster);
+    options.filter(matters).filter(|it| unusual.contains(it) || has_changed(*it)).collect()
 }

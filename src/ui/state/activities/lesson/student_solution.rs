@@ -31,12 +31,13 @@ pub(super) fn open(model: &mut Model, results: &Results, position: usize) {
 
 fn record_with_captions(Confirmed { challenge, grade }: &Confirmed, code: &Code) -> Recording {
     let caption = |(at, nth), text: Phrase| Timed { at, nth, statement: Statement::Note(text.to_string()) };
+    let (challenge, own_acts) = code.prepare(challenge);
     let mut stage = Stage::default();
     stage.play(&challenge.start);
     // Each line comes with whether it is an added caption.
     let mut lines = vec![(caption(stage.now(), phrase!("codes.solution.start")), true)];
     let mut actions: usize = 0;
-    for act in &code.acts {
+    for act in &own_acts {
         lines.push((act.clone(), false));
         if !matches!(act.statement, Statement::Note(_)) {
             actions += 1;

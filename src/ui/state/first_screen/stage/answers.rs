@@ -3,7 +3,6 @@
 use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
 };
-use crate::raft::ServerId;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
@@ -210,7 +209,6 @@ fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
                 .and_then(|_| lasting_loss(cluster))
         })
         .or_else(|| lasting_disk_speeds(cluster, statement.filter(|_| is_newest)?))
-        .or_else(|| unnamed_servers(cluster, statement.filter(|_| is_newest)?))
         .or_else(|| replies.first().and_then(remark).filter(|_| statement.is_none()));
     Answer {
         table: command.details.table.clone(),
@@ -246,27 +244,6 @@ fn lasting_disk_speeds(cluster: &Cluster, statement: &Statement) -> Option<Answe
         detail: phrase!("result.own_disks", servers = Slot::list(&servers), n = servers.len()).to_string(),
         ..result(phrase!("result.done"))
     })
-}
-
-/// Returns the answer to a partition that leaves out several servers, each of which is then alone. Its button puts them on
-/// one side, which is what most people mean.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn unnamed_servers(cluster: &Cluster, statement: &Statement) -> Option<Answer> {
-    let Statement::Partition(groups) = statement else { return None };
-    let is_alone = |id: &ServerId| {
-        cluster.machines.keys().all(|to| to == id || cluster.network.is_cut((*id).into(), (*to).into()))
-    };
-    let is_unnamed = |id: &ServerId| !is_gone(cluster, *id) && groups.iter().all(|group| !group.contains(id));
-    let unnamed = Vec::from_iter(cluster.machines.keys().copied().filter(is_unnamed).filter(is_alone));
-    // The statement doesn't record which server `leader` stood for, so that server would be called unnamed.
-    let names_leader = groups.iter().flatten().any(|id| *id == ServerId::LEADER);
-    if unnamed.len() < 2 || names_leader {
-        return None;
-    }
-    let detail = phrase!("result.unnamed", servers = Slot::list(&unnamed)).to_string();
-    let joined = Statement::Partition(groups.iter().cloned().chain([unnamed]).collect());
-    let offer = (phrase!("result.unnamed.join").to_string(), StageMsg::Run(joined.to_string()));
-    Some(Answer { detail, offer: Some(offer), ..result(phrase!("result.done")) })
 }
 
 /// Returns the text of a typed line; `None` for any other line.

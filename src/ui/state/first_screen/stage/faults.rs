@@ -57,8 +57,6 @@ fn settings(cluster: &Cluster, setup: &Setup) -> Vec<Fault> {
         let default =
             defaults.into_iter().find(|it| discriminant(it) == discriminant(&setting)).unwrap_or(setting);
         match describe(setting) {
-            // The page switches it on by itself, and it does no harm.
-            _ if setting == Setting::Expiry(true) => {}
             _ if !cluster.settings.timers && is_device_of_search(setting, setup) => restarts.push(default),
             Some(text) => faults.push((text, set_everywhere(cluster, default))),
             None => {

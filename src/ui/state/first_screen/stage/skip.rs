@@ -13,7 +13,6 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::{Skip, SkipTarget};
-use crate::ui::state::run::expiry;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::words::language::phrase;
@@ -64,7 +63,6 @@ pub(crate) fn run_slice(model: &mut Model) {
     let Some(skip) = model.stage.skip.take().filter(|skip| skip.reached == model.player.now()) else {
         return;
     };
-    expiry::switch_on_at_end(model);
     let until = (model.stopwatch)() + MAX_SLICE_MILLIS;
     let mut has_ended = false;
     for _ in 0..MAX_SLICE_EVENTS {

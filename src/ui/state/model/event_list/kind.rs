@@ -49,7 +49,7 @@ impl Kind {
         match self {
             Kind::TurningPoints => words::weight(event) == Weight::Turning,
             Kind::ByHand => {
-                matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry() && !it.switches_expiry_on())
+                matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry())
             }
             Kind::Notes => note_of(event).is_some(),
             Kind::Faults if is_fault(&event.trigger) => true,

@@ -47,11 +47,9 @@ impl Branches {
     }
 }
 
-/// Returns a recording's statements without its notes and `set expiry=on`, which are no actions.
+/// Returns a recording's statements without its notes, which are no actions.
 fn actions(run: &Recording) -> impl Iterator<Item = &Timed> {
-    run.acts
-        .iter()
-        .filter(|act| !matches!(act.statement, Statement::Note(_)) && !act.statement.switches_expiry_on())
+    run.acts.iter().filter(|act| !matches!(act.statement, Statement::Note(_)))
 }
 
 /// Counts the actions that two recordings share from their start.

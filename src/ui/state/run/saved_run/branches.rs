@@ -55,20 +55,20 @@ pub fn read(text: &str, open: &Recording, now: Moment, latest: Time) -> Branches
             script.push('\n');
         }
         let run = match header.moments {
-            None => Some((open.clone(), now, latest)),
-            Some((now, _)) => {
-                Recording::from_script(&script).ok().map(|(run, end)| (run, now.within(end), end))
-            }
+            None => Some((open.clone(), now, latest, Origin::default())),
+            Some((now, _)) => Recording::from_stored(&script)
+                .ok()
+                .map(|(run, end, origin)| (run, now.within(end), end, origin)),
         };
         let known = |id: u32| all.iter().any(|branch| branch.id == id);
-        let Some((run, now, latest)) = run.filter(|_| !known(header.id)) else { continue };
+        let Some((run, now, latest, origin)) = run.filter(|_| !known(header.id)) else { continue };
         let left = header.left.filter(|(from, _)| known(*from));
         if header.moments.is_none() {
             branches.open = header.id;
         }
         let mut branch =
             Branch::read(header.id, unique_name(all.iter(), header.name), left, run, now, latest);
-        branch.origin = Origin::of_script(&script).unwrap_or_default();
+        branch.origin = origin;
         branch.is_what_if = lines.next_if(|line| line.starts_with(WHAT_IF_PREFIX)).is_some();
         all.push(branch);
     }

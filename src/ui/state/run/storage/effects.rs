@@ -111,9 +111,11 @@ impl<'a> Access<'a> {
         let is_new = self.model.runs.seen.get().is_none();
         let stem = self.work.pending.borrow_mut().opened_file.take_if(|_| is_new)?;
         let has_files_name = |name: &str| name == stem || is_numbered(name, &stem);
-        let content = has_files_name(&self.name).then(|| saved_run::hash_content(text))?;
+        if !has_files_name(&self.name) {
+            return None;
+        }
         let mut runs = self.work.load_all_runs().into_iter();
-        runs.find(|(name, known)| has_files_name(name) && saved_run::hash_content(known) == content)
+        runs.find(|(name, known)| has_files_name(name) && saved_run::is_copy_of(known, text))
             .map(|(name, _)| name)
     }
 

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::recording::link::locks::Locks;
+use crate::script::conversion::Conversion;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::HistoryEntry;
 use crate::ui::state::model::bookmark::{Bookmark, Kind, PlayheadBookmark};
@@ -18,7 +19,9 @@ use crate::ui::state::shell::visit::{bookmark, first_bookmark, named_run};
 use crate::words::language::phrase;
 
 /// Version 1 had no number, and is read by `first_bookmark.rs`.
-const VERSION: u32 = 3;
+const VERSION: u32 = 4;
+/// The last version whose waiting commands have the old meanings.
+const VERSION_WITH_OLD_MEANINGS: u32 = 3;
 /// The version in which each place had a copy of its saved run.
 const VERSION_WITH_COPIES: u32 = 2;
 /// The size of all runs together. Browsers give a tab about five million characters.
@@ -105,8 +108,9 @@ fn measure(place: &Bookmark) -> usize {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok();
-    let stored = stored.filter(|it| matches!(it.version, VERSION | VERSION_WITH_COPIES));
-    let Some((StoredVisit { locks, language, mut places, unsaved, .. }, entry)) = stored.zip(memory.entry)
+    let stored = stored.filter(|it| (VERSION_WITH_COPIES..=VERSION).contains(&it.version));
+    let Some((StoredVisit { version, locks, language, mut places, unsaved }, entry)) =
+        stored.zip(memory.entry)
     else {
         return false;
     };
@@ -116,6 +120,11 @@ pub(crate) fn restore(model: &mut Model, memory: &TabMemory) -> bool {
     }
     if language.is_some_and(|name| name != phrase!("language.name").text()) {
         places.iter_mut().for_each(Bookmark::forget_sentences);
+    }
+    if version <= VERSION_WITH_OLD_MEANINGS {
+        for line in places.iter_mut().flat_map(|place| &mut place.waiting) {
+            *line = Conversion::default().convert_text(line).trim_end().into();
+        }
     }
     restore_runs(model, &memory.runs, unsaved, &mut places);
     let here = named_run::catch_up(model, Rc::new(places.remove(position)));

@@ -205,7 +205,7 @@ fn real_servers_come_back_with_their_tool_and_picture() {
 fn a_damaged_memory_falls_back_to_the_address() {
     let damages: [fn(String) -> String; 3] = [
         |text| text[..text.len() / 2].into(),
-        |text| text.replace("\"version\":3", "\"version\":4"),
+        |text| text.replace("\"version\":4", "\"version\":5"),
         |_| "{}".into(),
     ];
     for damage in damages {

@@ -24,7 +24,7 @@ use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::{Mistake, StageMsg};
-use crate::ui::state::run::{assignment, branches, expiry, starting_logs};
+use crate::ui::state::run::{assignment, branches, starting_logs};
 use crate::ui::state::run::{autosave, saved_run};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::console::mistakes;
@@ -194,7 +194,6 @@ fn go_to(model: &mut Model, time: Time) {
 
 fn step(model: &mut Model, events: u64) {
     model.playhead().pause_to_look();
-    expiry::switch_on_at_end(model);
     let mut left = events.min(MAX_STATEMENT_EVENTS);
     while left > 0 && model.player.step() {
         commands::release_during_jump(model);
@@ -204,7 +203,6 @@ fn step(model: &mut Model, events: u64) {
 }
 
 fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
-    expiry::switch_on_at_end(model);
     let end = model.now + within;
     let mut left = MAX_STATEMENT_EVENTS;
     let mut found = model.heard.check(&model.player, condition);
