@@ -12,8 +12,10 @@ pub use write::write;
 
 use crate::check::history::History;
 
-/// The version of the format.
-pub const VERSION: u64 = 1;
+/// The first version of the format, whose commands have the [old meanings](crate::script::meanings).
+const VERSION: u64 = 1;
+/// The version of a file in which a `CAS` guards a `MULTI`. Other files keep version 1, so that older programs read them.
+const GUARDED_VERSION: u64 = 2;
 
 /// The JSON key of the version, which identifies the format.
 pub const MARK: &str = "raftarium-history";

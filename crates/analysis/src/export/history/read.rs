@@ -10,10 +10,11 @@ use super::values::{
     as_array, as_number, as_object, as_pair, field, number_field, parse_bytes, parse_operation,
     parse_outcome, parse_read_mode, parse_stored_key,
 };
-use super::{MARK, RunHistory, VERSION};
+use super::{GUARDED_VERSION, MARK, RunHistory, VERSION};
 use crate::check::changes::Change;
 use crate::check::history::{Beginning, History, Moment, Step};
 use crate::raft::Time;
+use crate::script::meanings::Meanings;
 use crate::sim::watch::WatchEvent;
 use crate::store::{self, WatchTarget};
 
@@ -33,28 +34,34 @@ pub fn read_within(text: &str, steps: usize) -> Result<Vec<RunHistory>, String> 
     let value: Value = serde_json::from_str(text).map_err(|error| format!("is no JSON: {error}"))?;
     let file =
         value.as_object().ok_or_else(|| format!("is not a history: expected {{\"{MARK}\":{VERSION},…}}"))?;
-    match file.get(MARK).map(Value::as_u64) {
+    let meanings = match file.get(MARK).map(Value::as_u64) {
         None => return Err(format!("is JSON, but no history: it has no \"{MARK}\"")),
-        Some(Some(VERSION)) => {}
+        Some(Some(VERSION)) => Meanings::Old,
+        Some(Some(GUARDED_VERSION)) => Meanings::Current,
         Some(_) => {
-            return Err(format!("is a history of version {}, and only {VERSION} is known", file[MARK]));
+            return Err(format!(
+                "is a history of version {}, and only {VERSION} and {GUARDED_VERSION} are known",
+                file[MARK]
+            ));
         }
-    }
+    };
     let runs = as_array(field(file, "runs")?)?;
     let numbered = runs.iter().zip(1..);
     numbered
-        .map(|(value, number)| parse_run(value, steps).map_err(|why| format!("run {number}: {why}")))
+        .map(|(value, number)| {
+            parse_run(value, steps, meanings).map_err(|why| format!("run {number}: {why}"))
+        })
         .collect()
 }
 
-fn parse_run(value: &Value, steps: usize) -> Result<RunHistory, String> {
+fn parse_run(value: &Value, steps: usize, meanings: Meanings) -> Result<RunHistory, String> {
     let run = as_object(value)?;
     let name = run.get("name").and_then(Value::as_str).map(str::to_owned);
     let commands = |name: &str| match run.get(name) {
         None => Ok(Vec::new()),
         Some(list) => as_array(list)?
             .iter()
-            .map(|text| Ok(parse_operation(as_string(text)?)?.command))
+            .map(|text| Ok(parse_operation(as_string(text)?, meanings)?.command))
             .collect::<Result<_, String>>(),
     };
     let beginning = Beginning { happened: commands("happened")?, may_happen: commands("mayHappen")? };
@@ -67,7 +74,7 @@ fn parse_run(value: &Value, steps: usize) -> Result<RunHistory, String> {
     for (value, number) in as_array(field(run, "steps")?)?.iter().zip(1..) {
         let step = as_object(value).and_then(|step| {
             at = step.get("at").map_or(Ok(at), |at| as_number(at).map(Time))?;
-            known.parse_step(step)
+            known.parse_step(step, meanings)
         });
         let step = step.map_err(|why| format!("step {number}: {why}"))?;
         parsed.broken.extend(parsed.history.take(Moment { at, step }));
@@ -86,7 +93,7 @@ struct StepParser {
 }
 
 impl StepParser {
-    fn parse_step(&mut self, step: &Object) -> Result<Step, String> {
+    fn parse_step(&mut self, step: &Object, meanings: Meanings) -> Result<Step, String> {
         if step.contains_key("unclear") {
             return Ok(Step::Unclear);
         }
@@ -97,17 +104,17 @@ impl StepParser {
         let client = client.ok_or("a client's number is 1 to 4294967295")?;
         match step.contains_key("watch") {
             true => self.parse_watch((client, number_field(step, "watch")?), step),
-            false => self.parse_call((client, number_field(step, "call")?), step),
+            false => self.parse_call((client, number_field(step, "call")?), step, meanings),
         }
     }
 
-    fn parse_call(&mut self, call: (u32, u64), step: &Object) -> Result<Step, String> {
+    fn parse_call(&mut self, call: (u32, u64), step: &Object, meanings: Meanings) -> Result<Step, String> {
         let (client, sequence) = call;
         if let Some(asked) = step.get("invoke") {
             if self.calls.insert(call, false).is_some() {
                 return Err(format!("client {client} begins its call {sequence} a second time"));
             }
-            let operation = Arc::new(parse_operation(as_string(asked)?)?);
+            let operation = Arc::new(parse_operation(as_string(asked)?, meanings)?);
             return Ok(Step::Begins { call, operation, reads: parse_read_mode(step)? });
         }
         let ended = self.calls.get_mut(&call).filter(|ended| !**ended);

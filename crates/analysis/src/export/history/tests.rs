@@ -79,13 +79,39 @@ fn all_kinds_of_answer_round_trip() {
 }
 
 #[test]
+fn the_version_says_whether_a_cas_guards_its_multi() {
+    for (version, answer, is_linearizable) in [
+        (1, "[false,1]", true),
+        (1, r#"{"error":"CASFAILED"}"#, false),
+        (2, "[false,1]", false),
+        (2, r#"{"error":"CASFAILED"}"#, true),
+    ] {
+        let happened = if version == 1 { "CAS k nil nil" } else { "SET k nil" };
+        let text = format!(
+            r#"{{"{MARK}":{version},"runs":[{{"happened":["{happened}"],"steps":[
+            {{"client":1,"call":1,"invoke":"MULTI CAS k me me; DEL k EXEC"}},{{"client":1,"call":1,"ok":{answer}}}]}}]}}"#
+        );
+        let parsed = read(&text).unwrap().remove(0);
+        let written = write([(None, &parsed.history)]);
+        assert!(written.starts_with(&format!("{{\"{MARK}\":{version},")), "{written}");
+        for run in [parsed, read(&written).unwrap().remove(0)] {
+            assert_eq!(
+                run.history.verdict_now() == Verdict::Linearizable,
+                is_linearizable,
+                "{version} {answer}"
+            );
+        }
+    }
+}
+
+#[test]
 fn invalid_files_get_clear_errors() {
     let check = |text: &str, expected: &str| assert_eq!(read(text).unwrap_err(), expected, "{text}");
     let steps = |steps: &str| format!(r#"{{"{MARK}":1,"runs":[{{"revisions":true,"steps":[{steps}]}}]}}"#);
     check("{", "is no JSON: EOF while parsing an object at line 1 column 1");
     check("[]", "is not a history: expected {\"raftarium-history\":1,…}");
     check("{}", "is JSON, but no history: it has no \"raftarium-history\"");
-    check(r#"{"raftarium-history":2}"#, "is a history of version 2, and only 1 is known");
+    check(r#"{"raftarium-history":3}"#, "is a history of version 3, and only 1 and 2 are known");
     check(r#"{"raftarium-history":1}"#, "expected \"runs\"");
     let check = |text: &str, expected: &str| check(&steps(text), &format!("run 1: step 1: {expected}"));
     check("7", "expected {…}, found 7");

@@ -7,7 +7,8 @@ use serde_json::{Map, Value};
 use super::write::read_mode_name;
 use crate::check::model::{StoredKey, StoredValue};
 use crate::script::line::Line;
-use crate::script::parse_line;
+use crate::script::meanings::Meanings;
+use crate::script::parse::parse_line_in;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{Operation, Statement};
@@ -33,8 +34,8 @@ pub fn parse_outcome(step: &Object) -> Result<Outcome, String> {
 }
 
 /// Parses an operation written as in a script.
-pub fn parse_operation(line: &str) -> Result<Operation, String> {
-    let why = match parse_line(&format!("c1: {line}")) {
+pub fn parse_operation(line: &str, meanings: Meanings) -> Result<Operation, String> {
+    let why = match parse_line_in(&format!("c1: {line}"), meanings) {
         Ok(Some(Line::Act(Statement::Ask { operation, .. }))) => return Ok(operation),
         Ok(_) => "expected a store command such as `SET x 1`".to_owned(),
         Err(error) => error.message,
