@@ -50,7 +50,8 @@ fn a_leader_is_elected_and_the_lessons_are_there() {
 #[test]
 #[ignore = "`cargo xtask test --all` installs the program first"]
 fn a_site_has_the_app_and_only_its_owners_lessons() {
-    let folder = std::env::temp_dir().join(format!("raftarium-site-{}", std::process::id()));
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = temporary.path();
     let lesson = "---\ntitle: Mine\nminutes: 5\nquestion: Who leads?\n---\n## Three servers\n\nWatch them (§5.2).\n\n```show\ncluster 3\n```\n\n```notes\nWait for hands.\n```\n";
     let challenge = "---\ntitle: Crash\nlevel: 1\npar: 1\n---\nCrash one (§5.2).\n\n```show\ncluster 3\n```\n\n\
         ```do\nS2 is down.\ngoal: S2 state=crashed\nhint: Press it.\n```\n\n```solution\nkill S2\n```\n";
@@ -65,7 +66,7 @@ fn a_site_has_the_app_and_only_its_owners_lessons() {
         (&[], [false, false]),
     ] {
         let mut build = installed();
-        build.args(["lesson", "build", "course", "out", "--site"]).args(flags).current_dir(&folder);
+        build.args(["lesson", "build", "course", "out", "--site"]).args(flags).current_dir(folder);
         let built = build.output().unwrap();
         assert!(built.status.success(), "{built:?}");
         let has_solution = read("lessons/challenge-crash.json").contains("kill S2\\n");
@@ -79,5 +80,4 @@ fn a_site_has_the_app_and_only_its_owners_lessons() {
     let page = read("index.html");
     let wasm = page.split("data-wasm=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
     assert!(fs::read(folder.join("out").join(wasm)).unwrap().starts_with(b"\0asm"));
-    fs::remove_dir_all(folder).unwrap();
 }

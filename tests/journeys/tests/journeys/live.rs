@@ -2,34 +2,36 @@
 
 use std::io::{BufRead, BufReader};
 use std::net::TcpListener;
-use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
-use std::{env, fs, process, thread};
+use std::{env, thread};
 
 use journeys::{Page, journey_allowing_errors};
 use serde_json::json;
+use tempfile::TempDir;
 
 const SERVERS: u16 = 3;
 
 /// A running `raftarium cluster`. Its servers end with it.
 struct RealCluster {
     program: Child,
-    folder: PathBuf,
+    _folder: TempDir,
 }
 
 impl RealCluster {
     /// Serves the page on `port`, and the servers on the next ones. An empty secret is none.
-    fn start(port: u16, name: &str, secret: &str) -> RealCluster {
-        let folder = env::temp_dir().join(format!("raftarium-journey-{}-{name}", process::id()));
+    fn start(port: u16, secret: &str) -> RealCluster {
+        let folder = TempDir::new().expect("a temporary folder can be made");
         let program = env::var_os("RAFTARIUM_INSTALLED").expect("RAFTARIUM_INSTALLED names the program");
         let mut command = Command::new(program);
         command.env("RAFTARIUM_SECRET", secret);
-        command.args(["cluster", &SERVERS.to_string(), "--no-browser", "--dir"]).arg(&folder);
+        command.args(["cluster", &SERVERS.to_string(), "--no-browser", "--dir"]).arg(folder.path());
         command.args([format!("--page-port={port}"), format!("--port={}", port + 1)]);
         // With these timeouts a busy machine causes no election.
         command.args(["--set", "election-timeout=1000..2000ms"]);
-        let mut cluster =
-            RealCluster { program: command.stdout(Stdio::piped()).spawn().expect("it starts"), folder };
+        let mut cluster = RealCluster {
+            program: command.stdout(Stdio::piped()).spawn().expect("it starts"),
+            _folder: folder,
+        };
         let mut lines =
             BufReader::new(cluster.program.stdout.take().expect("it prints")).lines().map_while(Result::ok);
         assert!(lines.any(|line| line.contains("http://")), "it prints the page's address");
@@ -42,7 +44,6 @@ impl Drop for RealCluster {
     fn drop(&mut self) {
         let _ = self.program.kill();
         let _ = self.program.wait();
-        let _ = fs::remove_dir_all(&self.folder);
     }
 }
 
@@ -69,7 +70,7 @@ fn a_double_click_kills_the_real_leader_except_in_a_simulated_branch() {
     journey_allowing_errors("real servers", async |page: Page| {
         let port =
             (21_000..22_000).step_by(10).find(|port| are_ports_free(*port)).expect("some ports are free");
-        let cluster = RealCluster::start(port, "first", "");
+        let cluster = RealCluster::start(port, "");
         page.navigate(&format!("http://127.0.0.1:{port}/")).await;
         wait_for_bar(&page, "live").await;
         let old = page.wait_for("a leader", async |page| page.leader().await).await;
@@ -93,7 +94,7 @@ fn a_double_click_kills_the_real_leader_except_in_a_simulated_branch() {
         drop(cluster);
         wait_for_bar(&page, "disconnected").await;
         page.wait_for("that the servers have ended", async |_| are_ports_free(port).then_some(())).await;
-        let _cluster = RealCluster::start(port, "second", "");
+        let _cluster = RealCluster::start(port, "");
         wait_for_bar(&page, "live").await;
     });
 }
@@ -104,7 +105,7 @@ fn sixteen_tabs_work_and_the_next_is_told_why_it_does_not() {
     journey_allowing_errors("live tabs", async |page: Page| {
         let port =
             (21_500..22_000).step_by(10).find(|port| are_ports_free(*port)).expect("some ports are free");
-        let _cluster = RealCluster::start(port, "tabs", "0123456789abcdef");
+        let _cluster = RealCluster::start(port, "0123456789abcdef");
         page.navigate(&format!("http://me:0123456789abcdef@127.0.0.1:{port}/")).await;
         wait_for_bar(&page, "live").await;
         // Seven pages are more than the browser has connections for. The other viewers need no page, which saves time.
