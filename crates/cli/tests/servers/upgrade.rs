@@ -163,3 +163,20 @@ fn a_running_cluster_is_upgraded_one_server_at_a_time() {
         }
     });
 }
+
+/// In `log-3.tar.gz`, the key `brief` had an hour left when the servers stopped, by a clock that showed the year 2020.
+#[test]
+fn the_files_of_log_format_3_open_with_their_date_and_their_request_numbers() {
+    assert_opens("log-3.tar.gz");
+    with_env(|env| {
+        env.unpack("log-3.tar.gz");
+        env.raftarium("restore backup --name S4").ends_with(0);
+        let _moved = [1, 2, 3].map(|n| env.serve(n, &env.join(1)));
+        let _restored = env.serve(4, "");
+        for n in [1, 4] {
+            assert_eq!(env.http(n, "POST /do?client=7&number=1", "", "INCR n"), (200, "1\n".into()));
+            assert_contains(&env.http(n, "POST /do?client=7&number=1", "", "INCR m").1, "NUMBERREUSED");
+            assert_eq!(env.run(n, READ), DATA);
+        }
+    });
+}
