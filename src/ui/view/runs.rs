@@ -1,10 +1,12 @@
 //! The library's tab of saved runs, and the buttons that save a run as a file.
 
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::browser::picker;
 use crate::ui::browser::run_files::import;
+use crate::ui::browser::{document, picker, read_key};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
@@ -15,12 +17,14 @@ use crate::words::language::{Phrase, phrase, translate};
 pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
     let runs = &model.runs;
     let mut rows: Vec<Html> = runs.kept.iter().map(|run| saved_run_row(run, model, send)).collect();
-    if let Some(deleted) = model.pending.borrow().deleted.last() {
-        rows.insert(
-            runs.kept.partition_point(|run| run.name < deleted.name),
-            deleted_run_row(deleted, runs, send),
-        );
+    let pending = model.pending.borrow();
+    let deleted = pending.deleted.last();
+    if let Some(deleted) = deleted {
+        let position = runs.kept.partition_point(|run| run.name < deleted.name);
+        rows.insert(position, deleted_run_row(deleted, runs, send));
     }
+    // The deleted run's row says the same, so only a screen reader needs this.
+    let is_repeated = deleted.is_some_and(|run| describe_deletion(run, runs) == runs.said);
     let change = |change: RunsMsg| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
 
     let rename = send.reform(|event: Event| {
@@ -41,7 +45,8 @@ pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
                     <button class="btn" onclick={change(RunsMsg::SaveAs)}>{ phrase!("runs.save").text() }</button>
                 }
             </div>
-            <p role="status">{ translate(&runs.said) }</p>
+            <p role="status"><span class={is_repeated.then_some("out-of-sight")}>{ translate(&runs.said) }</span></p>
+            if deleted.is_some() { <UndoKey send={send.clone()} /> }
         </div>
     }
 }
@@ -109,17 +114,48 @@ fn saved_run_row(
 }
 
 /// Renders what takes the place of the run that was deleted last.
-fn deleted_run_row(DeletedRun { name, items, .. }: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html {
-    let is_name_taken = runs.has(name);
-    let news = match () {
-        _ if !items.is_empty() => phrase!("runs.deleted.listed", name = translate(name)).to_string(),
-        _ if is_name_taken => phrase!("runs.deleted.earlier", name = translate(name)).to_string(),
-        _ => phrase!("runs.deleted", name = translate(name)).to_string(),
-    };
-    let labels = [phrase!("branches.undo"), phrase!("runs.restore.named", name = translate(name))];
+fn deleted_run_row(run: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html {
+    let labels = [phrase!("branches.undo"), phrase!("runs.restore.named", name = translate(&run.name))];
     // No run has an empty name.
-    let key = if is_name_taken { "" } else { name };
-    row(key, html! { <span class="deleted">{ news }</span> }, labels, RunsMsg::UndoDeletion, send)
+    let key = if runs.has(&run.name) { "" } else { &run.name };
+    let content = html! { <span class="deleted">{ describe_deletion(run, runs) }</span> };
+    row(key, content, labels, RunsMsg::UndoDeletion, send)
+}
+
+fn describe_deletion(DeletedRun { name, items, .. }: &DeletedRun, runs: &Runs) -> String {
+    if !items.is_empty() {
+        phrase!("runs.deleted.listed", name = translate(name)).to_string()
+    } else if runs.has(name) {
+        phrase!("runs.deleted.earlier", name = translate(name)).to_string()
+    } else {
+        phrase!("runs.deleted", name = translate(name)).to_string()
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct UndoKeyProps {
+    send: Callback<Msg>,
+}
+
+/// Lets Ctrl Z undo a deletion. The page's own shortcuts are off while a dialog is open.
+#[component]
+fn UndoKey(UndoKeyProps { send }: &UndoKeyProps) -> Html {
+    use_effect_with(send.clone(), |send| {
+        let send = send.clone();
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener = EventListener::new_with_options(&document(), "keydown", options, move |event| {
+            let is_undo =
+                read_key(event.unchecked_ref()).is_some_and(|it| it.command && !it.shift && it.key == "z");
+            // In a text field, the key undoes the typing.
+            let is_typing = matches!(document().query_selector(":read-write:focus"), Ok(Some(_)));
+            if is_undo && !is_typing {
+                event.prevent_default();
+                send.emit(Msg::Runs(RunsMsg::UndoDeletion));
+            }
+        });
+        move || drop(listener)
+    });
+    Html::default()
 }
 
 /// Renders a row that ends with *Delete* or *Undo*. That button stays the same element, so it keeps the focus.

@@ -139,7 +139,7 @@ pub enum StorageMsg {
 
 /// What the page shows once a deleted run is back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Reopening {
+pub enum Reopening {
     /// The open run stays, because the deleted one wasn't open, or the visitor has gone on.
     Stay,
     /// The place that the deletion closed, with its waiting commands.
