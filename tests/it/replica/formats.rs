@@ -71,6 +71,18 @@ fn the_records_of_version_1_start_their_cluster() {
 }
 
 #[test]
+fn a_lone_founder_of_1884b4c1_goes_on_from_its_records() {
+    for (name, founders) in [("alone", 0), ("listed", 1)] {
+        let mut world = World::new(1, settings(founders), 2);
+        world.nodes[0].disk =
+            specimen(&format!("records-1884b4c1-{name}.txt"), |_| unreachable!("it exists"));
+        world.start(0);
+        world.write(0);
+        assert_eq!((&world.nodes[0].list[..5], world.nodes[0].list.len()), (&[1, 2, 3, 4, 5][..], 6));
+    }
+}
+
+#[test]
 fn the_packets_of_version_1_mean_what_they_meant() {
     let mut world = World::new(3, settings(0), 2);
     world.nodes[2].disk =

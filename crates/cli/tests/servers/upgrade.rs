@@ -28,6 +28,34 @@ fn the_same_files_of_log_format_2_open() {
     assert_opens("log-2.tar.gz");
 }
 
+/// What the commands of `1884b4c1.tar.gz` left behind. Its `MULTI` went on after a failed `CAS`, `DEL d IFEQ w` deleted
+/// two keys, and `CAS c v nil` stored a text.
+const READ_OLD_MEANINGS: &str =
+    "MULTI GET k; GET after; EXISTS d w; GET c; HGET login TTL; HGET rooms 09 EXEC";
+const OLD_MEANINGS: &str = "nil; \"1\"; 0; \"nil\"; \"30s\"; \"00\"";
+
+#[test]
+fn the_same_files_of_1884b4c1_open() {
+    assert_opens("1884b4c1.tar.gz");
+}
+
+#[test]
+fn the_servers_of_1884b4c1_replay_their_log_and_know_its_request_numbers() {
+    with_env(|env| {
+        env.unpack("1884b4c1.tar.gz");
+        assert_contains(&env.raftarium("digest run.raft").ends_with(0), "f8b255071a370db9");
+        let first = env.serve(1, "");
+        let _servers = [first, env.serve(2, &env.join(1)), env.serve(3, &env.join(1))];
+        for n in 1..=3 {
+            env.wait_until_ready(n);
+            assert_eq!(env.run_until_done(n, READ_OLD_MEANINGS), OLD_MEANINGS);
+        }
+        // The answer is the saved one, or says that the session has expired. Either way the write isn't repeated.
+        env.http(1, "POST /do?client=9&number=5", "", "INCR numbered");
+        assert_eq!(env.run(1, "GET numbered"), "\"1\"");
+    });
+}
+
 fn assert_opens(specimen: &str) {
     with_env(|env| {
         env.unpack(specimen);

@@ -2,8 +2,13 @@
 
 use super::tabs::reload;
 use super::*;
+use crate::lesson::json;
 use crate::recording::Player;
+use crate::ui::state::model::lesson::link::Link as LessonLink;
+use crate::ui::state::model::lesson::place::AnswerState;
+use crate::ui::state::model::lesson_preview::PreviewMsg;
 use crate::ui::state::model::runs::hash_text;
+use crate::ui::state::model::storage::Request;
 use crate::ui::state::tests::stage::enter;
 
 /// Returns the digest that commit 1884b4c1 had at the end of a run.
@@ -78,4 +83,63 @@ fn a_converted_run_is_a_copy_of_the_old_one_and_keeps_its_deleted_ending() {
     let converted = saved_run::write(&model);
     assert!(saved_run::is_copy_of(&old, &converted));
     assert!(!saved_run::is_copy_of(&old.replace("S1", "S2"), &converted));
+}
+
+#[test]
+fn links_keep_their_digests() {
+    for name in ["commands", "deadline", "demo", "locked", "partition"] {
+        let name = format!("links/{name}.txt");
+        let mut model = Model::at_address(specimen(&format!("1884b4c1/{name}")).trim());
+        model.player.run_to(model.latest);
+        assert_eq!(model.player.digest().to_string(), find_digest(&name), "{name}");
+    }
+}
+
+#[test]
+fn the_runs_of_a_backup_keep_their_digests() {
+    let mut model = new_model();
+    let text = Ok(specimen("1884b4c1/backup.txt"));
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "a.txt".into(), text }));
+    let Some(Request::MergeBackup(backup)) = model.pending.borrow_mut().requests.pop() else { panic!() };
+    assert_eq!((backup.playlist.len(), backup.runs.len()), (3, 2));
+    assert!(backup.progress.contains("solved elect-s3 1 "));
+    for run in backup.runs {
+        check_run(&format!("stored/{}", run.name.replace(' ', "-")), run.text);
+    }
+}
+
+#[test]
+fn a_tab_reopens_with_its_other_branch() {
+    check_run("stored/Run-2", saved_run::write(&reload("branches")));
+}
+
+#[test]
+fn an_own_lesson_plays_as_its_author_saw_it() {
+    let mut model = Model::at_address(specimen("1884b4c1/own-lesson.txt").trim());
+    for effect in std::mem::take(&mut model.errands) {
+        if let SideEffect::Judge(texts) = effect {
+            update(&mut model, Msg::Draft(PreviewMsg::Judged(Some(json::preview(&texts)))));
+        }
+    }
+    // Its scripts expect the old meanings. It was handed out without a list of misconceptions.
+    let mut faults = model.drafts.as_ref().unwrap().faults.clone();
+    faults.retain(|(_, _, message)| !message.contains("misconception"));
+    assert_eq!(faults, []);
+    let question = LessonMsg::Open(LessonLink::lesson("locks", Some("a-split")));
+    for msg in [question, LessonMsg::Skip, LessonMsg::Answer(Some(0)), LessonMsg::Skip] {
+        update(&mut model, Msg::Learn(msg));
+    }
+    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(0), vec![true, false]));
+}
+
+#[test]
+fn the_links_for_homework_a_result_and_a_puzzle_open() {
+    let addresses = specimen("1884b4c1/addresses.txt");
+    let visit =
+        |name| open_address(addresses.lines().find_map(|line| line.strip_prefix(name)).unwrap().trim());
+    assert_eq!(visit("homework").learning.homework, ["elect-s3", "stop-the-service"]);
+    let mut result = visit("result");
+    update(&mut result, Msg::Learn(LessonMsg::JudgeNext));
+    assert!(result.learning.results.as_ref().unwrap().verdicts[0].is_ok());
+    assert_eq!(visit("puzzle").puzzles.unwrap().solution().table.logs, [&[1, 2, 4][..], &[1, 2], &[1, 3]]);
 }
