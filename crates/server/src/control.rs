@@ -16,7 +16,7 @@ use crate::live::order::{Order, ProcessAction};
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
 use crate::script::line::Line;
-use crate::script::parse_lines;
+use crate::script::parse_typed;
 use crate::sim::partition::add_other_side;
 use crate::sim::statement::Statement;
 
@@ -59,7 +59,7 @@ pub fn parse(line: &str) -> Result<Vec<Statement>, HttpError> {
     if line.contains(['\n', '\r']) {
         return Err(HttpError::invalid("send one line at a time"));
     }
-    let lines = parse_lines(line).map_err(|error| {
+    let lines = parse_typed(line).map_err(|error| {
         HttpError::invalid(super::store_errors::rename_in_syntax_error(error.message, line))
     })?;
     if lines.is_empty() {

@@ -27,6 +27,7 @@ pub mod statements;
 pub mod names;
 pub mod parse;
 mod print;
+mod readings;
 mod real;
 
 pub mod condition;
@@ -59,6 +60,7 @@ pub use measures::print_span;
 pub use names::Names;
 pub use parse::{NO_SUGGESTION, parse_line, parse_lines};
 pub use print::fields_of;
+pub use readings::parse_typed;
 pub use run::run;
 pub use session::{LineResult, Session};
 pub use synonyms::{hint, synonyms};

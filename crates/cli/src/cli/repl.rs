@@ -25,7 +25,7 @@ use crate::check::CheckedCluster;
 use crate::recording::Timed;
 use crate::script::line::{Claim, Condition, DEFAULT_TIME_LIMIT, Line, Reply};
 use crate::script::{
-    Completion, Error, KnownNames, LineResult, Session, complete, help, hint, parse_lines, usage,
+    Completion, Error, KnownNames, LineResult, Session, complete, help, hint, parse_typed, usage,
 };
 use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Statement};
@@ -266,7 +266,7 @@ impl Prompt {
 
     /// Runs all statements of a line.
     fn run_statements(&mut self, text: &str) -> Flow {
-        let Ok(lines) = parse_lines(text).map_err(|error| self.report_error(&error, text)) else {
+        let Ok(lines) = parse_typed(text).map_err(|error| self.report_error(&error, text)) else {
             return Flow::Failed;
         };
         if !lines.iter().all(|line| self.run_statement(line, text)) {

@@ -23,6 +23,8 @@ pub enum Cause {
     OnlyForPrompt,
     /// A script sets its cluster up after something has happened.
     LateSetUp,
+    /// The line has two plausible readings. The message is already in the current language.
+    TwoReadings,
     /// Anything else, which only the message describes.
     Other,
 }

@@ -7,8 +7,8 @@ mod command;
 mod offers;
 mod pairs;
 
-use super::Error;
 use super::KnownNames;
+use super::error::Error;
 use super::parse::exact_line;
 use super::text;
 use offers::CandidateSource;

@@ -1,7 +1,6 @@
 //! A cursor over the words of a statement. Its errors include the statement's usage.
 
-use super::Error;
-use super::error::Span;
+use super::error::{Error, Span};
 use super::text::Word;
 use super::values::{self, is_arrow};
 use crate::raft::ServerId;

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::Error;
 use super::cause::Vocabulary;
+use super::error::Error;
 use super::line::{FieldClaim, ServerField, Value};
 use super::names::Names;
 use super::suggest;

@@ -9,9 +9,11 @@ use super::cause::Cause;
 use super::conversion::convert_script;
 use super::error::{Error, Kind, Span, excerpt};
 use super::line::Line;
-use super::meanings::Meanings;
+use super::meanings::{Meanings, find_core};
 use super::names::Names;
 use super::parse::parse_lines_in;
+use super::readings::{Source as LineSource, parse_checked};
+use super::text::statement_span;
 
 /// Maximum size of a script.
 pub const MAX_SCRIPT_BYTES: usize = 16 << 20;
@@ -120,11 +122,15 @@ impl ScriptErrors {
 
 fn read(text: &str, meanings: Meanings, errors: &mut Vec<(Error, String)>) -> Vec<Source> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let is_handwritten = meanings == Meanings::Current && find_core(text).is_none();
     let all: Vec<&str> = text.lines().collect();
     let mut parsed = Vec::new();
     let mut index = 0;
     while index < all.len() {
-        let (text, statements, taken) = parse_wrapped_line(&all[index..], meanings);
+        let (text, mut statements, taken) = parse_wrapped_line(&all[index..], meanings);
+        if is_handwritten && statements.is_ok() {
+            statements = parse_checked(&text, LineSource::Script);
+        }
         let number = index + 1;
         index += taken;
         let source = |line| Source { number, text: text.clone(), line };
@@ -173,13 +179,6 @@ fn reject_help(line: Line, text: &str) -> Result<Line, Error> {
             .caused_by(Cause::OnlyForPrompt)),
         line => Ok(line),
     }
-}
-
-/// Returns the position of the statement within a line.
-fn statement_span(text: &str) -> Span {
-    let words = super::text::words(text).unwrap_or_default();
-    let ends = words.first().zip(words.last());
-    ends.map_or(Span { column: 1, length: 1 }, |(first, last)| first.span.to(last.span))
 }
 
 /// Groups lines into cases. The lines before the first `case` belong to all of them.

@@ -1,6 +1,6 @@
 //! Parses and prints durations and percentages as integers: microseconds and parts per million.
 
-use super::Error;
+use super::error::Error;
 use super::text::Word;
 use crate::raft::Micros;
 use crate::sim::settings::Share;

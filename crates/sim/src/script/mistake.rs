@@ -22,6 +22,9 @@ impl Error {
     /// Describes the mistake in a language other than English.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn describe_in(&self, language: &Language, line: &str) -> String {
+        if self.cause == Cause::TwoReadings {
+            return self.message.clone();
+        }
         // A phrase's last slot could swallow the English remark about the comment.
         let exact =
             language.translate_whole_message(&self.message).filter(|_| self.cause != Cause::CutByComment);
@@ -44,7 +47,7 @@ impl Error {
             Cause::CutByComment => phrase!("mistake.comment"),
             Cause::OnlyForPrompt => phrase!("mistake.for_prompt", word = word),
             Cause::LateSetUp => phrase!("mistake.late", word = word),
-            Cause::Synonym | Cause::Other => {
+            Cause::Synonym | Cause::TwoReadings | Cause::Other => {
                 let problem = match word.trim() {
                     "" => phrase!("mistake.incomplete"),
                     word => phrase!("mistake.misplaced", word = word),

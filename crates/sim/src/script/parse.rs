@@ -46,8 +46,7 @@ pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
 /// Parses a line that may have the old meanings. The caller must then [convert](super::conversion) it.
 pub fn parse_line_in(line: &str, meanings: Meanings) -> Result<Option<Line>, Error> {
     exact_line_in(line, meanings).or_else(|error| {
-        // Code pasted from a chat is often wrapped in backticks.
-        let line = line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line);
+        let line = without_backticks(line);
         let Some(words) =
             text::words_in(line, meanings).ok().filter(|_| line.len() <= MAX_LENIENT_LINE_BYTES)
         else {
@@ -93,8 +92,13 @@ pub(super) fn parse_lines_in(line: &str, meanings: Meanings) -> Result<Vec<Line>
     })
 }
 
+/// Strips the backticks around code that was pasted from a chat.
+pub(super) fn without_backticks(line: &str) -> &str {
+    line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line)
+}
+
 /// Strips quote marks, prompts and bullets: `> kill S1`, `redis> GET x`, `• heal`.
-fn without_prompt(words: &[Word]) -> Vec<Word> {
+pub(super) fn without_prompt(words: &[Word]) -> Vec<Word> {
     let is_mark = |word: &Word| {
         ["$", "•", "-", "*", "–", "❯", "›", "»", "redis", "redis-cli"].iter().any(|mark| word.is(mark))
     };

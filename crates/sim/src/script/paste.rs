@@ -2,15 +2,13 @@
 //!
 //! People bring commands from tutorials of Redis and etcd, with prompts, answers and values on several lines. This module
 //! restores the commands, and refuses a line that the parser would accept with a meaning that wasn't intended. Only the
-//! page's command line uses it. Scripts go straight to the parser, because their meaning must never change.
+//! page's command line uses it.
 
 mod ambiguity;
 pub mod context;
 mod etcdctl;
 pub mod greetings;
 mod programs;
-mod readings;
-mod remarks;
 mod shell;
 #[cfg(test)]
 mod tests;
@@ -19,20 +17,17 @@ mod windows;
 
 use super::line::Line;
 use super::parse::{ask, parse_line};
-use super::synonyms;
+use super::readings::spans::{end_of, shorten, source, split_at_column};
+use super::readings::{Ambiguity, is_store_command, request_words};
 use super::text::{self, Word};
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
-use crate::store::Bytes;
-use crate::store::text::cut;
+use crate::store::{Bytes, Command};
 use crate::words::language::{Phrase, phrase};
 
 /// The limits within which the end of a quotation is looked for. They bound the work, which is quadratic.
 const MAX_JOINED_LINES: usize = 500;
 const MAX_JOINED_BYTES: usize = 20_000;
-
-/// The number of characters of a word that a message repeats.
-const MAX_WORD_LETTERS: usize = 24;
 
 /// The number of wrong lines after which the rest of a text isn't read.
 pub const MAX_PROBLEMS: usize = 50;
@@ -71,6 +66,9 @@ pub struct Problem {
     pub offers: Vec<String>,
     /// The prefix of the keys that the line would delete, as `FLUSHDB` does; `None` for any other problem.
     pub deleted_prefix: Option<Bytes>,
+    /// The prefix of the keys whose values the line would read, as `get --prefix` does; `None` for any other problem. Until
+    /// [`Problem::name_keys`] is called, the offer only lists those keys.
+    pub read_prefix: Option<Bytes>,
     /// Whether it is unclear where the line ends, so that the lines after it can't be trusted.
     pub has_no_end: bool,
     /// The server that the offer needs. Until [`Problem::name_server`] is called, the offer has `S1` in its place.
@@ -97,6 +95,19 @@ impl Problem {
         }
     }
 
+    /// Offers a `GET` of each of these keys in place of their list, unless they are none or too many for a `MULTI`.
+    pub fn name_keys(&mut self, keys: Vec<Bytes>) {
+        let Some(offer) = self.offers.first_mut() else { return };
+        let Ok(Some(Line::Act(Statement::Ask { mut operation, .. }))) = parse_line(offer) else { return };
+        let reads: Vec<Command> = keys.into_iter().map(|key| Command::Get { key }).collect();
+        operation.command = match (&reads[..], Command::multi(reads.clone())) {
+            ([read], _) => read.clone(),
+            (_, Ok(transaction)) => transaction,
+            (_, Err(_)) => return,
+        };
+        *offer = operation.to_string();
+    }
+
     fn new(reason: Phrase) -> Problem {
         Problem { number: 1, reason: reason.to_string(), ..Problem::default() }
     }
@@ -115,6 +126,12 @@ impl Problem {
 
     fn in_line(self, number: usize) -> Problem {
         Problem { number, ..self }
+    }
+}
+
+impl From<Ambiguity> for Problem {
+    fn from(Ambiguity { reason, offers }: Ambiguity) -> Problem {
+        Problem { offers, ..Problem::new(reason) }
     }
 }
 
@@ -323,6 +340,7 @@ fn join_transactions(lines: Vec<PastedLine>, problems: &mut Vec<Problem>) -> Vec
         for problem in problems.iter_mut().filter(|it| (start..=end).contains(&(it.number, it.part))) {
             // A `DEL` in the place of this line wouldn't bring the transaction back.
             problem.deleted_prefix = None;
+            problem.read_prefix = None;
             problem.transaction_start = Some(first.number);
             is_whole = false;
         }
@@ -378,10 +396,6 @@ fn first_word(line: &str) -> &str {
     line.split_whitespace().next().unwrap_or_default()
 }
 
-fn is_store_command(word: &Word) -> bool {
-    ask::is_command(word) || synonyms::store_command_for(word).is_some()
-}
-
 /// Returns whether a line begins with a client or with a command of the store.
 fn is_request(line: &str) -> bool {
     let words = text::words(first_word(line).trim_end_matches(';')).unwrap_or_default();
@@ -393,42 +407,4 @@ fn is_request(line: &str) -> bool {
 
 fn is_read(line: &str) -> bool {
     matches!(parse_line(line), Ok(Some(Line::Act(Statement::Ask { operation, .. }))) if operation.command.reads_only())
-}
-
-/// Returns the words of a store command, without its client. Empty for any other line.
-fn request_words(line: &str) -> Vec<Word> {
-    let mut words = text::words(line).ok().filter(|_| is_request(line)).unwrap_or_default();
-    if let Some((_, name)) = words.first().and_then(ask::split_client) {
-        words.splice(..1, Some(name).filter(|name| !name.bytes().is_empty()));
-    }
-    words
-}
-
-/// Splits a line before the character in this column, which counts from 1.
-fn split_at_column(line: &str, column: usize) -> (&str, &str) {
-    let mut rest = line.chars();
-    if column > 1 {
-        rest.nth(column - 2);
-    }
-    line.split_at(line.len() - rest.as_str().len())
-}
-
-/// Returns the column after a word.
-fn end_of(word: &Word) -> usize {
-    word.span.column + word.span.length
-}
-
-/// Returns a word as it was typed.
-fn source<'a>(line: &'a str, word: &Word) -> &'a str {
-    split_at_column(split_at_column(line, word.span.column).1, word.span.length + 1).0
-}
-
-/// Returns the line with a text in place of the words from `first` to `last`.
-fn replace(line: &str, first: &Word, last: &Word, text: &str) -> String {
-    [split_at_column(line, first.span.column).0, text, split_at_column(line, end_of(last)).1].concat()
-}
-
-/// Prepares a word for a message, which puts it between backticks.
-fn shorten(word: &str) -> String {
-    cut(&word.replace('`', "ˋ"), MAX_WORD_LETTERS)
 }

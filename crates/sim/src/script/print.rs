@@ -5,6 +5,7 @@ use std::fmt::{self, Display, Formatter};
 use super::line::{Claim, ClaimSubject, Condition, ExpectedWatchEvent, Item, Line, Reply};
 use super::measures::{print_range, print_share, print_span};
 use super::parse::ask::DEFAULT_CLIENT;
+use super::readings::is_read_as_setting;
 use crate::raft::message::{KINDS, Message};
 use crate::raft::{Micros, ServerId};
 use crate::sim::load::Load;
@@ -12,6 +13,7 @@ use crate::sim::packet::{Between, FieldTest, Pattern};
 use crate::sim::statement::{
     ClientId, DiskFault, Ends, Given, GivenEntries, HandMade, Operation, ReadMode, Statement,
 };
+use crate::store::Command;
 use crate::store::text;
 
 impl Display for Line {
@@ -221,7 +223,16 @@ impl Display for HandMade {
 
 impl Display for Operation {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        self.command.fmt(f)?;
+        match &self.command {
+            Command::Set { key, value, .. } if is_read_as_setting(key, value) => {
+                f.write_str(&self.command.to_string().replacen(
+                    &format!(" {}", text::word(key)),
+                    &format!(" {}", text::quoted(key)),
+                    1,
+                ))?
+            }
+            command => command.fmt(f)?,
+        }
         write_target(f, self.at)?;
         match self.how {
             ReadMode::AsSet => {}

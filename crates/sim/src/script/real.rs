@@ -5,8 +5,8 @@ use std::fmt::{self, Display, Formatter};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD_NO_PAD as BASE64;
 
-use super::Error;
 use super::cursor::Cursor;
+use super::error::Error;
 use super::line::Line;
 use super::measures::{self, print_span};
 use super::parse::ask;

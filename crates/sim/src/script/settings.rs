@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::Error;
 use super::cause::{Cause, Vocabulary};
+use super::error::Error;
 use super::measures::{self, MAX_DURATION, print_range, print_share, print_span};
 use super::suggest;
 use super::text::Word;

@@ -3,8 +3,8 @@
 //! Store commands are in [`crate::store::USAGES`], settings in [`SETTINGS`](super::settings::SETTINGS), and rules in
 //! [`crate::raft::rules::RULES`].
 
-use super::Error;
 use super::cursor::Cursor;
+use super::error::Error;
 use super::line::Line;
 use super::parse::{fault, load, membership, message, setup, time};
 use crate::sim::statement::Statement;

@@ -2,8 +2,8 @@
 
 use strsim::osa_distance;
 
-use super::Error;
 use super::cause::{Cause, Vocabulary};
+use super::error::Error;
 use super::text::Word;
 
 /// Reports an unknown word after the words `problem`, with the closest known one: `unknown kind raed; did you mean read?`

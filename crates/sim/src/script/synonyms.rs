@@ -124,17 +124,9 @@ pub fn spell_restart(cluster: &Cluster, line: &str) -> Option<String> {
     has_running_server.then(|| statements.join("; "))
 }
 
-/// Returns a hint if a valid line probably means something else: `set latency 60ms` writes a key.
+/// Returns a hint if a valid line probably means something else: `set loss high` writes a key.
 pub fn hint(line: &str) -> Option<String> {
     let words = text::words(line).ok()?;
-    if let [keys, pattern] = words.as_slice()
-        && keys.is("keys")
-        && pattern.is_quoted()
-        && pattern.bytes().ends_with(b"*")
-    {
-        let pattern = String::from_utf8(pattern.bytes()).ok()?;
-        return Some(phrase!("help.hint.prefix", pattern = pattern).to_string());
-    }
     if let Some(value) = value_mistaken_for_comment(line) {
         return Some(phrase!("help.hint.comment", value = quoted(value.as_bytes())).to_string());
     }

@@ -196,7 +196,7 @@ fn supported_redis_commands_are_translated() {
     check("UNLINK a b", "DEL a b");
     check("KEYS *", "KEYS");
     check("KEYS user:*", "KEYS user:");
-    check("KEYS \"*\"", "KEYS \"*\"");
+    check("KEYS \"*\"", r#"KEYS "\x2a""#);
     check("MULTI SADD t a; INCRBY n 2 EXEC", "MULTI SSET t a; INCR n 2 EXEC");
     check("HSET h a 1 b 2", "HSET h a:1 b:2");
     check("HSET h at 12:30", "HSET h at:12:30");

@@ -10,8 +10,7 @@ mod reader;
 
 use std::rc::Rc;
 
-use super::Error;
-use super::error::Span;
+use super::error::{Error, Span};
 use super::meanings::Meanings;
 use crate::sim::packet::Comparison;
 
@@ -36,6 +35,13 @@ struct WordByte {
 }
 
 pub(super) use reader::{comment, words, words_in};
+
+/// Returns the position of the statement within a line.
+pub(super) fn statement_span(text: &str) -> Span {
+    let words = words(text).unwrap_or_default();
+    let ends = words.first().zip(words.last());
+    ends.map_or(Span { column: 1, length: 1 }, |(first, last)| first.span.to(last.span))
+}
 
 /// Splits words at each unquoted `;`. Returns at least one part; parts may be empty.
 pub(super) fn split_at_semicolons(words: &[Word]) -> Vec<Vec<Word>> {

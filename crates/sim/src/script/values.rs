@@ -2,7 +2,7 @@
 //!
 //! Each error says what was expected. Each value has one printed form.
 
-use super::Error;
+use super::error::Error;
 use super::text::Word;
 use crate::raft::{ServerId, Term};
 use crate::sim::setup::MAX_SERVERS;

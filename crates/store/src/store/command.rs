@@ -287,21 +287,42 @@ impl fmt::Display for Command {
         if let Command::Cas { key, expected, new } = self
             && looks_absent(new)
         {
-            let expected = text::word(expected.as_deref().unwrap_or(ABSENT));
-            return write!(f, "CAS {} {expected} {}", text::word(key), text::quoted(new));
+            let expected = text::argument(expected.as_deref().unwrap_or(ABSENT));
+            return write!(f, "CAS {} {expected} {}", text::argument(key), text::quoted(new));
         }
         if let Command::HSet { key, fields } = self {
-            write!(f, "HSET {}", text::word(key))?;
+            write!(f, "HSET {}", text::argument(key))?;
             return fields.iter().try_for_each(|field| write!(f, " {}", format_field(field)));
         }
-        f.write_str(&format_words(&self.words()))
+        if let Command::Keys { prefix } = self
+            && !prefix.is_empty()
+        {
+            // Redis takes these signs for wildcards, even in quotes.
+            let printed =
+                text::argument(prefix).replace('*', r"\x2a").replace('?', r"\x3f").replace('[', r"\x5b");
+            return write!(f, "KEYS {printed}");
+        }
+        let is_list = matches!(
+            self,
+            Command::Del { .. } | Command::HDel { .. } | Command::SSet { .. } | Command::SDel { .. }
+        );
+        let print =
+            |word: &Bytes| if is_list && is_option(word) { text::quoted(word) } else { text::argument(word) };
+        f.write_str(&Vec::from_iter(self.words().iter().map(print)).join(" "))
     }
 }
 
-/// Joins words with spaces, and quotes those that need it.
-pub(super) fn format_words(words: &[Bytes]) -> String {
-    let words: Vec<String> = words.iter().map(|word| text::word(word)).collect();
-    words.join(" ")
+/// Prints a command for a text that becomes a part of the store's state. All releases must agree on the result, so
+/// this function never changes, unlike the quotes that `Display` chooses.
+pub(super) fn format_for_state(command: &Command) -> String {
+    let Command::HSet { key, fields } = command else {
+        return Vec::from_iter(command.words().iter().map(|word| text::word(word))).join(" ");
+    };
+    let print = |field: &(Bytes, Bytes)| match has_colon(field) {
+        true => format!("{}:{}", text::quoted(&field.0), text::word(&field.1)),
+        false => text::word(&pair(field)),
+    };
+    format!("HSET {} {}", text::word(key), Vec::from_iter(fields.iter().map(print)).join(" "))
 }
 
 fn pair((field, value): &(Bytes, Bytes)) -> Bytes {
@@ -312,11 +333,27 @@ fn has_colon((field, _): &(Bytes, Bytes)) -> bool {
     field.contains(&b':')
 }
 
+/// Prints `field:value`. The value gets quotes of its own if the whole could be one word of Redis, such as `9:30`.
 fn format_field(field: &(Bytes, Bytes)) -> String {
-    match has_colon(field) {
-        true => format!("{}:{}", text::quoted(&field.0), text::word(&field.1)),
-        false => text::word(&pair(field)),
+    let (name, value) = field;
+    let whole = text::word(&pair(field));
+    let is_name =
+        name.first().is_some_and(|first| !first.is_ascii_digit()) && text::word(name).as_bytes() == name;
+    let is_value = !value.starts_with(b"//") && !value.starts_with(b" ");
+    if has_colon(field) {
+        format!("{}:{}", text::quoted(name), text::argument(value))
+    } else if is_name && is_value && whole == text::argument(&pair(field)) {
+        whole
+    } else {
+        format!("{}:{}", text::argument(name), text::quoted(value))
     }
+}
+
+/// Returns whether a word is an option of some command, here or in Redis. In a list of keys or members, it needs quotes.
+fn is_option(word: &[u8]) -> bool {
+    let options =
+        ["ifeq", "ifne", "ifdeq", "ifdne", "ttl", "ex", "px", "exat", "pxat", "nx", "xx", "keepttl"];
+    options.iter().any(|option| word.eq_ignore_ascii_case(option.as_bytes()))
 }
 
 fn assignment((field, value): &(Bytes, Bytes)) -> String {

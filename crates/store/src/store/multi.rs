@@ -9,7 +9,7 @@
 //!
 //! This differs from Redis, which queues the commands one by one and continues after a failure.
 
-use super::command::format_words;
+use super::command::format_for_state;
 use super::{Bytes, Command, CommandError, Error, Limits, text};
 
 /// Maximum number of commands in a `MULTI`.
@@ -123,8 +123,8 @@ pub fn remove_part(error: &mut Error, part: &Command) -> bool {
 }
 
 fn name_part(part: &Command) -> String {
-    // Sessions store this text, so all releases must agree on it. Here a `nil` has never had quotes.
-    let printed = if let Command::Cas { .. } = part { format_words(&part.words()) } else { part.to_string() };
+    // Sessions store this text.
+    let printed = format_for_state(part);
     format!(" (in {}; nothing of the MULTI was done)", text::cut(&printed, 40))
 }
 

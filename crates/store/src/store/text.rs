@@ -21,6 +21,14 @@ pub fn word(bytes: &[u8]) -> String {
     }
 }
 
+/// Like [`word`], but also quotes what looks like a remark or an option of a program: `-`, `//old`, `--prefix`.
+pub fn argument(bytes: &[u8]) -> String {
+    let printed = word(bytes);
+    let has_slashes = printed.starts_with("//") || printed.contains("//") && !printed.contains("://");
+    let is_doubtful = has_slashes || printed.starts_with("--") || printed == "-" || printed == ":";
+    if is_doubtful { quoted(bytes) } else { printed }
+}
+
 /// Like [`word`], but shortens long words for use in a message.
 pub fn name(bytes: &[u8]) -> String {
     cut(&word(bytes), MAX_NAME_CHARS)

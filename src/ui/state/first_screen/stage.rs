@@ -387,16 +387,6 @@ fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
     let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {
         return command::run_command_line(model, text);
     };
-    // Only a line that was typed by itself is questioned. A button and a tutorial mean what they say.
-    let is_typed =
-        model.stage.submitted.as_deref().map(command::without_slash) == Some(text) && typed.is_some();
-    if is_typed
-        && is_free_play(model)
-        && let Some(question) = mistakes::of_missing_equals(text)
-    {
-        model.stage.mistake = Some(question);
-        return false;
-    }
     // A request that is under way may still change the type of a key.
     if !queue::has_open_request(&model.stage, cluster) {
         model.stage.mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));

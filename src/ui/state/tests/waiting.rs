@@ -206,9 +206,9 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
     let question = model.stage.mistake.clone().unwrap();
     assert_eq!(
         [question.offer.unwrap(), question.alternative.unwrap()],
-        ["set prevote=on", "SET prevote on"]
+        ["set prevote=on", "SET \"prevote\" on"]
     );
-    update(&mut model, Msg::Stage(StageMsg::Run("SET prevote on".into())));
+    update(&mut model, Msg::Stage(StageMsg::Run("SET \"prevote\" on".into())));
     enter_all(&mut model, &["set prevote maybe", "set colour on", "SET prevote \"off\""]);
     paste(&mut model, &["set timers off", "run 1s"]);
     assert_eq!(list_writes(&model).len(), 5);

@@ -55,7 +55,7 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
         |model| enter(model, "cluster 3"),
         |model| _ = update(model, Msg::Act(Action::Write)),
         |model| _ = update(model, Msg::Remedy(vec![Statement::Kill(ServerId(2))])),
-        |model| _ = update(model, Msg::Stage(StageMsg::OpeningScreen)),
+        |model| send(model, StageMsg::FreshCluster(5)),
         |model| send(model, StageMsg::AddServer),
     ];
     let (paused, mut stepped) = (paused(), settled());

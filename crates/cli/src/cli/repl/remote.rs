@@ -11,7 +11,7 @@ use crate::cli::output::Output;
 use crate::recording::Recording;
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT, Line};
 use crate::script::run::{NoObserver, Report, run_case};
-use crate::script::{KnownNames, Script, help, hint, parse_lines};
+use crate::script::{KnownNames, Script, help, hint, parse_typed};
 use crate::service::access::Secret;
 use crate::service::client::{Client, HttpError, LONG_TIMEOUT};
 use crate::service::status::Status;
@@ -178,7 +178,7 @@ impl Remote {
 
     /// Runs all statements of a line, and returns the hint for it, if there is one.
     fn run_statements(&mut self, text: &str) -> Result<String, Failure> {
-        for line in parse_lines(text).map_err(|error| error.explain("repl", text))? {
+        for line in parse_typed(text).map_err(|error| error.explain("repl", text))? {
             let answer = self.run_line(&line)?;
             self.print(&answer);
         }

@@ -1,10 +1,9 @@
 //! Parses store commands with their client, target server and read mode.
 
 use super::{options, redis};
-use crate::script::Error;
 use crate::script::cause::Cause;
 use crate::script::cursor::Cursor;
-use crate::script::error::Span;
+use crate::script::error::{Error, Span};
 use crate::script::line::Line;
 use crate::script::meanings::Meanings;
 use crate::script::text::{self, Word};

@@ -3,9 +3,9 @@
 use crate::check::invariants::Invariant;
 use crate::raft::rules::{RULES, Rule};
 use crate::raft::{Micros, ServerId};
-use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
+use crate::script::error::Error;
 use crate::script::fields;
 use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply};
 use crate::script::suggest;

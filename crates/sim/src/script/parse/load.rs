@@ -1,8 +1,8 @@
 //! Load generators: `load c2 rate=20/s mix=get:4,set:1 keys=3`.
 
-use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
+use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::suggest;
 use crate::script::text::Word;

@@ -1,8 +1,8 @@
 //! Parses membership changes and leadership transfers. `@S1` names the leader to ask.
 
 use crate::raft::ServerId;
-use crate::script::Error;
 use crate::script::cursor::Cursor;
+use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::text::Word;
 use crate::script::values;

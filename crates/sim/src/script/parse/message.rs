@@ -2,9 +2,9 @@
 
 use crate::raft::Micros;
 use crate::raft::message::{Field, FieldKind, KINDS};
-use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
+use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::measures::{self, MAX_DURATION};
 use crate::script::suggest;

@@ -1,7 +1,7 @@
 //! Recognises the options of Redis's commands, so that an option that the store lacks isn't taken for a value.
 
-use crate::script::Error;
 use crate::script::cause::Cause;
+use crate::script::error::Error;
 use crate::script::text::Word;
 
 /// The options of `SET` that the store has, and those that it lacks. `KEEPTTL` needs `IFEQ` or `IFNE`, and so does `GET`
@@ -15,7 +15,7 @@ const MISSING_OPTIONS: [(&str, usize, &[&str], &str); 4] = [
     ("set", 2, MISSING_SET_OPTIONS, "SET key value [TTL duration] [NX | XX | IFEQ old | IFNE old]"),
     ("expire", 2, MISSING_EXPIRE_OPTIONS, "EXPIRE key duration"),
     ("pexpire", 2, MISSING_EXPIRE_OPTIONS, "EXPIRE key duration"),
-    ("scan", 1, &["count", "type"], "KEYS [prefix]"),
+    ("scan", 1, &["type", "count"], "KEYS [prefix]"),
 ];
 
 /// The options of `SET` that one argument follows.

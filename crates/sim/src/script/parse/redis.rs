@@ -3,8 +3,8 @@
 //! This only happens after our own syntax has failed. For an unsupported command, the error names the closest one.
 
 use super::options::{has_options_of_set, is_comparison, is_condition};
-use crate::script::Error;
-use crate::script::error::Span;
+use crate::script::error::{Error, Span};
+use crate::script::meanings::Meanings;
 use crate::script::measures;
 use crate::script::settings::SettingInfo;
 use crate::script::text::Word;
@@ -148,7 +148,11 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
             vec![typed("INCR"), key.clone(), Word::typed(&opposite, by.span)]
         }
         ("scan", [_]) => vec![typed("KEYS")],
-        ("scan", [_, word, pattern, ..]) if word.is("match") => vec![typed("KEYS"), pattern.clone()],
+        ("scan", [_, word, pattern, options @ ..])
+            if word.is("match") && (are_harmless(options) || first.meanings() == Meanings::Old) =>
+        {
+            vec![typed("KEYS"), pattern.clone()]
+        }
         ("set", _) => return None,
         _ => {
             let usage = match name.as_str() {
@@ -163,6 +167,11 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
             return Some(Err(first.error(format!("expected `{usage}`"))));
         }
     }))
+}
+
+/// Returns whether the words after a pattern of `SCAN` leave its result unchanged. `COUNT` only sets the size of a page.
+fn are_harmless(options: &[Word]) -> bool {
+    options.is_empty() || matches!(options, [name, _] if name.is("count"))
 }
 
 /// Translates the options of `SET`: `EX 10`, `PX 500`, `NX`, `XX`, `IFEQ old` and `IFNE old`, in any order.

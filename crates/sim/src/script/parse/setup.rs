@@ -2,9 +2,9 @@
 
 use super::ask;
 use crate::raft::{Index, ServerId, Term};
-use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
+use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::suggest;
 use crate::script::text::Word;

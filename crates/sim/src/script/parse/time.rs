@@ -3,8 +3,8 @@
 use super::condition::condition;
 use super::statement;
 use crate::raft::{Micros, Time};
-use crate::script::Error;
 use crate::script::cursor::Cursor;
+use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::measures::{self, MAX_DURATION};
 use crate::script::text::Word;

@@ -1,7 +1,7 @@
 //! Leads from etcdctl's options and its commands for the cluster to the statements that do the same here.
 
-use super::ambiguity::is_option;
 use super::{Problem, WantedServer, shorten, source};
+use crate::script::readings::punctuation::is_option;
 use crate::script::text::{self, Word};
 use crate::store::Bytes;
 use crate::words::language::phrase;
@@ -11,6 +11,7 @@ use crate::words::language::phrase;
 struct Arguments<'a> {
     keys: Vec<(&'a str, &'a Word)>,
     has_prefix: bool,
+    wants_only_keys: bool,
     /// The option `--from-key` as it was typed; `None` if the command lacks it.
     from_key: Option<&'a str>,
     is_serializable: bool,
@@ -38,7 +39,8 @@ impl<'a> Arguments<'a> {
             match name {
                 "prefix" if has_range && is_on => arguments.has_prefix = true,
                 "from-key" if has_range && is_on => arguments.from_key = Some(typed),
-                "keys-only" | "print-value-only" if is_get => {}
+                "keys-only" if is_get => arguments.wants_only_keys = is_on,
+                "print-value-only" if is_get => {}
                 // `KEYS` answers in this order anyway.
                 "sort-by" if is_get && take_value().eq_ignore_ascii_case("key") => {}
                 "order" if is_get && take_value().eq_ignore_ascii_case("ascend") => {}
@@ -87,6 +89,7 @@ pub(super) fn refuse_options(line: &str, words: &[Word], first: &str) -> Problem
         (true, false) => "WATCH",
         (false, _) if is_deletion(&words[0]) => return Problem::new(phrase!("mistake.incomplete")),
         (false, true) => "KEYS",
+        (false, false) if arguments.wants_only_keys => "EXISTS",
         (false, false) => "GET",
     };
     // A serializable read is answered by any one server, from its own data.
@@ -98,7 +101,13 @@ pub(super) fn refuse_options(line: &str, words: &[Word], first: &str) -> Problem
     };
     let parts = [name, key, server, &revision];
     let offer = Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(" ");
-    let problem = Problem::new(phrase!("paste.option.other_way", word = shorten(first))).offering(offer);
+    let mut problem = Problem::new(phrase!("paste.option.other_way", word = shorten(first))).offering(offer);
+    if name == "KEYS" && !arguments.wants_only_keys {
+        problem.reason = phrase!("paste.prefix_values").to_string();
+        // Only the present keys are known here.
+        let prefix = arguments.keys.first().map(|(_, key)| key.value()).unwrap_or_default();
+        problem.read_prefix = (arguments.revision == 0).then_some(prefix);
+    }
     Problem { wanted_server: arguments.is_serializable.then_some(WantedServer::Answering), ..problem }
 }
 

@@ -1,7 +1,8 @@
 //! Finds the store command in a call of `etcdctl` or `redis-cli`.
 
 use super::shell::{self, ShellWord};
-use super::{Problem, ambiguity, first_word, greetings, is_store_command, remarks, shorten};
+use super::{Problem, ambiguity, first_word, greetings, is_store_command, shorten};
+use crate::script::readings::remarks::{self, Closers};
 use crate::script::text;
 use crate::words::join_sentences;
 use crate::words::language::phrase;
@@ -106,7 +107,7 @@ fn read_arguments(program: &str, arguments: &str) -> Result<String, Problem> {
                 word.check_expansions(kept.first().is_some_and(is_pattern))?;
                 kept.push(match () {
                     () if is_option => word.value.split_whitespace().collect(),
-                    () if are_values => ambiguity::print_value(word.value.as_bytes()),
+                    () if are_values => crate::store::text::argument(word.value.as_bytes()),
                     () => word.print(),
                 });
             }
@@ -124,9 +125,12 @@ fn is_option(word: &ShellWord) -> bool {
 
 /// Refuses a word that ends the command, because it begins a remark, a pipe or a redirection. `kept` are the words before.
 fn check_end(word: &ShellWord, arguments: &str, kept: &[String]) -> Result<(), Problem> {
-    if let Some(start) = remarks::find_start(word.typed, arguments).filter(|_| word.typed != "-") {
+    if let Some(start) =
+        remarks::find_start(word.typed, Closers::in_line(arguments)).filter(|_| word.typed != "-")
+    {
         let (value, remark) = word.typed.split_at(start);
-        return Err(remarks::refuse(remark).offering(format!("{} {value}", kept.join(" ")).trim_end().into()));
+        return Err(Problem::new(remarks::describe(remark))
+            .offering(format!("{} {value}", kept.join(" ")).trim_end().into()));
     }
     if !word.has_operator() {
         return Ok(());

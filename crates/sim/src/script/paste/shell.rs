@@ -3,7 +3,7 @@
 //! The library `shlex` splits words and removes their quotes, but it takes expansions and operators for letters. So this
 //! module finds those first, in a *mask* of the line: a copy in which every character that quoting has disarmed is `_`.
 
-use super::{Problem, ambiguity, shorten};
+use super::{Problem, shorten};
 use crate::words::language::phrase;
 
 /// The characters that begin a pipe, a redirection, a background job or a subshell.
@@ -159,7 +159,7 @@ impl ShellWord<'_> {
         let is_harmless = |it: char| it.is_alphanumeric() || "_.:/-,*–—".contains(it);
         match self.is_quoted() {
             false if self.value.chars().all(is_harmless) => self.value.clone(),
-            false | true => ambiguity::print_value(self.value.as_bytes()),
+            false | true => crate::store::text::argument(self.value.as_bytes()),
         }
     }
 }

@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use super::quotes::{is_opening, json_end, quotation_at};
 use super::{Word, WordByte};
-use crate::script::Error;
-use crate::script::error::Span;
+use crate::script::error::{Error, Span};
 use crate::script::meanings::Meanings;
 
 /// Returns the words of a line.

@@ -132,7 +132,7 @@ pub(crate) fn without_slash(text: &str) -> &str {
 
 /// Parses a line, and checks that the servers and clients that it names exist.
 pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, Error> {
-    let (lines, known) = (parse_lines(text)?, known_names(cluster));
+    let (lines, known) = (script::parse_typed(text)?, known_names(cluster));
     lines.iter().try_for_each(|line| known.check_in(cluster, line, text))?;
     Ok(lines)
 }

@@ -94,20 +94,6 @@ pub(crate) fn of_restart(cluster: &Cluster, line: &str) -> Option<Mistake> {
     Some(Mistake::new(Some(script::spell_restart(cluster, line)?), phrase!("mistake.restart").to_string()))
 }
 
-/// Asks whether `set prevote on` means the setting or a key; `None` unless the line is `set`, a setting's name, and one of
-/// that setting's values.
-pub(crate) fn of_missing_equals(line: &str) -> Option<Mistake> {
-    let [verb, name, value] = line.split_whitespace().collect::<Vec<_>>()[..] else { return None };
-    let info = SettingInfo::named(name).filter(|_| verb.eq_ignore_ascii_case("set"))?;
-    let setting = script::parse_line(&format!("set {}={value}", info.name)).ok()??;
-    let Line::Act(Statement::Ask { .. }) = script::parse_line(line).ok()?? else { return None };
-    let reason = phrase!("mistake.setting_or_key", name = info.name).to_string();
-    let alternative = Some(format!("SET {name} {value}"));
-    // A value in quotes is never a keyword.
-    let is_quoted = !value.starts_with(|letter: char| letter.is_ascii_alphanumeric());
-    (!is_quoted).then(|| Mistake { alternative, ..Mistake::new(Some(setting.to_string()), reason) })
-}
-
 /// Returns the command that reads a whole value of this type.
 pub(crate) fn read_of(kind: Kind, key: &[u8]) -> Command {
     let key = key.to_vec();

@@ -79,7 +79,7 @@ fn find_unknown_name(model: &Model, text: &str) -> Option<Mistake> {
 pub(crate) fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, Error> {
     let cluster = &model.player.checked().cluster;
     command::parse(cluster, text).or_else(|error| {
-        let lines = parse_lines(text)?;
+        let lines = crate::script::parse_typed(text)?;
         let mut names = command::known_names(cluster);
         for change in model.stage.queue.statements().filter(|it| queue::is_change(it)) {
             names.learn(&Line::Act(change.clone()));

@@ -92,12 +92,14 @@ fn count_set_up_lines(script: &Script, lines: &[usize]) -> usize {
     count + lines[count..].iter().take_while(|at| script.lines[**at].expects_refusal()).count()
 }
 
-/// Returns the text of one statement: its line, unless the line has other statements too.
+/// Returns the text of one statement: its line, unless the line has other statements too, or a semicolon.
 fn spell_statement(sources: &[Source], at: usize) -> String {
     let Source { number, text, line } = &sources[at];
     let is_in_line = |other: usize| sources.get(other).is_some_and(|it| it.number == *number);
     match line {
-        Ok(line) if is_in_line(at + 1) || at.checked_sub(1).is_some_and(is_in_line) => line.to_string(),
+        Ok(line) if text.contains(';') || is_in_line(at + 1) || at.checked_sub(1).is_some_and(is_in_line) => {
+            line.to_string()
+        }
         Ok(_) | Err(_) => text.clone(),
     }
 }

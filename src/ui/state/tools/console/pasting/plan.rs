@@ -29,7 +29,7 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    /// Checks that the lines of `text` parse, and finds a `DEL` for each line that deletes keys by their prefix.
+    /// Checks that the lines of `text` parse, and names the keys for each line that reads or deletes them by a prefix.
     pub fn of(model: &Model, text: &str, Paste { lines, problems, .. }: Paste) -> Plan {
         let mut plan = Plan { lines: Vec::new(), problems: Vec::new(), kept_from: None };
         for line in lines {
@@ -59,6 +59,11 @@ impl Plan {
                 }
                 None => {}
             }
+            if let Some(keys) =
+                problem.read_prefix.as_ref().and_then(|it| plan.list_keys(model, it, &problem))
+            {
+                problem.name_keys(keys);
+            }
             let prefix = problem.deleted_prefix.as_ref().filter(|_| is_complete);
             match prefix.and_then(|prefix| plan.list_keys(model, prefix, &problem)) {
                 Some(keys) if keys.is_empty() => {
@@ -87,9 +92,9 @@ impl Plan {
         plan
     }
 
-    /// Returns the keys with this prefix that may exist when the command `deletion` runs. Returns `None` if no running
+    /// Returns the keys with this prefix that may exist when the line of `problem` runs. Returns `None` if no running
     /// server has the latest data.
-    fn list_keys(&self, model: &Model, prefix: &[u8], deletion: &Problem) -> Option<Vec<Bytes>> {
+    fn list_keys(&self, model: &Model, prefix: &[u8], problem: &Problem) -> Option<Vec<Bytes>> {
         let cluster = &model.frame.cluster;
         let stores = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
         let store =
@@ -108,7 +113,7 @@ impl Plan {
             client.waiting.iter().for_each(|operation| add_written(&operation.command));
         }
         let earlier =
-            self.lines.iter().filter(|line| (line.number, line.part) < (deletion.number, deletion.part));
+            self.lines.iter().filter(|line| (line.number, line.part) < (problem.number, problem.part));
         let earlier = earlier.filter_map(|line| match parse_line(&line.text) {
             Ok(Some(Line::Act(statement))) => Some(statement),
             _ => None,

@@ -2,76 +2,70 @@
 //!
 //! Each reading is offered in a spelling that has only this one meaning, so that it can also be typed.
 
-use super::{Problem, replace, request_words, source};
-use crate::script::text::{self, Word};
+use super::Ambiguity;
+use super::spans::{replace, source, sources};
+use crate::script::text::Word;
 use crate::store::text::{quoted, word};
 use crate::words::language::phrase;
 
-/// Refuses a line with two readings. `is_for_redis` says that it came with `redis-cli` or with that program's prompt.
-pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
-    let words = request_words(line);
-    let commands = match &words[..] {
-        [multi, body @ .., exec] if multi.is("multi") && exec.is("exec") => text::split_at_semicolons(body),
-        _ => vec![words],
-    };
-    for command in &commands {
-        let end = command.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(command.len());
-        match &command[..end] {
-            [name, pattern] if name.is("keys") => {
-                check_pattern(line, pattern)?;
-                if is_for_redis {
-                    require_star(line, name, pattern, pattern)?;
-                }
-            }
-            [name, _, option, pattern, rest @ ..] if name.is("scan") && option.is("match") => {
-                check_pattern(line, pattern)?;
-                if is_for_redis {
-                    require_star(line, name, pattern, rest.last().unwrap_or(pattern))?;
-                }
-            }
-            [name, _, fields @ ..] if name.is("hset") || name.is("hmset") => {
-                check_fields(line, fields, is_for_redis || name.is("hmset"))?
-            }
-            _ => {}
+/// Refuses a command with two readings. `is_for_redis` says that it came with `redis-cli` or with that program's prompt.
+pub(super) fn check(line: &str, command: &[Word], is_for_redis: bool) -> Result<(), Ambiguity> {
+    match command {
+        [name, pattern] if name.is("keys") => {
+            check_pattern(line, name, pattern, pattern)?;
+            if is_for_redis { require_star(line, name, pattern, pattern) } else { Ok(()) }
         }
+        [name, _, option, pattern, rest @ ..] if name.is("scan") && option.is("match") => {
+            // The parser names any option but this one.
+            let last = match rest {
+                [] => pattern,
+                [count, number] if count.is("count") => number,
+                _ => return Ok(()),
+            };
+            check_pattern(line, name, pattern, last)?;
+            require_star(line, name, pattern, last)
+        }
+        [name, _, fields @ ..] if name.is("hset") || name.is("hmset") => {
+            check_fields(line, fields, is_for_redis || name.is("hmset"))
+        }
+        _ => Ok(()),
     }
-    Ok(())
 }
 
-/// Refuses `KEYS "user:*"`. Quotes make the star a letter here, but not in Redis.
-fn check_pattern(line: &str, pattern: &Word) -> Result<(), Problem> {
+/// Refuses `KEYS "user:*"`. Quotes make the star a letter here, but not in Redis. The command goes from `name` to `last`.
+fn check_pattern(line: &str, name: &Word, pattern: &Word, last: &Word) -> Result<(), Ambiguity> {
     let has_wildcard = |text: &str| text.contains(['*', '?', '[']);
     let typed = source(line, pattern);
     // The parser deals with an unquoted `*` or `?`.
     if !has_wildcard(typed) || !pattern.is_quoted() && !typed.contains('[') {
         return Ok(());
     }
-    let with = |text: &str| replace(line, pattern, pattern, text);
+    let with = |text: &str| replace(line, name, last, &format!("KEYS {text}"));
     let letters = quoted(&pattern.value()).replace('*', r"\x2a").replace('?', r"\x3f").replace('[', r"\x5b");
     let text = String::from_utf8_lossy(&pattern.value()).into_owned();
     let prefix = text.trim_end_matches('*');
     if has_wildcard(prefix) {
-        return Err(Problem::new(phrase!("paste.pattern")).offering(with(&letters)));
+        return Err(Ambiguity::new(phrase!("paste.pattern")).offering(with(&letters)));
     }
     let printed = word(prefix.as_bytes());
     let as_in_redis = if prefix.is_empty() || printed == prefix { &text } else { &printed };
-    Err(Problem::new(phrase!("paste.star")).offering(with(as_in_redis)).offering(with(&letters)))
+    Err(Ambiguity::new(phrase!("paste.star")).offering(with(as_in_redis)).offering(with(&letters)))
 }
 
 /// Refuses Redis's `KEYS user`, which means one key there and a prefix here. The command goes from `name` to `last`.
-fn require_star(line: &str, name: &Word, pattern: &Word, last: &Word) -> Result<(), Problem> {
+fn require_star(line: &str, name: &Word, pattern: &Word, last: &Word) -> Result<(), Ambiguity> {
     if source(line, pattern).contains(['*', '?']) {
         return Ok(());
     }
     let key = word(&pattern.value());
     let star = if key.starts_with('"') { "" } else { "*" };
-    Err(Problem::new(phrase!("paste.exact"))
+    Err(Ambiguity::new(phrase!("paste.exact"))
         .offering(replace(line, name, last, &format!("EXISTS {key}")))
         .offering(replace(line, name, last, &format!("KEYS {key}{star}"))))
 }
 
 /// Refuses `HSET links page:1 http://a.b`. Here each word would be a field with its value, and in Redis they alternate.
-fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Problem> {
+fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Ambiguity> {
     let values: Vec<Vec<u8>> = words.iter().map(Word::value).collect();
     let pairs: Option<Vec<_>> = values.iter().map(|value| split_at_colon(value)).collect();
     let (Some(pairs), Some(first), Some(last)) = (pairs, words.first(), words.last()) else { return Ok(()) };
@@ -81,23 +75,31 @@ fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Pr
     }
     let is_even = words.len().is_multiple_of(2);
     // A script prints `"home:St James's"`, in quotes that it needs. Any other quotes seem to hold a word together.
-    let has_own_quotes = |it: &Word| it.is_quoted() && source(line, it) != word(&it.value());
+    let mut typed = words.iter().zip(sources(line, words));
+    let has_own_quotes = typed.any(|(it, typed)| it.is_quoted() && typed != word(&it.value()));
     let is_whole = |(field, value): &(&[u8], &[u8])| {
-        let is_time = field.iter().all(u8::is_ascii_digit) && value.first().is_some_and(u8::is_ascii_digit);
         let is_prose = field.contains(&b' ') || value.starts_with(b" ");
         let is_json = field.starts_with(b"{") || field.starts_with(b"[");
-        is_json || value.starts_with(b"//") || is_even && (is_time || is_prose)
+        is_json || value.starts_with(b"//") || is_even && (is_time(field, value) || is_prose)
     };
-    if !(is_for_redis || pairs.iter().any(is_whole) || is_even && words.iter().any(has_own_quotes)) {
+    if !(is_for_redis || pairs.iter().any(is_whole) || is_even && has_own_quotes) {
         return Ok(());
     }
-    let mut problem = Problem::new(phrase!("paste.fields"));
+    let mut ambiguity = Ambiguity::new(phrase!("paste.fields"));
     if is_even {
         let turns: Vec<String> = values.chunks_exact(2).map(|it| print_field(&it[0], &it[1])).collect();
-        problem = problem.offering(replace(line, first, last, &turns.join(" ")));
+        ambiguity = ambiguity.offering(replace(line, first, last, &turns.join(" ")));
     }
     let fields: Vec<String> = pairs.iter().map(|(field, value)| print_field(field, value)).collect();
-    Err(problem.offering(replace(line, first, last, &fields.join(" "))))
+    Err(ambiguity.offering(replace(line, first, last, &fields.join(" "))))
+}
+
+/// Returns whether the texts around a colon look like a time of day, as in `9:30` or `2027-01-05T09:30:00`.
+fn is_time(before: &[u8], after: &[u8]) -> bool {
+    let hour = before.rsplit(|byte| *byte == b'T').next().unwrap_or(before);
+    let begins_with_digit = before.first().is_some_and(u8::is_ascii_digit);
+    let has_hour = begins_with_digit && (1..=2).contains(&hour.len()) && hour.iter().all(u8::is_ascii_digit);
+    has_hour && after.iter().take_while(|byte| byte.is_ascii_digit()).count() == 2
 }
 
 fn split_at_colon(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
