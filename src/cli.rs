@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-pub use raftarium_cli::cli::*;
+use raftarium_cli::cli::{Page, run_with_page};
 
 /// Parses the arguments and runs the subcommand.
 pub fn main() -> ExitCode {

@@ -15,17 +15,17 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
 use raftarium::check::CheckedCluster;
-use raftarium::host::wire;
 use raftarium::raft::log::Entry;
 use raftarium::raft::message::Message;
 use raftarium::script::conditions::CONDITIONS;
 use raftarium::script::statements::STATEMENTS;
-use raftarium::sim;
-use raftarium::sim::event::EventDetail;
-use raftarium::sim::packet::Body;
-use raftarium::store::compat::Compat;
-use raftarium::store::{Command, Request, encode_request};
-use raftarium::world::World;
+use raftarium_sim::host::wire;
+use raftarium_sim::sim;
+use raftarium_sim::sim::event::EventDetail;
+use raftarium_sim::sim::packet::Body;
+use raftarium_sim::store::compat::Compat;
+use raftarium_sim::store::{Command, Request, encode_request};
+use raftarium_sim::world::World;
 
 /// Runs a target and checks that its peak memory is proportional to the input.
 fn check(target: fn(&[u8]), bytes: &[u8]) {

@@ -2,10 +2,10 @@
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::{Micros, Time};
-use raftarium::recording::Player;
 use raftarium::script::{self, Line};
-use raftarium::sim::cluster::Cluster;
-use raftarium::sim::statement::{Setup, Statement};
+use raftarium_sim::recording::Player;
+use raftarium_sim::sim::cluster::Cluster;
+use raftarium_sim::sim::statement::{Setup, Statement};
 
 /// `#` stands for a new name. `growth.mjs` has the same order.
 const COMMANDS: [&str; 3] = ["SSET s #", "HSET h #:1", "MULTI SSET s #; INCR n EXEC"];

@@ -8,7 +8,7 @@ use raftarium::raft::message::Message;
 use raftarium::raft::options::Options;
 use raftarium::raft::rules::Rules;
 use raftarium::raft::server::{Durable, Effect, Input, RequestId, Server};
-use raftarium::raft::{RandomSource, Micros, ServerId, Time};
+use raftarium::raft::{Micros, RandomSource, ServerId, Time};
 
 use crate::work::{COMMAND_BYTES, Core, Tally};
 

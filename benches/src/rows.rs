@@ -1,7 +1,7 @@
 //! The rows of the table.
 
 use raftarium::check::CheckedCluster;
-use raftarium::sim::cluster::Cluster;
+use raftarium_sim::sim::cluster::Cluster;
 
 use crate::ours::Ours;
 use crate::simulator::{self, LOADS, Load, Simulate};

@@ -19,7 +19,7 @@ mod raft_rs;
 
 use std::collections::BTreeSet;
 
-use raftarium::world::Dice;
+use raftarium_sim::world::Dice;
 
 const SCHEDULES: u64 = 10_000;
 const STEPS: u64 = 60;

@@ -5,9 +5,9 @@
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::Time;
-use raftarium::recording::{Bound, Player};
 use raftarium::script::{self, Line};
-use raftarium::sim::statement::{Setup, Statement};
+use raftarium_sim::recording::{Bound, Player};
+use raftarium_sim::sim::statement::{Setup, Statement};
 
 /// The light and the heavy load.
 const LOADS: [&[&str]; 2] = [

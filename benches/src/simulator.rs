@@ -2,10 +2,10 @@
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::ServerId;
-use raftarium::sim::cluster::Cluster;
-use raftarium::sim::settings::{Setting, Share};
-use raftarium::sim::statement::{ClientId, ReadMode, Operation, Setup, Statement};
-use raftarium::store::Command;
+use raftarium_sim::sim::cluster::Cluster;
+use raftarium_sim::sim::settings::{Setting, Share};
+use raftarium_sim::sim::statement::{ClientId, Operation, ReadMode, Setup, Statement};
+use raftarium_sim::store::Command;
 
 use crate::work::Work;
 
@@ -140,7 +140,10 @@ fn ask(client: ClientId, number: u64) -> Statement {
     };
     let words: Vec<Vec<u8>> = line.split(' ').map(|word| word.as_bytes().to_vec()).collect();
     let command = Command::parse(&words).expect("a command of the store");
-    Statement::Ask { client, operation: Operation { command, at: None, how: ReadMode::AsSet, revision: None } }
+    Statement::Ask {
+        client,
+        operation: Operation { command, at: None, how: ReadMode::AsSet, revision: None },
+    }
 }
 
 /// Returns the fault that begins or ends in this second. The pattern repeats every five seconds.

@@ -4,9 +4,9 @@ use std::cell::RefCell;
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::Time;
-use raftarium::recording::{Bound, Player};
-use raftarium::sim::event::EventId;
 use raftarium_narration::diagram::{Level, Sheet, Style};
+use raftarium_sim::recording::{Bound, Player};
+use raftarium_sim::sim::event::EventId;
 
 use crate::rows::{Row, rows};
 use crate::work::Work;

@@ -15,11 +15,11 @@
 
 use std::fmt::Debug;
 
-use raftarium::host::wire;
 use raftarium::script::{Error, Script, parse_line};
-use raftarium::sim;
-use raftarium::store::compat::Compat;
-use raftarium::store::{self, Store, WireError, decode_request, encode_request};
+use raftarium_sim::host::wire;
+use raftarium_sim::sim;
+use raftarium_sim::store::compat::Compat;
+use raftarium_sim::store::{self, Store, WireError, decode_request, encode_request};
 
 /// Parses the bytes as a script, and each line by itself.
 pub fn script(bytes: &[u8]) {

@@ -3,10 +3,10 @@
 use std::fmt::Write;
 
 use raftarium::raft::{ServerId, Time};
-use raftarium::sim::cluster::Cluster;
-use raftarium::sim::settings::{Setting, Share};
-use raftarium::sim::statement::{ClientId, Ends, Operation, Party, ReadMode, Setup, Statement};
-use raftarium::store::Command;
+use raftarium_sim::sim::cluster::Cluster;
+use raftarium_sim::sim::settings::{Setting, Share};
+use raftarium_sim::sim::statement::{ClientId, Ends, Operation, Party, ReadMode, Setup, Statement};
+use raftarium_sim::store::Command;
 
 /// The expected result of [`digest`]. It changes with the cluster's behaviour; a failing test prints the new one.
 pub const EXPECTED: u64 = 12_995_945_468_242_554_357;

@@ -1,7 +1,7 @@
 //! A fixed link and its digest, which must be the same on every machine.
 
-use raftarium::recording::Player;
-use raftarium::recording::link::Link;
+use raftarium_sim::recording::Player;
+use raftarium_sim::recording::link::Link;
 
 /// A link to a run with five servers, a lossy network, one command and one crash.
 pub const LINK: &str = "#run=AVd42jM0NQABhdJiBa7knNLiktQiBVOu4tTUFAVDrsQSBSMDEwMTk9JifUOF4tQShZz84mJbU1UUGSOFYNcQhQqIelOE-uzMnByFYKgpIGBYWswFALEiHcw";

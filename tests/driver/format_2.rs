@@ -1,8 +1,8 @@
 //! What servers do once their log has format 2, and what a join costs.
 
-use raftarium::live::journal::{Admin, Segment};
 use raftarium::raft::membership::Change;
-use raftarium::store::{Store, duration};
+use raftarium_node::live::journal::{Admin, Segment};
+use raftarium_sim::store::{Store, duration};
 
 use super::*;
 

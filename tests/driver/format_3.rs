@@ -1,6 +1,6 @@
 //! What servers do once their log has format 3, and what they refuse before.
 
-use raftarium::live::journal::Admin;
+use raftarium_node::live::journal::Admin;
 
 use super::*;
 

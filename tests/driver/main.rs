@@ -11,14 +11,14 @@ mod replay;
 mod requests;
 mod upgrade;
 
-use raftarium::live::gateway::{Failure, RequestName};
-use raftarium::live::memory::MemoryCluster;
-use raftarium::live::settings::ClusterInfo;
 use raftarium::raft::{Micros, ServerId, Time};
 use raftarium::script::line::Line;
 use raftarium::script::run::NoObserver;
 use raftarium::script::{self, Script, parse_line};
-use raftarium::sim::statement::{Operation, Statement};
+use raftarium_node::live::gateway::{Failure, RequestName};
+use raftarium_node::live::memory::MemoryCluster;
+use raftarium_node::live::settings::ClusterInfo;
+use raftarium_sim::sim::statement::{Operation, Statement};
 
 const SECOND: Micros = Micros::millis(1000);
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use raftarium::live::faults::Fault;
-use raftarium::live::journal::Admin;
 use raftarium::raft::membership::Change;
+use raftarium_node::live::faults::Fault;
+use raftarium_node::live::journal::Admin;
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 

@@ -2,12 +2,12 @@
 
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
-use raftarium::live::journal::{JournalEvent, Record, Segment};
-use raftarium::live::merge::{Liveness, MergeError, Merger};
-use raftarium::recording::{Origin, Player, Recording};
 use raftarium::script::file::MAX_SCRIPT_BYTES;
-use raftarium::why::{self, RootCause, Subject};
-use raftarium::words::caption;
+use raftarium_narration::why::{self, RootCause, Subject};
+use raftarium_node::live::journal::{JournalEvent, Record, Segment};
+use raftarium_node::live::merge::{Liveness, MergeError, Merger};
+use raftarium_sim::recording::{Origin, Player, Recording};
+use raftarium_sim::words::caption;
 
 use super::*;
 use crate::long_runs::sized;

@@ -1,7 +1,7 @@
 //! What clients are promised.
 
-use raftarium::live::faults::Fault;
-use raftarium::live::frame::{Frame, FrameBody};
+use raftarium_node::live::faults::Fault;
+use raftarium_node::live::frame::{Frame, FrameBody};
 
 use super::*;
 

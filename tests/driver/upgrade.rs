@@ -1,10 +1,10 @@
 //! What a server does with data from a later release.
 
-use raftarium::live::frame::{Frame, FrameBody};
 use raftarium::raft::log::{Entry, Payload};
 use raftarium::raft::message::{AppendEntries, InstallSnapshot, Message};
 use raftarium::raft::server::Server;
-use raftarium::store::{Command, Request, Store, encode_request};
+use raftarium_node::live::frame::{Frame, FrameBody};
+use raftarium_sim::store::{Command, Request, Store, encode_request};
 
 use super::*;
 

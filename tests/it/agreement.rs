@@ -4,9 +4,9 @@
 mod random_runs;
 
 use raftarium::check::CheckedCluster;
-use raftarium::sim::event::{EventDetail, Outcome};
-use raftarium::sim::statement::{ClientId, Setup, Statement};
-use raftarium::world::Dice;
+use raftarium_sim::sim::event::{EventDetail, Outcome};
+use raftarium_sim::sim::statement::{ClientId, Setup, Statement};
+use raftarium_sim::world::Dice;
 
 use crate::fixture::parse_statement;
 use crate::long_runs::sized;

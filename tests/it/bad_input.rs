@@ -2,7 +2,7 @@
 
 use raftarium::script::Script;
 use raftarium::script::run::{NoObserver, run};
-use raftarium::store::USAGES;
+use raftarium_sim::store::USAGES;
 
 /// Checks the error for a one-line script: its column and message, and the carets below the line.
 fn check(line: &str, answer: &str, carets: &str) {

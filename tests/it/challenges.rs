@@ -4,10 +4,10 @@
 
 use std::path::Path;
 
-use raftarium::cli::lesson::{lists, read};
-use raftarium::lesson::course::Course;
-use raftarium::lesson::read::Sheet;
-use raftarium::lesson::{Goal, Passage, Stage};
+use raftarium_cli::cli::lesson::{lists, read};
+use raftarium_course::lesson::course::Course;
+use raftarium_course::lesson::read::Sheet;
+use raftarium_course::lesson::{Goal, Passage, Stage};
 
 /// Each challenge with what its text says about the start, and what its hints and praise say about the solution's end.
 const CLAIMS: &[(&str, &str, &str)] = &[

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use raftarium::check::Verdict;
 use raftarium::check::history::{History, Moment, Step};
 use raftarium::raft::Time;
-use raftarium::sim::event::Outcome;
-use raftarium::sim::settings::Reads;
-use raftarium::sim::statement::{Operation, ReadMode};
-use raftarium::store::{Command, Response};
+use raftarium_sim::sim::event::Outcome;
+use raftarium_sim::sim::settings::Reads;
+use raftarium_sim::sim::statement::{Operation, ReadMode};
+use raftarium_sim::store::{Command, Response};
 
 use crate::long_runs::sized;
 

@@ -1,12 +1,12 @@
 //! Tests what the core offers to a program that embeds it.
 
-use raftarium::live::settings::ClusterInfo;
 use raftarium::raft::effect::RequestId;
 use raftarium::raft::membership::Change;
 use raftarium::raft::message::{AppendEntries, ReadIndexReply};
 use raftarium::raft::note::Note;
 use raftarium::raft::{Configuration, Durable, Effect, Input, Message, Options, Rules, Server};
 use raftarium::raft::{Index, Micros, RandomSource, ServerId, Term, Time};
+use raftarium_node::live::settings::ClusterInfo;
 
 struct Shortest;
 

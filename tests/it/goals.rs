@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use raftarium::cli::lesson::{lists, read};
-use raftarium::lesson::attempt::{Assignment, Attempt};
-use raftarium::lesson::check::each_task;
-use raftarium::lesson::course::Course;
-use raftarium::lesson::means::{fit_write, needs_action_buttons, parse_lines};
 use raftarium::script::line::Claim;
 use raftarium::script::{Line, parse_line};
-use raftarium::sim::settings::{Setting, Settings};
-use raftarium::sim::statement::Statement;
-use raftarium::story::{Action, offer};
+use raftarium_cli::cli::lesson::{lists, read};
+use raftarium_course::lesson::attempt::{Assignment, Attempt};
+use raftarium_course::lesson::check::each_task;
+use raftarium_course::lesson::course::Course;
+use raftarium_course::lesson::means::{fit_write, needs_action_buttons, parse_lines};
+use raftarium_narration::story::{Action, offer};
+use raftarium_sim::sim::settings::{Setting, Settings};
+use raftarium_sim::sim::statement::Statement;
 use rand_core::{Rng, SeedableRng};
 use rand_pcg::Pcg32;
 

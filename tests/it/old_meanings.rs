@@ -3,13 +3,13 @@
 use std::fs;
 use std::path::Path;
 
-use raftarium::lesson::check::check;
-use raftarium::lesson::code::Code;
-use raftarium::lesson::course::{Course, Files};
-use raftarium::lesson::verdict::verify_code;
-use raftarium::lesson::{Challenge, Stage, parcel};
-use raftarium::recording::link::Link;
-use raftarium::recording::{Feed, Player};
+use raftarium_course::lesson::check::check;
+use raftarium_course::lesson::code::Code;
+use raftarium_course::lesson::course::{Course, Files};
+use raftarium_course::lesson::verdict::verify_code;
+use raftarium_course::lesson::{Challenge, Stage, parcel};
+use raftarium_sim::recording::link::Link;
+use raftarium_sim::recording::{Feed, Player};
 
 use crate::invocation::{raftarium, text};
 

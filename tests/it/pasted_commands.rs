@@ -10,8 +10,8 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use raftarium::script::{Line, parse_line, paste};
-use raftarium::sim::statement::Statement;
-use raftarium::store::{self, Bytes, Value};
+use raftarium_sim::sim::statement::Statement;
+use raftarium_sim::store::{self, Bytes, Value};
 use rand_core::{Rng, SeedableRng};
 use rand_pcg::Pcg64;
 use tempfile::TempDir;

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use raftarium::examples::EXAMPLES;
-use raftarium::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use raftarium::script::settings::SETTINGS;
 use raftarium::script::statements::STATEMENTS;
+use raftarium_sim::examples::EXAMPLES;
+use raftarium_sim::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use regex::Regex;
 
 use crate::listing::list_folder;

@@ -8,13 +8,13 @@ use proptest::test_runner::TestRunner;
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::{ServerId, Time};
-use raftarium::recording::timeline::Kind;
-use raftarium::recording::{Bound, Player, ReadError, Recording};
 use raftarium::script::file::Script;
 use raftarium::script::run::{Observer, run};
-use raftarium::sim::event::{Event, EventId};
-use raftarium::sim::statement::{Party, Refused, Setup, Statement};
-use raftarium::world::World;
+use raftarium_sim::recording::timeline::Kind;
+use raftarium_sim::recording::{Bound, Player, ReadError, Recording};
+use raftarium_sim::sim::event::{Event, EventId};
+use raftarium_sim::sim::statement::{Party, Refused, Setup, Statement};
+use raftarium_sim::world::World;
 
 use crate::fixture::{play_at_random, step_at_random};
 use crate::long_runs::sized;

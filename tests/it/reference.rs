@@ -11,7 +11,7 @@ use raftarium::script::help::{CHAPTERS, TOPICS, list};
 use raftarium::script::run::NoObserver;
 use raftarium::script::statements::STATEMENTS;
 use raftarium::script::{Script, parse_line, run};
-use raftarium::store::USAGES;
+use raftarium_sim::store::USAGES;
 
 const PAGES: [&str; 2] = ["docs/script.md", "docs/store.md"];
 
@@ -34,7 +34,7 @@ fn rows(name: &str) -> Vec<[String; 3]> {
     match name {
         "commands" => {
             let full =
-                |usage: &raftarium::store::Usage| format!("{} Answers {}.", usage.summary, usage.answer);
+                |usage: &raftarium_sim::store::Usage| format!("{} Answers {}.", usage.summary, usage.answer);
             USAGES.iter().map(|usage| row(usage.usage, &full(usage), usage.examples)).collect()
         }
         "conditions" => CONDITIONS.iter().map(|info| row(info.usage, info.summary, info.examples)).collect(),

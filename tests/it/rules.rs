@@ -10,7 +10,7 @@ use raftarium::check::{CheckedCluster, Invariant};
 use raftarium::raft::rules::{RULES, RuleInfo};
 use raftarium::script::run::{Observer, Report};
 use raftarium::script::{Script, run};
-use raftarium::sim::event::Event;
+use raftarium_sim::sim::event::Event;
 
 use crate::listing::list_folder;
 use crate::stories::scripts;

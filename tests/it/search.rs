@@ -3,12 +3,12 @@
 use raftarium::check::Invariant;
 use raftarium::raft::Time;
 use raftarium::raft::rules::Rule;
-use raftarium::recording::{Player, Recording};
 use raftarium::script::run::NoObserver;
 use raftarium::script::{Script, run};
-use raftarium::search::every::scope::Scope;
-use raftarium::search::every::{Counterexample, Exploration};
-use raftarium::search::{Job, Search, ShrunkCounterexample, Task};
+use raftarium_analysis::search::every::scope::Scope;
+use raftarium_analysis::search::every::{Counterexample, Exploration};
+use raftarium_analysis::search::{Job, Search, ShrunkCounterexample, Task};
+use raftarium_sim::recording::{Player, Recording};
 
 use crate::long_runs::{is_long_run, sized};
 

@@ -9,10 +9,10 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::invocation::{raftarium, text};
-use raftarium::lesson::parcel;
 use raftarium::raft::Time;
-use raftarium::recording::link::{Link, MARK};
-use raftarium::recording::{CORE, Player, Recording};
+use raftarium_course::lesson::parcel;
+use raftarium_sim::recording::link::{Link, MARK};
+use raftarium_sim::recording::{CORE, Player, Recording};
 
 use crate::listing::list_folder;
 

@@ -3,12 +3,12 @@
 use std::fs;
 use std::path::Path;
 
-use raftarium::examples::EXAMPLES;
-use raftarium::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use raftarium::script::{Line, parse_line};
-use raftarium::sim::cluster::Cluster;
-use raftarium::sim::statement::Setup;
 use raftarium_analysis::puzzle::find_earliest_term;
+use raftarium_sim::examples::EXAMPLES;
+use raftarium_sim::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
+use raftarium_sim::sim::cluster::Cluster;
+use raftarium_sim::sim::statement::Setup;
 
 use crate::listing::list_folder;
 

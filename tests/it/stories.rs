@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use raftarium::script::run::NoObserver;
 use raftarium::script::{Script, parse_line, run};
-use raftarium::story::audit;
 use raftarium_narration::diagram::audit::check_labels;
+use raftarium_narration::story::audit;
 
 use crate::listing::list_folder;
 use crate::long_runs::{is_long_run, sized};

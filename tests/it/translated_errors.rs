@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use raftarium::script::session::{LineResult, Session};
 use raftarium::script::statements::STATEMENTS;
 use raftarium::script::{Script, parse_line};
-use raftarium::store::USAGES;
-use raftarium::words::language::{Language, english_phrases};
+use raftarium_sim::store::USAGES;
+use raftarium_sim::words::language::{Language, english_phrases};
 use regex::Regex;
 
 use crate::listing::list_folder;

@@ -5,11 +5,11 @@
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::{Micros, Time};
-use raftarium::sim::client::Client;
-use raftarium::sim::event::Outcome;
-use raftarium::sim::statement::{ClientId, Setup};
-use raftarium::sim::watch::WatchEvent;
-use raftarium::store::{Bytes, Command, Record, Response, Value};
+use raftarium_sim::sim::client::Client;
+use raftarium_sim::sim::event::Outcome;
+use raftarium_sim::sim::statement::{ClientId, Setup};
+use raftarium_sim::sim::watch::WatchEvent;
+use raftarium_sim::store::{Bytes, Command, Record, Response, Value};
 
 use crate::fixture::parse_statement;
 use crate::long_runs::sized;

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium::raft::{Micros, ServerId, Time};
-use raftarium::recording::Player;
-use raftarium::sim::statement::{Setup, Statement};
 use raftarium::{Ring, RingProps as Props, Selection};
+use raftarium_sim::recording::Player;
+use raftarium_sim::sim::statement::{Setup, Statement};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement, PointerEvent, PointerEventInit};

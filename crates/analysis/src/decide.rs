@@ -23,7 +23,6 @@ pub use bank::{BadLine, Bank, Case};
 pub use decision::{Decision, Knowledge, Standing};
 pub use dice::Dice;
 pub use mastery::{Mastery, MixUp, Record};
-pub use round::ROUND_LENGTH;
 pub use run::{HARMS, Label, Run, Step};
 pub use topic::{Skill, Topic};
 pub use value::{ValueQuestion, Variable};

@@ -93,12 +93,12 @@ impl Passage {
     }
 
     /// Returns a fault at the line above, which is a block's opening fence.
-    pub fn fault_above(&self, message: impl Into<String>) -> Fault {
+    pub(crate) fn fault_above(&self, message: impl Into<String>) -> Fault {
         Fault { file: self.file.clone(), line: self.line.saturating_sub(1).max(1), message: message.into() }
     }
 
     /// Returns a fault `below` lines after the first.
-    pub fn fault_at(&self, below: usize, message: impl Into<String>) -> Fault {
+    pub(crate) fn fault_at(&self, below: usize, message: impl Into<String>) -> Fault {
         Fault { file: self.file.clone(), line: self.line + below, message: message.into() }
     }
 }

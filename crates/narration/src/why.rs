@@ -34,7 +34,7 @@ use crate::words::{self, Sentence};
 pub use chain::find;
 pub(crate) use explanation::explain_outage;
 pub use explanation::{Explanation, RootCause, explain_main_problem};
-pub use ruling::{rules, ruling};
+pub use ruling::rules;
 pub use {explanation::other_remedy, stalls::stop_loss};
 
 /// The thing that a user asks about.

@@ -4,7 +4,7 @@
 use crate::lesson::course::Files;
 
 /// The name and text of each file.
-pub const LISTS: [(&str, &str); 2] = [
+pub(crate) const LISTS: [(&str, &str); 2] = [
     ("glossary.md", include_str!("../../../lessons/glossary.md")),
     ("misconceptions.md", include_str!("../../../lessons/misconceptions.md")),
 ];

@@ -61,21 +61,21 @@ pub fn page(file: &str, title: &str, description: &str, body: &str) -> String {
 }
 
 /// Renders a collapsed section.
-pub fn collapsed_section(summary: &str, body: &str) -> String {
+pub(crate) fn collapsed_section(summary: &str, body: &str) -> String {
     format!("<details>\n<summary>{}</summary>\n{body}\n</details>\n", escape_html(summary))
 }
 
 /// Renders a script as a code block.
-pub fn render_script(script: &str) -> String {
+pub(crate) fn render_script(script: &str) -> String {
     format!("<pre><code>{}</code></pre>\n", escape_html(script.trim_end()))
 }
 
 /// The fields for name and date on a printed sheet.
-pub const NAME_AND_DATE_FIELDS: &str =
+pub(crate) const NAME_AND_DATE_FIELDS: &str =
     "<p class=\"name on-paper\" aria-hidden=\"true\"><span>Name</span><span>Date</span></p>\n";
 
 /// Renders blank lines to write on. They only appear in print.
-pub fn render_blank_lines(count: usize) -> String {
+pub(crate) fn render_blank_lines(count: usize) -> String {
     "<p class=\"line on-paper\" aria-hidden=\"true\"></p>\n".repeat(count)
 }
 

@@ -15,7 +15,7 @@ use crate::lesson::read::{Ask, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::target::Target;
 
 /// Returns the name and content of each file.
-pub fn render_pages(course: &Course) -> Vec<(String, String)> {
+pub(crate) fn render_pages(course: &Course) -> Vec<(String, String)> {
     let mut files = vec![
         ("lessons.css".to_owned(), stylesheet()),
         ("index.html".to_owned(), render_index(course)),

@@ -16,7 +16,7 @@ use super::client::HttpError;
 use crate::script::plain_text::accept_decoded;
 
 /// The environment variable with the secret.
-pub const SECRET_VARIABLE: &str = "RAFTARIUM_SECRET";
+pub(crate) const SECRET_VARIABLE: &str = "RAFTARIUM_SECRET";
 const MIN_SECRET_LENGTH: usize = 16;
 
 /// The secret that a cluster's servers and clients share.

@@ -29,7 +29,7 @@ const ERROR: u8 = 2;
 const NO_SUCH_KEY: u8 = 3;
 
 /// The answer to a `GET` that fails. The other requests read only its first byte.
-pub const REFUSAL: &[u8] = &[ERROR, 0, 0, 0, 0];
+pub(crate) const REFUSAL: &[u8] = &[ERROR, 0, 0, 0, 0];
 
 /// A request. A string that was too long to keep is `None`.
 enum Request {

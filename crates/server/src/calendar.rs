@@ -46,7 +46,7 @@ impl Reading {
     }
 
     /// Returns the cluster's time by the calendar. If the calendar was set back, that is the time of the reading.
-    pub fn time_now(self) -> Time {
+    pub(crate) fn time_now(self) -> Time {
         self.time + Micros(now().0.saturating_sub(self.calendar.0))
     }
 

@@ -16,7 +16,7 @@ use super::status::Status;
 use crate::script::error::escaped;
 
 /// How long to wait for what a server can answer by itself.
-pub const SHORT_TIMEOUT: Duration = Duration::from_secs(1);
+pub(crate) const SHORT_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long to wait for what needs the cluster.
 pub const LONG_TIMEOUT: Duration = Duration::from_secs(45);
 /// How long to wait for the other servers once one has answered.

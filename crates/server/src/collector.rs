@@ -167,7 +167,7 @@ impl Collector {
         })
     }
 
-    pub fn first_epoch(&self) -> Time {
+    pub(crate) fn first_epoch(&self) -> Time {
         self.epoch
     }
 

@@ -35,7 +35,7 @@ pub fn check(method: &Method, path: &str, headers: &HeaderMap) -> Result<(), Htt
 }
 
 /// Returns whether a key must exist or must be absent, or `None` if the request has no condition.
-pub fn must_exist(headers: &HeaderMap) -> Option<bool> {
+pub(crate) fn must_exist(headers: &HeaderMap) -> Option<bool> {
     let has = |name| headers.contains_key(name);
     (has(header::IF_MATCH) || has(header::IF_NONE_MATCH)).then(|| has(header::IF_MATCH))
 }

@@ -86,7 +86,7 @@ impl Handle {
     }
 
     /// Reads this server's own store, which is as fresh then as for any other read.
-    pub async fn read_store<T: Send + 'static>(
+    pub(crate) async fn read_store<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Store) -> T + Send + 'static,
     ) -> Result<T, Failure> {

@@ -47,7 +47,7 @@ impl JournalFolder {
     }
 
     /// Returns the journals in a server's folder. There is one if a server has ever run there.
-    pub fn all_in(folder: &Path) -> Vec<JournalFolder> {
+    pub(crate) fn all_in(folder: &Path) -> Vec<JournalFolder> {
         let is_disk_id = |text: &str| text.len() == 16 && u64::from_str_radix(text, 16).is_ok();
         let names =
             file_names(folder).filter(|name| name.strip_prefix(FOLDER_PREFIX).is_some_and(is_disk_id));
@@ -59,7 +59,7 @@ impl JournalFolder {
     }
 
     /// Returns the segments, and a draft if a crash has left one.
-    pub fn all_files(&self) -> Vec<PathBuf> {
+    pub(crate) fn all_files(&self) -> Vec<PathBuf> {
         file_names(&self.0).map(|name| self.0.join(name)).collect()
     }
 

@@ -29,7 +29,7 @@ pub struct RequestOptions {
 
 impl RequestOptions {
     /// Refuses any option, for a statement that isn't a store command.
-    pub fn check_absent(&self) -> Result<(), HttpError> {
+    pub(crate) fn check_absent(&self) -> Result<(), HttpError> {
         let is_absent = self.client.is_none() && self.number.is_none() && self.ttl.is_none();
         is_absent.then_some(()).ok_or_else(|| HttpError::invalid("options are only for store commands"))
     }

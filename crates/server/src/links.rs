@@ -31,7 +31,7 @@ use crate::raft::{Index, Micros, ServerId, Time};
 const MAX_FRAME_BYTES: usize = 32 << 20;
 const MAX_WAITING_FRAMES: usize = 4096;
 /// The maximum number of incoming links. A restarted server may have two for a moment.
-pub const MAX_INCOMING_LINKS: usize = 100;
+pub(crate) const MAX_INCOMING_LINKS: usize = 100;
 /// A connection that makes no progress for this long is closed. Both ends send something every second.
 const MAX_SILENCE: Duration = Duration::from_secs(5);
 const PING_INTERVAL: Duration = Duration::from_secs(1);

@@ -29,7 +29,7 @@ const MAX_CONNECTIONS: usize = 2000;
 /// The maximum size of one request of a client, in any protocol.
 pub const MAX_REQUEST_BYTES: usize = 128 << 10;
 /// How long a client may take to send a request or to read on, and how long an HTTP connection may be idle.
-pub const MAX_CLIENT_WAIT: Duration = Duration::from_secs(60);
+pub(crate) const MAX_CLIENT_WAIT: Duration = Duration::from_secs(60);
 /// How long a connection may be idle if it was opened while the port was nearly full.
 const MAX_WAIT_WHEN_CROWDED: Duration = Duration::from_secs(1);
 /// How long a connection that is being closed waits for more input to drop, and for how long it does so in all.
@@ -113,7 +113,7 @@ pub async fn close(stream: &mut TcpStream) {
 /// Serves routes, with the checks and limits that all of them have.
 ///
 /// Beyond 7/8 of the connection limit, new connections get a short idle timeout. So idle clients can't lock out other servers.
-pub async fn serve_http(listener: TcpListener, routes: Router, secret: Option<Secret>) {
+pub(crate) async fn serve_http(listener: TcpListener, routes: Router, secret: Option<Secret>) {
     let routes = routes
         .layer(DefaultBodyLimit::max(MAX_REQUEST_BYTES))
         .layer(from_fn(enforce_limits))

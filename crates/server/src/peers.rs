@@ -161,7 +161,7 @@ async fn find_common_format(shared: &Shared, own: &Status, servers: &BTreeSet<Se
 }
 
 /// Makes a new server a voter, however long that takes.
-pub async fn ask_to_be_added(shared: Arc<Shared>, marker: PathBuf) {
+pub(crate) async fn ask_to_be_added(shared: Arc<Shared>, marker: PathBuf) {
     let (id, disk, mut last_error) = (shared.id, shared.disk_id, None);
     loop {
         let (client, status) = (shared.client.clone(), shared.node.call(Status::of).await);

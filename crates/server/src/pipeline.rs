@@ -23,7 +23,7 @@ const MAX_WAITING_BYTES: usize = 32 << 20;
 /// Once all connections together keep this much, each gets only the room for one request.
 const MAX_TOTAL_BYTES: usize = 256 << 20;
 /// A request that is too large is skipped, so that the connection survives. A length beyond this is nonsense.
-pub const MAX_SKIPPED_BYTES: usize = 512 << 20;
+pub(crate) const MAX_SKIPPED_BYTES: usize = 512 << 20;
 const CHUNK_BYTES: usize = 16 << 10;
 /// How often the time limits are checked. A client that has read nothing for this long counts as not reading.
 const TICK: Duration = Duration::from_secs(1);
@@ -101,7 +101,7 @@ impl Pipeline {
         }
     }
 
-    pub fn has_input(&self) -> bool {
+    pub(crate) fn has_input(&self) -> bool {
         !self.input.is_empty()
     }
 
@@ -155,7 +155,7 @@ impl Pipeline {
     }
 
     /// Returns true, once, if the client left while this process was paused. It may have sent its requests again.
-    pub async fn was_abandoned(&mut self) -> io::Result<bool> {
+    pub(crate) async fn was_abandoned(&mut self) -> io::Result<bool> {
         if !std::mem::take(&mut self.was_frozen) {
             return Ok(false);
         }

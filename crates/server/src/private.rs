@@ -7,7 +7,7 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt, PermissionsExt};
 use std::path::Path;
 
 /// Like [`File::create`].
-pub fn create_file(path: &Path) -> io::Result<File> {
+pub(crate) fn create_file(path: &Path) -> io::Result<File> {
     let mut options = File::options();
     #[cfg(unix)]
     options.mode(0o600);
@@ -15,7 +15,7 @@ pub fn create_file(path: &Path) -> io::Result<File> {
 }
 
 /// Like [`std::fs::create_dir_all`].
-pub fn create_folder(path: &Path) -> io::Result<()> {
+pub(crate) fn create_folder(path: &Path) -> io::Result<()> {
     let mut builder = DirBuilder::new();
     #[cfg(unix)]
     builder.mode(0o700);
@@ -24,7 +24,7 @@ pub fn create_folder(path: &Path) -> io::Result<()> {
 
 /// Takes all rights to an existing file or folder from other users.
 #[cfg(unix)]
-pub fn restrict(path: &Path) -> io::Result<()> {
+pub(crate) fn restrict(path: &Path) -> io::Result<()> {
     let mode = path.metadata()?.permissions().mode();
     if mode & 0o077 != 0 {
         std::fs::set_permissions(path, PermissionsExt::from_mode(mode & !0o077))?;
@@ -33,6 +33,6 @@ pub fn restrict(path: &Path) -> io::Result<()> {
 }
 
 #[cfg(not(unix))]
-pub fn restrict(_: &Path) -> io::Result<()> {
+pub(crate) fn restrict(_: &Path) -> io::Result<()> {
     Ok(())
 }

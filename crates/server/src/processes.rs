@@ -29,7 +29,7 @@ impl Layout {
         self.folder.join(format!("s{}", id.0))
     }
 
-    pub fn has_server(&self, id: ServerId) -> bool {
+    pub(crate) fn has_server(&self, id: ServerId) -> bool {
         Folder::disk_file(&self.folder_of(id)).exists()
     }
 
@@ -38,7 +38,7 @@ impl Layout {
     }
 }
 
-pub fn port_of(first: u16, id: ServerId) -> u16 {
+pub(crate) fn port_of(first: u16, id: ServerId) -> u16 {
     first.saturating_add(id.0 - 1)
 }
 

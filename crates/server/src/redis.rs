@@ -22,7 +22,7 @@ use commands::Translation;
 use listing::Listing;
 use protocol::{Decoder, Reply, Request, Version};
 
-pub const TOO_MANY: &[u8] = b"-ERR max number of clients reached\r\n";
+pub(crate) const TOO_MANY: &[u8] = b"-ERR max number of clients reached\r\n";
 const TOO_MANY_REPLIES: &[u8] =
     b"-ERR not done: more than 32 MiB of replies or commands are waiting, or the server is short of memory; \
     send fewer commands in one pipeline\r\n";

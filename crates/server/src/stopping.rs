@@ -44,7 +44,7 @@ impl Clients {
     }
 
     /// Like [`busy`](Clients::busy), for a client that may send more before it reads its answers.
-    pub fn busy_with_pipeline(&self) -> Busy {
+    pub(crate) fn busy_with_pipeline(&self) -> Busy {
         Busy { clients: self.clone(), is_pipeline: true }
     }
 

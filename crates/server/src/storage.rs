@@ -96,7 +96,7 @@ impl Folder {
     }
 
     /// Keeps servers out of a folder without changing it.
-    pub fn lock_to_read(path: &Path) -> Result<Folder, String> {
+    pub(crate) fn lock_to_read(path: &Path) -> Result<Folder, String> {
         let lock = File::open(path.join(LOCK_FILE)).ok();
         if lock.as_ref().is_some_and(|lock| matches!(lock.try_lock_shared(), Err(TryLockError::WouldBlock))) {
             return Err(format!("the folder {} is in use by a server; stop it first", path.display()));
@@ -112,12 +112,12 @@ impl Folder {
     }
 
     /// Returns the path of the disk in a folder.
-    pub fn disk_file(path: &Path) -> PathBuf {
+    pub(crate) fn disk_file(path: &Path) -> PathBuf {
         path.join(DISK_FILE)
     }
 
     /// Returns the path of a file that exists from a server's `--join` until it has been added.
-    pub fn joining_marker(&self) -> PathBuf {
+    pub(crate) fn joining_marker(&self) -> PathBuf {
         self.path.join("joining")
     }
 
@@ -126,12 +126,12 @@ impl Folder {
         Folder::disk_file(path).try_exists().unwrap_or(true) || !JournalFolder::all_in(path).is_empty()
     }
 
-    pub fn has_disk(&self) -> bool {
+    pub(crate) fn has_disk(&self) -> bool {
         Folder::disk_file(&self.path).exists()
     }
 
     /// Writes a new disk. It appears at once and whole, or not at all.
-    pub fn create_disk(&self, identity: &Identity, disk: Durable) -> Result<(), String> {
+    pub(crate) fn create_disk(&self, identity: &Identity, disk: Durable) -> Result<(), String> {
         let (draft, file) = (self.path.join(DRAFT_FILE), Folder::disk_file(&self.path));
         let create = || -> Fallible<()> {
             create_log(&file)?;
@@ -222,7 +222,7 @@ impl Storage {
     }
 
     /// Reads a disk without changing it. Opening a disk repairs it, so this opens a copy that it makes in `scratch`.
-    pub fn open_copy(folder: &Folder, scratch: &Path) -> Result<Storage, String> {
+    pub(crate) fn open_copy(folder: &Folder, scratch: &Path) -> Result<Storage, String> {
         let copy = Folder::lock(scratch)?;
         // `open` reports a missing file.
         for name in [DISK_FILE, LOG_FILE].into_iter().filter(|name| folder.path.join(name).exists()) {
@@ -333,7 +333,7 @@ fn create_log(disk_file: &Path) -> io::Result<WriteAheadLog> {
 /// Makes the names of a new file and of the folders above it durable, because any of them may be new.
 ///
 /// Windows can't open a folder, so there it does nothing.
-pub fn sync_folders(file: &Path) -> io::Result<()> {
+pub(crate) fn sync_folders(file: &Path) -> io::Result<()> {
     sync_folders_with(file, |folder| File::open(folder).map_or(Ok(()), |folder| folder.sync_all()))
 }
 
@@ -398,7 +398,7 @@ pub fn write_failed(file: &Path, error: impl Display) -> String {
 }
 
 /// Returns the message for a disk that can't be trusted.
-pub fn damage_message(file: &Path, why: impl Display) -> String {
+pub(crate) fn damage_message(file: &Path, why: impl Display) -> String {
     format!(
         "the disk in {} is damaged or unreadable: {why}. A server that may have forgotten a promise must not run. If the other \
          servers are fine, `remove` this one and join with a new name and folder; otherwise use `raftarium restore`",

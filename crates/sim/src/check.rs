@@ -92,7 +92,7 @@ impl CheckedCluster {
     }
 
     /// Makes equal data of different servers share memory. No value changes.
-    pub fn share_memory(&mut self) {
+    pub(crate) fn share_memory(&mut self) {
         self.cluster.share_memory();
         self.witness.share_memory_with(&self.cluster);
     }

@@ -26,7 +26,6 @@
 //! | What is this server in the middle of? | [`Activity`] |
 //! | Do the timeouts suit the delays? | [`Timing`] |
 //! | Will a new write be saved? | [`prospects`] |
-//! | Which keys could a shortened key be mistaken for? | [`list_long_keys`] |
 //!
 //! Where the cluster's state doesn't hold the answer, the simulator keeps a record: see `committed.rs`, `lost.rs`,
 //! `changes.rs`, `expiry.rs`, `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so
@@ -37,7 +36,6 @@ mod changes;
 mod elections;
 mod expiry;
 mod faults;
-mod keys;
 mod majority;
 pub mod prospects;
 mod refusals;
@@ -60,8 +58,8 @@ pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Refusal, Repeat};
 pub use regions::{RegionDelay, Regions};
 pub use {
-    activity::*, changes::*, elections::*, expiry::*, faults::*, keys::*, majority::*, refusals::*,
-    replication::*, reply::*, saved::*, sending::*, servers::*, standing::*, timing::*, trace::*, watches::*,
+    activity::*, changes::*, elections::*, expiry::*, faults::*, majority::*, refusals::*, replication::*,
+    reply::*, saved::*, sending::*, servers::*, standing::*, timing::*, trace::*, watches::*,
 };
 
 #[cfg(test)]

@@ -58,7 +58,7 @@ pub use known::KnownNames;
 pub use line::Line;
 pub use measures::print_span;
 pub use names::Names;
-pub use parse::{NO_SUGGESTION, parse_line, parse_lines};
+pub use parse::{parse_line, parse_lines};
 pub use print::fields_of;
 pub use readings::parse_typed;
 pub use run::run;

@@ -30,11 +30,11 @@ use crate::sim::event::{EventDetail, Loss};
 use crate::sim::packet::Packet;
 
 pub use act::act;
-pub use caption::{Weight, caption, caption_after, caption_in, main_news, weight};
+pub use caption::{Weight, caption, main_news, weight};
 pub use client::system_label;
 pub use client::{answer, payload};
 pub use grammar::{count_letters, format_rounded_time, gap_after, join_sentences, with_gap};
-pub use grammar::{format_list, format_time, span};
+pub use grammar::{format_time, span};
 pub use message::describe_message;
 pub use message::{contents, message_label};
 pub use risk::describe_risk;

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use raftarium::raft::ServerId;
 use raftarium::raft::rules::Rule;
 use raftarium::raft::server::{Role, Server};
-use raftarium::sim::event::EventId;
-use raftarium::sim::machine::Machine;
-use raftarium::story::inside::decisions::find_actor;
-use raftarium::story::inside::memory::Memory;
-use raftarium::story::inside::{CloseUp, actions, questions};
+use raftarium_narration::story::inside::decisions::find_actor;
+use raftarium_narration::story::inside::memory::Memory;
+use raftarium_narration::story::inside::{CloseUp, actions, questions};
+use raftarium_sim::sim::event::EventId;
+use raftarium_sim::sim::machine::Machine;
 
 use super::play;
 use crate::long_runs::sized;

@@ -23,7 +23,7 @@ impl Record {
     /// The number of right answers in a row that make a topic known, if they include a yes and a no.
     pub const STREAK: u32 = 4;
     /// The number of answers after which a mistake no longer counts.
-    pub const MAX_RECENT: usize = 10;
+    pub(crate) const MAX_RECENT: usize = 10;
 
     pub fn add(&mut self, answer: bool, is_right: bool) {
         self.answers = self.answers.saturating_add(1);

@@ -8,7 +8,7 @@ use super::mastery::Mastery;
 use super::run::Step;
 use super::topic::{Skill, Topic};
 
-pub const ROUND_LENGTH: usize = 10;
+pub(crate) const ROUND_LENGTH: usize = 10;
 /// A numbered round draws only from this many cases, so that it stays the same when the bank grows.
 pub(super) const NUMBERED_CASES: usize = 640;
 /// The number of a numbered round's cases with a story of their own. Their answer is mostly no, so there is an upper limit.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use super::round::NUMBERED_CASES;
+use super::round::ROUND_LENGTH;
 use super::*;
 use crate::long_runs::sized;
 use crate::raft::{Index, Message};

@@ -112,7 +112,7 @@ impl Topic {
     };
 
     /// The number of topics, at the start of [`Topic::ALL`], that numbered rounds ask. Only their cases have sequels.
-    pub const NUMBERED: usize = 16;
+    pub(crate) const NUMBERED: usize = 16;
 
     pub fn is_numbered(self) -> bool {
         (self as usize) < Topic::NUMBERED

@@ -7,7 +7,8 @@ mod read;
 mod values;
 mod write;
 
-pub use read::{read, read_within};
+pub use read::read;
+pub(crate) use read::read_within;
 pub use write::write;
 
 use crate::check::history::History;

@@ -12,7 +12,7 @@ use crate::words;
 
 /// The regular expression that parses the log. It is the first line; the empty second line means that there is one
 /// execution.
-pub const PARSER: &str = r"(?<host>\S+) (?<time>\S+) (?<clock>\{.*\})\n(?<event>.*)";
+pub(crate) const PARSER: &str = r"(?<host>\S+) (?<time>\S+) (?<clock>\{.*\})\n(?<event>.*)";
 
 /// A vector clock.
 type Clock = BTreeMap<Party, u64>;

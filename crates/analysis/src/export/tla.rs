@@ -130,7 +130,7 @@ impl Tracer {
     }
 
     /// Returns the records for an event. `now` is the cluster after it.
-    pub fn trace_event(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
+    pub(crate) fn trace_event(&mut self, event: &Event, now: &Cluster) -> Vec<Value> {
         let arrived = self.trace_arrival(event, now);
         for news in &event.news {
             match news {

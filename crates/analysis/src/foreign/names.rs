@@ -296,7 +296,7 @@ impl Matching {
     }
 
     /// Whether it is a request that lacks fields about the log, and has none that could be them under another name.
-    pub fn lacks_log_fields(&self) -> bool {
+    pub(crate) fn lacks_log_fields(&self) -> bool {
         let is_absent = |meaning: &Meaning| *meaning != Meaning::Term && !self.has(*meaning);
         matches!(self.part, Some(Part::Vote | Part::Append))
             && !self.missed.is_empty()

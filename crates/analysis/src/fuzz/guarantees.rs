@@ -86,7 +86,7 @@ impl WaivedGuarantees {
     }
 
     /// Returns the first violation of a guarantee that still applies.
-    pub fn first_unwaived_violation<'a>(&self, violations: &'a [Violation]) -> Option<&'a Violation> {
+    pub(crate) fn first_unwaived_violation<'a>(&self, violations: &'a [Violation]) -> Option<&'a Violation> {
         violations.iter().find(|violation| !self.invariants.contains(&violation.invariant))
     }
 
@@ -101,7 +101,7 @@ impl WaivedGuarantees {
     }
 
     /// Waives linearizability if the settings allow stale reads or repeated writes.
-    pub fn waive_for_settings(&mut self, settings: &Settings) {
+    pub(crate) fn waive_for_settings(&mut self, settings: &Settings) {
         if settings.reads == Reads::Local || !settings.sessions {
             self.invariants.insert(Invariant::Linearizability);
         }

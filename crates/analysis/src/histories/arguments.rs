@@ -12,7 +12,7 @@ use super::transaction::{self, Part, Verb};
 ///
 /// # Errors
 /// If the two steps disagree on what the call did.
-pub fn choose_step<'a>(start: &'a Step, end: &'a Step) -> Result<&'a Step, String> {
+pub(crate) fn choose_step<'a>(start: &'a Step, end: &'a Step) -> Result<&'a Step, String> {
     if start.action.is_query() {
         return Ok(end);
     }
@@ -35,7 +35,7 @@ pub fn choose_step<'a>(start: &'a Step, end: &'a Step) -> Result<&'a Step, Strin
 }
 
 /// Returns the number of a step's arguments that are `nil`, and that an `:ok` could therefore fill in.
-pub fn count_missing(step: &Step) -> usize {
+pub(crate) fn count_missing(step: &Step) -> usize {
     list_arguments(step).iter().filter(|argument| argument.is_nil()).count()
 }
 

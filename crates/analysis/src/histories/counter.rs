@@ -43,7 +43,7 @@ pub fn calls(object: &Object, initial: i128) -> Result<Calls<Counter>, String> {
 
 /// Finds a read that is too low or too high for any ordering of the calls. This shortcut avoids searching all subsets
 /// of the additions whose outcome is unknown.
-pub fn find_read_out_of_bounds<'a>(object: &'a Object, initial: i128) -> Option<Conflict<'a>> {
+pub(crate) fn find_read_out_of_bounds<'a>(object: &'a Object, initial: i128) -> Option<Conflict<'a>> {
     let total = |time: fn(&Operation) -> usize, sign: i128| {
         let additions = object.operations.iter().filter_map(|call| Some((time(call), amount(call)?)));
         running_total(additions.filter(|(_, amount)| amount.signum() == sign).collect())

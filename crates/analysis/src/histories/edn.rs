@@ -29,7 +29,7 @@ impl Edn {
         }
     }
 
-    pub fn is_nil(&self) -> bool {
+    pub(crate) fn is_nil(&self) -> bool {
         matches!(self, Edn::Word(word) if word == "nil")
     }
 
@@ -45,7 +45,7 @@ impl Edn {
     }
 
     /// Makes the quotes of a string such as `"4"` part of its text, so that it differs from the number.
-    pub fn keep_quotes_of_numbers(&mut self) {
+    pub(crate) fn keep_quotes_of_numbers(&mut self) {
         match self {
             Edn::Text(text) if text.parse::<i64>().is_ok() => *self = Edn::Word(format!("\"{text}\"")),
             Edn::List(items) => items.iter_mut().for_each(Edn::keep_quotes_of_numbers),
@@ -99,7 +99,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Skips whitespace and comments. EDN treats commas as whitespace.
-    pub fn skip_space(&mut self) {
+    pub(crate) fn skip_space(&mut self) {
         loop {
             let rest =
                 self.text[self.offset..].trim_start_matches(|c| is_space(c) || self.is_json && c == ':');
@@ -194,7 +194,7 @@ impl<'a> Reader<'a> {
 }
 
 /// Returns whether a text is an integer of any size.
-pub fn is_integer(text: &str) -> bool {
+pub(crate) fn is_integer(text: &str) -> bool {
     let digits = text.strip_prefix('-').unwrap_or(text);
     !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }

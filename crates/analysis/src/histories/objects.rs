@@ -53,7 +53,7 @@ impl<'a> Conflict<'a> {
 }
 
 /// Groups the calls by object, sorted by key. Fails at the first step that is inconsistent with earlier ones.
-pub fn group_by_object(steps: &[Step], workload: Workload) -> Result<Vec<Object<'_>>, String> {
+pub(crate) fn group_by_object(steps: &[Step], workload: Workload) -> Result<Vec<Object<'_>>, String> {
     let mut open: BTreeMap<&str, Operation> = BTreeMap::new();
     let mut all = Vec::new();
     for (position, step) in (1..).zip(steps) {
@@ -132,16 +132,16 @@ fn check_unknown_arguments(calls: &[Operation]) -> Result<(), String> {
 
 impl Object<'_> {
     /// Returns `key "7": `, or nothing for an object without a key.
-    pub fn key_prefix(&self) -> String {
+    pub(crate) fn key_prefix(&self) -> String {
         self.key.as_ref().map_or_else(String::new, |key| format!("key {}: ", quoted(key.as_bytes())))
     }
 
-    pub fn has_transactions(&self) -> bool {
+    pub(crate) fn has_transactions(&self) -> bool {
         self.operations.iter().any(|call| call.start.1.action == Action::Txn)
     }
 
     /// Returns the calls of an object without transactions.
-    pub fn as_register(&self, initial: &Value) -> Calls<Cell> {
+    pub(crate) fn as_register(&self, initial: &Value) -> Calls<Cell> {
         let call = |call: &Operation| Call {
             begins: call.start.0,
             deed: Arc::new(call.accesses[0].operation.clone()),
@@ -184,12 +184,12 @@ impl Operation<'_> {
         self.start.1.place
     }
 
-    pub fn start_position(&self) -> usize {
+    pub(crate) fn start_position(&self) -> usize {
         self.start.0
     }
 
     /// Returns the position of its answer, or [`NEVER`].
-    pub fn end_position(&self) -> usize {
+    pub(crate) fn end_position(&self) -> usize {
         self.end.map_or(NEVER, |(position, _)| position)
     }
 

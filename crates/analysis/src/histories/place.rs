@@ -15,7 +15,7 @@ pub enum Place {
 
 impl Place {
     /// Describes the steps from this one to another: `lines 3 to 4`.
-    pub fn describe_up_to(self, end: Place) -> String {
+    pub(crate) fn describe_up_to(self, end: Place) -> String {
         let (Place::Line(last) | Place::Index(last) | Place::Position(last)) = end;
         match self {
             Place::Line(first) => format!("lines {first} to {last}"),

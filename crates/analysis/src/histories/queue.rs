@@ -31,7 +31,7 @@ impl<'a> Item<'a> {
 ///
 /// # Errors
 /// If a value is enqueued twice, or a drain did not return a collection.
-pub fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, String> {
+pub(crate) fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, String> {
     let (enqueues, dequeues): (Vec<_>, Vec<_>) =
         object.operations.iter().partition(|call| call.action() == Action::Enqueue);
     let mut items = BTreeMap::new();

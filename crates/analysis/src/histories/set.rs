@@ -17,7 +17,7 @@ struct Read<'a> {
 ///
 /// # Errors
 /// If a read did not return a collection.
-pub fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, String> {
+pub(crate) fn find_conflict<'a>(object: &'a Object) -> Result<Option<Conflict<'a>>, String> {
     let mut reads = Vec::new();
     let mut additions = Vec::new();
     for call in &object.operations {

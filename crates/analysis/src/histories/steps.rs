@@ -10,7 +10,7 @@ use super::workload::unsupported_workload;
 use crate::check::recorded::cell::{CellAnswer, CellOperation, Value};
 
 /// The process of the steps that name none. Their calls must not overlap.
-pub const UNNAMED_PROCESS: &str = "(unnamed)";
+pub(crate) const UNNAMED_PROCESS: &str = "(unnamed)";
 
 pub struct Step {
     pub place: Place,
@@ -88,7 +88,7 @@ impl Action {
     }
 
     /// Returns whether its value is an answer, which only the end of the call has.
-    pub fn is_query(self) -> bool {
+    pub(crate) fn is_query(self) -> bool {
         matches!(self, Action::Read | Action::Get | Action::Dequeue | Action::Drain)
     }
 
@@ -151,7 +151,7 @@ impl Step {
     }
 
     /// Returns what the step does to registers. A mutex is a register that is `nil` while it is free.
-    pub fn accesses(&self) -> Result<Vec<Access>, String> {
+    pub(crate) fn accesses(&self) -> Result<Vec<Access>, String> {
         let (value, locked) = (value_of(&self.value), || Some("locked".into()));
         let (operation, answer) = match (self.action, self.value.items()) {
             (Action::Read | Action::Get, _) => (CellOperation::Read, CellAnswer::Found(value)),

@@ -74,7 +74,7 @@ impl Workload {
     }
 
     /// Returns a note for workloads whose own checkers ask for less than linearizability.
-    pub fn consistency_note(self) -> Option<&'static str> {
+    pub(crate) fn consistency_note(self) -> Option<&'static str> {
         match self {
             Workload::Register => None,
             Workload::Counter => Some(
@@ -91,7 +91,7 @@ impl Workload {
 }
 
 /// If this operation belongs to an unsupported workload, returns the workload's name and why it is unsupported.
-pub fn unsupported_workload(action: &str) -> Option<(&'static str, &'static str)> {
+pub(crate) fn unsupported_workload(action: &str) -> Option<(&'static str, &'static str)> {
     match action {
         "echo" => Some(("echo", "its calls share no state, so there is nothing to order")),
         "generate" => Some(("unique-ids", "its IDs only have to differ, so there is nothing to order")),

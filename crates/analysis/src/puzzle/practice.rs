@@ -216,7 +216,7 @@ impl Dice {
     }
 
     /// Returns the logs after some random terms. Without `needs_votes` anyone may lead, so they may be impossible.
-    pub fn play_terms(&mut self, servers: usize, terms: usize, needs_votes: bool) -> Vec<Log> {
+    pub(crate) fn play_terms(&mut self, servers: usize, terms: usize, needs_votes: bool) -> Vec<Log> {
         let mut table = Table::of(vec![Log::new(); servers]);
         for term in 1..=terms {
             let able = if needs_votes { table.electable() } else { (0..servers).collect() };

@@ -39,11 +39,11 @@ impl Prefixes {
         Prefixes(all.iter().map(prefix).collect())
     }
 
-    pub fn set_where(&self, test: impl Fn(&Log) -> bool) -> Set {
+    pub(crate) fn set_where(&self, test: impl Fn(&Log) -> bool) -> Set {
         (0..self.0.len()).filter(|at| test(&self.0[*at].log)).map(bit).sum()
     }
 
-    pub fn number_of(&self, log: &[usize]) -> usize {
+    pub(crate) fn number_of(&self, log: &[usize]) -> usize {
         self.0.iter().position(|prefix| prefix.log == log).expect("it is a prefix of a log in the table")
     }
 

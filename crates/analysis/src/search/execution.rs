@@ -15,7 +15,7 @@ const MAX_EXCHANGED_MESSAGES: usize = 12;
 
 impl SearchRun {
     /// Runs as much of a move as possible. Returns whether anything was done.
-    pub fn execute_move(&mut self, step: &Step, syncs: SyncPolicy) -> bool {
+    pub(crate) fn execute_move(&mut self, step: &Step, syncs: SyncPolicy) -> bool {
         let before = self.steps.len();
         match step {
             Step::ElectionTimeout(id) => self.execute(Statement::Timeout((*id).into()), syncs),
@@ -49,7 +49,7 @@ impl SearchRun {
     }
 
     /// Delivers all answers to clients.
-    pub fn answer_clients(&mut self) {
+    pub(crate) fn answer_clients(&mut self) {
         let reply = |packet: &&Arc<Packet>| matches!(packet.body, Body::Reply(_));
         loop {
             let next = in_flight(&self.checked.cluster).find(reply).map(|packet| packet.id);

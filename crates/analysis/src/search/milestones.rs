@@ -49,7 +49,7 @@ impl Milestones {
     }
 
     /// Whether all of these counts are reached.
-    pub fn has_reached(self, required: MilestoneCounts) -> bool {
+    pub(crate) fn has_reached(self, required: MilestoneCounts) -> bool {
         let here = self.counts(true);
         here.elections >= required.elections
             && here.committers >= required.committers

@@ -14,7 +14,7 @@ pub(super) struct Swap {
 
 impl Swap {
     /// Returns the step with `a` and `b` swapped.
-    pub fn apply_to_step(self, search_step: &SearchStep) -> SearchStep {
+    pub(crate) fn apply_to_step(self, search_step: &SearchStep) -> SearchStep {
         match search_step {
             SearchStep::Do(statement) => SearchStep::Do(self.apply_to_statement(statement)),
             SearchStep::Pass(span) => SearchStep::Pass(*span),

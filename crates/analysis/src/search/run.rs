@@ -63,12 +63,12 @@ impl SearchRun {
     }
 
     /// Plays these steps, skipping refused ones.
-    pub fn apply_steps(&mut self, steps: &[SearchStep]) {
+    pub(crate) fn apply_steps(&mut self, steps: &[SearchStep]) {
         steps.iter().for_each(|step| drop(self.apply_step(step.clone())));
     }
 
     /// Plays one step and returns its events.
-    pub fn apply_step(&mut self, step: SearchStep) -> Result<Vec<Event>, Refused> {
+    pub(crate) fn apply_step(&mut self, step: SearchStep) -> Result<Vec<Event>, Refused> {
         let (price, events) = match &step {
             SearchStep::Do(statement) => (self.statement_length(statement), self.checked.act(statement)?),
             SearchStep::Pass(span) => self.advance_time(*span),

@@ -38,7 +38,7 @@ impl Scenario {
     }
 
     /// Returns a variant with one weight drawn again.
-    pub fn mutate(&self, task: &Task, dice: &mut Dice) -> Scenario {
+    pub(crate) fn mutate(&self, task: &Task, dice: &mut Dice) -> Scenario {
         let mut weights = self.weights;
         let kind = dice.pick(&Kind::ALL) as usize;
         weights[kind] = self::random_weights(task, dice)[kind];
@@ -50,7 +50,7 @@ impl Scenario {
     }
 
     /// Replaces the setup.
-    pub fn with_setup(self, setup: &Setup) -> Scenario {
+    pub(crate) fn with_setup(self, setup: &Setup) -> Scenario {
         Scenario { setup: setup.clone(), ..self }
     }
 
@@ -75,7 +75,7 @@ impl Scenario {
     }
 
     /// Takes random steps until `stop` holds or the event limit is reached. Returns whether `stop` held.
-    pub fn random_walk(
+    pub(crate) fn random_walk(
         &self,
         play: &mut SearchRun,
         dice: &mut Dice,
@@ -138,7 +138,7 @@ impl Scenario {
     }
 
     /// Returns the run before its first event.
-    pub fn initial_cluster(&self) -> Option<CheckedCluster> {
+    pub(crate) fn initial_cluster(&self) -> Option<CheckedCluster> {
         CheckedCluster::new(&self.setup).ok()
     }
 }

@@ -31,7 +31,7 @@ const MAX_PAIRED_STEPS: usize = 60;
 
 impl FailingRun {
     /// Replays a run with messages named by content. Returns `None` if it misses the target.
-    pub fn from_steps(setup: &Setup, steps: &[SearchStep], target: Target) -> Option<FailingRun> {
+    pub(crate) fn from_steps(setup: &Setup, steps: &[SearchStep], target: Target) -> Option<FailingRun> {
         let play = play_to_target(setup, steps, target, with_stable_pattern)?;
         // Message names must refer to the same messages in a replay.
         FailingRun::replay(setup, &play.steps, target)
@@ -65,7 +65,7 @@ impl FailingRun {
     }
 
     /// Shrinks the run quickly, by removing ranges only.
-    pub fn shrink_quickly(mut self, target: Target) -> FailingRun {
+    pub(crate) fn shrink_quickly(mut self, target: Target) -> FailingRun {
         remove_ranges(&mut self, target);
         self
     }

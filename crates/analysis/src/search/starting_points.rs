@@ -93,7 +93,7 @@ impl AllRulesRun {
     }
 
     /// Repeats the run's new steps and returns whether the two have diverged.
-    pub fn has_diverged(&mut self, play: &SearchRun) -> bool {
+    pub(crate) fn has_diverged(&mut self, play: &SearchRun) -> bool {
         let new = play.steps[self.replayed_steps..].iter();
         self.replayed_steps = play.steps.len();
         // Refusals are ignored: any difference shows in the state.

@@ -79,7 +79,7 @@ impl Guard {
 }
 
 /// Checks that a file begins as every output of its kind does. `kind` is a name such as "table of figures".
-pub fn check_beginning(path: &Path, beginning: &str, kind: &str) -> Result<(), String> {
+pub(crate) fn check_beginning(path: &Path, beginning: &str, kind: &str) -> Result<(), String> {
     let mut found = Vec::new();
     let read = File::open(path).and_then(|file| file.take(beginning.len() as u64).read_to_end(&mut found));
     read.map_err(|error| format!("cannot be read ({error})"))?;
@@ -117,7 +117,7 @@ impl Destination {
     }
 
     /// Lets only the owner read the file, also if others could read the one that it replaces.
-    pub fn set_private(&mut self, is_private: bool) {
+    pub(crate) fn set_private(&mut self, is_private: bool) {
         self.is_private = is_private;
     }
 

@@ -15,7 +15,7 @@ pub struct Table {
 
 impl Table {
     /// Starts a new run.
-    pub fn start_run(&mut self, file: &str, case: &str) {
+    pub(crate) fn start_run(&mut self, file: &str, case: &str) {
         self.runs.push((file.into(), case.into(), Figures::default()));
     }
 
@@ -27,7 +27,7 @@ impl Table {
     }
 
     /// Ends the current run at `now`, which may be later than its last event.
-    pub fn end_run(&mut self, now: Time) {
+    pub(crate) fn end_run(&mut self, now: Time) {
         if let Some((_, _, figures)) = self.runs.last_mut() {
             *figures = figures.up_to(now);
         }

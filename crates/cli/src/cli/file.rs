@@ -100,7 +100,7 @@ pub fn choose_case(mut script: Script, case: Option<&str>) -> Result<Script, Str
 ///
 /// # Errors
 /// If the text is neither, or [`choose_case`] fails.
-pub fn record_case(text: &str, case: Option<&str>) -> Result<(Recording, Time), String> {
+pub(crate) fn record_case(text: &str, case: Option<&str>) -> Result<(Recording, Time), String> {
     match Script::parse(text) {
         Ok(script) if case.is_some() || script.cases.len() > 1 => {
             Recording::of_script(&choose_case(script, case)?)
@@ -110,14 +110,14 @@ pub fn record_case(text: &str, case: Option<&str>) -> Result<(Recording, Time), 
 }
 
 /// Plays a recording up to `end` and returns its digests. The result is empty if its setup is invalid.
-pub fn compute_origin(recording: &Recording, end: Time) -> Origin {
+pub(crate) fn compute_origin(recording: &Recording, end: Time) -> Origin {
     let Ok(mut player) = Player::open(recording.clone()) else { return Origin::current() };
     player.seek_towards(end, MAX_EVENTS);
     player.origin()
 }
 
 /// Describes how a recording from another version plays differently here; `None` if no difference is known.
-pub fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Option<String> {
+pub(crate) fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Option<String> {
     if origin.is_current() {
         return None;
     }

@@ -8,7 +8,7 @@ use crate::sim::packet::{Body, Packet};
 use crate::words::{modified, sentence};
 
 /// Formats an event in full. The first line names any rules that are switched off.
-pub fn format_event(event: &Event, rules: Rules) -> String {
+pub(crate) fn format_event(event: &Event, rules: Rules) -> String {
     let cause = event.cause.map_or_else(String::new, |cause| format!(" after #{}", cause.0));
     let mark = modified(rules).map_or_else(String::new, |mark| format!("  [{mark}]"));
     let trigger = format_trigger(&event.trigger);
@@ -44,7 +44,7 @@ fn format_detail(news: &EventDetail) -> String {
 }
 
 /// Formats a message with all its fields: `m17 S1 -> S2 AppendEntries term=2 …`.
-pub fn format_message(packet: &Packet) -> String {
+pub(crate) fn format_message(packet: &Packet) -> String {
     let head = format!("{} {} -> {} {}", packet.id, packet.from, packet.to, packet.kind());
     let rest = match &packet.body {
         Body::Server(message) => fields_of(message),

@@ -77,7 +77,7 @@ impl<'a> Attempt<'a> {
     }
 
     /// Returns whether the goal can certainly no longer be reached.
-    pub fn is_too_late(&self) -> bool {
+    pub(crate) fn is_too_late(&self) -> bool {
         self.assignment.why_too_late(&self.checked, self.actions).is_some()
     }
 

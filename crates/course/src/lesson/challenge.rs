@@ -104,7 +104,7 @@ impl Challenge {
     ///
     /// # Errors
     /// Names the first condition that fails, and what was found instead.
-    pub fn check_goals(&self, stage: &mut Stage) -> Result<(), String> {
+    pub(crate) fn check_goals(&self, stage: &mut Stage) -> Result<(), String> {
         for goal in &self.goals {
             let not = |found| format!("the goal is not reached: {found} (expected: {})", goal.said.text);
             stage.check(goal).map_err(not)?;

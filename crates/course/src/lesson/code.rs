@@ -23,7 +23,7 @@ const VERSION_WITH_OLD_START: u8 = 2;
 /// The first format version, which also doesn't include an [`Origin`].
 const VERSION_WITHOUT_ORIGIN: u8 = 1;
 /// The maximum length of a code, in bytes.
-pub const MAX_CODE_BYTES: usize = 64 << 10;
+pub(crate) const MAX_CODE_BYTES: usize = 64 << 10;
 
 /// A decoded result code.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -321,7 +321,7 @@ impl Stop {
 
     /// Returns the fold (the shortened quiet time) between this stop and the later time `at`. Returns `None` if the
     /// quiet time is too short, or if a load is running.
-    pub fn fold_until(self, at: Time, style: Style) -> Option<Span<()>> {
+    pub(crate) fn fold_until(self, at: Time, style: Style) -> Option<Span<()>> {
         let (from, to) = (self.position_at(self.stretched_until, style) + 4, self.position_at(at, style) - 4);
         let is_long = at >= self.stretched_until + MIN_FOLD && from < to;
         (is_long && !self.is_busy).then_some(Span { from, to: Some(to), what: () })
@@ -368,7 +368,7 @@ impl Area {
     }
 
     /// Returns whether a line between two rows passes through this area.
-    pub fn is_crossed_by(self, line: Line) -> bool {
+    pub(crate) fn is_crossed_by(self, line: Line) -> bool {
         let (from, to) = (line.from.1, line.to.1);
         let (top, bottom) = (self.top.max(from.min(to)), self.bottom().min(from.max(to)));
         let [one, other] = [top, bottom].map(|y| line.at((y - from).abs(), (to - from).abs()).0);

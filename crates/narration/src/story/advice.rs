@@ -36,7 +36,7 @@ pub struct Repair {
 
 impl Repair {
     /// Returns a repair that has no remark yet.
-    pub fn untried(text: &str, statements: Vec<Statement>) -> Repair {
+    pub(crate) fn untried(text: &str, statements: Vec<Statement>) -> Repair {
         Repair { text: text.into(), statements, remark: String::new() }
     }
 

@@ -47,7 +47,7 @@ impl RealOutcome {
 }
 
 /// Says where a write is, and what that means for it.
-pub fn describe_location(location: &Location) -> Phrase {
+pub(crate) fn describe_location(location: &Location) -> Phrase {
     match location {
         Location::Committed(index) => phrase!("fate.committed", index = *index),
         Location::Applied => phrase!("fate.applied"),

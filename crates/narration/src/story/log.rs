@@ -190,7 +190,7 @@ pub struct Pointers {
 
 impl Pointers {
     /// Returns nextIndex if it isn't simply matchIndex + 1: while the leader guesses, or repairs the log.
-    pub fn guessed_next(self) -> Option<Index> {
+    pub(crate) fn guessed_next(self) -> Option<Index> {
         self.next.filter(|next| Some(*next) != self.matched.map(Index::next))
     }
 }

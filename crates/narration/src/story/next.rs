@@ -69,11 +69,6 @@ impl TriedActions {
         self.actions.insert(action);
         self.latest = Some(action);
     }
-
-    /// Returns whether all three actions of the first page were tried.
-    pub fn has_tried_all_actions(&self) -> bool {
-        [Action::Write, Action::Crash, Action::Split].iter().all(|action| self.actions.contains(action))
-    }
 }
 
 /// Suggests what to try next. During a partition it first suggests one write to each leader, to show which side can

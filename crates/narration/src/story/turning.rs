@@ -19,7 +19,7 @@ use crate::sim::packet::Body;
 use crate::sim::statement::{Party, Statement};
 
 /// Returns whether a server's note makes its event a turning point.
-pub fn is_turning_note(server: ServerId, note: &Note) -> bool {
+pub(crate) fn is_turning_note(server: ServerId, note: &Note) -> bool {
     match note {
         Note::VoteCounted { from, .. } => *from != server,
         Note::VoteDenied { why, .. } => !matches!(why, Denial::AlreadyVoted(_)),

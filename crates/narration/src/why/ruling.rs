@@ -7,12 +7,6 @@ use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::packet::Packet;
 use crate::words;
 
-/// Returns the rule that decided the event's main effect, or else another of its effects; `None` if no rule
-/// did.
-pub fn ruling(event: &Event) -> Option<Rule> {
-    deciding_rule(event, words::main_news(event))
-}
-
 /// Returns all rules involved in an event, the deciding one first.
 pub fn rules(event: &Event) -> Vec<Rule> {
     rules_for_detail(event, words::main_news(event))

@@ -76,7 +76,7 @@ impl Faults {
     }
 
     /// Returns the changes that lead from `old` to these faults.
-    pub fn changes_from(&self, old: &Faults) -> Vec<Fault> {
+    pub(crate) fn changes_from(&self, old: &Faults) -> Vec<Fault> {
         let links = self.cuts.symmetric_difference(&old.cuts);
         let links = links.map(|&(from, to)| Fault::Link {
             from,

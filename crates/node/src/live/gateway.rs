@@ -20,7 +20,7 @@ pub const MAX_OPEN_REQUESTS: usize = 200;
 /// The maximum size of an encoded command, so that a whole batch of them fits into a frame.
 pub const MAX_COMMAND_BYTES: usize = 128 << 10;
 /// The highest id that a client may choose. The store keeps a session for each id, so they are limited.
-pub const MAX_CLIENT: u32 = 4999;
+pub(crate) const MAX_CLIENT: u32 = 4999;
 /// Ids up to this one belong to the gateways. The client that calls itself 7 is `c5007`.
 const LAST_GATEWAY_CLIENT: u32 = MAX_OPEN_REQUESTS as u32 * MAX_SERVERS as u32;
 /// The request numbers that each of a gateway's clients may use between two restarts.

@@ -21,7 +21,7 @@ use crate::sim::saved::{Reduced, ServerState};
 use crate::sim::statement::{ClientId, Statement};
 
 /// A running server writes a record at least this often.
-pub const ALIVE_INTERVAL: Micros = Micros::millis(50);
+pub(crate) const ALIVE_INTERVAL: Micros = Micros::millis(50);
 /// A server whose journal is silent for this long counts as paused.
 pub const MIN_PAUSE: Micros = Micros::millis(400);
 
@@ -172,7 +172,7 @@ impl Segment {
 
 impl Record {
     /// Returns the number of finished writes after this record, given the number before it.
-    pub fn count_writes(&self, before: u64) -> u64 {
+    pub(crate) fn count_writes(&self, before: u64) -> u64 {
         if let JournalEvent::Started { written } = self.event {
             return written;
         }

@@ -192,7 +192,7 @@ impl Decoder {
     }
 }
 
-pub fn describe_size_limit() -> String {
+pub(crate) fn describe_size_limit() -> String {
     format!("a request may have at most {} KiB", MAX_REQUEST_BYTES >> 10)
 }
 

@@ -4,7 +4,6 @@
 //! `Observation`: the server now and at the previous check. The checker also reads the event's details, such as sent
 //! messages and answers to clients.
 
-use std::cmp::Reverse;
 use std::sync::Arc;
 
 use super::changes::Changes;
@@ -29,7 +28,6 @@ use crate::sim::fate::Fate;
 use crate::sim::machine::Machine;
 use crate::sim::packet::{Body, Packet, WatchRequest};
 use crate::sim::settings::Reads;
-use crate::sim::shared_memory::share_with_previous;
 use crate::sim::statement::{ClientId, DiskFault, Operation, Party, Setup, Statement};
 
 /// The number of events between full comparisons of one server's logs.
@@ -108,14 +106,6 @@ impl InvariantChecker {
                 states::compare_snapshot(*id, snapshot, &mut self.records, &mut self.report);
             }
         }
-    }
-
-    /// Makes equal parts of the recorded logs share memory.
-    pub fn share_memory(&mut self) {
-        let mut mirrors: Vec<_> =
-            self.servers.iter_mut().flatten().flat_map(|known| [&mut known.disk, &mut known.log]).collect();
-        mirrors.sort_by_key(|mirror| Reverse(mirror.last_index));
-        share_with_previous(&mut mirrors, LogCopy::share_memory_with);
     }
 
     /// Makes the recorded logs share memory with the cluster's.

@@ -192,7 +192,7 @@ impl<M: Lookahead> Line<M> {
     }
 
     /// Ends a call that is known not to have happened.
-    pub fn withdraw(&mut self, id: CallId) {
+    pub(crate) fn withdraw(&mut self, id: CallId) {
         self.record_event(CallEvent::Withdrawn(id));
         self.forget(id);
         if self.verdict == Verdict::Linearizable && self.behind.is_none() {

@@ -66,7 +66,7 @@ impl LogCopy {
 
     /// Whether the log and this copy have the same prefix and the same last entry.
     #[inline]
-    pub fn has_same_ends(&self, log: &Log) -> bool {
+    pub(crate) fn has_same_ends(&self, log: &Log) -> bool {
         let same_prefix = self.prefix == (log.prefix.index, log.prefix.term);
         same_prefix
             && self.last_index == log.last_index()
@@ -104,15 +104,8 @@ impl LogCopy {
         Change { from, deleted_entries: lost, uncovered, prefix_moved }
     }
 
-    /// Makes equal parts of both mirrors share memory.
-    pub fn share_memory_with(&mut self, with: &LogCopy) {
-        if self.prefix == with.prefix {
-            self.entries.share_memory_with(&with.entries);
-        }
-    }
-
     /// Makes what equals the log share memory with it. A later change of the log doesn't reach this copy.
-    pub fn share_memory_with_log(&mut self, log: &Log) {
+    pub(crate) fn share_memory_with_log(&mut self, log: &Log) {
         log.share_memory_with_copy(&mut self.entries);
     }
 

@@ -66,12 +66,12 @@ impl ServerRecord {
     }
 
     /// Whether the disk is unchanged.
-    pub fn is_disk_unchanged(&self, durable: &Durable) -> bool {
+    pub(crate) fn is_disk_unchanged(&self, durable: &Durable) -> bool {
         self.disk.has_same_ends(&durable.log) && self.disk_term == durable.current_term
     }
 
     /// Whether the running server is unchanged, as it is after most events.
-    pub fn is_server_unchanged(&self, server: &Server) -> bool {
+    pub(crate) fn is_server_unchanged(&self, server: &Server) -> bool {
         self.volatile.as_ref().is_some_and(|running| running.matches(server))
             && self.log.has_same_ends(&server.log)
             && self

@@ -81,7 +81,7 @@ impl Records {
     }
 
     /// Returns the committed entries from `index` on, in order.
-    pub fn committed_from(&self, index: Index) -> impl Iterator<Item = (Index, &Committed)> {
+    pub(crate) fn committed_from(&self, index: Index) -> impl Iterator<Item = (Index, &Committed)> {
         self.by_index
             .from(index.0)
             .filter_map(|(index, record)| Some((Index(index), record.committed.as_ref()?)))

@@ -29,7 +29,7 @@ pub(super) struct Refusals {
 
 impl Refusals {
     /// Records that a write was refused or ruled out.
-    pub fn record_refused(&mut self, client: ClientId, sequence: u64, report: &mut Report) {
+    pub(crate) fn record_refused(&mut self, client: ClientId, sequence: u64, report: &mut Report) {
         Arc::make_mut(&mut self.refused).insert((client.0, sequence));
         if let Some((_, index, server)) = self.applied.get(&client.0).filter(|(last, ..)| *last == sequence) {
             report_applied_refusal((client.0, sequence), *index, *server, report);
@@ -37,7 +37,7 @@ impl Refusals {
     }
 
     /// Records an applied entry, if this server is the first to apply it.
-    pub fn record_applied(
+    pub(crate) fn record_applied(
         &mut self,
         server: ServerId,
         index: Index,

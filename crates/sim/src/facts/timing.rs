@@ -57,27 +57,27 @@ impl Timing {
     }
 
     /// Returns the longest time that a message takes, including its sender's wait for the disk.
-    pub fn longest_hop(&self) -> u64 {
+    pub(crate) fn longest_hop(&self) -> u64 {
         self.latency.1 + self.write_time.1
     }
 
     /// Returns the longest time between the arrivals of two heartbeats. A delay that both share doesn't widen it.
-    pub fn heartbeat_gap(&self) -> u64 {
+    pub(crate) fn heartbeat_gap(&self) -> u64 {
         self.heartbeat + self.longest_hop() - self.latency.0
     }
 
     /// Returns whether a follower's timer may run out between two heartbeats.
-    pub fn has_late_heartbeats(&self) -> bool {
+    pub(crate) fn has_late_heartbeats(&self) -> bool {
         self.heartbeat_gap() >= self.timeout.0
     }
 
     /// Returns whether a candidate's timer may run out before a vote is back.
-    pub fn has_late_votes(&self) -> bool {
+    pub(crate) fn has_late_votes(&self) -> bool {
         2 * self.longest_hop() >= self.timeout.0
     }
 
     /// Returns the shortest time from a candidate's timeout to the arrival of a vote.
-    pub fn fastest_vote(&self) -> u64 {
+    pub(crate) fn fastest_vote(&self) -> u64 {
         2 * (self.latency.0 + self.write_time.0)
     }
 
@@ -87,7 +87,7 @@ impl Timing {
     }
 
     /// Returns whether all timers may run out before the first request for votes arrives, which splits the vote.
-    pub fn has_narrow_spread(&self) -> bool {
+    pub(crate) fn has_narrow_spread(&self) -> bool {
         self.spread <= self.longest_hop()
     }
 
@@ -98,6 +98,6 @@ impl Timing {
 }
 
 /// Returns the speed of each server's clock, without the servers that have left.
-pub fn list_clock_rates(cluster: &Cluster) -> Vec<(ServerId, Share)> {
+pub(crate) fn list_clock_rates(cluster: &Cluster) -> Vec<(ServerId, Share)> {
     seated_servers(cluster).map(|id| (id, cluster.machines[&id].clock.rate)).collect()
 }

@@ -182,7 +182,7 @@ impl Comparison {
     }
 
     /// Returns whether the digest after this event is needed.
-    pub fn needs_digest(&self, event: EventId) -> bool {
+    pub(crate) fn needs_digest(&self, event: EventId) -> bool {
         self.first_mismatch.is_none() && event > self.last_match.event && self.trail.has_digest_for(event)
     }
 
@@ -195,7 +195,7 @@ impl Comparison {
     }
 
     /// Returns where the runs diverge. `end` is this run's end, if reached; ending early counts as a difference.
-    pub fn divergence(&self, end: Option<EventPosition>) -> Option<Divergence> {
+    pub(crate) fn divergence(&self, end: Option<EventPosition>) -> Option<Divergence> {
         let is_shorter = |end: &EventPosition| self.trail.final_event().is_some_and(|last| last > end.event);
         let by = self.first_mismatch.or(end.filter(is_shorter))?;
         Some(Divergence { last_match: self.last_match, first_mismatch: by })

@@ -102,7 +102,7 @@ impl Keyframes {
     }
 
     /// Returns whether new keyframes are added as the run goes on. This is false for a temporary player.
-    pub fn can_grow(&self) -> bool {
+    pub(crate) fn can_grow(&self) -> bool {
         self.can_grow
     }
 
@@ -117,13 +117,13 @@ impl Keyframes {
     }
 
     /// Returns the last keyframe at or before this event.
-    pub fn at_event(&self, last: EventId) -> &Keyframe {
+    pub(crate) fn at_event(&self, last: EventId) -> &Keyframe {
         let behind = self.frames.partition_point(|keyframe| keyframe.last() <= last);
         &self.frames[behind.saturating_sub(1)]
     }
 
     /// Returns the latest event of the first keyframe after this event, if there is one.
-    pub fn next_after(&self, event: EventId) -> Option<EventId> {
+    pub(crate) fn next_after(&self, event: EventId) -> Option<EventId> {
         let behind = self.frames.partition_point(|keyframe| keyframe.last() <= event);
         self.frames.get(behind).map(Keyframe::last)
     }
@@ -152,7 +152,7 @@ impl Keyframes {
     }
 
     /// Frees memory by doubling the spacing of old keyframes, up to its limit.
-    pub fn free_memory(&mut self) {
+    pub(crate) fn free_memory(&mut self) {
         if self.max_spacing < MAX_SPACING {
             (self.max_spacing, self.thinned_up_to) = (2 * self.max_spacing, 0);
             self.thin_out();
@@ -160,12 +160,12 @@ impl Keyframes {
     }
 
     /// Returns whether the spacing has ever been doubled.
-    pub fn is_thinned(&self) -> bool {
+    pub(crate) fn is_thinned(&self) -> bool {
         self.max_spacing > INITIAL_OLD_SPACING
     }
 
     /// Returns whether the spacing has reached its limit.
-    pub fn is_fully_thinned(&self) -> bool {
+    pub(crate) fn is_fully_thinned(&self) -> bool {
         self.max_spacing == MAX_SPACING
     }
 

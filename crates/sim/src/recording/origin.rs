@@ -85,7 +85,7 @@ impl Origin {
     }
 
     /// Names the recording's version, as the subject of a sentence.
-    pub fn version_name(&self) -> &'static str {
+    pub(crate) fn version_name(&self) -> &'static str {
         if self.core_version < CORE {
             "An earlier version of Raftarium"
         } else {
@@ -162,7 +162,7 @@ impl Player {
 
     /// Returns where the replay so far diverges from another version's recording, which ends at `end`. Returns `None`
     /// if no difference was found.
-    pub fn divergence(&self, end: Time) -> Option<Divergence> {
+    pub(crate) fn divergence(&self, end: Time) -> Option<Divergence> {
         let is_over = self.timeline.until() >= end;
         let last = EventPosition { event: self.timeline.last(), at: end };
         self.other_version.as_ref()?.comparison.divergence(is_over.then_some(last))

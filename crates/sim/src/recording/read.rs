@@ -67,7 +67,7 @@ impl Recording {
     }
 
     /// Applies a line to the set-up. Returns false if it is not a valid set-up line.
-    pub fn apply_setup_line(&mut self, line: &Line) -> bool {
+    pub(crate) fn apply_setup_line(&mut self, line: &Line) -> bool {
         let setup = &mut self.setup;
         match line {
             Line::Cluster(servers) => setup.servers = *servers,

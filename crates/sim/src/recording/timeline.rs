@@ -48,7 +48,7 @@ pub struct Traffic {
 }
 
 /// A tenth of a second, in microseconds.
-pub const TENTH: u64 = 100_000;
+pub(crate) const TENTH: u64 = 100_000;
 
 impl Timeline {
     /// Starts a summary from the initial cluster.

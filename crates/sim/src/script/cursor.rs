@@ -29,12 +29,12 @@ impl<'a> Cursor<'a> {
     }
 
     /// Returns the position of the next word, or the end.
-    pub fn next_span(&self) -> Span {
+    pub(crate) fn next_span(&self) -> Span {
         self.peek().map_or(self.end, |word| word.span)
     }
 
     /// Returns a cursor over other words, with the same usage.
-    pub fn with_words<'b>(&self, words: &'b [Word], end: Span) -> Cursor<'b> {
+    pub(crate) fn with_words<'b>(&self, words: &'b [Word], end: Span) -> Cursor<'b> {
         Cursor::new(words, self.usage, end)
     }
 
@@ -60,7 +60,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Parses the next word with `read`.
-    pub fn parse_next<T>(
+    pub(crate) fn parse_next<T>(
         &mut self,
         what: &str,
         read: impl FnOnce(&Word) -> Result<T, Error>,
@@ -70,7 +70,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Parses all remaining words with `read`. There must be at least one.
-    pub fn parse_remaining<T>(
+    pub(crate) fn parse_remaining<T>(
         &mut self,
         what: &str,
         read: impl Fn(&Word) -> Result<T, Error>,
@@ -126,7 +126,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports that `what` was expected instead of the next word.
-    pub fn expected_here(&self, what: &str) -> Error {
+    pub(crate) fn expected_here(&self, what: &str) -> Error {
         match self.peek() {
             Some(word) => self.with_usage(word.error(format!("expected {what}, found {}", word.name()))),
             None => self.missing(what),
@@ -149,7 +149,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Appends the statement's usage to an error.
-    pub fn with_usage(&self, error: Error) -> Error {
+    pub(crate) fn with_usage(&self, error: Error) -> Error {
         let message = format!("{}: `{}`", error.message, self.usage);
         Error { message, ..error }
     }

@@ -69,7 +69,7 @@ impl Error {
     }
 
     /// Marks the error as one of content instead of syntax.
-    pub fn of_content(self) -> Error {
+    pub(crate) fn of_content(self) -> Error {
         Error { kind: Kind::Content, ..self }
     }
 

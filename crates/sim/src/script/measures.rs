@@ -124,7 +124,7 @@ pub(super) fn parse_percentage(word: &Word, min: Share, max: Share) -> Result<Sh
 }
 
 /// Formats a share as a percentage.
-pub fn print_share(share: Share) -> String {
+pub(crate) fn print_share(share: Share) -> String {
     let fraction = format!("{:04}", share.0 % 10_000);
     match fraction.trim_end_matches('0') {
         "" => format!("{}%", share.0 / 10_000),

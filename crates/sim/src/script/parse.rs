@@ -31,7 +31,7 @@ use crate::sim::statement::Party;
 use crate::store::{Limits, USAGES};
 
 /// The advice for an unknown first word that resembles no known one.
-pub const NO_SUGGESTION: &str = "`help` lists them all";
+pub(crate) const NO_SUGGESTION: &str = "`help` lists them all";
 
 /// Maximum length in bytes of a line for which other spellings are tried.
 const MAX_LENIENT_LINE_BYTES: usize = 10_000;

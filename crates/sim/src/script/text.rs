@@ -72,7 +72,7 @@ impl Word {
     }
 
     /// Concatenates two words.
-    pub fn followed_by(&self, next: &Word) -> Word {
+    pub(crate) fn followed_by(&self, next: &Word) -> Word {
         let letters = [self.letters.as_slice(), next.letters.as_slice()].concat();
         Word {
             span: self.span.to(next.span),
@@ -101,12 +101,12 @@ impl Word {
     }
 
     /// Returns whether it ends with an unquoted character that matches.
-    pub fn ends_with_unquoted(&self, is_meant: impl Fn(char) -> bool) -> bool {
+    pub(crate) fn ends_with_unquoted(&self, is_meant: impl Fn(char) -> bool) -> bool {
         self.letters.last().is_some_and(|l| !l.quoted && is_meant(l.byte.into()))
     }
 
     /// Returns the text, or `None` if the word has quotes or is not UTF-8.
-    pub fn unquoted_text(&self) -> Option<String> {
+    pub(crate) fn unquoted_text(&self) -> Option<String> {
         let text = if self.quoted { None } else { String::from_utf8(self.bytes()).ok() };
         text.map(|text| if text.is_ascii() { text } else { text.replace(is_invisible, "") })
     }
@@ -125,7 +125,7 @@ impl Word {
     }
 
     /// Returns whether it begins with this character outside quotes.
-    pub fn starts_with_unquoted(&self, byte: u8) -> bool {
+    pub(crate) fn starts_with_unquoted(&self, byte: u8) -> bool {
         self.letters.first().is_some_and(|l| l.byte == byte && !l.quoted)
     }
 
@@ -169,7 +169,7 @@ impl Word {
     }
 
     /// Returns the part before the first `#` outside quotes. `None` if there is no `#`.
-    pub fn before_comment(&self) -> Option<Word> {
+    pub(crate) fn before_comment(&self) -> Option<Word> {
         self.split_once(b'#').map(|(before, _)| before)
     }
 
@@ -180,7 +180,7 @@ impl Word {
     }
 
     /// Splits at the first unquoted `byte`, and keeps it as the middle word.
-    pub fn split_around(&self, byte: u8) -> Option<[Word; 3]> {
+    pub(crate) fn split_around(&self, byte: u8) -> Option<[Word; 3]> {
         let at = self.find(|l| l.byte == byte)?;
         Some([self.part(0, at), self.part(at, at + 1), self.part(at + 1, self.letters.len())])
     }
@@ -198,7 +198,7 @@ impl Word {
     }
 
     /// Splits `term>=2` into name, comparison and value.
-    pub fn split_comparison(&self) -> Option<(Word, Comparison, Word)> {
+    pub(crate) fn split_comparison(&self) -> Option<(Word, Comparison, Word)> {
         let at = self.find(|l| matches!(l.byte, b'=' | b'!' | b'<' | b'>'))?;
         let equals = self.letters.get(at + 1).is_some_and(|l| l.byte == b'=' && !l.quoted);
         let (comparison, length) = match (self.letters[at].byte, equals) {
@@ -214,7 +214,7 @@ impl Word {
     }
 
     /// Splits off `->` and `|` as separate words: `S1->S2`, `S2|S3`.
-    pub fn split_operators(&self) -> Vec<Word> {
+    pub(crate) fn split_operators(&self) -> Vec<Word> {
         if self.quoted {
             return vec![self.clone()];
         }

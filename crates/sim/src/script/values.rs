@@ -9,7 +9,7 @@ use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::{ClientId, Party};
 
 /// The highest number that a client may have.
-pub const MAX_CLIENT_ID: u32 = 9999;
+pub(crate) const MAX_CLIENT_ID: u32 = 9999;
 /// The highest term, index or other number in a statement.
 pub const MAX_NUMBER: u64 = 1_000_000_000_000;
 /// Maximum length of a list of terms.

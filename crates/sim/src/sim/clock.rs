@@ -21,7 +21,7 @@ impl Clock {
     }
 
     /// Converts simulation time to this clock's time.
-    pub fn local_time(&self, now: Time) -> Time {
+    pub(crate) fn local_time(&self, now: Time) -> Time {
         let passed = u128::from((now - self.since).0) * u128::from(self.rate.0) / NORMAL_RATE;
         Time(self.local_time_at_change.0.saturating_add(passed as u64))
     }
@@ -41,7 +41,7 @@ impl Clock {
     }
 
     /// Changes the rate from now on.
-    pub fn set_rate(&mut self, rate: Share, now: Time) {
+    pub(crate) fn set_rate(&mut self, rate: Share, now: Time) {
         self.local_time_at_change = self.local_time(now);
         self.since = now;
         self.rate = Share(rate.0.max(1));

@@ -143,12 +143,12 @@ impl Disk {
     }
 
     /// Whether the oldest write can be finished.
-    pub fn can_finish(&self) -> bool {
+    pub(crate) fn can_finish(&self) -> bool {
         !self.pending.is_empty() && self.fault != Some(DiskFault::Full)
     }
 
     /// Finishes the oldest write.
-    pub fn finish_first(&mut self) -> Option<PendingWrite> {
+    pub(crate) fn finish_first(&mut self) -> Option<PendingWrite> {
         let done = self.pending.pop_front()?;
         self.durable.write(&done.write);
         Some(done)

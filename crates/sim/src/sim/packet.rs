@@ -137,7 +137,7 @@ pub enum Comparison {
 }
 
 /// The kinds of client message and their fields. [`KINDS`] lists those between servers.
-pub const CLIENT_KINDS: &[(&str, &[(&str, crate::raft::message::FieldKind)])] = &[
+pub(crate) const CLIENT_KINDS: &[(&str, &[(&str, crate::raft::message::FieldKind)])] = &[
     (
         "ClientRequest",
         &[

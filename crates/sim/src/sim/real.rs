@@ -90,7 +90,7 @@ impl Replay {
         Replay { clock, ..Replay::default() }
     }
 
-    pub fn set_earlier_requests(&mut self, requests: impl Iterator<Item = (u32, u64)>) {
+    pub(crate) fn set_earlier_requests(&mut self, requests: impl Iterator<Item = (u32, u64)>) {
         for (client, sequence) in requests {
             let last = Arc::make_mut(&mut self.earlier_requests).entry(client).or_default();
             *last = sequence.max(*last);

@@ -43,7 +43,7 @@ impl RandomStream {
     }
 
     /// Returns true with this probability.
-    pub fn with_probability(&mut self, share: Share) -> bool {
+    pub(crate) fn with_probability(&mut self, share: Share) -> bool {
         self.below(1_000_000) < u64::from(share.0)
     }
 

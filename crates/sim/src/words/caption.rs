@@ -6,7 +6,7 @@
 
 use std::iter::once;
 
-use super::language::{Language, Phrase, Slot, phrase};
+use super::language::{Phrase, Slot, phrase};
 use super::{CitedPhrase, Sentence, act, client, describe_detail, message, note};
 use crate::raft::ServerId;
 use crate::raft::message::{AppendEntriesReply, Message, VoteReply};
@@ -53,18 +53,8 @@ pub fn caption(event: &Event) -> Sentence {
     describe(event).render()
 }
 
-/// Like [`caption`], in the given language.
-pub fn caption_in(language: &Language, event: &Event) -> Sentence {
-    describe(event).render_in(language)
-}
-
-/// Like [`caption`], but combines consecutive cuts at the same moment into one sentence, because one gesture
-/// can cut several links.
-pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
-    describe_after(before, event).render()
-}
-
-/// Like [`caption_after`], but returns the phrase and its section, so that the page can choose the wording.
+/// Like [`caption`], but returns the phrase and its section, so that the page can choose the wording. Consecutive cuts at
+/// the same moment become one sentence, because one gesture can cut several links.
 pub fn caption_phrase(before: &[Event], event: &Event) -> (Phrase, Option<&'static str>) {
     let CitedPhrase { phrase, section } = describe_after(before, event);
     (phrase, section)

@@ -2,14 +2,9 @@
 
 use std::fmt::Display;
 
-use super::language::{Phrase, Slot, phrase};
+use super::language::{Phrase, phrase};
 use crate::raft::{Index, Micros, Time};
 use crate::store::shown::is_isolate;
-
-/// Joins items: `S1`, `S1 and S2`, `S1, S2 and S3`, or `nobody` if there are none.
-pub fn format_list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
-    phrase!("list", names = Slot::list(items)).to_string()
-}
 
 /// Returns how many Latin letters are as wide as a text. A Chinese, Japanese or Korean character takes the room of two.
 pub fn count_letters(text: &str) -> usize {
@@ -86,6 +81,7 @@ fn format_tenths(tenths: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::words::language::Slot;
 
     #[test]
     fn durations_are_rounded_and_moments_are_exact() {
@@ -127,7 +123,9 @@ mod tests {
 
     #[test]
     fn lists_are_joined_with_commas_and_a_conjunction() {
-        let check = |items: &[&str], expected: &str| assert_eq!(format_list(items), expected);
+        let check = |items: &[&str], expected: &str| {
+            assert_eq!(phrase!("list", names = Slot::list(items)).to_string(), expected);
+        };
         check(&[], "nobody");
         check(&["S1"], "S1");
         check(&["S1", "S2"], "S1 and S2");

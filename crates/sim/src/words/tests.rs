@@ -368,7 +368,7 @@ fn simultaneous_cuts_share_a_caption() {
     };
     let cuts = [cut(S1, S2, true), cut(S1, S3, false), cut(S2, S3, true)];
     let caption_of =
-        |cuts: &[Event]| cuts.split_last().map(|(last, before)| caption_after(before, last).text);
+        |cuts: &[Event]| cuts.split_last().map(|(last, before)| caption_phrase(before, last).0.to_string());
     assert_eq!(caption_of(&cuts[..1]).as_deref(), Some("The link between S1 and S2 is cut."));
     assert_eq!(caption_of(&cuts).as_deref(), Some("The links S1 – S2, S1 → S3 and S2 – S3 are cut."));
     let mut later = cuts;

@@ -34,7 +34,7 @@ impl Changes {
     }
 
     /// Iterates over the changes, skipping the first `start`.
-    pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &Change> {
+    pub(crate) fn iter_from(&self, start: usize) -> impl Iterator<Item = &Change> {
         let at = start + self.skipped;
         self.chunks.iter().skip(at / CHUNK_LEN).flat_map(|chunk| chunk.iter()).skip(at % CHUNK_LEN)
     }
@@ -68,7 +68,7 @@ impl Changes {
     }
 
     /// Drops the oldest `count` changes.
-    pub fn drop_oldest(&mut self, count: usize) {
+    pub(crate) fn drop_oldest(&mut self, count: usize) {
         if count >= self.len() {
             return *self = Changes::default();
         }

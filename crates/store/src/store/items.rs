@@ -46,7 +46,7 @@ impl Items {
     }
 
     /// Iterates over each name, followed by its value.
-    pub fn names_and_values(&self) -> impl Iterator<Item = &Bytes> {
+    pub(crate) fn names_and_values(&self) -> impl Iterator<Item = &Bytes> {
         self.iter().flat_map(|(name, value)| [name, value])
     }
 

@@ -61,7 +61,7 @@ impl Contents {
     }
 
     /// Whether this is an empty hash or set, whose key must be deleted.
-    pub fn is_empty_collection(&self) -> bool {
+    pub(crate) fn is_empty_collection(&self) -> bool {
         matches!(self, Contents::Hash(items) | Contents::Set(items) if items.is_empty())
     }
 

@@ -31,7 +31,7 @@ impl Value {
     }
 
     /// Whether this is an empty hash or set, whose key must be deleted.
-    pub fn is_empty_collection(&self) -> bool {
+    pub(crate) fn is_empty_collection(&self) -> bool {
         match self {
             Value::String(_) => false,
             Value::Hash(fields) => fields.is_empty(),

@@ -18,7 +18,6 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use super::*;
-use crate::cli::lesson::read;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::{AnswerMethod, Part};
 use crate::lesson::json;
@@ -30,6 +29,7 @@ use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::model::lesson::progress::{Progress, StepOutcome};
 use crate::ui::state::model::runs::RunsMsg;
 use crate::words::{self, Weight};
+use raftarium_cli::cli::lesson::read;
 
 /// The course as the page loads it.
 pub(crate) fn files() -> &'static BTreeMap<String, String> {

@@ -30,7 +30,7 @@ pub fn read(text: &str) -> Result<Vec<RunHistory>, String> {
 ///
 /// # Errors
 /// As [`read`].
-pub fn read_within(text: &str, steps: usize) -> Result<Vec<RunHistory>, String> {
+pub(crate) fn read_within(text: &str, steps: usize) -> Result<Vec<RunHistory>, String> {
     let value: Value = serde_json::from_str(text).map_err(|error| format!("is no JSON: {error}"))?;
     let file =
         value.as_object().ok_or_else(|| format!("is not a history: expected {{\"{MARK}\":{VERSION},…}}"))?;

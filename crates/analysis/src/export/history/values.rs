@@ -16,14 +16,14 @@ use crate::store::{self, Bytes, Code, Error, Response, text};
 
 pub type Object = Map<String, Value>;
 
-pub fn parse_read_mode(step: &Object) -> Result<Reads, String> {
+pub(crate) fn parse_read_mode(step: &Object) -> Result<Reads, String> {
     let Some(named) = step.get("reads") else { return Ok(Reads::Index) };
     let all = [Reads::Index, Reads::Lease, Reads::Log, Reads::Local];
     let found = all.into_iter().find(|reads| named.as_str() == Some(read_mode_name(*reads)));
     found.ok_or_else(|| format!("\"reads\" is index, lease, log or local, not {}", excerpt(named)))
 }
 
-pub fn parse_outcome(step: &Object) -> Result<Outcome, String> {
+pub(crate) fn parse_outcome(step: &Object) -> Result<Outcome, String> {
     match (step.get("ok"), step.get("fail"), step.get("info")) {
         (Some(answer), None, None) => parse_response(answer, true).map(Outcome::Answered),
         (None, Some(why), None) if why.as_str() == Some("busy") => Ok(Outcome::Busy),
@@ -34,7 +34,7 @@ pub fn parse_outcome(step: &Object) -> Result<Outcome, String> {
 }
 
 /// Parses an operation written as in a script.
-pub fn parse_operation(line: &str, meanings: Meanings) -> Result<Operation, String> {
+pub(crate) fn parse_operation(line: &str, meanings: Meanings) -> Result<Operation, String> {
     let why = match parse_line_in(&format!("c1: {line}"), meanings) {
         Ok(Some(Line::Act(Statement::Ask { operation, .. }))) => return Ok(operation),
         Ok(_) => "expected a store command such as `SET x 1`".to_owned(),
@@ -83,7 +83,7 @@ fn parse_error(code: &Value, sentence: Option<&Value>) -> Result<Error, String> 
     Ok(Error { code, sentence: sentence.and_then(Value::as_str).unwrap_or_default().to_owned() })
 }
 
-pub fn parse_stored_key(value: &Value) -> Result<StoredKey, String> {
+pub(crate) fn parse_stored_key(value: &Value) -> Result<StoredKey, String> {
     let kept = as_object(value)?;
     let held = match (kept.get("string"), kept.get("hash"), kept.get("set")) {
         (Some(text), None, None) => StoredValue::Text(parse_bytes(text)?),
@@ -106,7 +106,7 @@ pub fn parse_stored_key(value: &Value) -> Result<StoredKey, String> {
     Ok(StoredKey { held, mortal: kept.get("ends") == Some(&Value::Bool(true)) })
 }
 
-pub fn to_store_value(held: &StoredValue) -> store::Value {
+pub(crate) fn to_store_value(held: &StoredValue) -> store::Value {
     match held {
         StoredValue::Text(text) => store::Value::String(text.clone()),
         StoredValue::Fields(fields) => store::Value::Hash(fields.as_ref().clone()),
@@ -115,7 +115,7 @@ pub fn to_store_value(held: &StoredValue) -> store::Value {
 }
 
 /// Parses a string or `{"hex":"ff00"}`.
-pub fn parse_bytes(value: &Value) -> Result<Bytes, String> {
+pub(crate) fn parse_bytes(value: &Value) -> Result<Bytes, String> {
     let wrong = || format!("{} is neither a text nor {{\"hex\":\"…\"}}", excerpt(value));
     if let Value::String(text) = value {
         return Ok(text.as_bytes().to_vec());
@@ -134,7 +134,7 @@ pub fn number_field(object: &Object, name: &str) -> Result<u64, String> {
     as_number(field(object, name)?).map_err(|why| format!("\"{name}\": {why}"))
 }
 
-pub fn as_number(value: &Value) -> Result<u64, String> {
+pub(crate) fn as_number(value: &Value) -> Result<u64, String> {
     value.as_u64().ok_or_else(|| format!("expected a whole number, found {}", excerpt(value)))
 }
 
@@ -150,7 +150,7 @@ pub fn as_array(value: &Value) -> Result<&Vec<Value>, String> {
     value.as_array().ok_or_else(|| format!("expected […], found {}", excerpt(value)))
 }
 
-pub fn as_pair(value: &Value) -> Result<[&Value; 2], String> {
+pub(crate) fn as_pair(value: &Value) -> Result<[&Value; 2], String> {
     match value.as_array().map(Vec::as_slice) {
         Some([one, other]) => Ok([one, other]),
         _ => Err(format!("expected a pair, found {}", excerpt(value))),

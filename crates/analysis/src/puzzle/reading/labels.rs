@@ -198,7 +198,7 @@ impl Row {
         !self.label.is_empty() && words(&self.rest).next().is_none() && !self.rest.contains('[')
     }
 
-    pub fn label_has(&self, list: &str) -> bool {
+    pub(crate) fn label_has(&self, list: &str) -> bool {
         self.label.split(|it: char| !it.is_alphanumeric()).any(|word| is_among(word, list))
     }
 
@@ -220,7 +220,7 @@ impl Row {
 
     /// Returns the words of the label that name the server. The name ends with the first number or single letter, so
     /// `Server 1 (leader)` gives `Server` and `1`.
-    pub fn name_words(&self) -> Vec<&str> {
+    pub(crate) fn name_words(&self) -> Vec<&str> {
         let mut words = self.label_words();
         let is_last = |it: &&str| it.ends_with(char::is_numeric) || it.len() == 1 && words[0] != "S";
         words.truncate(words.iter().position(is_last).map_or(words.len(), |at| at + 1));
@@ -239,14 +239,14 @@ impl Row {
 
     /// Returns whether one space between the terms is more than twice as wide as another. The user may have meant the
     /// wide space as a gap in the log.
-    pub fn has_wide_space(&self) -> bool {
+    pub(crate) fn has_wide_space(&self) -> bool {
         let spaces = self.rest.trim().split(|it| it != ' ').map(str::len).filter(|n| *n > 0);
         !self.rest.contains(CELL_ENDS)
             && words(&self.rest).all(|it| read_term(it).is_some())
             && spaces.clone().min().zip(spaces.max()).is_some_and(|(least, most)| most > 2 * least)
     }
 
-    pub fn move_number_to_label(&mut self) {
+    pub(crate) fn move_number_to_label(&mut self) {
         let start = self.rest.trim_start();
         let rest = start.trim_start_matches(|it: char| it.is_ascii_digit());
         self.label = format!("{} {}", self.label, &start[..start.len() - rest.len()]).trim().into();

@@ -160,7 +160,7 @@ impl Run {
         !self.checked.witness.violations().is_empty()
     }
 
-    pub fn broken_invariants(&self) -> BTreeSet<Invariant> {
+    pub(crate) fn broken_invariants(&self) -> BTreeSet<Invariant> {
         self.checked.witness.violations().iter().map(|violation| violation.invariant).collect()
     }
 

@@ -33,7 +33,7 @@ impl Bar {
     }
 
     /// Counts a finished seed.
-    pub fn record_seed(&self, results: &Results) {
+    pub(crate) fn record_seed(&self, results: &Results) {
         let done = self.finished_seeds.fetch_add(1, Ordering::Relaxed) + 1;
         let events = self.events.fetch_add(results.counts.events, Ordering::Relaxed) + results.counts.events;
         let rate = (events as u128 * 1_000) / self.start.elapsed().as_millis().max(1);

@@ -12,7 +12,7 @@ use crate::words::modified;
 const MAX_LISTED_FAULTS: usize = 20;
 
 /// Prints the faults found.
-pub fn print_faults(output: &mut Output, found: &[FailedSeed], rules: Rules) {
+pub(crate) fn print_faults(output: &mut Output, found: &[FailedSeed], rules: Rules) {
     let mark = disabled_rules_suffix(rules);
     let Some(first) = found.first() else { return };
     output.line(format!("# seed {}: {}{mark}\n{}", first.seed, first.text, first.script));
@@ -27,7 +27,7 @@ fn disabled_rules_suffix(rules: Rules) -> String {
 }
 
 /// Prints the statistics.
-pub fn print_counts(output: &mut Output, counts: &Counts, rules: Rules, took: Duration, all: bool) {
+pub(crate) fn print_counts(output: &mut Output, counts: &Counts, rules: Rules, took: Duration, all: bool) {
     let rate = u128::from(counts.events) * 1_000 / took.as_millis().max(1);
     let (worlds, events, not_decided) = (counts.worlds, counts.events, counts.not_decided);
     let (seconds, tenths) = (took.as_secs(), took.subsec_millis() / 100);

@@ -13,6 +13,6 @@ pub fn file() -> Option<PathBuf> {
 }
 
 /// Creates the file's folder if it is missing.
-pub fn create_parent(file: &Path) -> std::io::Result<()> {
+pub(crate) fn create_parent(file: &Path) -> std::io::Result<()> {
     file.parent().map_or(Ok(()), std::fs::create_dir_all)
 }

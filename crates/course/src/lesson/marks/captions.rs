@@ -80,7 +80,7 @@ impl Captions {
 
     /// Returns the student's name for each record of a typed list, and an empty text for a table's record. Returns `None` for a
     /// caption without a code, which is no student's row.
-    pub fn name_students(&self, records: &[(&Record, &Submission)]) -> Vec<Option<String>> {
+    pub(crate) fn name_students(&self, records: &[(&Record, &Submission)]) -> Vec<Option<String>> {
         let repeated = find_repeated_captions(records);
         let find_name = |line: &str, has_code: bool| {
             let folded = fold(line);

@@ -31,21 +31,21 @@ impl TableColumn<'_> {
     }
 
     /// Returns whether it has email addresses, under a title that leaves no doubt.
-    pub fn has_plain_addresses(&self) -> bool {
+    pub(crate) fn has_plain_addresses(&self) -> bool {
         self.field.is_plain && self.field.role == Role::Address && self.has_mostly(|text| text.contains('@'))
     }
 
-    pub fn has_plain_names(&self) -> bool {
+    pub(crate) fn has_plain_names(&self) -> bool {
         self.field.is_plain && self.role == Role::Name && self.is_filled()
     }
 
     /// Returns whether most of the rows have a text with the form of a full name.
-    pub fn has_form_of_names(&self) -> bool {
+    pub(crate) fn has_form_of_names(&self) -> bool {
         2 * self.texts.iter().filter(|text| may_be_name(text)).count() > self.cells.len()
     }
 
     /// Returns whether it has full names, addresses or student numbers, by their form.
-    pub fn may_identify(&self) -> bool {
+    pub(crate) fn may_identify(&self) -> bool {
         self.has_mostly(|text| may_be_name(text) || may_be_student_number(text) || text.contains('@'))
     }
 

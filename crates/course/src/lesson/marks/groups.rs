@@ -23,17 +23,17 @@ impl Groups {
     }
 
     /// Returns the rows that a column would separate from the first row of their group.
-    pub fn list_separated(&self, cells: &[String]) -> Vec<usize> {
+    pub(crate) fn list_separated(&self, cells: &[String]) -> Vec<usize> {
         (0..cells.len()).filter(|row| cells[*row] != cells[self.0[*row]]).collect()
     }
 
     /// Returns whether the cells of one group differ by more than an empty cell or a typing error.
-    pub fn differ_clearly(&self, cells: &[String]) -> bool {
+    pub(crate) fn differ_clearly(&self, cells: &[String]) -> bool {
         self.have_pair(cells, |first, other| !may_be_slip(first, other))
     }
 
     /// Returns whether one group has two full names that have nothing in common.
-    pub fn have_strangers(&self, names: &[String]) -> bool {
+    pub(crate) fn have_strangers(&self, names: &[String]) -> bool {
         self.have_pair(names, are_strangers)
     }
 
@@ -45,14 +45,14 @@ impl Groups {
     }
 
     /// Returns whether two groups have the same text in a column.
-    pub fn share_text(&self, cells: &[String]) -> bool {
+    pub(crate) fn share_text(&self, cells: &[String]) -> bool {
         let mut first_users = BTreeMap::new();
         let mut filled = cells.iter().zip(&self.0).filter(|(cell, _)| !cell.is_empty());
         filled.any(|(cell, group)| *first_users.entry(cell).or_insert(group) != group)
     }
 
     /// Returns for each cell whether it has a text that few groups share.
-    pub fn find_own_cells(&self, cells: &[String]) -> Vec<bool> {
+    pub(crate) fn find_own_cells(&self, cells: &[String]) -> Vec<bool> {
         let mut users: BTreeMap<&String, BTreeSet<usize>> = BTreeMap::new();
         for (cell, group) in cells.iter().zip(&self.0) {
             users.entry(cell).or_default().insert(*group);

@@ -281,7 +281,7 @@ impl Entry {
 
 impl Student<'_> {
     /// Returns what each row says about who the student is, if the rows contradict each other; otherwise nothing.
-    pub fn list_contradictions(&self) -> BTreeSet<String> {
+    pub(crate) fn list_contradictions(&self) -> BTreeSet<String> {
         let roles = [Role::Name, Role::Address, Role::StudentNumber, Role::Id];
         let is_contradicted = |role: &Role| {
             let texts = self.entries.iter().map(|entry| fold(&entry.read(*role)));

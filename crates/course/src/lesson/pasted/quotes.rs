@@ -53,19 +53,19 @@ impl Shape {
     }
 
     /// Returns whether a line has all the cells of a row, so that it can't be the rest of another row.
-    pub fn is_whole_row(&self, line: &str) -> bool {
+    pub(crate) fn is_whole_row(&self, line: &str) -> bool {
         self.width.is_some_and(|width| self.split(line).len() >= width)
     }
 
     /// Returns whether a line may be the rest of the row `opened`, whose quote is never closed.
-    pub fn may_continue(&self, opened: &str, line: &str) -> bool {
+    pub(crate) fn may_continue(&self, opened: &str, line: &str) -> bool {
         // Without a heading, the width may have been taken from this very line.
         let is_short = self.split(line).len() <= self.split(opened).len();
         !self.is_whole_row(line) || !self.has_heading && !has_code(opened) && is_short
     }
 
     /// Returns whether a line begins with the end of a cell whose opening quote is missing.
-    pub fn closes_unopened_cell(&self, line: &str) -> bool {
+    pub(crate) fn closes_unopened_cell(&self, line: &str) -> bool {
         has_unpaired_quote(line)
             && !line.starts_with('"')
             && self.split(line)[0].trim_end().ends_with('"')
@@ -73,7 +73,7 @@ impl Shape {
     }
 
     /// Returns whether two unpaired quotes have joined rows into a record that doesn't have the table's width.
-    pub fn has_joined_rows(&self, record: &StringRecord, lines: &[&str]) -> bool {
+    pub(crate) fn has_joined_rows(&self, record: &StringRecord, lines: &[&str]) -> bool {
         self.width.is_some_and(|width| width != record.len() && could_be_rows(lines, self.delimiter, width))
     }
 }

@@ -40,7 +40,7 @@ impl Record {
         Record { cells: vec![name], ..Record::default() }
     }
 
-    pub fn get_cell(&self, position: usize) -> &str {
+    pub(crate) fn get_cell(&self, position: usize) -> &str {
         self.cells.get(position).map_or("", String::as_str)
     }
 }

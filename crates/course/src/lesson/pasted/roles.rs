@@ -26,7 +26,7 @@ pub(crate) enum Role {
 
 impl Role {
     /// Returns whether it is an address or a number, which usually belongs to one person.
-    pub fn is_personal(self) -> bool {
+    pub(crate) fn is_personal(self) -> bool {
         matches!(self, Role::Address | Role::StudentNumber | Role::Id)
     }
 }

@@ -47,7 +47,7 @@ impl Row {
         Row::new(position..position + 1, cells, delimiter)
     }
 
-    pub fn has_cells(&self) -> bool {
+    pub(crate) fn has_cells(&self) -> bool {
         self.cells.len() > 1
     }
 
@@ -55,24 +55,24 @@ impl Row {
         self.cells.iter().any(|cell| cell.contains(char::is_alphanumeric))
     }
 
-    pub fn is_certain_heading(&self) -> bool {
+    pub(crate) fn is_certain_heading(&self) -> bool {
         self.heading.as_ref().is_some_and(|heading| heading.is_certain)
     }
 
     /// Returns whether the row has one cell for codes, and another for text.
-    pub fn has_cell_of_codes(&self) -> bool {
+    pub(crate) fn has_cell_of_codes(&self) -> bool {
         let is_for_codes =
             |cell: &String| has_code(cell) && (cell.contains('\n') || split_words(cell).all(has_code));
         let is_for_text = |cell: &String| cell.contains(char::is_alphanumeric) && !has_code(cell);
         self.has_code && self.cells.iter().any(is_for_codes) && self.cells.iter().any(is_for_text)
     }
 
-    pub fn is_part_of_mail(&self) -> bool {
+    pub(crate) fn is_part_of_mail(&self) -> bool {
         is_part_of_mail(&self.cells[0])
     }
 
     /// Returns whether the row is only a few capitalised words.
-    pub fn may_be_name(&self) -> bool {
+    pub(crate) fn may_be_name(&self) -> bool {
         let [text] = &self.cells[..] else { return false };
         let is_name = |word: &str| {
             !word.starts_with(char::is_lowercase)

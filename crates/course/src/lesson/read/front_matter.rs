@@ -39,7 +39,7 @@ impl<'a> FrontMatter<'a> {
         self.in_range(key, &value, min, max)
     }
 
-    pub fn optional_number(&mut self, key: &str, min: u16, max: u16) -> Option<u16> {
+    pub(crate) fn optional_number(&mut self, key: &str, min: u16, max: u16) -> Option<u16> {
         let value = self.find(key)?;
         self.in_range(key, &value, min, max)
     }
@@ -74,7 +74,7 @@ impl<'a> FrontMatter<'a> {
     }
 
     /// Returns a comma-separated list.
-    pub fn comma_list(&self, key: &str) -> Option<Vec<String>> {
+    pub(crate) fn comma_list(&self, key: &str) -> Option<Vec<String>> {
         Some(
             self.find(key)?
                 .text
@@ -86,7 +86,7 @@ impl<'a> FrontMatter<'a> {
     }
 
     /// Reports every key that is not in `known`.
-    pub fn report_unknown_keys(self, known: &[&str]) {
+    pub(crate) fn report_unknown_keys(self, known: &[&str]) {
         let unknown = self.keys.iter().filter(|(key, _)| !known.contains(&key.as_str()));
         for (key, value) in unknown {
             self.faults.push(value.fault(format!("unknown key `{key}`: expected {}", known.join(", "))));

@@ -31,7 +31,7 @@ impl<'a> DataColumn<'a> {
     }
 
     /// Returns the number of keys that have no room.
-    pub fn count_omitted(&self) -> usize {
+    pub(crate) fn count_omitted(&self) -> usize {
         self.data.key_count.saturating_sub(self.keys.len())
     }
 
@@ -40,7 +40,7 @@ impl<'a> DataColumn<'a> {
     }
 
     /// Returns a server's values, each with whether it is outdated. A server that isn't a member has none.
-    pub fn list_values(&self, id: ServerId) -> Vec<(String, bool)> {
+    pub(crate) fn list_values(&self, id: ServerId) -> Vec<(String, bool)> {
         let describe = |key: &Bytes| {
             let line = lines_of(self.data, key).find(|line| line.holders.contains(&id))?;
             let words = if self.has_heading { fit_value(self.data, line, self.width) } else { print(line) };

@@ -88,7 +88,7 @@ impl Layers<'_> {
 
     /// Like `foreground`, for a picture whose visible part begins at `edge`. Leaves out the words of which only the
     /// end would be in sight: the labels of events before the edge, and the times that the edge cuts.
-    pub fn foreground_from(&self, edge: Option<i32>) -> String {
+    pub(crate) fn foreground_from(&self, edge: Option<i32>) -> String {
         self.foreground_within(edge.map(|edge| (edge, i32::MAX)))
     }
 

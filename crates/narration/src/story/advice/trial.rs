@@ -87,7 +87,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Returns whether the repair has removed a fault, or the cluster now works in spite of it.
-    pub fn has_removed(&self, fault: &Fault) -> bool {
+    pub(crate) fn has_removed(&self, fault: &Fault) -> bool {
         let copy = &self.copy;
         let works = matches!(self.outcome, Outcome::Stays(_) | Outcome::Elects);
         let is_removed = match fault {
@@ -125,7 +125,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Names the latest write that waits in a log of the original, and is lost in the copy; `None` if there is none.
-    pub fn find_lost_write(&self) -> Option<String> {
+    pub(crate) fn find_lost_write(&self) -> Option<String> {
         for (client, call) in recent_writes(self.original) {
             let before = Trace::of(self.original, client, call);
             let is_waiting = before.state != WriteState::Saved && !before.copies().is_empty();
@@ -140,7 +140,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Returns the cause of the problem that the copy still has; `None` if it has none.
-    pub fn find_remaining_cause(&self) -> Option<String> {
+    pub(crate) fn find_remaining_cause(&self) -> Option<String> {
         // The elections that have led to a lasting leader are over.
         let events =
             if matches!(self.outcome, Outcome::Stays(_) | Outcome::Elects) { &[] } else { &self.events[..] };

@@ -53,7 +53,7 @@ pub fn find_actor(event: &Event) -> Option<ServerId> {
 }
 
 /// Returns the server that decides something in the last of these events.
-pub fn find_decider(events: &[Event]) -> Option<ServerId> {
+pub(crate) fn find_decider(events: &[Event]) -> Option<ServerId> {
     let (event, earlier) = events.split_last()?;
     let server = find_actor(event)?;
     let is_delivered = matches!(event.trigger, Trigger::Act(_));

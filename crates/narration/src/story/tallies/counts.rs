@@ -128,7 +128,7 @@ impl CountRow {
 
     /// Says what the two rows of a joint change still need, such as `needs 1 more of S4,5`; `None` if both are full.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn describe_joint(rows: &[CountRow]) -> Option<String> {
+    pub(crate) fn describe_joint(rows: &[CountRow]) -> Option<String> {
         let mut short = rows.iter().filter(|row| row.got.len() < row.needed());
         let (first, is_alone) = (short.next()?, short.next().is_none());
         let missing = first.voters.iter().copied().filter(|id| !first.got.contains(id)).collect();

@@ -67,7 +67,7 @@ impl Translator {
         Ok(translator)
     }
 
-    pub fn run_time(&self) -> Time {
+    pub(crate) fn run_time(&self) -> Time {
         self.cluster.now
     }
 
@@ -86,7 +86,7 @@ impl Translator {
         std::mem::take(&mut self.text)
     }
 
-    pub fn set_written(&mut self, id: ServerId, written: u64) {
+    pub(crate) fn set_written(&mut self, id: ServerId, written: u64) {
         self.finished_writes.insert(id, written);
     }
 

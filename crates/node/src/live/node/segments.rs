@@ -31,7 +31,7 @@ impl SegmentSize {
         SegmentSize { record_bytes, log_bytes, is_receiving_snapshot: false }
     }
 
-    pub fn count_write(&mut self, write: &Write) {
+    pub(crate) fn count_write(&mut self, write: &Write) {
         if write.snapshot.is_some() {
             self.log_bytes = 0;
         }

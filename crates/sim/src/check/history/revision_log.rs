@@ -79,7 +79,7 @@ impl RevisionLog {
 // Watches.
 impl RevisionLog {
     /// Checks that a watch has received every change up to revision `after` before it asks for later ones.
-    pub fn check_watch_request(
+    pub(crate) fn check_watch_request(
         &mut self,
         watch: CallId,
         watched: &WatchTarget,
@@ -99,7 +99,7 @@ impl RevisionLog {
     }
 
     /// Checks an event that a watch received.
-    pub fn check_watch_event(&mut self, watch: CallId, event: &WatchEvent) -> Option<String> {
+    pub(crate) fn check_watch_event(&mut self, watch: CallId, event: &WatchEvent) -> Option<String> {
         let known = self.watches.get(&watch)?;
         let (why, reported) = match event {
             WatchEvent::Missed { upto } => {
@@ -157,7 +157,7 @@ pub(in crate::check) fn needs_revisions(operation: &Operation) -> bool {
 
 // Reads of old revisions.
 impl RevisionLog {
-    pub fn begin_call(&mut self, call: CallId, operation: &Arc<Operation>, reads: Reads) {
+    pub(crate) fn begin_call(&mut self, call: CallId, operation: &Arc<Operation>, reads: Reads) {
         if needs_revisions(operation) {
             let promised = is_promised(operation, reads);
             let (latest, oldest) = if promised { (self.revision, self.oldest_revision) } else { (0, 0) };

@@ -124,7 +124,7 @@ impl<M: Model> World<M> {
         Some(later)
     }
 
-    pub fn combined_with(
+    pub(crate) fn combined_with(
         &self,
         other: &World<M>,
         join: impl Fn(&M::State, &M::State) -> M::State,
@@ -154,7 +154,7 @@ impl<M: Model> WorldSet<M> {
         true
     }
 
-    pub fn into_worlds(self) -> Vec<World<M>> {
+    pub(crate) fn into_worlds(self) -> Vec<World<M>> {
         let worlds = self.spent_for.into_iter().flat_map(|((state, done), spent)| {
             spent.into_iter().map(move |spent| World { state: state.clone(), done: done.clone(), spent })
         });

@@ -11,7 +11,7 @@ pub fn names() -> impl Iterator<Item = Candidate> {
 }
 
 /// Returns the candidates after these words, the first of which may be a command.
-pub fn candidates_after(words: &[Word], known: &KnownNames) -> Vec<Candidate> {
+pub(crate) fn candidates_after(words: &[Word], known: &KnownNames) -> Vec<Candidate> {
     let Some((first, rest)) = words.split_first() else { return names().collect() };
     if let Some(last) = rest.last().filter(|_| rest.iter().any(|word| word.starts_with_unquoted(b'@'))) {
         let how = ["local", "follower"].map(Candidate::of);

@@ -26,7 +26,7 @@ pub struct CandidateSource<'a> {
 
 impl CandidateSource<'_> {
     /// Returns the candidates after `before`. `typed` is the unfinished word.
-    pub fn candidates_after(&self, before: &str, typed: &str) -> Vec<Candidate> {
+    pub(crate) fn candidates_after(&self, before: &str, typed: &str) -> Vec<Candidate> {
         let Ok(words) = text::words(before) else { return Vec::new() };
         let Some((first, rest)) = words.split_first() else { return self.first_words() };
         if first.unquoted_text().is_some_and(|name| name.ends_with(':')) {

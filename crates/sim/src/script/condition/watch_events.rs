@@ -5,7 +5,7 @@ use crate::sim::watch::WatchEvent;
 use crate::store::Value;
 
 /// Formats watch events as an expectation writes them.
-pub fn format_events<'a>(events: impl Iterator<Item = &'a WatchEvent>) -> String {
+pub(crate) fn format_events<'a>(events: impl Iterator<Item = &'a WatchEvent>) -> String {
     let words: Vec<String> = events
         .map(|event| match event {
             WatchEvent::Change(change) => change.to_string(),

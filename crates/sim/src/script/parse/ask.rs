@@ -13,17 +13,22 @@ use crate::store::command::looks_absent;
 use crate::store::{Bytes, Command, Limits, Usage, text as stored};
 
 /// The default client.
-pub const DEFAULT_CLIENT: ClientId = ClientId(1);
+pub(crate) const DEFAULT_CLIENT: ClientId = ClientId(1);
 
 /// Splits `c2:` or `c2:GET` into the client and the rest.
-pub fn split_client(word: &Word) -> Option<(Word, Word)> {
+pub(crate) fn split_client(word: &Word) -> Option<(Word, Word)> {
     let (client, rest) = word.split_once(b':')?;
     let looks = values::is_party(&client) && !client.unquoted_text()?.starts_with(['s', 'S']);
     looks.then_some((client, rest))
 }
 
 /// Parses a command that follows a client's name.
-pub fn client_command(client: &Word, words: &[Word], end: Span, limits: Limits) -> Result<Line, Error> {
+pub(crate) fn client_command(
+    client: &Word,
+    words: &[Word],
+    end: Span,
+    limits: Limits,
+) -> Result<Line, Error> {
     let Party::Client(id) = values::party(client)? else {
         return Err(client.error("expected a client such as c1"));
     };
@@ -248,7 +253,7 @@ fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Err
 }
 
 /// Parses a text as one command.
-pub fn parse_command_text(line: &str, meanings: Meanings) -> Result<Command, Error> {
+pub(crate) fn parse_command_text(line: &str, meanings: Meanings) -> Result<Command, Error> {
     let words = text::words_in(line, meanings)?;
     command(&words, Span { column: 1, length: 1 }, Limits::SCRIPT)
 }

@@ -52,7 +52,7 @@ fn claim(words: &mut Cursor) -> Result<Claim, Error> {
 }
 
 /// The conditions that are one word.
-pub const ONE_WORD_CONDITIONS: [&str; 3] = ["refused", "safe", "linearizable"];
+pub(crate) const ONE_WORD_CONDITIONS: [&str; 3] = ["refused", "safe", "linearizable"];
 
 fn one_word_claim(word: &Word) -> Option<Claim> {
     match () {
@@ -133,7 +133,7 @@ fn item(word: &Word) -> Result<Item, Error> {
 }
 
 /// The error codes that `reply error` accepts.
-pub const ERROR_CODES: [&str; 11] = [
+pub(crate) const ERROR_CODES: [&str; 11] = [
     "WRONGTYPE",
     "NOTANUMBER",
     "OVERFLOW",

@@ -109,7 +109,7 @@ fn strip_hand_over<'a>(first: &Word, rest: &'a [Word]) -> Option<&'a [Word]> {
 }
 
 /// Splits `kill S1, S2` or `kill S1; heal` into statements. Empty if the line is not of that form.
-pub fn split_statements(words: &[Word]) -> Vec<Vec<Word>> {
+pub(crate) fn split_statements(words: &[Word]) -> Vec<Vec<Word>> {
     let stretches = crate::script::text::split_at_semicolons(words);
     if stretches.len() > 1 {
         let stretches = stretches.into_iter().filter(|stretch| !stretch.is_empty());

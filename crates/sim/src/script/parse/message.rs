@@ -53,7 +53,7 @@ fn is_count(word: &Word) -> bool {
 }
 
 /// Parses a statement that takes a pattern, such as `hold MSG`.
-pub fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, Error> {
+pub(crate) fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, Error> {
     pattern(words).map(make).map(Line::Act)
 }
 

@@ -56,7 +56,7 @@ fn numbered_server(word: &Word) -> Result<ServerId, Error> {
 }
 
 /// The fields of `given`.
-pub const GIVEN_FIELDS: [&str; 5] = ["term", "vote", "log", "commit", "snapshot"];
+pub(crate) const GIVEN_FIELDS: [&str; 5] = ["term", "vote", "log", "commit", "snapshot"];
 
 fn split_given_field(word: &Word) -> Result<(&'static str, Word), Error> {
     let (name, value) = word.split_once(b'=').unwrap_or((word.clone(), word.clone()));

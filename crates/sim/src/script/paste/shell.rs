@@ -120,22 +120,22 @@ impl ShellWord<'_> {
         self.typed != self.value
     }
 
-    pub fn has_typographic_quote(&self) -> bool {
+    pub(crate) fn has_typographic_quote(&self) -> bool {
         self.mask.starts_with(TYPOGRAPHIC_QUOTES)
     }
 
     /// Returns whether a pipe, a redirection or the like begins in this word.
-    pub fn has_operator(&self) -> bool {
+    pub(crate) fn has_operator(&self) -> bool {
         self.mask.contains(OPERATORS) && !self.mask.contains('$')
     }
 
     /// Returns whether the word ends the command, so that the words before it are whole.
-    pub fn begins_with_operator(&self) -> bool {
+    pub(crate) fn begins_with_operator(&self) -> bool {
         self.mask.trim_start_matches(['1', '2']).starts_with(OPERATORS)
     }
 
     /// Refuses a word that a shell would change. `is_pattern` says that a `*` in it is meant for the store.
-    pub fn check_expansions(&self, is_pattern: bool) -> Result<(), Problem> {
+    pub(crate) fn check_expansions(&self, is_pattern: bool) -> Result<(), Problem> {
         let mask = &self.mask;
         let between = |open, close| Some(mask.split_once(open)?.1.rsplit_once(close)?.0);
         let has_list = between('{', '}').is_some_and(|it| it.contains(',') || it.contains(".."));

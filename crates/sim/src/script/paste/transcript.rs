@@ -31,7 +31,7 @@ impl Context {
     }
 
     /// Returns the context after a line that was refused, whose answer could be anything.
-    pub fn after_refusal(has_prompt: bool, has_program: bool) -> Context {
+    pub(crate) fn after_refusal(has_prompt: bool, has_program: bool) -> Context {
         Context { follows_command: true, has_prompt, has_program, has_values: true }
     }
 

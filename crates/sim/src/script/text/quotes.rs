@@ -38,7 +38,7 @@ pub fn is_opening(c: char) -> bool {
 }
 
 /// Returns the quotation that starts at `at`, or `None` if none starts there or it is not closed.
-pub fn quotation_at(line: &[char], at: usize) -> Option<Quoted> {
+pub(crate) fn quotation_at(line: &[char], at: usize) -> Option<Quoted> {
     let opening = line[at];
     let (_, closers) = QUOTE_PAIRS.iter().find(|(mark, _)| *mark == opening)?;
     let is_plain = SINGLE_QUOTES.contains(&opening);
@@ -58,7 +58,7 @@ pub fn quotation_at(line: &[char], at: usize) -> Option<Quoted> {
 
 /// Returns the index after the JSON object or array that starts at `at`. `None` if there is none, or if it contains no
 /// string.
-pub fn json_end(line: &[char], at: usize) -> Option<usize> {
+pub(crate) fn json_end(line: &[char], at: usize) -> Option<usize> {
     let mut open = Vec::new();
     let (mut in_text, mut has_text, mut is_escaped) = (false, false, false);
     if !matches!(line[at], '{' | '[') {

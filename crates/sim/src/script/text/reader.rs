@@ -13,7 +13,7 @@ pub fn words(line: &str) -> Result<Vec<Word>, Error> {
 }
 
 /// Returns the words of a line that is read with these meanings.
-pub fn words_in(line: &str, meanings: Meanings) -> Result<Vec<Word>, Error> {
+pub(crate) fn words_in(line: &str, meanings: Meanings) -> Result<Vec<Word>, Error> {
     Reader { meanings, ..Reader::new(line) }.words()
 }
 
