@@ -115,7 +115,7 @@ fn a_leader_that_is_cut_off_takes_a_write_and_never_commits_it() {
         env.run(1, "SET x 1");
         let old = env.leader(1);
         let others = [old % 3 + 1, (old + 1) % 3 + 1];
-        env.run(old, &format!("partition S{old} | S{} S{}", others[0], others[1]));
+        env.run(old, &format!("partition S{old}"));
         let before = env.wait_for_status(old, "the partition", |it| !it.faults.cuts.is_empty());
         assume(before.is_leader(), "the leader stays until the partition begins");
         let refusal = env.try_run(old, "SET x lost").unwrap_err();
