@@ -21,6 +21,7 @@ use super::line::Line;
 use super::meanings::Meanings;
 use super::names::Names;
 use super::parse::{parse_lines, parse_lines_in};
+use super::readings::{Source as LineSource, parse_checked};
 use crate::raft::ServerId;
 use crate::sim::partition::list_unnamed;
 use crate::sim::real::RealEvent;
@@ -72,7 +73,7 @@ impl Conversion {
         for text in script.lines() {
             let mut lines = parse_lines_in(text, Meanings::Old).unwrap_or_default();
             lines.iter_mut().for_each(|line| self.convert_line(line));
-            if parse_lines(text).unwrap_or_default() == lines {
+            if parse_checked(text, LineSource::Script).unwrap_or_default() == lines {
                 converted.extend([text, "\n"]);
             } else {
                 converted.extend(lines.iter().map(|line| format!("{line}\n")));

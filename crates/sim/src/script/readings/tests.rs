@@ -107,6 +107,14 @@ fn a_stored_run_is_not_checked() {
 }
 
 #[test]
+fn the_text_of_an_old_lesson_gets_the_form_of_its_old_reading() {
+    let old = "DEL k IFEQ w\nDEL a; DEL b\nset latency 60ms\nSCAN 0 MATCH a* TYPE hash\nSET x 1 # kept\n";
+    let new = "DEL k \"IFEQ\" w\nDEL \"a;\" DEL b\nSET \"latency\" 60ms\nKEYS a\nSET x 1 # kept\n";
+    assert_eq!(crate::script::conversion::Conversion::default().convert_text(old), new);
+    assert!(Script::parse(new).is_ok());
+}
+
+#[test]
 fn a_line_with_one_reading_means_what_the_parser_says() {
     let plain = [
         "HSET user name:ada age:36",
