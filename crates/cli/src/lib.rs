@@ -15,3 +15,8 @@ use raftarium_sim::{check, figures, recording, script, sim, store, words, world}
 use raftarium_version as version;
 
 pub mod cli;
+
+#[path = "../../../tests/common/listing.rs"]
+#[cfg(test)]
+#[allow(dead_code)] // The tests here need only one of its functions.
+mod listing;

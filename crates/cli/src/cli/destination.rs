@@ -205,6 +205,6 @@ mod tests {
         fs::write(&blocked, "").unwrap();
         assert!(write_all(&files).unwrap_err().contains("second cannot be written"));
         assert_eq!(fs::read_to_string(first).unwrap(), "old");
-        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2, "no draft is left");
+        assert_eq!(crate::listing::list_temporary_folder(folder.path()).len(), 2, "no draft is left");
     }
 }

@@ -301,8 +301,9 @@ fn scripts_survive_mail() {
         "run until leader\nSET greeting \"a sentence that is so long that a mail\nbreaks it\"\nexpect leader\n",
     );
     passes("fenced", "run until leader # a comment\nkill leader\nexpect not leader\n");
-    let hinted = check("hinted", "run until leader\nset loss 20%\nexpect safe\n", "1 passed, 0 failed", 0);
-    assert!(text(&hinted.stderr).contains(":2: ") && text(&hinted.stderr).contains("`set loss=20%`"));
+    let refused =
+        check("ambiguous", "run until leader\nset loss 20%\nexpect safe\n", "0 passed, 0 failed", 2);
+    assert!(text(&refused.stderr).contains(":2:1: ") && text(&refused.stderr).contains("`set loss=20%`"));
 }
 
 #[test]

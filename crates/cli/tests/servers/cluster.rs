@@ -87,7 +87,10 @@ fn the_prompt_answers_as_the_simulated_one_and_outlives_its_server() {
         let commands =
             "SET k v\nGET k\nHSET h f:v\nHGET h f\nSSET s m\nSHAS s m\nSDEL s m\nDEL k\nGET k\nEXIT\nGET k\n";
         assert_eq!(prompt(commands).ends_with(0), "OK\n\"v\"\n1\n\"v\"\n1\nyes\n1\n1\nnil\n");
-        assert_contains(&prompt("SSET s a #b\n").ends_with(0), "begins a comment");
+        assert_contains(&prompt("SSET s a #b\n").ends_with(2), "`SSET s a \"#b\"` or `SSET s a`");
+        let (status, why) = env.http(1, "POST /do", "", "DEL k IFEQ w");
+        assert_eq!(status, 400);
+        assert_contains(&why, "`DELEX k IFEQ w`");
         assert_contains(&prompt("resume S2\n").ends_with(2), "S2 isn't paused");
         let refused = prompt("SET account 5\nMULTI\nDEL account\nDISCARD\n").ends_with(2);
         assert_contains(&refused, "Stopped at line 2");

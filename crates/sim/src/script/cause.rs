@@ -23,7 +23,7 @@ pub enum Cause {
     OnlyForPrompt,
     /// A script sets its cluster up after something has happened.
     LateSetUp,
-    /// The line has two plausible readings. The message is already in the current language.
+    /// The line has two plausible readings.
     TwoReadings,
     /// Anything else, which only the message describes.
     Other,

@@ -11,6 +11,7 @@
 use std::fmt::Write;
 
 use super::cause::Cause;
+use crate::words::language::Phrase;
 
 /// A range within one line, in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +45,8 @@ pub struct Error {
     pub length: usize,
     /// What is wrong and what was expected.
     pub message: String,
+    /// The message as a phrase, which can be translated; `None` if only its English exists.
+    pub(super) phrase: Option<Box<Phrase>>,
 }
 
 /// Maximum number of characters shown of a line.
@@ -61,7 +64,15 @@ impl Error {
     /// Creates a syntax error in line 1.
     pub fn new(span: Span, message: impl Into<String>) -> Error {
         let Span { column, length } = span;
-        Error { kind: Kind::Form, cause: Cause::Other, line: 1, column, length, message: message.into() }
+        Error {
+            kind: Kind::Form,
+            cause: Cause::Other,
+            line: 1,
+            column,
+            length,
+            message: message.into(),
+            phrase: None,
+        }
     }
 
     pub(super) fn caused_by(self, cause: Cause) -> Error {

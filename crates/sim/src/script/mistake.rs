@@ -22,9 +22,6 @@ impl Error {
     /// Describes the mistake in a language other than English.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn describe_in(&self, language: &Language, line: &str) -> String {
-        if self.cause == Cause::TwoReadings {
-            return self.message.clone();
-        }
         // A phrase's last slot could swallow the English remark about the comment.
         let exact =
             language.translate_whole_message(&self.message).filter(|_| self.cause != Cause::CutByComment);
@@ -33,6 +30,9 @@ impl Error {
 
     /// Describes the mistake without the parser's message.
     pub fn describe_cause(&self, line: &str) -> Phrase {
+        if let Some(phrase) = &self.phrase {
+            return (**phrase).clone();
+        }
         let word = self.quote_word(line);
         match self.cause {
             Cause::Unknown { what, .. } => describe_unknown(word, what),

@@ -20,7 +20,7 @@ use super::parse::{ask, parse_line, parse_lines, without_backticks, without_prom
 use super::synonyms;
 use super::text::{self, Word};
 use crate::store::text::cut;
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Language, Phrase, phrase};
 
 pub(super) use settings::is_read_as_setting;
 
@@ -61,16 +61,17 @@ impl Ambiguity {
 
     /// Returns an error that points at the whole statement in `line`.
     fn into_error(self, line: &str) -> Error {
-        let reason = self.reason.to_string();
+        let reason = self.reason;
         let mut offers = self.offers.iter().map(|offer| cut(offer, MAX_OFFER_LETTERS));
-        let message = match (offers.next(), offers.next()) {
+        let phrase = match (offers.next(), offers.next()) {
             (Some(line), Some(other)) => {
-                phrase!("mistake.corrected.either", line = line, other = other, reason = reason).to_string()
+                phrase!("mistake.corrected.either", line = line, other = other, reason = reason)
             }
-            (Some(line), None) => phrase!("mistake.corrected", line = line, reason = reason).to_string(),
+            (Some(line), None) => phrase!("mistake.corrected", line = line, reason = reason),
             (None, _) => reason,
         };
-        Error::new(text::statement_span(line), message).caused_by(Cause::TwoReadings)
+        let error = Error::new(text::statement_span(line), Language::english().render(&phrase));
+        Error { cause: Cause::TwoReadings, phrase: Some(Box::new(phrase)), ..error }
     }
 }
 

@@ -127,12 +127,13 @@ fn the_headline_keeps_similar_keys_apart() {
 }
 
 #[test]
-fn an_ambiguous_line_is_refused_only_when_it_is_typed() {
+fn an_ambiguous_line_is_refused_however_it_arrives() {
     let (mut model, _) = with_a_leader();
     super::stage::enter(&mut model, "SET x 1;");
     assert_eq!(model.stage.mistake.clone().and_then(|it| it.offer).as_deref(), Some("SET x 1"));
     assert_eq!((statements(&model).len(), &*model.talk.input), (0, "SET x 1;"));
-    command::run_command_line(&mut model, "SET x 1;");
+    assert!(!command::run_command_line(&mut model, "SET x 1;"));
+    command::run_command_line(&mut model, "SET x \"1;\"");
     assert_eq!(statements(&model), ["SET x \"1;\""]);
 }
 

@@ -170,7 +170,7 @@ fn an_answer_that_the_logs_time_has_affected_says_so_and_offers_a_write() {
 fn one_press_runs_a_paste_with_the_suggestion_for_each_wrong_line() {
     for (text, requests) in [
         ("SET hits 1 => OK\nINCR hits => 2\nINCR hits => 3", &["SET hits 1", "INCR hits", "INCR hits"][..]),
-        ("GTE app\netcdctl put app 1\netcdctl get app --prefix", &["GET app", "SET app 1", "KEYS app"]),
+        ("GTE app\netcdctl put app 1\netcdctl get app --prefix", &["GET app", "SET app 1", "GET app"]),
         ("> MULTI\nOK\n> INCR n // one\nQUEUED\n> EXEC", &["MULTI INCR n EXEC"]),
     ] {
         let mut model = paused_cluster(3, true);

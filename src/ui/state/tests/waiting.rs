@@ -210,6 +210,8 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
     );
     update(&mut model, Msg::Stage(StageMsg::Run("SET \"prevote\" on".into())));
     enter_all(&mut model, &["set prevote maybe", "set colour on", "SET prevote \"off\""]);
-    paste(&mut model, &["set timers off", "run 1s"]);
-    assert_eq!(list_writes(&model).len(), 5);
+    paste(&mut model, &["set timers off"]);
+    assert!(model.stage.mistake.is_some());
+    enter(&mut model, "run 1s");
+    assert_eq!(list_writes(&model).len(), 4);
 }
