@@ -351,8 +351,10 @@ fn format_field(field: &(Bytes, Bytes)) -> String {
 
 /// Returns whether a word is an option of some command, here or in Redis. In a list of keys or members, it needs quotes.
 fn is_option(word: &[u8]) -> bool {
-    let options =
-        ["ifeq", "ifne", "ifdeq", "ifdne", "ttl", "ex", "px", "exat", "pxat", "nx", "xx", "keepttl"];
+    let options = [
+        "ifeq", "ifne", "ifdeq", "ifdne", "ttl", "ex", "px", "exat", "pxat", "expire", "pexpire", "nx", "xx",
+        "keepttl",
+    ];
     options.iter().any(|option| word.eq_ignore_ascii_case(option.as_bytes()))
 }
 

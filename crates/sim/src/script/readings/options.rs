@@ -91,7 +91,7 @@ fn find_options(words: &[Word]) -> Vec<Found> {
         let next = words.get(start + 1);
         let found = if is_one_of(&["ifeq", "ifne", "ifdeq", "ifdne"]) {
             Some((OptionKind::Comparison, 1 + usize::from(next.is_some())))
-        } else if is_one_of(&["ttl", "ex", "px", "exat", "pxat"]) {
+        } else if is_one_of(&["ttl", "ex", "px", "exat", "pxat", "expire", "pexpire"]) {
             next.filter(|time| is_time_of(word, time)).map(|_| (OptionKind::Expiry, 2))
         } else {
             // In `SADD s aa xx`, the case sets the members apart from the keywords.
@@ -108,11 +108,11 @@ fn has_capitals(word: &Word) -> bool {
     word.bytes().iter().any(u8::is_ascii_uppercase)
 }
 
-/// Returns whether a word could be the time of this option. Our `TTL` needs a unit, so `ttl 300` is a field and its value.
+/// Returns whether a word could be the time of this option. In lower case, `ttl 300` and `expire 300` are a field and its value.
 fn is_time_of(option: &Word, word: &Word) -> bool {
     let text = String::from_utf8_lossy(&word.bytes()).into_owned();
     match text.parse::<u64>() {
-        Ok(_) => option.bytes() != b"ttl",
+        Ok(_) => option.bytes() != b"ttl" && option.bytes() != b"expire",
         Err(_) => parse_duration_leniently(&text).is_some(),
     }
 }
@@ -130,8 +130,8 @@ fn apply_options(name: &str, arguments: &[&str], options: &[(OptionKind, &[&str]
         }
         [(OptionKind::Expiry, [option, time])] if ADDITIONS.contains(&name) => {
             let expire = match option.to_ascii_lowercase().as_str() {
-                "ttl" | "ex" => "EXPIRE",
-                "px" => "PEXPIRE",
+                "ttl" | "ex" | "expire" => "EXPIRE",
+                "px" | "pexpire" => "PEXPIRE",
                 _ => return Vec::new(),
             };
             vec![plain, format!("{expire} {} {time}", arguments[0])]

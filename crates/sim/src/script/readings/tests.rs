@@ -51,6 +51,7 @@ fn an_option_is_not_taken_for_data() {
         &["MULTI HSET s user ada; EXPIRE s 30s EXEC", "HSET s user ada \"TTL\" 30s"],
     );
     assert_refused("sadd t a px 10", &["MULTI SADD t a; PEXPIRE t 10 EXEC", "sadd t a \"px\" 10"]);
+    assert_refused("SADD t a EXPIRE 10", &["MULTI SADD t a; EXPIRE t 10 EXEC", "SADD t a \"EXPIRE\" 10"]);
     assert_refused("SADD t a NX", &["SADD t a", "SADD t a \"NX\""]);
     assert_refused("MSET a 1 EX 10", &["SET a 1 EX 10", "MSET a 1 \"EX\" 10"]);
     assert_refused("HSET h a:1 NX", &["HSET h a:1 \"NX\""]);
@@ -157,8 +158,8 @@ proptest! {
 #[test]
 fn a_printed_command_has_one_reading_whatever_its_words() {
     let words = [
-        "a", "IFEQ", "nx", "TTL", "px", "30s", "latency", "-", ":", "--", "--x", "//x", "a//b", "a*", "[",
-        "a,", "a;", "9:30", "h://x", "a b:c", "a: b", "{a:1}", "#", "EXEC",
+        "a", "IFEQ", "nx", "TTL", "px", "EXPIRE", "30s", "latency", "-", ":", "--", "--x", "//x", "a//b",
+        "a*", "[", "a,", "a;", "9:30", "h://x", "a b:c", "a: b", "{a:1}", "#", "EXEC",
     ];
     for name in ["DEL", "SSET", "HSET", "HDEL", "SET", "KEYS", "CAS"] {
         for (first, second) in words.iter().flat_map(|first| words.map(|second| (*first, second))) {
