@@ -66,9 +66,9 @@ pub struct Problem {
     pub offers: Vec<String>,
     /// The prefix of the keys that the line would delete, as `FLUSHDB` does; `None` for any other problem.
     pub deleted_prefix: Option<Bytes>,
-    /// The prefix of the keys whose values the line would read, as `get --prefix` does; `None` for any other problem. Until
+    /// Whether the line would read the values of all keys with a prefix, as `get --prefix` does. Until
     /// [`Problem::name_keys`] is called, the offer only lists those keys.
-    pub read_prefix: Option<Bytes>,
+    pub reads_values: bool,
     /// Whether it is unclear where the line ends, so that the lines after it can't be trusted.
     pub has_no_end: bool,
     /// The server that the offer needs. Until [`Problem::name_server`] is called, the offer has `S1` in its place.
@@ -93,6 +93,13 @@ impl Problem {
         {
             offer.replace_range(start..start + "S1".len(), &server.to_string());
         }
+    }
+
+    /// Returns the prefix of the keys whose values the line would read; `None` for any other problem.
+    pub fn read_prefix(&self) -> Option<Bytes> {
+        let offer = self.offers.first().filter(|_| self.reads_values)?;
+        let Ok(Some(Line::Act(Statement::Ask { operation, .. }))) = parse_line(offer) else { return None };
+        if let Command::Keys { prefix } = operation.command { Some(prefix) } else { None }
     }
 
     /// Offers a `GET` of each of these keys in place of their list, unless they are none or too many for a `MULTI`.
@@ -340,7 +347,7 @@ fn join_transactions(lines: Vec<PastedLine>, problems: &mut Vec<Problem>) -> Vec
         for problem in problems.iter_mut().filter(|it| (start..=end).contains(&(it.number, it.part))) {
             // A `DEL` in the place of this line wouldn't bring the transaction back.
             problem.deleted_prefix = None;
-            problem.read_prefix = None;
+            problem.reads_values = false;
             problem.transaction_start = Some(first.number);
             is_whole = false;
         }

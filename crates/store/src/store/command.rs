@@ -69,7 +69,7 @@ pub enum Lifetime {
 /// The argument of `CAS` that means "the key does not exist".
 pub(super) const ABSENT: &[u8] = b"nil";
 
-/// Returns whether a value reads like [`ABSENT`], so that as the new value of `CAS` it could be meant to delete the key.
+/// Returns whether a value reads like `nil`, so that as the new value of `CAS` it could be meant to delete the key.
 pub fn looks_absent(value: &[u8]) -> bool {
     value.eq_ignore_ascii_case(ABSENT)
 }

@@ -105,8 +105,7 @@ pub(super) fn refuse_options(line: &str, words: &[Word], first: &str) -> Problem
     if name == "KEYS" && !arguments.wants_only_keys {
         problem.reason = phrase!("paste.prefix_values").to_string();
         // Only the present keys are known here.
-        let prefix = arguments.keys.first().map(|(_, key)| key.value()).unwrap_or_default();
-        problem.read_prefix = (arguments.revision == 0).then_some(prefix);
+        problem.reads_values = arguments.revision == 0;
     }
     Problem { wanted_server: arguments.is_serializable.then_some(WantedServer::Answering), ..problem }
 }

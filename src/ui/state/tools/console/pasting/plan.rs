@@ -59,9 +59,7 @@ impl Plan {
                 }
                 None => {}
             }
-            if let Some(keys) =
-                problem.read_prefix.as_ref().and_then(|it| plan.list_keys(model, it, &problem))
-            {
+            if let Some(keys) = problem.read_prefix().and_then(|it| plan.list_keys(model, &it, &problem)) {
                 problem.name_keys(keys);
             }
             let prefix = problem.deleted_prefix.as_ref().filter(|_| is_complete);
