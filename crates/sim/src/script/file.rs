@@ -12,7 +12,7 @@ use super::line::Line;
 use super::meanings::{Meanings, find_core};
 use super::names::Names;
 use super::parse::parse_lines_in;
-use super::readings::{Source as LineSource, parse_checked};
+use super::readings::{Source as LineSource, check_parsed};
 use super::text::statement_span;
 
 /// Maximum size of a script.
@@ -128,8 +128,8 @@ fn read(text: &str, meanings: Meanings, errors: &mut Vec<(Error, String)>) -> Ve
     let mut index = 0;
     while index < all.len() {
         let (text, mut statements, taken) = parse_wrapped_line(&all[index..], meanings);
-        if is_handwritten && statements.is_ok() {
-            statements = parse_checked(&text, LineSource::Script);
+        if is_handwritten {
+            statements = statements.and_then(|lines| check_parsed(&text, lines, LineSource::Script));
         }
         let number = index + 1;
         index += taken;

@@ -84,9 +84,13 @@ pub fn parse_typed(line: &str) -> Result<Vec<Line>, Error> {
 }
 
 /// Like [`parse_lines`], but refuses a line with two readings.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn parse_checked(line: &str, source: Source) -> Result<Vec<Line>, Error> {
-    let lines = parse_lines(line)?;
+    check_parsed(line, parse_lines(line)?, source)
+}
+
+/// Refuses a line with two readings, or returns its statements. `lines` is what the parser made of it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn check_parsed(line: &str, lines: Vec<Line>, source: Source) -> Result<Vec<Line>, Error> {
     let refuse = |ambiguity: Ambiguity| ambiguity.into_error(line);
     let parts = punctuation::split_commands(without_backticks(line), false).map_err(refuse)?;
     for part in &parts {
