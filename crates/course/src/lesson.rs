@@ -93,6 +93,7 @@ impl Passage {
     }
 
     /// Returns a fault at the line above, which is a block's opening fence.
+    #[cfg(feature = "texts")]
     pub(crate) fn fault_above(&self, message: impl Into<String>) -> Fault {
         Fault { file: self.file.clone(), line: self.line.saturating_sub(1).max(1), message: message.into() }
     }

@@ -77,6 +77,7 @@ impl<'a> Attempt<'a> {
     }
 
     /// Returns whether the goal can certainly no longer be reached.
+    #[cfg(feature = "texts")]
     pub(crate) fn is_too_late(&self) -> bool {
         self.assignment.why_too_late(&self.checked, self.actions).is_some()
     }
