@@ -153,18 +153,30 @@ pub fn watch_sitting(seed: u64, watch: &mut dyn FnMut(&Player)) -> Result<(), St
     Ok(())
 }
 
+/// Checks the stage at the playhead of a run that was played elsewhere. The run must begin with empty logs.
+///
+/// # Errors
+/// If a sentence is false.
+pub fn check_playhead(played: &Player) -> Result<(), String> {
+    let mut player = Player::open(played.recording().clone()).map_err(|refused| refused.to_string())?;
+    let mut run = Run::new(player.checked().clone());
+    while run.events.len() < played.events().len() && player.step() {
+        run.checked = player.checked().clone();
+        run.add_events(player.events()[run.events.len()..].to_vec());
+    }
+    let mut tried = TriedActions::default();
+    for act in played.recording().acts.iter().take(played.executed_statement_count()) {
+        tried.record(&act.statement);
+        run.statements.push((act.at, act.statement.clone()));
+    }
+    let untouched = run.checked.cluster.clone();
+    Visit { run, untouched, tried, card: None, played: BTreeSet::new(), shown: &mut BTreeSet::new() }.check()
+}
+
 fn play_visit(mut visitor: Visitor, seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
     let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };
     let checked = CheckedCluster::new(&setup).map_err(|refused| refused.to_string())?;
-    let entries = Entries::at_start(&checked.cluster);
-    let run = Run {
-        checked,
-        entries,
-        events: Vec::new(),
-        statements: Vec::new(),
-        record: Record::default(),
-        leaving: None,
-    };
+    let run = Run::new(checked);
     let untouched = run.checked.cluster.clone();
     let mut visit =
         Visit { run, untouched, tried: TriedActions::default(), card: None, played: BTreeSet::new(), shown };
@@ -323,6 +335,12 @@ impl Visit<'_> {
 }
 
 impl Run {
+    fn new(checked: CheckedCluster) -> Run {
+        let entries = Entries::at_start(&checked.cluster);
+        let record = Record::default();
+        Run { checked, entries, events: Vec::new(), statements: Vec::new(), record, leaving: None }
+    }
+
     fn add_events(&mut self, events: impl IntoIterator<Item = Event>) {
         for event in events {
             self.record.add(&self.checked.cluster, &event);

@@ -8,6 +8,7 @@ mod marks;
 mod memory_storage;
 mod next;
 mod pairs;
+mod random_visitor;
 mod rehearsal;
 mod saving;
 mod tab;

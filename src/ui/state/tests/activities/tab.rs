@@ -17,6 +17,9 @@ use crate::ui::state::shell::visit::reload::{self, TabMemory};
 use crate::ui::state::tests::decide;
 use crate::ui::state::tests::lesson::files;
 
+/// The maximum length of a chain in which each message is the reply to the one before.
+const MAX_CHAINED_REPLIES: usize = 40;
+
 pub(super) struct Tab {
     pub model: Model,
     /// The local storage. A clone of the tab gets a copy of its own.
@@ -30,7 +33,11 @@ pub(super) struct Tab {
     pub has_left_site: bool,
     /// The lessons' files that have been asked for; `None` if the server answers at once.
     pub unanswered: Option<Vec<String>>,
+    /// What the page has asked of the search's worker, of real servers and of the file picker, oldest first.
+    pub requests: Vec<SideEffect>,
+    is_embedded: bool,
     loads: u64,
+    chained_replies: usize,
 }
 
 impl Clone for Tab {
@@ -47,6 +54,7 @@ impl Clone for Tab {
             download: self.download.clone(),
             history: self.history.clone(),
             unanswered: self.unanswered.clone(),
+            requests: self.requests.clone(),
             ..*self
         }
     }
@@ -63,7 +71,20 @@ impl Tab {
     }
 
     pub fn open_with(fragment: &str, storage: Rc<MemoryStorage>) -> Tab {
-        let mut tab = Tab {
+        let mut tab = Tab::new(fragment, storage);
+        tab.load(None);
+        tab
+    }
+
+    /// Opens a tab, or an article's embed, in which the lessons' files and the cases wait until the test serves them.
+    pub fn open_unanswered(fragment: &str, is_embedded: bool) -> Tab {
+        let mut tab = Tab { unanswered: Some(Vec::new()), is_embedded, ..Tab::new(fragment, Rc::default()) };
+        tab.load(None);
+        tab
+    }
+
+    fn new(fragment: &str, storage: Rc<MemoryStorage>) -> Tab {
+        Tab {
             model: Model::blank(),
             storage,
             download: String::new(),
@@ -71,10 +92,11 @@ impl Tab {
             position: 0,
             has_left_site: false,
             unanswered: None,
+            requests: Vec::new(),
+            is_embedded: false,
             loads: 0,
-        };
-        tab.load(None);
-        tab
+            chained_replies: 0,
+        }
     }
 
     fn load(&mut self, memory: Option<TabMemory>) {
@@ -84,6 +106,7 @@ impl Tab {
             runs: list_runs(&*self.storage),
             progress: load_progress(&*self.storage),
             left_open: load_last_open(&*self.storage),
+            embedded: self.is_embedded,
             ..StartupInput::default()
         };
         self.model = Model::start(input, PlaceId(1_000 * self.loads), memory.as_ref());
@@ -150,6 +173,8 @@ impl Tab {
     }
 
     pub fn send(&mut self, msg: Msg) {
+        assert!(self.chained_replies < MAX_CHAINED_REPLIES, "the page's requests never end");
+        self.chained_replies += 1;
         apply(&mut self.model, msg);
         for change in self.model.visit.take_history_changes() {
             let address = |new: Option<String>| new.unwrap_or_else(|| self.address().into());
@@ -173,19 +198,30 @@ impl Tab {
         replies.into_iter().for_each(|reply| self.send(reply));
         errands.into_iter().for_each(|effect| self.run_effect(effect));
         // In the page, the view of a round fetches the bank.
-        if self.model.round.is_some() && matches!(self.model.learning.bank, LoadState::Not) {
+        if self.needs_cases() && self.unanswered.is_none() {
             self.send(decide::deliver_bank());
         }
+        self.chained_replies -= 1;
+    }
+
+    /// Returns whether a round of *Be a server* waits for its cases.
+    pub fn needs_cases(&self) -> bool {
+        self.model.round.is_some() && matches!(self.model.learning.bank, LoadState::Not)
     }
 
     fn run_effect(&mut self, effect: SideEffect) {
-        if let SideEffect::Learn(LessonEffect::Fetch(file)) = effect {
-            match &mut self.unanswered {
+        match effect {
+            SideEffect::Learn(LessonEffect::Fetch(file)) => match &mut self.unanswered {
                 Some(files) => files.push(file),
                 None => self.serve(file),
-            }
-        } else if let SideEffect::HandOver { text, .. } = effect {
-            self.download = text;
+            },
+            SideEffect::HandOver { text, .. } => self.download = text,
+            SideEffect::Search(_)
+            | SideEffect::EndSearch
+            | SideEffect::Connect { .. }
+            | SideEffect::Order(_)
+            | SideEffect::Import => self.requests.push(effect),
+            _ => {}
         }
     }
 
