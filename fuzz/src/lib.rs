@@ -86,7 +86,9 @@ pub fn message(bytes: &[u8]) {
 
 /// Decodes the bytes as a snapshot of the store.
 pub fn snapshot(bytes: &[u8]) {
-    check_versioned(bytes, store::snapshot::VERSION, Store::from_snapshot, Store::to_snapshot);
+    // Each log format has a first byte of its own.
+    let known = store::snapshot::log_format(bytes).map_or(store::snapshot::VERSION, |_| bytes[0]);
+    check_versioned(bytes, known, Store::from_snapshot, Store::to_snapshot);
 }
 
 /// Decodes the bytes as a client's request.

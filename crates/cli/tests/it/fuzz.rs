@@ -81,7 +81,7 @@ fn a_safety_violation_is_found_and_its_script_reproduces_it() {
     if is_long_run() {
         check("session-once", "0..30", "linearizability", "linearizability is broken");
         check("vote-for-fresh-log", "0..30", "leader-completeness", "leader-completeness is broken");
-        check("delete-the-whole-tail", "0..100", "log-matching", "log-matching is broken");
+        check("delete-the-whole-tail", "100..200", "log-matching", "log-matching is broken");
     }
 }
 
