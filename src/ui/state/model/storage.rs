@@ -57,8 +57,9 @@ pub(crate) struct DeletedRun {
     pub undo_position: UndoPosition,
 }
 
-/// A place, and the number of its undo steps.
-pub(crate) type UndoPosition = (PlaceId, usize);
+/// A place, the hash of its run's name, and the number of its undo steps. The items of a lecture can share one place, but
+/// each has its own run and its own steps.
+pub(crate) type UndoPosition = (PlaceId, TextHash, usize);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {

@@ -10,6 +10,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Move;
 use crate::ui::state::model::branches::{Branch, Branches};
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::runs::hash_text;
 use crate::ui::state::model::storage::{Request, UndoPosition};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
@@ -121,7 +122,7 @@ pub fn replace_run<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Re
 
 /// Returns what tells whether the visitor has gone elsewhere, or has done something that can be undone.
 pub(crate) fn find_position(model: &Model) -> UndoPosition {
-    (model.visit.place(), model.branches.undo_stack.len())
+    (model.visit.place(), hash_text(&model.runs.name), model.branches.undo_stack.len())
 }
 
 /// Returns whether the visitor's latest step has written a caption, or has named a branch.

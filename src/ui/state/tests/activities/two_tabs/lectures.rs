@@ -200,7 +200,8 @@ impl RandomVisit {
 
 #[test]
 fn rehearsed_lectures_lose_nothing_and_play_as_prepared() {
-    for seed in 0..sized(4, 100) {
+    // Seed 39 deletes a run, and then undoes a line in another item of the lecture.
+    for seed in (0..sized(4, 100)).chain(sized(Some(39), None)) {
         println!("seed {seed}");
         let mut visit = RandomVisit::new(seed, Tab::open(""));
         visit.prepare_lecture();
