@@ -20,9 +20,9 @@
 //!
 //! `page` explains how a frame is drawn, and `state` lists its folders.
 
-pub mod base;
+pub use raftarium_page::{self as state, base};
+
 pub mod browser;
 pub mod draw;
 pub mod page;
-pub mod state;
 pub mod view;

@@ -45,19 +45,17 @@ const MODULES: &[(&str, &[&str])] = &[
 /// The files at the top of those crates that belong to no layer. `binding` is the library's interface to JavaScript.
 const WITHOUT_LAYER: [&str; 2] = ["lib", "binding"];
 
-/// The layers of the user interface, and which of them each may use.
+/// The layers of the user interface, and which of them each may use. `state` is `crates/page`, and `base` its first folder.
 const UI_LAYERS: &[(&str, &[&str])] = &[
-    ("base", &["base"]),
     ("draw", &["draw", "base"]),
-    ("state", &["state", "base"]),
     ("browser", &["browser", "state", "base"]),
     ("view", &["view", "browser", "state", "draw", "base"]),
     ("page", &["page", "view", "browser", "state", "draw", "base"]),
 ];
 
-/// The folders of `ui/state` in their order. A folder may use only itself and earlier ones.
-const STATE_FOLDERS: [&str; 8] =
-    ["model", "time", "run", "activities", "commands", "tools", "first_screen", "shell"];
+/// The folders of `crates/page` in their order. A folder may use only itself and earlier ones.
+const STATE_FOLDERS: [&str; 9] =
+    ["base", "model", "time", "run", "activities", "commands", "tools", "first_screen", "shell"];
 
 /// The maximum number of files that may all reach each other through their imports.
 const MAX_CYCLE_FILES: usize = 20;
@@ -140,7 +138,7 @@ fn modules_are_found_in_every_spelling() {
 #[test]
 fn the_page_and_the_npm_package_share_only_the_core() {
     let named: BTreeSet<String> =
-        files_of("ui").iter().flat_map(|(file, text)| modules_named(file, text)).collect();
+        files_of_the_page().flat_map(|(file, text)| modules_named(&file, &text)).collect();
     assert!(named.contains("raft") && !named.contains("replica"), "{named:?}");
 }
 
@@ -167,9 +165,12 @@ fn layers_of_the_user_interface_point_one_way() {
 #[test]
 fn folders_of_the_state_use_only_earlier_ones() {
     let mut faults = Vec::new();
-    for (file, text) in files_of("ui/state") {
+    for (file, text) in files_of_the_state() {
         let module = module_of(&file);
-        let Some(own) = folder_position(&module) else { continue };
+        if module == "lib" {
+            continue;
+        }
+        let own = folder_position(&module).unwrap_or_else(|| panic!("{module} is in no listed folder"));
         for used in paths_in(&module, &text) {
             if folder_position(&used).is_some_and(|position| position > own) {
                 faults.push(format!("{module} may not use {used}"));
@@ -247,15 +248,6 @@ fn changes_of_a_field_are_found_in_every_spelling() {
 }
 
 #[test]
-fn ui_logic_does_not_depend_on_the_browser() {
-    for (file, text) in files_of("ui/state").into_iter().chain(files_of("ui/base")) {
-        for banned in ["yew::", "web_sys", "js_sys", "wasm_bindgen", "gloo_", "thread_local!"] {
-            assert!(!text.contains(banned), "{}: {banned}", file.display());
-        }
-    }
-}
-
-#[test]
 fn the_library_uses_no_clock_browser_or_environment() {
     for (module, _) in MODULES {
         // Only tests read the counter in `work.rs`.
@@ -279,7 +271,14 @@ fn the_checker_counts_its_own_majorities() {
 
 /// Returns the files of the user interface.
 fn files_of_the_page() -> impl Iterator<Item = (PathBuf, String)> {
-    UI_LAYERS.iter().flat_map(|(layer, _)| files_of(&format!("ui/{layer}")))
+    UI_LAYERS.iter().flat_map(|(layer, _)| files_of(&format!("ui/{layer}"))).chain(files_of_the_state())
+}
+
+/// Returns the files of `crates/page`.
+fn files_of_the_state() -> Vec<(PathBuf, String)> {
+    let mut paths = Vec::new();
+    collect(&Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/page/src"), &mut paths);
+    read_code(paths)
 }
 
 /// Returns whether code assigns a field or borrows it mutably. `field` is the end of the field's path.
@@ -293,14 +292,12 @@ fn is_changed(code: &str, field: &str) -> bool {
     Regex::new(&assignment).unwrap().is_match(code)
 }
 
-/// Returns the position in [`STATE_FOLDERS`] of a path's folder; `None` for a path outside `ui::state`.
+/// Returns the position in [`STATE_FOLDERS`] of a path's folder; `None` for a path outside them.
 fn folder_position(path: &str) -> Option<usize> {
-    let folder = first_word(path.strip_prefix("ui::state::")?);
-    let position = STATE_FOLDERS.iter().position(|name| *name == folder);
-    Some(position.unwrap_or_else(|| panic!("{path} is in none of {STATE_FOLDERS:?}")))
+    STATE_FOLDERS.iter().position(|name| *name == first_word(path))
 }
 
-/// Returns the path of a file's module in its crate, such as `ui::state`.
+/// Returns the path of a file's module in its crate, such as `ui::view`.
 fn module_of(file: &Path) -> String {
     let source = file.ancestors().find(|folder| folder.ends_with("src")).unwrap();
     let path = file.strip_prefix(source).unwrap().with_extension("");

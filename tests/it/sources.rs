@@ -12,7 +12,7 @@ pub(crate) fn source_folders() -> Vec<PathBuf> {
     crates.chain([root.into()]).map(|folder| folder.join("src")).filter(|folder| folder.is_dir()).collect()
 }
 
-/// Returns the folder `src` that has a module, such as `ui/state`. Panics if none has it.
+/// Returns the folder `src` that has a module, such as `ui/view`. Panics if none has it.
 pub(crate) fn source_folder_of(module: &str) -> PathBuf {
     let found = source_folders().into_iter().find(|folder| folder.join(format!("{module}.rs")).is_file());
     found.unwrap_or_else(|| panic!("no crate has the module {module}"))

@@ -78,10 +78,11 @@ fn run_tests(tests: BTreeMap<Suite, BTreeSet<String>>, property_cases: &str) -> 
 
 impl Suite {
     /// The folders and files with native tests. The first match gives a file's suite.
-    const SOURCES: [(&str, Suite); 8] = [
+    const SOURCES: [(&str, Suite); 9] = [
         ("crates/analysis", Suite::OptimisedUnit),
         ("crates/cli/tests/it", Suite::Integration("it")),
         ("crates/cli/tests/servers", Suite::Integration("servers")),
+        ("crates/page", Suite::OptimisedUnit),
         ("crates", Suite::Unit),
         ("src", Suite::OptimisedUnit),
         ("tests/bytes.rs", Suite::Integration("bytes")),
@@ -94,9 +95,14 @@ impl Suite {
             Suite::Unit => cargo(&["unit"]),
             Suite::Integration(name) => optimised_cargo(&["test", "--test", name]),
             // Without the command line, cargo would choose other features and compile the simulator again.
-            Suite::OptimisedUnit => {
-                optimised_cargo(&["test", "--lib", "-praftarium", "-praftarium-cli", "-praftarium-analysis"])
-            }
+            Suite::OptimisedUnit => optimised_cargo(&[
+                "test",
+                "--lib",
+                "-praftarium",
+                "-praftarium-page",
+                "-praftarium-cli",
+                "-praftarium-analysis",
+            ]),
         }
     }
 }

@@ -104,6 +104,7 @@ fn set_text(page: &Document, id: &str, text: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page_fixture;
     use crate::ui::state::model::StartupInput;
     use crate::ui::state::model::msg::Msg;
     use crate::ui::state::model::msg::UserAction;
@@ -111,7 +112,7 @@ mod tests {
 
     #[test]
     fn backup_matches_the_current_run() {
-        let mut model = Model::in_new_tab(StartupInput::default());
+        let mut model = page_fixture::in_new_tab(StartupInput::default());
         let kept = |model: &Model| {
             refresh(model);
             let script =

@@ -6,7 +6,6 @@
 //! coordinates, and are scaled together.
 
 mod ends;
-pub(crate) mod highlights;
 pub(crate) mod holdings;
 mod pointer;
 pub(crate) mod tools;
@@ -30,7 +29,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::time::room::Room;
 use crate::ui::state::model::time::viewport::Scene;
-use crate::ui::view::diagram::highlights::Highlights;
+use crate::ui::state::tools::find::history_highlights;
+use crate::ui::state::tools::find::history_highlights::Highlights;
 use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
@@ -71,7 +71,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         viewport.offscreen_side().map(|side| (side, model.now.0 as f64 / model.latest.0.max(1) as f64));
     html! {
         <Diagram {scene} reading={Moment(model.reading.frame.clone())} visible={(!model.playback.playing).then(|| viewport.visible())}
-            {away} highlights={highlights::collect(model)} selection={model.selection} picked={answers::picked_servers(model)}
+            {away} highlights={history_highlights::collect(model)} selection={model.selection} picked={answers::picked_servers(model)}
             is_quiz={model.learning.is_asking()} is_embedded={model.screen.embedded} send={send.clone()} />
     }
 }

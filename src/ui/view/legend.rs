@@ -258,7 +258,7 @@ fn server(role: RoleMark, state: StateMark, writing: Option<usize>) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::tools::picture::cells::tests::cluster;
+    use crate::fixture::cluster;
 
     #[test]
     fn only_marks_on_the_stage_are_listed() {

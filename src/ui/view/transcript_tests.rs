@@ -23,6 +23,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::listing::list_folder;
+use crate::page_fixture;
 use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
@@ -104,11 +105,15 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("back", span) => _ = update(model, Msg::Seek(Time(model.now.0 - parse_span(span).0))),
         ("reload", _) => {
             let left_open = Some(("Run".into(), saved_run::write(model)));
-            *model = Model::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
+            *model = page_fixture::in_new_tab(StartupInput {
+                left_open,
+                returns: true,
+                ..StartupInput::default()
+            });
         }
         ("share", _) => {
             update(model, Msg::Share(ShareMsg::Show));
-            *model = Model::in_new_tab(StartupInput {
+            *model = page_fixture::in_new_tab(StartupInput {
                 fragment: model.sharing.fragment.clone(),
                 ..StartupInput::default()
             });
@@ -140,7 +145,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
 
 /// Returns a transcript with the views that its steps give today.
 fn replay(transcript: &str) -> String {
-    let mut model = Model::in_new_tab(StartupInput::default());
+    let mut model = page_fixture::in_new_tab(StartupInput::default());
     update(&mut model, Msg::PlayOrPause);
     let mut blocks = Vec::new();
     for block in transcript.split("\n\n") {

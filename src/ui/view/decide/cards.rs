@@ -198,7 +198,7 @@ fn describe_message(message: &Message) -> (Phrase, &'static [&'static str]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::tests::decide::show_case;
+    use crate::page_fixture::show_case;
 
     #[test]
     fn a_reply_is_shown_with_the_match_index_of_every_follower() {

@@ -123,8 +123,8 @@ fn find_majority_index(Decision { after, .. }: &Decision) -> Index {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page_fixture::{show_case, show_each_kind_of_case};
     use crate::raft::observation::Check;
-    use crate::ui::state::tests::decide::{show_case, show_each_kind_of_case};
 
     #[test]
     fn twins_that_differ_only_in_their_entries_keep_a_mark() {

@@ -110,7 +110,7 @@ fn explain(question: ValueQuestion, decision: &Decision) -> (Phrase, &'static st
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::tests::decide::show_case;
+    use crate::page_fixture::show_case;
 
     #[test]
     fn a_value_is_named_and_explained_by_its_rule() {

@@ -319,9 +319,9 @@ pub(super) fn find_lesson(topic: Topic, wrong_answer: bool) -> Link {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page_fixture::files;
+    use crate::page_fixture::show_each_kind_of_case;
     use crate::ui::state::model::lesson::data;
-    use crate::ui::state::tests::decide::show_each_kind_of_case;
-    use crate::ui::state::tests::lesson::files;
 
     #[test]
     fn a_mistake_is_said_to_cost_data_or_time() {

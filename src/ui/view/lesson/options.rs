@@ -106,11 +106,11 @@ fn count_rows(pieces: &[Piece]) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page_fixture::open_lesson as open;
     use crate::ui::state::activities::lesson::LessonMsg;
     use crate::ui::state::model::lesson::link::Link;
     use crate::ui::state::model::msg::Msg;
     use crate::ui::state::shell::update::apply;
-    use crate::ui::state::tests::lesson::open;
     use crate::ui::state::tools::console::command::run_command_line;
 
     fn read_line(model: &Model) -> String {

@@ -2,6 +2,7 @@
 
 use super::{ask, readings};
 use crate::lesson::data::Part;
+use crate::page_fixture::open_lesson as open;
 use crate::raft::ServerId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::glyph::label::Line;
@@ -10,7 +11,6 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::shell::update::apply;
-use crate::ui::state::tests::lesson::open;
 
 fn play(lesson: &str, step: &str, answer: Option<Msg>) -> Model {
     let mut model = open(Link::lesson(lesson, Some(step)));

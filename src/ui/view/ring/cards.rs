@@ -97,8 +97,8 @@ pub(super) fn fill(scene: &Scene, layout: &Layout, texts: &[CardText]) -> Rc<Sce
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fixture::cluster;
     use crate::ui::draw::geometry::layout::LayoutInput;
-    use crate::ui::state::tools::picture::cells::tests::cluster;
     use crate::ui::view::ring::wording::Wording;
 
     /// Returns what the card of a waiting client says on a stage of this size.

@@ -413,7 +413,7 @@ fn arrow(Route { mark, lane, .. }: &Route, plan: &Plan) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::tools::picture::cells::tests::cluster;
+    use crate::fixture::cluster;
     use crate::ui::view::ring::scene::Scene;
 
     fn traffic(lines: &str, size: Size) -> Traffic {

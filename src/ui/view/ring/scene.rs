@@ -333,8 +333,7 @@ mod tests {
 
     #[test]
     fn a_leader_keeps_its_links_while_it_removes_itself() {
-        let cluster =
-            crate::ui::state::tools::picture::cells::tests::cluster("timeout S1\nsettle\nremove S1");
+        let cluster = crate::fixture::cluster("timeout S1\nsettle\nremove S1");
         assert_eq!(Scene::of(&cluster, &Scene::default()).links.len(), 3);
     }
 
@@ -351,7 +350,7 @@ mod tests {
 
     #[test]
     fn a_candidate_in_a_joint_change_shows_the_majority_that_is_further_away() {
-        let cluster = crate::ui::state::tools::picture::cells::tests::cluster(
+        let cluster = crate::fixture::cluster(
             "set timers=off fsync=0ms membership=joint changes=book\ntimeout S1\nsettle\nadd S4 learner\nsettle\n\
              add S5 learner\nsettle\nreconfigure S3 S4 S5\ndeliver S1 -> S2 AppendEntries\ntimeout S2",
         );
@@ -362,8 +361,7 @@ mod tests {
     #[test]
     fn only_a_disk_that_is_slower_than_the_others_is_marked() {
         let lines = "set fsync=5ms\ndisk S1 100ms\ndisk S2 1ms\ndisk S3 100ms\ndisk S3 usual";
-        let scene =
-            Scene::of(&crate::ui::state::tools::picture::cells::tests::cluster(lines), &Scene::default());
+        let scene = Scene::of(&crate::fixture::cluster(lines), &Scene::default());
         let marks = scene.servers.iter().map(|mark| (mark.has_slow_disk, mark.name.ends_with("slow disk")));
         assert_eq!(marks.collect::<Vec<_>>(), [(true, true), (false, false), (false, false)]);
     }
@@ -372,7 +370,7 @@ mod tests {
     fn the_answer_to_a_local_read_names_its_server() {
         let told = |read: &str| {
             let lines = format!("set timers=off fsync=0ms\ntimeout S1\nsettle\n{read}\nsettle");
-            let cluster = crate::ui::state::tools::picture::cells::tests::cluster(&lines);
+            let cluster = crate::fixture::cluster(&lines);
             Scene::of(&cluster, &Scene::default()).clients[0].told.clone()
         };
         assert_eq!([told("GET x @S2 local"), told("GET x")], ["S2 says nil", "nil"]);
@@ -381,7 +379,7 @@ mod tests {
     #[test]
     fn beside_an_open_question_an_earlier_answer_names_its_command() {
         let lines = "set timers=off fsync=0ms\ntimeout S1\nsettle\nINCR n\nsettle";
-        let cluster = crate::ui::state::tools::picture::cells::tests::cluster(lines);
+        let cluster = crate::fixture::cluster(lines);
         for plain in [false, true] {
             let mark = &clients(&cluster, Wording { plain, quiz: true })[0];
             assert_eq!([&mark.wants, &mark.told], ["INCR n", "1"]);
@@ -390,7 +388,7 @@ mod tests {
 
     #[test]
     fn a_client_names_its_write_once() {
-        let cluster = crate::ui::state::tools::picture::cells::tests::cluster("SET x 7");
+        let cluster = crate::fixture::cluster("SET x 7");
         for plain in [false, true] {
             let mark = &clients(&cluster, Wording { plain, quiz: false })[0];
             assert_eq!(format!("{} {}", mark.wants, mark.told).matches('7').count(), 1, "{mark:?}");

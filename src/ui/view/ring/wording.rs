@@ -136,7 +136,7 @@ pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId, wording: Wordin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::tools::picture::cells::tests::cluster;
+    use crate::fixture::cluster;
 
     #[test]
     fn a_leader_is_old_only_once_another_was_elected() {

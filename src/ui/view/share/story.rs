@@ -13,7 +13,7 @@ use crate::ui::browser::{canvas, files, printing};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
 use crate::ui::state::shell::film::{self, Film, Medium, Shot};
-use crate::ui::state::tools::picture::animation::Animation;
+use crate::ui::state::tools::picture::animation::{self, Animation};
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
 use crate::ui::state::tools::picture::{Title, stage, svg_document};
@@ -63,8 +63,8 @@ impl From<JsValue> for Failure {
     }
 }
 
-impl From<gif::EncodingError> for Failure {
-    fn from(_: gif::EncodingError) -> Failure {
+impl From<animation::EncodingError> for Failure {
+    fn from(_: animation::EncodingError) -> Failure {
         Failure::Browser
     }
 }

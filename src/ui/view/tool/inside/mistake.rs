@@ -81,8 +81,8 @@ fn list_unconfirmed_copies(close_up: &CloseUp) -> Vec<Action> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page_fixture::open_at_mistake;
     use crate::raft::{Index, ServerId};
-    use crate::ui::state::tests::decide::open_at_mistake;
 
     #[test]
     fn the_marked_check_is_the_one_that_went_wrong() {

@@ -109,7 +109,7 @@ pub(super) fn view(cluster: &Cluster, is_quiz: bool, send: &Callback<Msg>) -> Ht
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::tools::picture::cells::tests::cluster;
+    use crate::fixture::cluster;
 
     const DIVIDED: &str = "set timers=off fsync=0ms changes=book\ntimeout S1\nsettle\nbeat S1\nsettle\npartition S1 | S2 S3\n\
         remove S3 @S1\ntimeout S2\nsettle\nkill S3";

@@ -1,0 +1,50 @@
+//! The state of lessons and challenges in the page.
+//!
+//! Lessons are rendered at build time and loaded on demand ([`data`]). Opening a step [stages](stage) it: its run
+//! becomes an ordinary recording, of which one stretch is [shown](show). After every message, [`sync`] checks whether
+//! the stretch has ended, which answer came true and whether the goal is reached. After each of the learner's actions,
+//! time runs until its effect is visible (`consequence`). Acting in a step without a task makes the run the learner's
+//! own; the step waits for their return.
+
+pub mod answers;
+pub mod bookmark;
+pub mod consequence;
+pub mod controls;
+mod evidence;
+pub mod homework;
+pub mod loading;
+pub mod notes_keys;
+pub mod opening;
+pub mod options;
+mod outlook;
+pub mod presenter;
+pub mod preview;
+pub mod progress_file;
+pub mod renaming;
+pub mod results;
+pub mod review;
+pub mod show;
+pub mod slide;
+pub mod steps;
+mod student_solution;
+pub mod subject;
+pub mod sync;
+pub mod update;
+
+use std::rc::Rc;
+
+pub use crate::activities::lesson::loading::reload;
+pub use crate::activities::lesson::opening::on_run_replaced;
+pub use crate::activities::lesson::opening::request_index;
+pub use crate::activities::lesson::update::update;
+pub use crate::model::lesson::LessonMsg;
+pub use crate::model::lesson::LoadState;
+
+use crate::model::Model;
+
+use crate::model::lesson::LessonState;
+
+/// Returns the lessons' state for modification.
+fn state_mut(model: &mut Model) -> &mut LessonState {
+    Rc::make_mut(&mut model.learning)
+}

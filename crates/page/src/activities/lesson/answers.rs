@@ -1,0 +1,125 @@
+//! Answers that are given without pressing a choice: a server is pressed in the ring, or a number is typed.
+
+use std::rc::Rc;
+
+use crate::activities::lesson::steps::{self, Sequel, predict};
+use crate::activities::lesson::{show, state_mut};
+use crate::lesson::data::{AnswerMethod, Ask, Part};
+use crate::model::Model;
+use crate::model::lesson::LessonState;
+use crate::model::lesson::place::AnswerState;
+use crate::raft::ServerId;
+use crate::sim::statement::Statement;
+use crate::words::language::phrase;
+
+/// Returns the question that is open, if it is answered in this way.
+fn open_question(learning: &LessonState, by: AnswerMethod) -> Option<&Ask> {
+    let is_open = learning.is_staged() && learning.at.answer == AnswerState::Open;
+    match learning.step().map(|step| &step.part) {
+        Some(Part::Ask(ask)) if is_open && ask.by == by => Some(ask),
+        _ => None,
+    }
+}
+
+/// Uses a clicked server as the answer. Returns whether the question consumed the click; a double click counts once.
+pub fn press_server(model: &mut Model, id: ServerId) -> bool {
+    if is_same_press(model, id) {
+        return true;
+    }
+    if open_question(&model.learning, AnswerMethod::Servers).is_some() {
+        toggle_pick(&mut model.learning, id);
+        return true;
+    }
+    let Some(ask) = open_question(&model.learning, AnswerMethod::Server) else { return false };
+    let choice = ask.choice_of_server(id);
+    if choice.is_none() {
+        let playhead = model.playhead();
+        playhead.telling.remark(*playhead.now, phrase!("lesson.no_option", s = id).to_string());
+        return true;
+    }
+    state_mut(model).at.pressed_server = Some(id);
+    let sequel = predict(&mut model.learning, choice);
+    steps::carry_out(model, sequel);
+    true
+}
+
+/// Returns whether this server was pressed as the answer, and the run is still showing what happens.
+fn is_same_press(model: &Model, id: ServerId) -> bool {
+    let at = &model.learning.at;
+    at.pressed_server == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(model)
+}
+
+/// Keeps a double click on the answer from crashing that server.
+///
+/// # Errors
+/// If the statement is what a double click does, and the server is the answer that is being shown.
+pub fn reject_double_click_on_answer(model: &Model, statement: &Statement) -> Result<(), String> {
+    match statement {
+        Statement::Kill(id) | Statement::Start(id) if is_same_press(model, *id) => {
+            Err(format!("{id} was your answer. Watch what happens first"))
+        }
+        Statement::Kill(_) | Statement::Start(_)
+            if model.learning.is_asking() && model.learning.at.picked.is_some() =>
+        {
+            Err("You are picking servers. Press Answer first".into())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Takes a number that was typed as the answer. For any other text, the page asks for a number.
+pub fn type_number(learning: &mut Rc<LessonState>, text: &str) -> Sequel {
+    let Some(ask) = open_question(learning, AnswerMethod::Number) else { return Sequel::Nothing };
+    let number = text.trim().parse::<u64>().ok();
+    let choice = number.and_then(|number| ask.choice_of_number(number));
+    Rc::make_mut(learning).at.typed = Some(text.trim().to_string()).filter(|text| !text.is_empty());
+    if number.is_some() { predict(learning, choice) } else { Sequel::Nothing }
+}
+
+/// Adds a server to the answer, or removes it if it is there.
+pub fn toggle_pick(learning: &mut Rc<LessonState>, id: ServerId) {
+    if open_question(learning, AnswerMethod::Servers).is_some() {
+        let picked = Rc::make_mut(learning).at.picked.get_or_insert_default();
+        if !picked.remove(&id) {
+            picked.insert(id);
+        }
+    }
+}
+
+/// Adds a server to the answer, unless it is there already.
+pub fn add_pick(learning: &mut Rc<LessonState>, id: ServerId) {
+    if learning.at.picked.as_ref().is_none_or(|picked| !picked.contains(&id)) {
+        toggle_pick(learning, id);
+    }
+}
+
+/// Returns the servers picked so far, or `None` if no question asks for servers.
+pub fn picked_servers(model: &Model) -> Option<Vec<ServerId>> {
+    open_question(&model.learning, AnswerMethod::Servers)?;
+    Some(model.learning.at.picked.iter().flatten().copied().collect())
+}
+
+/// Takes the picked servers as the answer, even if there are none.
+pub fn answer_picked(learning: &mut Rc<LessonState>) -> Sequel {
+    let Some(ask) = open_question(learning, AnswerMethod::Servers) else { return Sequel::Nothing };
+    let picked = learning.at.picked.clone().unwrap_or_default();
+    let choice = ask.choice_of_servers(&picked);
+    Rc::make_mut(learning).at.picked = Some(picked);
+    predict(learning, choice)
+}
+
+/// Takes a choice that was pressed as the answer, or with `None` skips the question.
+pub fn choose(learning: &mut Rc<LessonState>, choice: Option<usize>) -> Sequel {
+    let at = &mut Rc::make_mut(learning).at;
+    if at.answer == AnswerState::Open {
+        (at.typed, at.pressed_server, at.picked) = (None, None, None);
+    }
+    predict(learning, choice)
+}
+
+/// Ends the open question for a presenter. Servers that were picked count as the room's answer.
+pub fn reveal(learning: &mut Rc<LessonState>) -> Sequel {
+    let has_picks = open_question(learning, AnswerMethod::Servers).is_some()
+        && learning.at.picked.as_ref().is_some_and(|picked| !picked.is_empty());
+    if has_picks { answer_picked(learning) } else { choose(learning, None) }
+}

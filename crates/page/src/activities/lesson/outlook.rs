@@ -1,0 +1,43 @@
+//! Tells the learner when a task has reached a dead end, and why nothing happens while the clock is off.
+
+use std::rc::Rc;
+
+use crate::activities::lesson::controls;
+use crate::lesson::means::default_client;
+use crate::model::lesson::LessonState;
+use crate::model::lesson::place::{Outlook, SolutionState};
+use crate::model::time::playback::Pause;
+use crate::recording::Player;
+use crate::script::settings;
+use crate::time::playhead::Playhead;
+use crate::words::language::phrase;
+
+/// Updates the outlook once the step's own playback is over.
+pub(super) fn sync_outlook(playhead: &mut Playhead, learning: &mut Rc<LessonState>, is_over: bool) {
+    let is_clock_off = !playhead.player.checked().cluster.settings.timers;
+    if is_clock_off && is_over && playhead.playback.playing && playhead.player.next_at().is_none() {
+        playhead.playback.pause(Pause::Waiting);
+        playhead.telling.remark(*playhead.now, phrase!("clock.off").to_string());
+    }
+    let outlook = Outlook { is_clock_off, ..assess(playhead.player, learning).unwrap_or_default() };
+    if learning.at.outlook != outlook {
+        Rc::make_mut(learning).at.outlook = outlook;
+    }
+}
+
+/// Returns `None` outside a task.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn assess(player: &Player, learning: &LessonState) -> Option<Outlook> {
+    let at = &learning.at;
+    let assignment = learning.assignment()?;
+    let checked = player.checked();
+    let is_trying = at.shown && at.reached.is_none() && at.solution != SolutionState::Played;
+    Some(Outlook {
+        dead_end: assignment.why_too_late(checked, at.actions).filter(|_| is_trying),
+        controls: controls::list(assignment, &checked.cluster),
+        settings: settings::all(&checked.cluster.settings).to_vec(),
+        has_slow_writes: controls::has_slow_writes(&checked.cluster),
+        client: Some(default_client(assignment.solution, &checked.cluster)),
+        ..Outlook::default()
+    })
+}

@@ -1,0 +1,165 @@
+//! Lessons that aren't ours: an author's folder, or one that arrives in a link or a file. Whenever they change, a worker
+//! checks and renders them, and they replace the course in the panel.
+//!
+//! They are untrusted. While they are open, the page has no connection to real servers and saves no progress.
+
+use std::rc::Rc;
+
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::activities::lesson;
+use crate::lesson::course::Files;
+use crate::lesson::parcel;
+use crate::model::Model;
+use crate::model::activity::{Activity, Move};
+use crate::model::lesson::LessonMsg;
+use crate::model::lesson::data;
+use crate::model::lesson::link::Link;
+use crate::model::msg::SideEffect;
+use crate::model::notice::Notice;
+use crate::words::language::phrase;
+
+use crate::model::lesson_preview::{LessonPreview, PreviewMsg};
+
+/// Handles a message about the drafts.
+pub fn update(model: &mut Model, draft: PreviewMsg) {
+    match draft {
+        PreviewMsg::Read(report) => on_folder_read(model, &report),
+        PreviewMsg::Judged(report) => show_preview(model, report.as_deref()),
+        PreviewMsg::Leave => {
+            close(model);
+            lesson::opening::show_list(model);
+        }
+    }
+}
+
+/// Returns to the course, if other lessons are open.
+pub fn close(model: &mut Model) {
+    if model.drafts.is_none() {
+        return;
+    }
+    lesson::opening::leave(model);
+    model.visit.unload_lessons();
+    model.drafts = None;
+    let learning = lesson::state_mut(model);
+    learning.progress = learning.course_progress.take().unwrap_or_default();
+    model.errands.push(SideEffect::CloseDrafts);
+    lesson::reload(model);
+}
+
+/// Opens a lesson that was handed out, at `step` if there is one.
+///
+/// # Errors
+/// If it is too large.
+pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<(), &'static str> {
+    if model.drafts.as_ref().is_none_or(|drafts| drafts.received_link.is_none() || drafts.texts != texts) {
+        let received_link = Some(parcel::encode(&texts)?);
+        model.go(Move::Home);
+        model.visit.unload_lessons();
+        model.errands.extend([SideEffect::CloseDrafts, SideEffect::Judge(json!([texts, {}]).to_string())]);
+        *begin(model) = LessonPreview { texts, received_link, ..LessonPreview::default() };
+        lesson::reload(model);
+    }
+    model.screen.dialog = None;
+    lesson::update(model, step.map_or(LessonMsg::Show, LessonMsg::Open));
+    Ok(())
+}
+
+/// Returns the link that holds the open lesson or challenge, or says why there is none. Returns `None` if it is ours.
+pub fn link_to_share(model: &Model) -> Option<Result<String, &'static str>> {
+    let (drafts, link) = (model.drafts.as_ref()?, model.learning.link.as_ref()?);
+    let path =
+        link.to_challenge().map_or(format!("{}/lesson.md", link.file), |id| format!("challenges/{id}.md"));
+    let is_draft = drafts.texts.contains_key(&path);
+    is_draft.then(|| Ok(link.append_to(&parcel::encode(&parcel::select(&drafts.texts, &path))?)))
+}
+
+/// Puts real servers and the course's progress out of reach, and returns the drafts.
+fn begin(model: &mut Model) -> &mut LessonPreview {
+    if model.activity() == Activity::Live {
+        model.go(Move::Become(Activity::FreePlay));
+    }
+    model.live = None;
+    model.lecture.cursor = None;
+    if model.drafts.is_none() {
+        model.visit.unload_lessons();
+    }
+    let learning = lesson::state_mut(model);
+    if learning.course_progress.is_none() {
+        learning.course_progress = Some(std::mem::take(&mut learning.progress));
+        learning.review_state.review = None;
+        learning.homework.clear();
+    }
+    Rc::make_mut(model.drafts.get_or_insert_default())
+}
+
+fn on_folder_read(model: &mut Model, report: &str) {
+    let value: Value = serde_json::from_str(report).unwrap_or_default();
+    let name = value["name"].as_str().unwrap_or("lessons").to_string();
+    let drafts = begin(model);
+    (drafts.name, drafts.received_link) = (name, None);
+    drafts.trouble = match value["damaged"].as_str().zip(value["line"].as_u64()) {
+        Some((path, line)) => Some(phrase!("open.not_utf8", name = path, n = line).to_string()),
+        None => value["error"].as_str().map(String::from),
+    };
+    if let Ok(texts) = Files::deserialize(&value["texts"]) {
+        drafts.texts = texts;
+        model.errands.push(SideEffect::Judge(json!([value["texts"], value["lent"]]).to_string()));
+    }
+    // An author who saves a file stays at the open step.
+    if model.learning.link.is_none() {
+        lesson::update(model, LessonMsg::Show);
+    }
+}
+
+fn show_preview(model: &mut Model, report: Option<&str>) {
+    let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
+    if let Some(why) = value["refusal"].as_str().filter(|_| model.drafts.is_some()) {
+        close(model);
+        model.notice =
+            Some(Notice { text: phrase!("open.lesson", why = why.to_string()).to_string(), offer: None });
+        return;
+    }
+    let Some(drafts) = &mut model.drafts else { return };
+    let drafts = Rc::make_mut(drafts);
+    if !value.is_object() {
+        drafts.trouble = Some("the lesson checker could not be loaded".into());
+        return;
+    }
+    let is_first = drafts.files.is_empty();
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_string();
+    let fault = |fault: &Value| (text(&fault[0]), fault[1].as_u64().unwrap_or(1), text(&fault[2]));
+    drafts.faults = value["faults"].as_array().into_iter().flatten().map(fault).collect();
+    drafts.files = value["files"]
+        .as_object()
+        .into_iter()
+        .flatten()
+        .map(|(name, file)| (name.clone(), text(file)))
+        .collect();
+    if drafts.received_link.is_some() {
+        // It was checked without our lists, which it falls back on.
+        let lacking = ["glossary", "misconceptions"]
+            .into_iter()
+            .filter(|list| !drafts.texts.contains_key(&format!("{list}.md")));
+        lacking.for_each(|list| drop(drafts.files.remove(&format!("{list}.json"))));
+    }
+    lesson::reload(model);
+    let only = model.drafts.as_deref().and_then(|drafts| only_lesson(drafts.file("index")?));
+    if let Some(id) = only.filter(|id| {
+        is_first
+            && model
+                .learning
+                .link
+                .as_ref()
+                .is_none_or(|open| open.file != *id && open.to_challenge().is_none())
+    }) {
+        lesson::update(model, LessonMsg::Open(Link::lesson(&id, None)));
+    }
+}
+
+/// Returns the lesson's id if the index lists exactly one.
+fn only_lesson(index: &str) -> Option<String> {
+    let mut lessons = data::index(index).ok()?.lessons;
+    lessons.pop().filter(|_| lessons.is_empty()).map(|lesson| lesson.id)
+}

@@ -1,0 +1,164 @@
+//! Watches a real cluster, at the address `#live`.
+//!
+//! The cluster sends a recording while it grows, and the ordinary player plays it, so every view works as in a simulated
+//! run. While the playhead tracks its end, statements go to the cluster. Anywhere else they open a simulated branch.
+//!
+//! The functions that other modules call are never inlined, so that a first visit needn't load them.
+
+pub mod banner;
+mod highlight;
+pub mod orders;
+pub mod tracking;
+
+use crate::activities::lesson::preview;
+use crate::model::Model;
+use crate::model::activity::{Activity, Move};
+use crate::model::branches::BranchMsg;
+use crate::model::console::line::LineContent;
+use crate::model::live::{Connection, Live, LiveMsg, Tracking};
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::notice::Notice;
+use crate::recording::Feed;
+use crate::sim::event::EventId;
+use crate::sim::statement::Statement;
+use crate::story::{Step, Suggestion};
+use crate::time::playhead::{Playhead, playhead};
+use crate::words::language::phrase;
+
+pub const FRAGMENT: &str = "#live";
+const RECONNECT_MILLIS: u32 = 1_000;
+
+/// Connects to the cluster that serves the page, and shows it.
+#[inline(never)]
+pub fn open(model: &mut Model) {
+    if model.screen.embedded {
+        return warn(&mut model.playhead(), phrase!("live.embedded_page").text().into());
+    }
+    preview::close(model);
+    if model.activity() != Activity::Live && !model.go(Move::Open(Activity::Live)) {
+        return;
+    }
+    if model.live.is_none() {
+        model.live = Some(Box::default());
+        model.errands.push(SideEffect::Connect { after_millis: 0 });
+    }
+    tracking::start(model);
+}
+
+/// Work that a message about the real cluster leaves to other features.
+pub enum Handover {
+    /// Apply these statements to a simulated branch.
+    Simulate(Vec<Statement>),
+    /// Answer *Why?* for this event.
+    Explain(EventId),
+}
+
+/// Handles a report from the cluster or a press on its bar. Returns what is left to do, if anything.
+#[inline(never)]
+pub fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
+    let is_live = model.is_live();
+    let mut playhead = playhead!(model);
+    let live = model.live.as_mut()?;
+    match msg {
+        LiveMsg::Run(text) => live.begin(&text),
+        LiveMsg::More(text) => drop(live.receive(&text)),
+        LiveMsg::Waiting(why) => live.connection = Connection::Waiting(why),
+        LiveMsg::Differs(why) if live.tracking == Tracking::Soon => live.early_difference = Some(why),
+        LiveMsg::Differs(why) => report_difference(&mut playhead, &why),
+        LiveMsg::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
+            model.live = None;
+            if model.activity() == Activity::Live {
+                model.go(Move::Abandon);
+            }
+            let text = phrase!("link.no_servers").text();
+            warn(&mut model.playhead(), text.into());
+        }
+        LiveMsg::Disconnected { is_busy } => {
+            let busy = Connection::Waiting(phrase!("live.too_many").text().into());
+            live.connection = if is_busy { busy } else { Connection::Lost };
+            model.errands.push(SideEffect::Connect { after_millis: RECONNECT_MILLIS });
+        }
+        LiveMsg::Answered(statement, reply) => {
+            return orders::on_reply(&mut playhead, live, is_live, statement, reply).map(Handover::Simulate);
+        }
+        LiveMsg::Return => tracking::start(model),
+        LiveMsg::ReplayHighlight => highlight::replay(&mut playhead, live),
+        LiveMsg::ExplainHighlight => return highlight::explain(&mut playhead, live).map(Handover::Explain),
+    }
+    None
+}
+
+/// Handles the messages that mean something else with a real cluster. Returns false for the others.
+#[inline(never)]
+pub fn intercept(model: &mut Model, msg: &Msg) -> bool {
+    let has_ordered = model.live.as_ref().is_some_and(|live| !live.answer.is_empty());
+    let wants_present = matches!(msg, Msg::Latest)
+        || matches!(msg, Msg::PlayOrPause) && !model.playback.playing && was_at_present(model);
+    if wants_present && tracking::shows_real_run(model) {
+        tracking::start(model);
+    } else if matches!(msg, Msg::Fork(BranchMsg::Undo)) && has_ordered && model.is_live() {
+        warn(&mut model.playhead(), phrase!("live.what_real_servers_did").text().into());
+    } else {
+        return false;
+    }
+    true
+}
+
+/// Returns whether the playhead is where a pause of the live view has left it.
+fn was_at_present(model: &Model) -> bool {
+    model.now == model.latest && model.playback.slowdown() == 1
+}
+
+/// Goes to the cluster's present if a dialog that has paused the live view is closed.
+#[inline(never)]
+pub fn catch_up(model: &mut Model) {
+    if was_at_present(model) && tracking::shows_real_run(model) {
+        tracking::start(model);
+    }
+}
+
+/// Replaces a suggestion that would leave the real servers for a simulation.
+pub fn adapt_suggestion(model: &Model, usual: Suggestion) -> Suggestion {
+    let text = match usual.step {
+        _ if model.live.is_none() || !model.frame.cluster.is_replay() => return usual,
+        _ if !model.is_live() => phrase!("live.press_back").text(),
+        Step::Watch(_) | Step::Learn => phrase!("live.press_server").text(),
+        Step::Act(_) | Step::Wait => return usual,
+    };
+    Suggestion { step: Step::Wait, text: text.into() }
+}
+
+impl Live {
+    fn begin(&mut self, text: &str) {
+        match Feed::new(text) {
+            Ok(feed) => {
+                (self.feed, self.connection, self.silence) = (Some(feed), Connection::Open, 0.0);
+                self.load();
+            }
+            Err(why) => {
+                (self.feed, self.loading, self.connection) = (None, None, Connection::Unreadable(why))
+            }
+        }
+    }
+
+    /// Takes the recording's next lines. Returns whether they end a wait.
+    #[inline(never)]
+    pub fn receive(&mut self, text: &str) -> bool {
+        self.feed.iter_mut().for_each(|feed| feed.push(text));
+        self.silence = 0.0;
+        let has_waited = matches!(self.connection, Connection::Waiting(_));
+        if has_waited {
+            self.connection = Connection::Open;
+        }
+        has_waited
+    }
+}
+
+fn report_difference(playhead: &mut Playhead, why: &str) {
+    warn(playhead, phrase!("live.restarted", why = why.to_string()).to_string());
+}
+
+fn warn(playhead: &mut Playhead, text: String) {
+    playhead.print(LineContent::Refused(text.clone()));
+    *playhead.notice = Some(Notice { text, offer: None });
+}

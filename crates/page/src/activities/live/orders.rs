@@ -1,0 +1,122 @@
+//! Sends the viewer's statements to the real cluster, in order, and shows its answers.
+//!
+//! Links, files, lessons and scenarios never get here: each opens a run of its own, which ends the tracking.
+
+use std::rc::Rc;
+
+use crate::base::clock;
+use crate::live::order::Order;
+use crate::model::LastKey;
+use crate::model::console::line::LineContent;
+use crate::model::live::{Live, Reply, Tracking};
+use crate::recording::Player;
+use crate::sim::statement::Statement;
+use crate::time::playhead::Playhead;
+use crate::words::language::phrase;
+
+/// How long a shortcut's statement is held back, in microseconds, because its key may begin a word.
+const SHORTCUT_DELAY: f64 = 600_000.0;
+/// How long a statement waits for the answer to the one before. A stuck write must not hold up its remedy.
+const MAX_WAIT: f64 = 1_000_000.0;
+
+/// Queues a statement for the real cluster, or says why that cluster can't take it. Returns `None` if the statement is to
+/// be simulated.
+#[inline(never)]
+pub fn take(live: &mut Live, is_live: bool, statement: &Statement) -> Option<Result<(), &'static str>> {
+    if live.tracking == Tracking::Soon {
+        Some(Err(phrase!("live.real_servers_arent").text()))
+    } else if is_live && Order::of(statement).is_some() {
+        live.outbox.queue.push_back(statement.clone());
+        (live.answer, live.highlight) = (format!("{statement} …"), None);
+        Some(Ok(()))
+    } else if is_live && is_refused(statement) {
+        // One drag can cut many links. Simulating this one would open a branch, and the rest would be cut there.
+        Some(Err(phrase!("live.real_cluster").text()))
+    } else {
+        None
+    }
+}
+
+/// Returns whether a statement can neither be sent to a real cluster, nor be simulated in its place.
+pub fn is_refused(statement: &Statement) -> bool {
+    matches!(statement, Statement::Cut(_) | Statement::Heal(_)) && Order::of(statement).is_none()
+}
+
+/// Returns the next statement to send, if it is due.
+#[inline(never)]
+pub fn take_due(live: &mut Live, last_key: &mut Option<LastKey>, is_live: bool) -> Option<Statement> {
+    let outbox = &mut live.outbox;
+    let may_be_word = matches!(last_key, Some(LastKey::Shortcut { .. }));
+    let blocks = |sent| outbox.waited < MAX_WAIT || matches!(Order::of(sent), Some(Order::Process(..)));
+    if is_live && may_be_word && outbox.waited < SHORTCUT_DELAY || outbox.sent.as_ref().is_some_and(blocks) {
+        return None;
+    }
+    let statement = outbox.queue.pop_front()?;
+    (outbox.sent, outbox.waited) = (Some(statement.clone()), 0.0);
+    last_key.take_if(|_| may_be_word);
+    Some(statement)
+}
+
+/// Keeps what the cluster has sent meanwhile, when the model from before a shortcut comes back.
+pub fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, player: &Player) {
+    if let Some(before) = before {
+        (current.tracking, current.outbox.queue) = (before.tracking, before.outbox.queue);
+        (current.answer, current.highlight) = (before.answer, before.highlight);
+    }
+    let is_other_run = current.feed.as_ref().is_some_and(|feed| !feed.continues(player.recording()));
+    if is_other_run && current.tracking != Tracking::Off {
+        current.load();
+    }
+}
+
+fn join_answer(asked: impl std::fmt::Display, answer: &str) -> String {
+    format!("{asked} → {answer}")
+}
+
+/// Returns whether the bar's line is the answer to `asked`.
+pub(super) fn is_answer_to(line: &str, asked: &str) -> bool {
+    line.starts_with(&join_answer(asked, ""))
+}
+
+/// Shows the cluster's answer. If only the simulator can run the statement, returns it and those queued after it.
+pub(super) fn on_reply(
+    playhead: &mut Playhead,
+    live: &mut Live,
+    is_live: bool,
+    statement: Statement,
+    reply: Reply,
+) -> Option<Vec<Statement>> {
+    live.outbox.sent.take_if(|sent| *sent == statement);
+    let line = match reply {
+        Reply::OnlySimulated(why) if is_live => {
+            let rest = std::mem::take(&mut live.outbox.queue);
+            playhead.print(LineContent::Remark(why));
+            return Some([statement].into_iter().chain(rest).collect());
+        }
+        Reply::Done(answer) => {
+            Rc::make_mut(playhead.talk).record_real_reply(&statement, &answer);
+            let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
+            live.answer = if is_sentence { answer } else { join_answer(&statement, &answer) };
+            if is_live {
+                playhead.guide.tried.record(&statement);
+            }
+            LineContent::Remark(live.answer.clone())
+        }
+        Reply::Failed(why) | Reply::OnlySimulated(why) => {
+            Rc::make_mut(playhead.talk).record_real_reply(&statement, &why);
+            live.answer = join_answer(&statement, &why);
+            LineContent::Refused(live.answer.clone())
+        }
+    };
+    playhead.print(line);
+    None
+}
+
+/// Says why a statement has opened a simulated branch of a real run.
+pub fn describe_fork(playhead: &Playhead, statement: &Statement) -> String {
+    let why = match playhead.tracks_real_time {
+        true => phrase!("live.impossible", statement = statement.to_string()).to_string(),
+        false => phrase!("live.past_real").text().into(),
+    };
+    phrase!("live.branched", why = why, time = clock::seconds(*playhead.now)).to_string()
+}

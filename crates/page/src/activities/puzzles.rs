@@ -1,0 +1,362 @@
+//! Log puzzles in the page: a typed table or a numbered puzzle. A run is watched as a generated lesson.
+
+use std::pin::pin;
+use std::rc::Rc;
+
+use crate::activities::lesson::{self, LessonMsg, progress_file, steps};
+use crate::base::direction::Direction;
+use crate::lesson::data::{Lesson, Part, Step};
+use crate::lesson::html::escape_text;
+use crate::model::Model;
+use crate::model::activity::{Activity, Move};
+use crate::model::bookmark::PuzzleBookmark;
+use crate::model::keys;
+use crate::model::msg::Msg;
+use crate::model::notice::Notice;
+use crate::model::parameters::trim_to_word;
+use crate::model::puzzles::{Disclosure, Mode, PuzzleMsg, Puzzles};
+use crate::model::screen::Dialog;
+use crate::model::stage::StageMsg;
+use crate::model::time::playback::Pause;
+use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
+use crate::recording::link::locks::Lock;
+use crate::words::language::{Slot, phrase};
+
+/// The table of `#logs`.
+const EXAMPLE: &str = "1,1,2,2,4,4/1,1,2,2/1,1,2/1,1,3,3,3/1,1";
+
+/// Puzzles are offered by their numbers, except that these pairs change places. The second of each pair has the trap of
+/// Figure 8, an entry on a majority that can still be lost, which would otherwise come only once before number 44.
+const SWAPPED_PUZZLES: [[u32; 2]; 9] =
+    [[2, 20], [8, 44], [14, 50], [23, 53], [29, 56], [35, 77], [41, 80], [47, 83], [59, 86]];
+
+impl Model {
+    /// Returns whether a log puzzle or a case of *Be a server* covers the stage, so that no run is in sight.
+    pub fn shows_puzzles(&self) -> bool {
+        self.round.is_some() || self.puzzles.is_some() && !self.learning.is_generated()
+    }
+}
+
+/// Opens the table of an address, or the example if the address has none.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn open_table(model: &mut Model, value: &str) {
+    let value = match trim_sentence(value) {
+        "" => EXAMPLE,
+        value => value,
+    };
+    let text = value.replace('/', "\n").replace(',', " ").replace(':', ": ");
+    let mode = match Table::read(&text) {
+        Ok(table) => own(text, None, Solution::of(table)),
+        Err(why) => own(text, Some(why.to_string()), Solution::of(Table::of(vec![Vec::new(); 3]))),
+    };
+    show(model, mode);
+}
+
+/// Removes the punctuation of the sentence around a link. A table may end in signs of its own, as in `1,2/-/?` or `[1,2]`.
+fn trim_sentence(table: &str) -> &str {
+    let word = trim_to_word(table);
+    let signs = &table[word.len()..];
+    let has_own_signs = word.is_empty()
+        || signs.contains(['/', '-', '_'])
+        || signs.contains(",?")
+        || signs.contains(":?")
+        || table.contains(['[', '{']);
+    if has_own_signs { table.trim_end_matches(['.', ',', ';', '!', ')']) } else { word }
+}
+
+/// Opens a numbered puzzle. With `None`, it opens the first puzzle and says that the address had no number.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn open_puzzle(model: &mut Model, number: Option<u32>) {
+    show(model, practise(number.unwrap_or(1)));
+    if number.is_none() {
+        model.notice = Some(Notice { text: phrase!("puzzle.no_number").to_string(), offer: None });
+    }
+}
+
+/// Shows a table. If it is open already, it keeps its text and the answer that was given.
+fn show(model: &mut Model, mode: Mode) {
+    let new = Puzzles {
+        mode,
+        unsolved: None,
+        question: 0,
+        progress: Disclosure::Hidden,
+        guess: None,
+        watched: None,
+    };
+    let has_error = matches!(new.mode, Mode::Own { error: Some(_), .. });
+    let is_open = !has_error && model.puzzles.as_ref().is_some_and(|open| open.fragment() == new.fragment());
+    if is_open {
+        lesson::update(model, LessonMsg::Leave);
+        model.screen.dialog = None;
+    } else if model.go(Move::Open(Activity::Puzzles)) {
+        model.puzzles = Some(Rc::new(new));
+        model.playback.pause(Pause::Waiting);
+    }
+}
+
+impl Puzzles {
+    /// Describes what the address doesn't. `step` is the open step of the run that is being watched, if any.
+    pub fn bookmark(&self, step: usize) -> PuzzleBookmark {
+        let (text, picked) = match &self.mode {
+            Mode::Own { text, .. } => (Some(text.clone()), Vec::new()),
+            Mode::Practice { picked, .. } => (None, picked.clone()),
+        };
+        let watched = self.watched.map(|run| (run, step));
+        PuzzleBookmark {
+            text,
+            question: self.question,
+            progress: self.progress,
+            picked,
+            guess: self.guess.clone(),
+            watched,
+        }
+    }
+}
+
+/// Returns to a bookmark of the table that has just been opened from its address.
+pub fn restore(model: &mut Model, bookmark: &PuzzleBookmark) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    bookmark.text.iter().for_each(|text| retype(open, text.clone()));
+    let servers = open.solution().table.logs.len();
+    match &mut open.mode {
+        Mode::Own { answers, .. } => open.question = bookmark.question.min(answers.len().saturating_sub(1)),
+        Mode::Practice { picked, puzzle, feedback, .. } => {
+            *picked = bookmark.picked.iter().copied().filter(|server| *server < servers).collect();
+            let is_answered = bookmark.progress != Disclosure::Hidden;
+            *feedback = is_answered.then(|| Rc::new(puzzle.judge(bookmark.guess.as_ref())));
+        }
+    }
+    open.progress = bookmark.progress;
+    open.guess.clone_from(&bookmark.guess);
+    if let Some((run, step)) = bookmark.watched {
+        watch(model, run);
+        steps::open_step(model, step);
+    }
+}
+
+/// Returns the puzzle that is offered after this one, or before it.
+pub fn find_neighbour(number: u32, direction: Direction) -> u32 {
+    let swap = |number| {
+        SWAPPED_PUZZLES.iter().find(|pair| pair.contains(&number)).map_or(number, |[a, b]| a + b - number)
+    };
+    swap(match direction {
+        Direction::Onward => swap(number).saturating_add(1),
+        Direction::Back => swap(number).saturating_sub(1).max(1),
+    })
+}
+
+fn practise(number: u32) -> Mode {
+    Mode::Practice { number, puzzle: Rc::new(Puzzle::numbered(number)), picked: Vec::new(), feedback: None }
+}
+
+fn own(text: String, error: Option<String>, solution: Solution) -> Mode {
+    Mode::Own { text, error, answers: Rc::new(solution.answers()), solution: Rc::new(solution) }
+}
+
+/// Reads the table that the user typed, and shows the solution at once if the first slice of the search finds it. If
+/// the text has an error, the last valid table is kept, and so the page's URL doesn't change.
+fn retype(open: &mut Puzzles, typed: String) {
+    let Mode::Own { text, error, .. } = &mut open.mode else { return };
+    let read = Table::read(&typed);
+    (*text, *error) = (typed, read.as_ref().err().map(ToString::to_string));
+    let Ok(table) = read else { return };
+    open.unsolved = Some(table.clone());
+    if let Some(solution) = run_slice(pin!(Solution::search(table))) {
+        accept(open, solution);
+    }
+}
+
+/// Shows a solution, unless another table has been typed since its search began.
+fn accept(open: &mut Puzzles, solution: Solution) {
+    if let Mode::Own { text, error, .. } = &open.mode
+        && open.unsolved.take_if(|table| *table == solution.table).is_some()
+    {
+        open.mode = own(text.clone(), error.clone(), solution);
+        (open.question, open.progress) = (0, Disclosure::Hidden);
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn update(model: &mut Model, msg: PuzzleMsg) {
+    let is_locked = model.locks.has(Lock::Solutions);
+    match (msg, model.puzzles.as_mut().map(Rc::make_mut)) {
+        (PuzzleMsg::Show, _) => open_table(model, ""),
+        (_, None) => {}
+        (PuzzleMsg::Answer(_) | PuzzleMsg::Watch(_), _) if is_locked => {}
+        (PuzzleMsg::Type(text), Some(open)) => retype(open, text),
+        (PuzzleMsg::Solved(solution), Some(open)) => accept(open, *solution),
+        (PuzzleMsg::Pick(server), Some(open)) => {
+            if let Mode::Practice { picked, .. } = &mut open.mode {
+                match picked.binary_search(&server) {
+                    Ok(at) => drop(picked.remove(at)),
+                    Err(at) => picked.insert(at, server),
+                }
+            }
+        }
+        (PuzzleMsg::Answer(guess), Some(open)) => {
+            open.progress = Disclosure::Revealed;
+            open.guess.clone_from(&guess);
+            let Mode::Practice { number, puzzle, feedback, .. } = &mut open.mode else { return };
+            let (number, feedback) =
+                (*number, feedback.insert(Rc::new(puzzle.judge(guess.as_ref()))).clone());
+            // In the presenter view, the answers are the class's.
+            if let Some((is_right, _)) = feedback.judgement.as_ref().filter(|_| !model.screen.present) {
+                Rc::make_mut(&mut model.learning).practice_mut().puzzles.entry(number).or_insert(*is_right);
+                progress_file::save(&mut model.errands, &model.learning);
+            }
+            if let Some(name) = feedback.misconception {
+                lesson::update(model, LessonMsg::Explain("misconceptions", name.into()));
+            }
+        }
+        (PuzzleMsg::Watch(run), Some(_)) => watch(model, run),
+        (PuzzleMsg::Onward, Some(open)) => {
+            if matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len()) {
+                (open.question, open.progress) = (open.question + 1, Disclosure::Hidden);
+            }
+        }
+    }
+}
+
+/// Opens a run as a lesson, at the step after its set-up. The browser's Back returns to the table.
+fn watch(model: &mut Model, run: Run) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    let Some(chapters) = open.solution().chapters(run) else { return };
+    open.progress = Disclosure::Played;
+    let watched = Puzzles { watched: Some(run), ..open.clone() };
+    // The core has its own names for the servers.
+    let table = &open.solution().table;
+    let pair = |server| phrase!("puzzle.run.label", label = table.name(server), s = name(server));
+    let pairs = Slot::list((0..table.labels.len()).map(pair));
+    let paragraph = |text: &str| format!("<p>{}</p>", escape_text(text));
+    let key = (!table.labels.is_empty())
+        .then(|| paragraph(&phrase!("puzzle.run.labels", pairs = pairs).to_string()));
+    let step = |(nth, Chapter { title, text, script }): (usize, Chapter)| Step {
+        id: nth.to_string(),
+        title,
+        html: paragraph(&text) + key.as_deref().unwrap_or_default(),
+        show: script,
+        view: None,
+        cues: None,
+        part: Part::Read,
+        notes: String::new(),
+        seconds: 0,
+    };
+    let lesson = Lesson {
+        id: String::new(),
+        title: phrase!("puzzle.title").to_string(),
+        minutes: 1,
+        for_builders: false,
+        for_beginners: false,
+        question: String::new(),
+        intro: String::new(),
+        steps: chapters.into_iter().enumerate().map(step).collect(),
+    };
+    if model.go(Move::Open(Activity::Course)) {
+        model.puzzles = Some(Rc::new(watched));
+        Rc::make_mut(&mut model.learning).lesson = Some(Rc::new(lesson));
+        steps::open_step(model, 1);
+    }
+}
+
+/// Sees each message while a table or a case is shown, and returns whether it is dealt with. Neither has a run, so shortcuts
+/// about time do nothing, and a message that needs a cluster returns to the visitor's own run first.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn intercept(model: &mut Model, msg: &Msg) -> bool {
+    match msg {
+        Msg::Show(Dialog::NewRun | Dialog::Branches | Dialog::Health)
+        | Msg::Explain
+        | Msg::Toggle(_)
+        | Msg::Say(_)
+        | Msg::Do(_)
+        | Msg::Remedy(_)
+        | Msg::Stage(
+            StageMsg::ShowNetwork | StageMsg::EditLogs | StageMsg::OpenTool(_) | StageMsg::OpenSection(_),
+        )
+        | Msg::Try(_) => {
+            model.go(Move::Home);
+            model.screen.close_library();
+            false
+        }
+        Msg::Key { press, .. } => {
+            let is_ours = |msg: &Msg| {
+                matches!(
+                    msg,
+                    Msg::Present
+                        | Msg::ChangeTheme
+                        | Msg::Show(_)
+                        | Msg::Learn(LessonMsg::Next | LessonMsg::Back)
+                )
+            };
+            !keys::message_for(press).as_ref().is_some_and(is_ours)
+        }
+        Msg::Learn(LessonMsg::Next) => {
+            advance(model);
+            true
+        }
+        Msg::Learn(LessonMsg::Back) => {
+            go_back(model);
+            true
+        }
+        Msg::PlayOrPause | Msg::Step(_) | Msg::Turn(_) | Msg::Start | Msg::Latest | Msg::Fork(_) => true,
+        _ => false,
+    }
+}
+
+/// Handles *Next* and *Back*.
+pub fn turn(model: &mut Model, direction: Direction) {
+    match direction {
+        Direction::Onward => advance(model),
+        Direction::Back => go_back(model),
+    }
+}
+
+/// Does the next thing for a clicker: reveals the answer, plays it, or asks the next question.
+fn advance(model: &mut Model) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    let is_locked = model.locks.has(Lock::Solutions);
+    let is_visible = matches!(open.mode, Mode::Own { .. }) && !model.screen.present;
+    // While presenting, go to the next question instead of playing the answer's run, which would interrupt the
+    // questions. The run can still be started with its own button.
+    let has_question = matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len());
+    let run = open.answer().and_then(|answer| answer.runs.first()).map(|(_, run)| *run);
+    let run = run.filter(|_| !(has_question && model.screen.present));
+    match (open.progress, run, &open.mode) {
+        (Disclosure::Hidden, _, mode) if !is_locked && !is_visible => {
+            let picked = if let Mode::Practice { picked, .. } = mode { picked.clone() } else { Vec::new() };
+            update(model, PuzzleMsg::Answer((!picked.is_empty()).then_some(Guess::Electable(picked))));
+        }
+        (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(model, run),
+        _ if !has_question && model.lecture.pass_on(Direction::Onward) => {}
+        (_, _, Mode::Practice { number, .. }) => {
+            let next = find_neighbour(*number, Direction::Onward);
+            show(model, practise(next));
+        }
+        (_, _, Mode::Own { .. }) => update(model, PuzzleMsg::Onward),
+    }
+}
+
+/// Goes to the table's last question, and reveals its answer.
+pub fn show_last_answer(model: &mut Model) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    if let Mode::Own { answers, .. } = &open.mode {
+        open.question = answers.len().saturating_sub(1);
+    }
+    update(model, PuzzleMsg::Answer(None));
+}
+
+/// Hides the answer again, or goes to the question before.
+fn go_back(model: &mut Model) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    let was_hidden = std::mem::replace(&mut open.progress, Disclosure::Hidden) == Disclosure::Hidden;
+    if was_hidden && open.question == 0 && model.lecture.pass_on(Direction::Back) {
+        return;
+    }
+    match &mut open.mode {
+        Mode::Own { .. } => open.question = open.question.saturating_sub(usize::from(was_hidden)),
+        Mode::Practice { number, .. } if was_hidden => {
+            let before = find_neighbour(*number, Direction::Back);
+            show(model, practise(before));
+        }
+        Mode::Practice { feedback, .. } => *feedback = None,
+    }
+}

@@ -1,0 +1,77 @@
+//! Puts a server that arrives during a split on one side of the wall.
+//!
+//! In the simulator all links of a new server work, so it would join the sides. Scripts rely on that. The page therefore
+//! records further statements, right after the one that brings the server.
+
+use std::rc::Rc;
+
+use crate::commands::statements::are_allowed;
+use crate::facts::Connection;
+use crate::model::Model;
+use crate::model::console::line::LineContent;
+use crate::model::last_statement::last_event_id;
+use crate::raft::ServerId;
+use crate::run::{branches, rewiring};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::Statement;
+use crate::story::sides::{Side, is_gone, sides};
+use crate::time::seek::sync_with_player;
+
+/// The servers that a statement brings into a split ring, and the side on which they belong.
+pub(super) struct Newcomers {
+    servers: Vec<ServerId>,
+    side: Vec<ServerId>,
+}
+
+impl Newcomers {
+    /// Looks at a statement that is about to run. Returns `None` if the network isn't split, or if no server arrives.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn of(cluster: &Cluster, statement: &Statement) -> Option<Newcomers> {
+        let statement = cluster.resolve_leader(statement).ok()?;
+        let (named, asked) = match &*statement {
+            Statement::Add { server, at, .. } => (vec![*server], *at),
+            Statement::Reconfigure { voters, at } => (voters.clone(), *at),
+            Statement::Start(server) => (vec![*server], None),
+            _ => return None,
+        };
+        let is_absent = |id: &ServerId| !cluster.machines.contains_key(id) || is_gone(cluster, *id);
+        let servers: Vec<ServerId> = named.into_iter().filter(is_absent).collect();
+        let first = *servers.first()?;
+        let sides = sides(cluster);
+        let is_linked = |id: ServerId, to: ServerId| {
+            Connection::between(cluster, id.into(), to.into()) != Connection::Cut
+        };
+        let reaches = |side: &&Side| side.servers.iter().any(|id| !is_absent(id) && is_linked(first, *id));
+        // A removed server that is only switched on keeps its links, unless they would join two sides.
+        if matches!(*statement, Statement::Start(_)) && sides.iter().filter(reaches).count() < 2 {
+            return None;
+        }
+        let leader = asked.or(cluster.leader());
+        let rank = |side: &&Side| (leader.is_some_and(|id| side.servers.contains(&id)), side.has_majority);
+        let host = *sides.iter().max_by_key(rank)?.servers.iter().find(|id| !is_absent(id))?;
+        let present = sides.into_iter().find(|side| side.servers.contains(&host))?.servers;
+        // Other servers that are gone keep the side that their links give them.
+        let is_on_side =
+            |id: &ServerId| if is_absent(id) { is_linked(host, *id) } else { present.contains(id) };
+        Some(Newcomers { servers, side: cluster.machines.keys().copied().filter(is_on_side).collect() })
+    }
+
+    /// Changes the newcomers' links, after their statement has run. *Undo* takes both back in one step.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn place(self, model: &mut Model) {
+        let statements = rewiring::join_side(&model.player.checked().cluster, &self.servers, &self.side);
+        if !are_allowed(model, &statements) {
+            return;
+        }
+        for statement in statements {
+            let line = LineContent::Clicked(statement.to_string());
+            if model.player.act(statement).is_ok() {
+                let console = Rc::make_mut(&mut model.talk);
+                console.append(model.now, line);
+                console.link_to_event(last_event_id(&model.player));
+            }
+        }
+        branches::record_playhead(model);
+        sync_with_player(model);
+    }
+}

@@ -1,0 +1,361 @@
+//! The list of a demo's lines: what it shows, and what its buttons do.
+
+use crate::base::clock;
+use crate::model::Model;
+use crate::model::branches::BranchMsg;
+use crate::model::demo::{Backdrop, DemoMsg, Draft, Mark, hash_last_line};
+use crate::model::event_list::EventListMsg;
+use crate::model::lesson::requests::names_client;
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::notice::Notice;
+use crate::model::stage::Mistake;
+use crate::model::stops::Control;
+use crate::raft::{Micros, ServerId, Time};
+use crate::run::autosave;
+use crate::run::branches;
+use crate::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
+use crate::run::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner};
+use crate::script::{self, paste};
+use crate::sim::statement::Statement;
+use crate::story;
+use crate::time::notes;
+use crate::tools::console::{command, mistakes};
+use crate::words::join_sentences;
+use crate::words::language::{phrase, translate};
+
+/// The longest time that one `run` may insert, in seconds.
+const MAX_INSERTED_SECONDS: u64 = 10;
+
+/// A line as the list shows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// A caption's text, or an action as it is typed.
+    pub text: String,
+    pub time: String,
+    pub is_caption: bool,
+    /// Whether it is the latest line that has been played.
+    pub is_current: bool,
+    /// Why the line needs attention; `None` if it doesn't.
+    pub mark: Option<String>,
+    /// The server that led at this caption before an edit; `None` if it still does, or if none did.
+    pub earlier_leader: Option<ServerId>,
+}
+
+/// Returns whether *Edit* is offered.
+pub fn can_open(model: &Model) -> bool {
+    demo::is_own(model) && notes::exist(model)
+}
+
+/// Returns whether the list of stops is the list of a demo's lines.
+pub fn is_offered(model: &Model) -> bool {
+    demo::is_own(model) && notes::are_told(model) && demo::is_short(&model.player)
+}
+
+/// Returns whether the open demo came from a link, and isn't among the saved runs yet.
+pub fn can_keep(model: &Model) -> bool {
+    let is_kept = model.runs.kept.iter().any(|run| run.name == model.runs.name);
+    !is_kept
+        && !model.errands.contains(&SideEffect::KeepRun)
+        && model.runs.trouble.is_none()
+        && demo::is_own(model)
+        && notes::are_told(model)
+}
+
+/// Returns the control that asks for the caption with which a "what if" joins the visitor's demo; `None` unless the
+/// screen shows such a "what if".
+pub fn offer_to_keep_what_if(model: &Model) -> Option<Control<Msg>> {
+    notes::find_what_if(model)?;
+    let keep = Control::new(phrase!("demo.keep_what_if").text(), Msg::List(EventListMsg::Write));
+    (demo::is_own(model) && model.comparison_shown().is_none()).then_some(keep)
+}
+
+/// Returns the position of each stop that plays a marked line, from 0.
+pub fn list_marked_stops(model: &Model) -> impl Iterator<Item = usize> {
+    model.demo.marks.keys().map(move |line| {
+        let earlier = model.player.recording().acts.iter().take(*line);
+        earlier.filter(|act| matches!(act.statement, Statement::Note(_))).count()
+    })
+}
+
+pub fn list_rows(model: &Model) -> Vec<Row> {
+    let played = model.player.executed_statement_count();
+    let mut rows = Vec::new();
+    for (position, act) in model.player.recording().acts.iter().enumerate() {
+        let caption = if let Statement::Note(text) = &act.statement { Some(text.clone()) } else { None };
+        rows.push(Row {
+            is_caption: caption.is_some(),
+            text: caption.unwrap_or_else(|| act.statement.to_string()),
+            time: clock::seconds(act.at),
+            is_current: position + 1 == played,
+            mark: model.demo.marks.get(&position).map(describe_mark),
+            earlier_leader: find_earlier_leader(model, position),
+        });
+    }
+    rows
+}
+
+fn find_earlier_leader(model: &Model, position: usize) -> Option<ServerId> {
+    let Mark::Changed { before, now, .. } = model.demo.marks.get(&position)? else { return None };
+    before.leader.filter(|_| before.leader != now.leader)
+}
+
+fn describe_mark(mark: &Mark) -> String {
+    match mark {
+        Mark::Impossible(why) => phrase!("demo.mark.impossible", why = translate(why)).to_string(),
+        Mark::Changed { before, now, .. } => describe_change(before, now),
+    }
+}
+
+/// Says whether the leader, the term or both have changed. Otherwise only the logs have.
+fn describe_change(before: &Backdrop, now: &Backdrop) -> String {
+    let name = |leader: Option<ServerId>| {
+        leader.map_or(phrase!("demo.mark.nobody").to_string(), |id| id.to_string())
+    };
+    let mut sentences = Vec::new();
+    if before.leader != now.leader {
+        sentences.push(phrase!("demo.mark.leader", before = name(before.leader), now = name(now.leader)));
+    }
+    if let Some((before, now)) = before.find_changed_term(now) {
+        sentences.push(phrase!("demo.mark.term", before = before, now = now));
+    }
+    if sentences.is_empty() {
+        sentences.push(phrase!("demo.mark.logs"));
+    }
+    join_sentences(sentences)
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn update(model: &mut Model, msg: DemoMsg) {
+    if !is_offered(model) && !matches!(msg, DemoMsg::Keep | DemoMsg::Open | DemoMsg::Opened) {
+        return;
+    }
+    match msg {
+        DemoMsg::Open if !demo::is_short(&model.player) => {
+            model.notice = Some(Notice { text: describe_limits(), offer: None });
+        }
+        DemoMsg::Open => {
+            // While a lecture is presented, the list has its items instead of the demo's lines.
+            if model.lecture.is_on() {
+                model.screen.set_presenting(false);
+                model.errands.push(SideEffect::Paint);
+            }
+            model.guide.extends_demo = false;
+            notes::show_as_story(model);
+            model.demo.is_list_requested = is_offered(model);
+        }
+        DemoMsg::Opened => model.demo.is_list_requested = false,
+        DemoMsg::KeepWinner(position) => keep_winner(model, position),
+        DemoMsg::Write(draft) => model.demo.draft = draft,
+        DemoMsg::Submit(text) => submit(model, text.trim()),
+        DemoMsg::Delete(position) => {
+            model.demo.draft = None;
+            if let Err(text) = edit(model, position, &|before, _| Ok(delete_line(before, position))) {
+                model.notice = Some(Notice { text, offer: None });
+            }
+        }
+        DemoMsg::DeleteEnding => {
+            branches::push_step(model);
+            omit_ending(model);
+            let last_caption = notes::in_run(&model.player).count();
+            notes::go_to_number(&mut model.playhead(), last_caption);
+            branches::record_playhead(model);
+        }
+        DemoMsg::Confirm(position) => {
+            if let Some(Mark::Changed { caption, now, .. }) = model.demo.marks.remove(&position) {
+                model.demo.backdrops.insert(caption, now);
+                autosave::schedule_save(model);
+            }
+        }
+        DemoMsg::Show(position) => {
+            if let Some(moment) = model.player.recording().acts.get(position).map(moment_after) {
+                model.playhead().go_to_event(moment);
+                model.guide.extends_demo = false;
+                model.guide.shows_events = false;
+            }
+        }
+        DemoMsg::Keep => {
+            autosave::schedule_save(model);
+            model.notice = Some(announce_kept(&model.runs.name));
+        }
+    }
+}
+
+fn submit(model: &mut Model, text: &str) {
+    let Some(draft) = model.demo.draft.take() else { return };
+    let action = Draft { is_caption: false, ..draft.clone() };
+    let may_be_action = draft.is_caption && !draft.replaces && !draft.is_kind_chosen;
+    if may_be_action && can_insert(model, &action, text) {
+        model.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
+    } else if may_be_action
+        && let Some(line) = correct_typo(model, text).filter(|line| can_insert(model, &action, line))
+    {
+        model.demo.draft =
+            Some(Draft { mistake: phrase!("demo.is_mistyped", line = line).to_string(), ..action });
+    } else if let Err(mistake) =
+        edit(model, draft.position, &|before, latest| write_line(before, &draft, text, latest))
+    {
+        model.demo.draft = Some(Draft { mistake, ..draft });
+    }
+}
+
+/// Returns the command that differs from a text only in its first word, as `kill S2` does from `kil S2`; `None` if the
+/// parser suggests no such command.
+fn correct_typo(model: &Model, text: &str) -> Option<String> {
+    let cluster = &model.frame.cluster;
+    let error = command::parse(cluster, text).err()?;
+    let offer = mistakes::of_syntax_without_help(cluster, text, &error).offer?;
+    (offer.split_once(' ')?.1 == text.split_once(' ')?.1).then_some(offer)
+}
+
+/// Returns whether a text is valid at the draft's place, and adds a line or a wait. A script's comment adds neither.
+fn can_insert(model: &Model, draft: &Draft, text: &str) -> bool {
+    let Some(before) = Take::of_recording(model.player.recording()) else { return false };
+    write_line(&before, draft, text, model.latest)
+        .is_ok_and(|(lines, added)| lines.len() > before.lines.len() || added > Micros(0))
+}
+
+/// Lets the demo end at its last caption.
+fn omit_ending(model: &mut Model) {
+    model.demo.no_ending_after = hash_last_line(model.player.recording());
+    model.guide.ending = None;
+    autosave::schedule_save(model);
+}
+
+fn keep_winner(model: &mut Model, position: usize) {
+    let Some(id) = find_earlier_leader(model, position) else { return };
+    let change = |before: &Take, _| match winner::restore(before, position, id) {
+        Some(lines) => Ok((lines, Micros(0))),
+        None => Err(phrase!("demo.keep_winner.failed", s = id).to_string()),
+    };
+    model.demo.draft = None;
+    if let Err(text) = edit(model, position + 1, &change) {
+        model.notice = Some(Notice { text, offer: None });
+    }
+}
+
+fn announce_kept(name: &str) -> Notice {
+    Notice { text: phrase!("demo.kept", name = translate(name)).to_string(), offer: None }
+}
+
+/// The lines after an edit, and the time that the edit adds to the run.
+type Edited = (Vec<Line>, Micros);
+
+/// Replaces the demo's lines by what `change` makes of them and of the run's end, and goes to the caption at or before
+/// `position`. On an error, nothing changes.
+fn edit(
+    model: &mut Model,
+    position: usize,
+    change: &dyn Fn(&Take, Time) -> Result<Edited, String>,
+) -> Result<(), String> {
+    let before = Take::of_recording(model.player.recording()).ok_or_else(describe_limits)?;
+    let (lines, added) = change(&before, model.latest)?;
+    let take =
+        Take::of_lines(&model.player.recording().setup, &lines).filter(|_| lines.len() <= MAX_EDITED_LINES);
+    let take = take.ok_or_else(describe_limits)?;
+    let is_from_link = can_keep(model);
+    let had_ending = model.guide.ending.is_some();
+    let last_statement = |take: &Take| take.lines.last().map(|line| line.statement.clone());
+    let ends_with_new_action = last_statement(&take) != last_statement(&before)
+        && !matches!(last_statement(&take), Some(Statement::Note(_)));
+    branches::push_step(model);
+    remember_backdrops(&mut model.demo, &before);
+    let caption = take.captions.range(..=position).next_back().or(take.captions.first_key_value());
+    replace_run(
+        model,
+        &take,
+        model.latest + added,
+        caption.map(|(position, _)| *position).or(lines.len().checked_sub(1)),
+    );
+    // An edit adds no stop that the author didn't ask for, unless only that stop would play the new action.
+    if model.guide.ending.is_some() && !had_ending && !ends_with_new_action {
+        omit_ending(model);
+    }
+    if take.captions.is_empty() {
+        // Without captions there is no list, and so no button for Undo.
+        let text = phrase!("demo.no_captions").to_string();
+        model.notice = Some(Notice::new(text, phrase!("branches.undo").text(), Msg::Fork(BranchMsg::Undo)));
+    } else if is_from_link {
+        // The edit saves the demo, and so *Keep* disappears.
+        model.notice = Some(announce_kept(&model.runs.name));
+    }
+    Ok(())
+}
+
+pub fn describe_limits() -> String {
+    phrase!("demo.too_long", lines = MAX_EDITED_LINES, events = MAX_EDITED_EVENTS).to_string()
+}
+
+fn delete_line(before: &Take, position: usize) -> Edited {
+    let mut lines = before.lines.clone();
+    if position < lines.len() {
+        lines::remove(&mut lines, position);
+    }
+    (lines, Micros(0))
+}
+
+fn write_line(before: &Take, draft: &Draft, text: &str, latest: Time) -> Result<Edited, String> {
+    if text.is_empty() {
+        return Err(phrase!("demo.empty").to_string());
+    }
+    let (earlier, later) = before.lines.split_at(draft.position.min(before.lines.len()));
+    let mut later = later.to_vec();
+    // A new action follows the previous line at once. A new caption comes just before the next line, so that it stands
+    // over the consequences of the previous line.
+    let (at, events_before) = match later.first_mut() {
+        Some(next) if draft.replaces || draft.is_caption => {
+            (next.at, std::mem::take(&mut next.events_before))
+        }
+        None if draft.is_caption => (latest.max(before.player.now()), 0),
+        Some(next) if earlier.is_empty() => (next.at, std::mem::take(&mut next.events_before)),
+        _ => (earlier.last().map_or(Time(0), |previous| previous.at), 0),
+    };
+    if draft.replaces && !later.is_empty() {
+        later.remove(0);
+    }
+    let first = Line { at, events_before, statement: Statement::Note(text.into()) };
+    if draft.is_caption {
+        return Ok(([earlier, &[first], &later].concat(), Micros(0)));
+    }
+    let setup = &before.player.recording().setup;
+    let mut take = Take::of_lines(setup, earlier).ok_or_else(describe_limits)?;
+    let added = play_typed(&mut take, first, text)?;
+    later.iter_mut().for_each(|line| line.postpone(added));
+    Ok(([take.lines, later].concat(), added))
+}
+
+/// Plays a typed text from the place of `line` on, and returns the time that the text lets pass.
+fn play_typed(take: &mut Take, mut line: Line, text: &str) -> Result<Micros, String> {
+    let start = line.at;
+    let pasted = paste::read(command::without_slash(text)).map_err(|it| describe(Mistake::from(it)))?;
+    for text in pasted.lines.iter().map(|line| &line.text) {
+        let parsed = command::parse(take.cluster(), text)
+            .map_err(|error| describe(mistakes::of_syntax_without_help(take.cluster(), text, &error)))?;
+        for typed in parsed {
+            match typed {
+                script::Line::Act(statement) => play_action(take, Line { statement, ..line.clone() }, text)?,
+                script::Line::Run(span) if span <= Micros::millis(1_000 * MAX_INSERTED_SECONDS) => {
+                    line.postpone(span)
+                }
+                _ => return Err(phrase!("demo.no_action", seconds = MAX_INSERTED_SECONDS).to_string()),
+            }
+            line.events_before = 0;
+        }
+    }
+    Ok(line.at - start)
+}
+
+fn play_action(take: &mut Take, mut line: Line, text: &str) -> Result<(), String> {
+    if !names_client(text, &line.statement)
+        && let Statement::Ask { client, .. } = &mut line.statement
+    {
+        *client = story::idle_client(take.cluster());
+    }
+    let position = take.lines.len();
+    take.play(line).ok_or_else(describe_limits)?;
+    take.refusals.get(&position).map_or(Ok(()), |why| Err(translate(why)))
+}
+
+fn describe(mistake: Mistake) -> String {
+    let reason = translate(&mistake.reason);
+    command::describe_correction(Mistake { reason: reason.clone(), ..mistake }).unwrap_or(reason)
+}

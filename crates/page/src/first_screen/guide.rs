@@ -1,0 +1,280 @@
+//! Guides a new visitor: the Write, Crash and Split buttons, the short answer to *Why?*, and prompts when idle.
+
+pub mod alarm;
+pub mod invitation;
+pub mod second_line;
+pub mod short_answer;
+
+use std::rc::Rc;
+
+use crate::activities::lesson::slide;
+use crate::activities::lesson::sync::refuses_any;
+use crate::activities::live;
+use crate::commands::keep_watching;
+use crate::commands::statements::apply_from_ui;
+use crate::first_screen::guide::alarm::Alarm;
+use crate::model::Model;
+use crate::model::activity::Activity;
+use crate::model::explain::ExplainMsg;
+use crate::model::guide::Guide;
+use crate::model::layout::{Narrator, Tool};
+use crate::model::lesson::requests::fit_to_task;
+use crate::model::msg::SideEffect;
+use crate::model::screen::Screen;
+use crate::model::stretch::is_note;
+use crate::model::time::playback::{Pause, Playback};
+use crate::raft::{ServerId, Time};
+use crate::recording::Player;
+use crate::sim::event::Trigger;
+use crate::sim::statement::{Setup, Statement};
+use crate::story::card::Card;
+use crate::story::last_action::{LastAction, MAX_STATEMENTS};
+use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
+use crate::time::notes;
+use crate::time::playhead::Playhead;
+use crate::tools::find::explain;
+use crate::tools::runs::{self, NewPace};
+use crate::tools::screen;
+use crate::words::language::phrase;
+
+/// Idle microseconds after which a client writes.
+const IDLE_TIME_BEFORE_WRITE: f64 = 10_000_000.0;
+/// Idle microseconds after which a suggestion appears beside the leader.
+const IDLE_TIME_BEFORE_SUGGESTION: f64 = 25_000_000.0;
+/// A longer frame means that the tab was hidden, which doesn't count as watching.
+const MAX_FRAME_DURATION: f64 = 120_000.0;
+
+/// Fits a button to the side that the user has chosen, and to a lesson's task.
+pub fn adapt_offer(model: &Model, offer: Offer) -> Offer {
+    let offer = story::write_after(model.stage.queue.statements(), offer);
+    let mut offer =
+        fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target));
+    if refuses_any(model, &offer.statements) {
+        offer.statements.clear();
+    }
+    offer
+}
+
+/// Resumes playback after an action on the stage, so that the user can watch the result. If the user chose to pause,
+/// playback stays paused.
+pub fn resume(playhead: &mut Playhead, screen: &mut Screen) {
+    keep_watching(playhead);
+    // A lesson controls playback itself, and counts every statement as an action.
+    if !playhead.is_in_lesson {
+        playhead.playback.resume();
+        screen.close_if_open(Tool::Why);
+        screen::close_menu(screen, playhead.selection);
+    }
+}
+
+/// Opens a fresh cluster, as on a first visit. The previous run stays among the saved runs.
+///
+/// If `servers` is `None`, the cluster has as many servers as the open run began with. Outside free play, and after a
+/// run of real servers, it has the default number.
+pub fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
+    let run = model.player.recording();
+    let usual = Model::first_setup();
+    let is_own = model.activity() == Activity::FreePlay && !run.is_real();
+    let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
+    if runs::start_new_run(model, Setup { servers, ..usual }, pace) {
+        model.guide.idle_time = Some(0.0);
+        model.guide.writes_example = false;
+        model.errands.push(SideEffect::OpenNoRun);
+    } else {
+        // The dialog would hide the notice that says why.
+        model.screen.dialog = None;
+    }
+}
+
+/// Shows the short answer to *Why?*, or explains the selected message. A simulated run waits meanwhile, so that the answer
+/// can be read.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn explain(model: &mut Model) {
+    if let Some(message) = explain::selected_message(model) {
+        return explain::update(model, ExplainMsg::Of(message));
+    }
+    model.asked = None;
+    model.screen.open_tool(Tool::Why);
+    if !model.is_live() {
+        model.playback.pause(Pause::Why);
+    }
+}
+
+/// Runs the statements that fix the cluster's problem, and resumes playback.
+pub fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
+    model.screen.dialog = None;
+    model.screen.close_if_open(Tool::Why);
+    statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
+    model.playback.resume();
+}
+
+/// Returns whether the user has paused and then done something that has no result until playback resumes.
+pub fn awaits_play(model: &Model) -> bool {
+    let is_action =
+        |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
+    let has_acted = model.now >= model.latest
+        && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
+        && model.player.next_at().is_some();
+    model.playback.is_pause_chosen() && (has_acted || !model.stage.queue.is_empty())
+}
+
+/// Returns the tour's next step and the card about the user's last action; `None` where the page doesn't guide.
+pub fn advise(model: &Model) -> Option<(Step, Option<Card>)> {
+    let cluster = &model.frame.cluster;
+    if model.layout().narrator != Some(Narrator::Card) || cluster.rules.are_modified() {
+        return None;
+    }
+    let next = live::adapt_suggestion(model, story::next(cluster, &model.guide.tried));
+    let card = card(model, &next);
+    Some((if card.as_ref().is_some_and(|card| card.is_under_way) { Step::Wait } else { next.step }, card))
+}
+
+/// Returns the card about the user's last action before the playhead; `None` if there was none.
+pub fn card(model: &Model, next: &Suggestion) -> Option<Card> {
+    let cluster = &model.frame.cluster;
+    // A lesson's set-up isn't the learner's doing, and the card might answer its question.
+    if model.learning.link.is_some() && (model.guide.is_untouched() || model.learning.is_asking()) {
+        return None;
+    }
+    if cluster.is_replay() {
+        return Some(Card::of(cluster, &LastAction::of_button(cluster, model.guide.tried.latest?), next));
+    }
+    let acts = &model.player.recording().acts;
+    // Neither the page's first write nor a story's script is the user's doing.
+    let story = notes::find_what_if(model).and_then(|(branch, _)| model.branches.get(branch));
+    let scripted =
+        story.map(|story| story.run.acts.iter().zip(acts.iter()).take_while(|(a, b)| a == b).count());
+    let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(model)));
+    let executed = first..model.player.executed_statement_count();
+    let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
+    let statements: Vec<_> = latest.map(|act| (act.at, &act.statement)).collect();
+    Some(Card::of(cluster, &LastAction::find(cluster, &statements, model.player.events())?, next))
+}
+
+/// Returns whether the page made the run's first statement by itself. A recording doesn't say so, but the user is
+/// unlikely to begin with the same write.
+pub fn begins_with_idle_write(model: &Model) -> bool {
+    let acts = &model.player.recording().acts;
+    let Some(first @ Statement::Ask { operation, .. }) = acts.get(0).map(|act| &act.statement) else {
+        return false;
+    };
+    (model.guide.has_only_auto_write || acts.len() > 1)
+        && operation.at.is_some_and(|leader| *first == story::first_write(leader))
+}
+
+/// Returns the leader beside which a suggestion is shown; `None` unless the visitor has only watched for a while.
+pub fn suggestion(model: &Model) -> Option<ServerId> {
+    model
+        .guide
+        .idle_time
+        .filter(|idle| *idle >= IDLE_TIME_BEFORE_SUGGESTION)
+        .and_then(|_| model.frame.cluster.leader())
+}
+
+/// Advances the guide by `wall` real microseconds. Returns whether it has added a statement that must be saved.
+pub fn tick(playhead: &mut Playhead, wall: f64) -> bool {
+    playhead.guide.idle_time = playhead.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
+    if playhead.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
+        && playhead.guide.writes_example
+        && !playhead.guide.has_only_auto_write
+        && let Some(leader) = playhead.player.checked().cluster.leader()
+    {
+        playhead.guide.has_only_auto_write = playhead.player.act(story::first_write(leader)).is_ok();
+    }
+    playhead.guide.shortens_waits
+        && !Rc::ptr_eq(&playhead.player.frame(), playhead.frame)
+        && shorten_waits(playhead)
+}
+
+/// Fast-forwards to an election, and lets a client give up on a dead server. Returns whether a client has given up.
+fn shorten_waits(playhead: &mut Playhead) -> bool {
+    let cluster = &playhead.player.checked().cluster;
+    let scene = Scene::of(cluster);
+    let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
+    playhead.playback.fast_forwards =
+        scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
+    // A statement at an earlier playhead position would replace the rest of the run.
+    let is_present = playhead.player.now() > *playhead.latest;
+    story::prompt_retry(cluster).is_some_and(|timeout| is_present && playhead.player.act(timeout).is_ok())
+}
+
+/// Updates what depends on the rest of the model, after each message.
+pub fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, is_connected: bool) {
+    // Real servers don't pause. With them, a pause never counts as chosen, so that the next action resumes playback.
+    if is_connected && player.recording().is_real() {
+        playback.forget_choice();
+    }
+    guide.shows_events &= !playback.playing;
+    playback.fast_forwards &= guide.shortens_waits;
+    if !playback.is_scenario || !playback.playing {
+        playback.reading_time_left = 0.0;
+    }
+}
+
+/// Returns the sentence that describes the whole cluster.
+pub fn write_headline(model: &Model, narration: &Narration) -> String {
+    let cluster = &model.frame.cluster;
+    let alarm = Alarm::of(model);
+    if model.learning.is_asking() {
+        phrase!("story.question").to_string()
+    } else if is_about_harm(model) && !alarm.reports_loss(model) {
+        describe_harm(model).unwrap_or_default()
+    } else if cluster.rules.are_modified() && !alarm.reports_loss(model) {
+        story::describe_modified(cluster)
+    } else {
+        narration.headline.clone()
+    }
+}
+
+/// Returns a lesson's headline about harm. A lesson for beginners hasn't introduced the guarantees' names, even if the
+/// visitor has chosen the paper's words.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_harm(model: &Model) -> Option<String> {
+    let frame = &model.frame;
+    let events = model.player.events();
+    if model.learning.is_lesson_for_beginners() {
+        return harm::describe_for_beginners(&frame.cluster, &frame.violations, events);
+    }
+    harm::list_sentences(&frame.cluster, &frame.violations, events, Time(0)).into_iter().next()
+}
+
+/// Returns whether a lesson's headline has to report harm. A lesson may hide the red line, which reports harm elsewhere.
+pub fn is_about_harm(model: &Model) -> bool {
+    model.learning.link.is_some() && !model.learning.is_asking() && Alarm::of(model) != Alarm::None
+}
+
+/// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
+pub fn shows_headline(model: &Model) -> bool {
+    let shown = &model.reading.told;
+    let is_remark = shown.at.is_some() && shown.event.is_none();
+    // The guide has the captions, so the headline doesn't repeat them.
+    if model.learning.link.is_none() && !is_remark && notes::are_told(model) {
+        return !model.guide.shows_events || model.player.events().last().is_some_and(is_note);
+    }
+    if model.screen.present && !is_remark && slide::has_caption_as_text(model) {
+        return true;
+    }
+    // Later events must not make a cluster look healthy that has lost a saved entry.
+    let alarm = Alarm::of(model);
+    let has_loss = alarm.reports_loss(model) && !shown.broken;
+    let is_old_harm = shown.broken && alarm == Alarm::Shrunk;
+    let keeps_harm = is_about_harm(model) && !shown.broken && !model.playback.playing;
+    if (model.learning.is_for_beginners() || has_loss || is_old_harm || keeps_harm)
+        && !model.guide.shows_events
+    {
+        return !is_remark;
+    }
+    // Before a task's first action, the latest event is only a leftover of its set-up.
+    let at = &model.learning.at;
+    let is_untouched =
+        model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
+    // With a rule off, the headline can say little, so it describes the events while the run plays.
+    let is_expert = (model.learning.link.is_some() && !is_untouched)
+        || model.frame.cluster.rules.are_modified() && model.playback.playing;
+    let is_latest = model.playback.playing || shown.event == model.frame.event.as_ref().map(|event| event.id);
+    let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event && is_latest;
+    let is_alarm = shown.broken && model.unmodified_scenario().is_none();
+    // The sentence about an event might answer a lesson's question.
+    (model.learning.is_asking() && !is_remark)
+        || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)
+}

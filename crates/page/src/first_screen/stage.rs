@@ -1,0 +1,427 @@
+//! The stage's controls: the command field with its answers, the seat and the menus.
+//!
+//! Every button here is a command. Outside lessons, the stage takes care of it: it chooses a free client and a leader,
+//! lets a command wait for its turn, and switches a removed server off.
+
+pub mod answers;
+mod comparison;
+pub mod faults;
+pub mod log_editor;
+pub mod menu;
+pub mod network;
+pub mod repair;
+pub mod skip;
+pub mod timers;
+pub mod transcript;
+
+use std::rc::Rc;
+
+use crate::activities::decide;
+use crate::activities::lesson;
+use crate::activities::story::{go_to_stop, resume};
+use crate::commands::queue;
+use crate::commands::{self, Manner};
+use crate::facts::{highest_index, seated_servers};
+use crate::first_screen::demo_editor as editor;
+use crate::first_screen::guide;
+use crate::model::Model;
+use crate::model::activity::{HistoryEntry, Move};
+use crate::model::editing::Edit;
+use crate::model::layout::{Section, Tool};
+use crate::model::lesson::requests::names_client;
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::notice::Notice;
+use crate::model::screen::Screen;
+use crate::model::stage::{Help, Mistake, SkipTarget, Stage, StageMsg};
+use crate::raft::ServerId;
+use crate::script::{self, Line};
+use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
+use crate::sim::settings::Setting;
+use crate::sim::setup::MAX_SERVERS;
+use crate::sim::statement::Statement;
+use crate::story::{self, Action, Scene};
+use crate::time::inside;
+use crate::time::notes;
+use crate::time::playhead::playhead;
+use crate::tools::console::command::{self, page_commands};
+use crate::tools::console::editing;
+use crate::tools::console::{mistakes, pasting};
+use crate::tools::find::palette;
+use crate::tools::lecture;
+use crate::tools::missing_rule;
+use crate::tools::runs::{NewPace, storage_reports};
+use crate::tools::scenario;
+use crate::tools::screen;
+use crate::words;
+use crate::words::language::phrase;
+
+/// The beginning of the command that stores the visitor's name.
+const NAME_COMMAND: &str = "SET name ";
+/// The number of servers from which adding one has to be typed.
+const MAX_SEATED_SERVERS: usize = 9;
+
+/// Returns the server that the seat adds; `None` if there is no room for one.
+pub fn next_server(model: &Model) -> Option<ServerId> {
+    let next = model.stage.unused_server(&model.frame.cluster);
+    let drawn = seated_servers(&model.frame.cluster).count() + model.stage.waiting_servers().count();
+    (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
+}
+
+/// Returns the learners that lack a part of the log, each with the percentage that it has.
+pub fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
+    let cluster = &model.frame.cluster;
+    let percent = |id: &ServerId| {
+        let held = cluster.machines.get(id)?.host.as_ref()?.server.log.last_index();
+        Some((*id, 100 * held.0 / highest_index(cluster).0.max(1))).filter(|(_, percent)| *percent < 100)
+    };
+    words::configuration(cluster).into_iter().flat_map(|it| &it.learners).filter_map(percent).collect()
+}
+
+/// Returns whether the stage shows the user's own run, outside lessons, scenarios and embeds.
+pub fn is_free_play(model: &Model) -> bool {
+    network::is_offered(model) && model.unmodified_scenario().is_none()
+}
+
+/// Returns whether the page shows the past of the user's own run, and so offers the way back to now.
+pub fn is_in_own_past(model: &Model) -> bool {
+    model.now < model.latest && way_on(model).is_some_and(|(_, msg)| msg == Msg::Latest)
+}
+
+/// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
+/// `None` otherwise, and where a lesson, a scenario or a script leads the way.
+pub fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
+    let (learning, cluster) = (&model.learning, &model.frame.cluster);
+    let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
+    let is_led = notes::are_told(model) || has_lines_left;
+    if is_led || model.screen.embedded || model.live.is_some() {
+        None
+    } else if model.now < model.latest && learning.link.is_none() {
+        Some((phrase!("stage.back_to_now").text(), Msg::Latest))
+    } else {
+        let lacks_timers = !cluster.settings.timers && needs_timers(cluster);
+        let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
+        (lacks_timers && !learning.is_staged()).then(|| (phrase!("stage.start_timers").text(), start))
+    }
+}
+
+/// Returns whether only a timer would move things on: nobody can commit, or the followers wait for a heartbeat.
+fn needs_timers(cluster: &Cluster) -> bool {
+    let commit_index = |machine: &Machine| Some(machine.host.as_ref()?.server.commit_index);
+    let Some(leader) = Scene::of(cluster).working_leader() else { return true };
+    let committed = commit_index(&cluster.machines[&leader]);
+    let lags = |(id, machine): (&ServerId, &Machine)| {
+        cluster.can_talk(leader, *id) && commit_index(machine) < committed
+    };
+    cluster.network.in_flight.is_empty() && cluster.machines.iter().any(lags)
+}
+
+/// What only the shell can do for a [`StageMsg`].
+pub enum Handover {
+    Arrive(String, Option<HistoryEntry>),
+    Apply(Box<Msg>),
+}
+
+/// Handles an action on the stage. Returns what is left to do, if anything.
+pub fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
+    match msg {
+        StageMsg::SkipToAnswers => skip::start(model, SkipTarget::Answers),
+        StageMsg::Submit if model.talk.input.trim().is_empty() && skip::is_offered(model) => {
+            skip::start(model, SkipTarget::Answers)
+        }
+        StageMsg::Submit => {
+            if !model.talk.input.trim().is_empty() {
+                hide_transcript(&mut model.screen);
+            }
+            submit(model);
+            // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
+            // command does. A mistake stays there to be corrected.
+            let covers_ring = model.screen.is_small && model.screen.tool() != Some(Tool::Commands);
+            let releases_field = (model.screen.present || covers_ring) && model.talk.input.is_empty();
+            model.errands.extend(releases_field.then_some(SideEffect::LeaveLine));
+        }
+        StageMsg::Run(lines) => run_button(model, &lines),
+        StageMsg::AddServer => {
+            if let Some(server) = next_server(model) {
+                run_pressed_line(model, &format!("add {server}"));
+            }
+        }
+        StageMsg::CancelWaiting(id) => commands::cancel(model, id),
+        StageMsg::SendNow(id) => {
+            commands::send_now(model, id);
+            guide::resume(&mut playhead!(model), &mut model.screen);
+        }
+        StageMsg::RunRest => pasting::run_rest(model, run_line),
+        StageMsg::AskName => {
+            editing::edit(model, Edit::Draft(NAME_COMMAND.into()));
+            model.stage.asks_name = true;
+        }
+        StageMsg::Target(leader) => model.stage.target = Some(leader),
+        StageMsg::SkipToDeadline(deadline) => skip::start(model, SkipTarget::Deadline(deadline)),
+        StageMsg::StopSkip => model.stage.skip = None,
+        StageMsg::ReopenAlarm => {
+            model.guide.alarm_reopened_at = Some(model.player.executed_statement_count())
+        }
+        StageMsg::SwitchWords => screen::toggle_paper_words(model),
+        StageMsg::ExpandMenu(expands) => model.screen.expanded_menu = model.selection.filter(|_| expands),
+        StageMsg::ShowNetwork => open_tool(model, Tool::Settings),
+        StageMsg::OpenTool(tool) => open_tool(model, tool),
+        StageMsg::OpenSection(section) => {
+            model.runs.said.clear();
+            model.screen.open_section(section);
+        }
+        StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.selection),
+        StageMsg::RunWithout(rule, script) => missing_rule::open(model, rule, script),
+        StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
+        StageMsg::Inside(msg) => inside::update(model, msg),
+        StageMsg::Practice(msg) => decide::controls::update(model, msg),
+        StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
+        StageMsg::UnfoldLogs => Rc::make_mut(&mut model.learning).at.shows_logs = true,
+        StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
+        StageMsg::GoToStop(number) => go_to_stop(model, number),
+        StageMsg::Marks(msg) => lesson::results::update(model, msg),
+        StageMsg::Demo(msg) => editor::update(model, msg),
+        StageMsg::Lecture(msg) => lecture::update(model, *msg),
+        StageMsg::WhatIf(msg) => comparison::update(model, *msg),
+        StageMsg::ResumeStory => resume(model),
+        StageMsg::SwitchProse => Rc::make_mut(&mut model.learning).at.is_prose_switched ^= true,
+        StageMsg::SetHomework => screen::open_homework_form(model),
+        StageMsg::Blank => model.is_blank ^= true,
+        StageMsg::SetTextSize(size) => screen::set_text_size(model, size),
+        StageMsg::EnlargeText => screen::set_text_size(model, model.screen.text_size.larger()),
+        StageMsg::ShrinkText => screen::set_text_size(model, model.screen.text_size.smaller()),
+        StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
+        StageMsg::Arrive(fragment, entry) => return Some(Handover::Arrive(fragment, entry)),
+        StageMsg::Storage(report) => {
+            return storage_reports::update(model, report).map(Box::new).map(Handover::Apply);
+        }
+        StageMsg::LeaveCourse if model.shows_puzzles() => _ = model.go(Move::Leave),
+        StageMsg::LeaveCourse => lesson::opening::leave(model),
+        StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
+        StageMsg::EditLogs => log_editor::open(model),
+        StageMsg::LogEditor(msg) => log_editor::update(model, msg),
+        StageMsg::OpenEnding(id) => scenario::open_ending(model, id),
+        StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
+        StageMsg::Languages(languages) => {
+            model.screen.languages = languages;
+            palette::rebuild(model);
+        }
+        StageMsg::ChooseLanguage(_) => {}
+        StageMsg::RepairByEntry => repair::replay_by_entry(model),
+    }
+    None
+}
+
+/// Runs the action of one of the three buttons, and resumes playback.
+pub fn press_button(model: &mut Model, action: Action) {
+    model.guide.pressed_at = Some(model.now);
+    model.stage.target.take_if(|_| action == Action::Split);
+    // The leader may change while a write waits. In a split, the button has chosen a side.
+    let keeps_server = !commands::can_manage(model) || Scene::of(&model.frame.cluster).is_split();
+    for mut statement in guide::adapt_offer(model, story::offer(&model.frame.cluster, action)).statements {
+        if let Statement::Ask { operation, .. } = &mut statement {
+            operation.at.take_if(|_| !keeps_server);
+        }
+        commands::submit(model, statement, Manner::Managed);
+    }
+    guide::resume(&mut playhead!(model), &mut model.screen);
+}
+
+fn open_tool(model: &mut Model, tool: Tool) {
+    if tool == Tool::Commands {
+        screen::go_to_console(&mut model.screen, &mut model.errands, &model.learning);
+        return;
+    }
+    if model.screen.tool() != Some(tool) {
+        model.errands.push(SideEffect::FocusRail);
+    }
+    if tool == Tool::Editor {
+        log_editor::open(model);
+    } else if tool == Tool::Why && model.screen.tool() != Some(tool) {
+        guide::explain(model);
+    } else {
+        model.screen.open_tool(tool);
+    }
+}
+
+/// Runs the commands of a button, one on each line.
+fn run_button(model: &mut Model, lines: &str) {
+    if model.stage.mistake.take().is_some() {
+        Rc::make_mut(&mut model.talk).take_input();
+    }
+    screen::close_menu(&mut model.screen, &mut model.selection);
+    for line in lines.lines() {
+        let parsed = script::parse_line(line);
+        // A wall needs the ring's full size, and the next press is usually *Write*.
+        if matches!(parsed, Ok(Some(Line::Act(Statement::Partition(_))))) {
+            model.screen.close_if_open(Tool::Settings);
+        }
+        match parsed {
+            Ok(Some(Line::Act(statement))) if model.learning.link.is_some() => {
+                commands::submit(model, statement, Manner::Exact)
+            }
+            _ => _ = run_pressed_line(model, line),
+        }
+    }
+}
+
+/// Closes the help and clears the command field's mistake, if `msg` dismisses them.
+pub fn before_message(stage: &mut Stage, screen: &Screen, msg: &Msg) {
+    if matches!(
+        msg,
+        Msg::Edit(Edit::Hear(_) | Edit::Paste(_)) | Msg::Stage(StageMsg::Submit | StageMsg::Run(_))
+    ) {
+        stage.submissions += 1;
+    }
+    if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
+        stage.mistake = None;
+    }
+    if matches!(msg, Msg::Edit(Edit::Hear(_) | Edit::Paste(_) | Edit::Enter) | Msg::Escape)
+        || screen.tool() != Some(Tool::Commands)
+    {
+        stage.help = None;
+    }
+}
+
+/// Returns whether the field works as a terminal, which prints help and mistakes in the transcript.
+fn prints_transcript(screen: &Screen) -> bool {
+    screen.runs_lines_exactly && screen.tool() == Some(Tool::Commands)
+}
+
+/// Runs several lines as if they were typed one after the other.
+pub fn paste(model: &mut Model, text: String) {
+    hide_transcript(&mut model.screen);
+    if prints_transcript(&model.screen) {
+        return editing::edit(model, Edit::Paste(text));
+    }
+    pasting::run(model, &text, run_line);
+    model.errands.push(SideEffect::KeepHistory);
+}
+
+/// Runs the line of a button in a tool. It does only what it says, but it doesn't overtake waiting commands.
+pub fn try_line(model: &mut Model, line: &str) {
+    if model.stage.queue.is_empty() {
+        command::run_command_line(model, line);
+    } else {
+        run_pressed_line(model, line);
+    }
+}
+
+/// Puts a phone's transcript away, because it covers the ring.
+fn hide_transcript(screen: &mut Screen) {
+    if screen.section() == Some(Section::Transcript) {
+        screen.open_tool(Tool::Commands);
+    }
+}
+
+/// Runs the line in the field. A mistake stays there, so that it can be corrected.
+fn submit(model: &mut Model) {
+    if prints_transcript(&model.screen) {
+        model.stage.help = None;
+        return editing::edit(model, Edit::Enter);
+    }
+    if model.talk.input.trim().contains('\n') {
+        return paste(model, model.talk.input.trim().into());
+    }
+    let console = Rc::make_mut(&mut model.talk);
+    let line = console.take_input();
+    console.add_to_history(&line);
+    // A semicolon may separate several commands, and each of them gets a line of its own.
+    model.stage.submitted = (!line.contains(';')).then(|| line.clone());
+    pasting::run(model, &line, run_line);
+    model.stage.submitted = None;
+    let is_name = std::mem::take(&mut model.stage.asks_name) && line.starts_with(NAME_COMMAND);
+    if let Some(quoted) =
+        model.stage.mistake.clone().filter(|_| is_name).and_then(|it| it.alternative.or(it.offer))
+    {
+        Rc::make_mut(&mut model.talk).take_input();
+        run_line(model, &quoted);
+    }
+    if model.stage.mistake.is_some() && model.talk.input.is_empty() {
+        Rc::make_mut(&mut model.talk).type_in(line);
+    }
+    model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+}
+
+/// Runs a line that was typed or pasted. Returns whether it succeeded or waits for its turn.
+fn run_line(model: &mut Model, text: &str) -> bool {
+    let submitted = model.stage.submitted.clone();
+    run_any_line(model, text, Some(command::without_slash(submitted.as_deref().unwrap_or(text))))
+}
+
+/// Like [`run_line`], for the line of a button.
+fn run_pressed_line(model: &mut Model, text: &str) -> bool {
+    run_any_line(model, text, None)
+}
+
+fn run_any_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
+    (model.stage.help, model.stage.mistake) = (None, None);
+    let text = command::without_slash(text);
+    let succeeded = page_commands::run(model, text).unwrap_or_else(|| run_script_line(model, text, typed));
+    // The next line of a paste must find the queue as it would after a message of its own.
+    if succeeded {
+        commands::release_due(model);
+    }
+    succeeded
+}
+
+fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
+    let cluster = &model.frame.cluster;
+    let lines = match pasting::parse_after_queue(model, text) {
+        Ok(lines) => lines,
+        Err(error) => {
+            model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error));
+            return false;
+        }
+    };
+    if let [Line::Help(topic)] = &lines[..] {
+        open_help(&mut model.stage, &mut model.screen, topic.as_deref());
+        return model.stage.mistake.is_none();
+    }
+    if let Some(mistake) = mistakes::of_restart(cluster, text) {
+        model.heard.refused = Some(mistake.reason.clone());
+        model.stage.mistake = Some(mistake);
+        return false;
+    }
+    let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
+    let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {
+        return command::run_command_line(model, text);
+    };
+    // A request that is under way may still change the type of a key.
+    if !queue::has_open_request(&model.stage, cluster) {
+        model.stage.mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
+    }
+    if model.stage.mistake.is_some() {
+        return false;
+    }
+    let mut succeeded = true;
+    let typed = typed.filter(|_| statements.len() == 1);
+    for statement in statements {
+        let manner = if names_client(text, &statement) { Manner::Exact } else { Manner::Managed };
+        commands::submit_typed(model, statement, manner, typed.map(String::from));
+        succeeded &= model.heard.refused.is_none();
+    }
+    guide::resume(&mut playhead!(model), &mut model.screen);
+    succeeded
+}
+
+/// Returns a line's statements; `None` if it has none, or several that never wait. A line such as `kill S1 S2` is run as
+/// a whole, and so gets one answer.
+fn list_managed_statements(lines: Vec<Line>) -> Option<Vec<Statement>> {
+    let statement_in = |line| if let Line::Act(statement) = line { Some(statement) } else { None };
+    let statements: Vec<Statement> = lines.into_iter().map(statement_in).collect::<Option<_>>()?;
+    (statements.len() == 1 || statements.iter().any(queue::is_change)).then_some(statements)
+}
+
+fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) {
+    screen.open_tool(Tool::Commands);
+    let text = match topic {
+        None => return stage.help = Some(Help::Overview),
+        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::describe_page()),
+        Some(topic) => script::help(Some(topic)),
+    };
+    match text {
+        Ok(text) => stage.help = Some(Help::Topic(text)),
+        Err(reason) => stage.mistake = Some(Mistake::new(None, reason)),
+    }
+}

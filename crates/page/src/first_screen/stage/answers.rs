@@ -1,0 +1,530 @@
+//! Puts what became of a command into words, as of the playhead.
+
+use crate::commands::waiting;
+use crate::facts::{
+    self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
+};
+use crate::first_screen::stage::mistakes;
+use crate::model::Model;
+use crate::model::activity::Activity;
+use crate::model::console::answer::{describe_watch, list_changes};
+use crate::model::console::issued::IssuedCommand;
+use crate::model::console::line::{Line, LineContent};
+use crate::model::queue::Waiting;
+use crate::model::stage::StageMsg;
+use crate::sim::client::Call;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::EventId;
+use crate::sim::packet::{Body, Packet};
+use crate::sim::settings::{Reads, Setting};
+use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
+use crate::store::{Command, Kind, Response, shown};
+use crate::story::Scene;
+use crate::story::answers::{self, AnswerState};
+use crate::story::idle_client;
+use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
+use crate::story::sides::is_gone;
+use crate::time::notes;
+use crate::why;
+use crate::words;
+use crate::words::language::{Phrase, Slot, phrase, translate};
+
+use crate::model::transcript::Answer;
+
+/// The number of answers under the field.
+const MAX_ANSWERS: usize = 2;
+/// The number of a client's latest calls among which a request is looked for.
+const MAX_SEARCHED_CALLS: usize = 256;
+/// The write that moves the log's time. *Why?* suggests the same one where any write would do.
+const ANY_WRITE: &str = "INCR writes";
+
+/// Returns the answers to the newest commands, newest first, beginning with those that still wait in the queue.
+pub fn latest(model: &Model) -> Vec<Answer> {
+    let mut answers = Vec::new();
+    for waiting in model.stage.queue.commands().rev().take(MAX_ANSWERS) {
+        answers.push(of_waiting(model, waiting));
+    }
+    let commands = model.talk.issued_commands();
+    for (nth, command) in commands.iter().enumerate().rev() {
+        // A story's captions say what its own commands do.
+        if answers.len() == MAX_ANSWERS || command.details.is_reopened && notes::are_told(model) {
+            break;
+        }
+        if !is_by_page(&model.frame.cluster, command, &commands[..nth]) {
+            answers.push(of_command(model, command));
+        }
+    }
+    answers
+}
+
+/// Returns the answers under the field, newest first, each with whether it is news. That is an older command whose answer
+/// has changed since the newest command; it takes the second place.
+pub fn under_field(model: &Model) -> Vec<(Answer, bool)> {
+    if model.screen.present {
+        return list_for_class(model).into_iter().map(|answer| (answer, false)).collect();
+    }
+    let mut answers = latest(model).into_iter().map(|answer| (answer, false));
+    let Some(newest) = answers.next() else { return Vec::new() };
+    let news = model.transcript.news.last().and_then(|line| model.transcript.find_answer(*line));
+    let older = news.map(|answer| (answer.clone(), true)).or(answers.next());
+    let older = older.filter(|_| !newest.0.is_explained);
+    [newest].into_iter().chain(older).collect()
+}
+
+/// Returns what a class sees, newest first: the two newest store commands. Another command comes before them only while it
+/// is the newest, has more to say than "Done", and no mistake in the field needs its room.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn list_for_class(model: &Model) -> Vec<Answer> {
+    let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
+    let waiting =
+        model.stage.queue.commands().rev().map(|it| (is_request(Some(&it.statement)), of_waiting(model, it)));
+    let commands = model.talk.issued_commands();
+    let cluster = &model.frame.cluster;
+    let issued = commands.iter().enumerate().rev();
+    let issued = issued
+        .take_while(|(_, command)| !(command.details.is_reopened && notes::are_told(model)))
+        .filter(|(nth, command)| nth + 1 == commands.len() || is_request(command.statement))
+        .filter(|(nth, command)| !is_by_page(cluster, command, &commands[..*nth]))
+        .map(|(_, command)| (is_request(command.statement), of_command(model, command)));
+    let mut answers = Vec::new();
+    let mut requests = 0;
+    for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
+        let is_notable =
+            nth == 0 && model.stage.mistake.is_none() && (answer.has_failed || !answer.detail.is_empty());
+        if is_request || is_notable {
+            answers.push(answer);
+        }
+        requests += usize::from(is_request);
+        if requests == MAX_ANSWERS {
+            break;
+        }
+    }
+    answers
+}
+
+/// Returns the newest command with its answer, for the empty field while presenting; `None` if `list_for_class` has it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn describe_unlisted(model: &Model) -> Option<String> {
+    let newest = latest(model).into_iter().next().filter(|it| it.is_typed && !it.result.is_empty())?;
+    let is_listed = list_for_class(model).first() == Some(&newest);
+    (!is_listed).then(|| format!("{} → {}", newest.command, newest.result))
+}
+
+/// Returns whether the page has issued a command by itself, after the `earlier` ones.
+pub(super) fn is_by_page(cluster: &Cluster, command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
+    let is_typed = command.details.typed.is_some() || find_typed_text(command.line).is_some();
+    let is_refused = command.replies.iter().any(|line| refusal(line).is_some());
+    let Some(statement) = command.statement.filter(|_| !is_typed && !is_refused) else { return false };
+    let before = earlier.iter().rev().take(MAX_STATEMENTS).filter_map(|it| Some((it.line.at, it.statement?)));
+    is_automatic(cluster, command.line.at, statement, &Vec::from_iter(before))
+}
+
+/// Describes a command that waits in the queue.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn of_waiting(model: &Model, Waiting { id, statement, typed, .. }: &Waiting) -> Answer {
+    let cluster = &model.frame.cluster;
+    let scene = Scene::of(cluster);
+    let detail = waiting::describe(&model.stage, cluster, statement);
+    Answer {
+        command: typed.as_deref().map_or_else(|| print_statement(statement), shown::line),
+        is_typed: typed.is_some(),
+        is_stuck: scene.working_leader().is_none(),
+        offer: Some((phrase!("result.cancel").to_string(), StageMsg::CancelWaiting(*id))),
+        send_now: matches!(statement, Statement::Ask { .. }).then_some(StageMsg::SendNow(*id)),
+        ..pending(detail)
+    }
+}
+
+/// Prints a statement as it could have been typed, without the client and the server that the page chooses.
+fn print_statement(statement: &Statement) -> String {
+    match statement {
+        Statement::Ask { operation, .. } => command_line(operation).replacen(
+            &operation.command.to_string(),
+            &shown::command(&operation.command),
+            1,
+        ),
+        other => shown::line(&other.to_string()),
+    }
+}
+
+/// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn of_command(model: &Model, command: &IssuedCommand) -> Answer {
+    let cluster = &model.frame.cluster;
+    let has_run = !command.is_later() && !command.is_undone();
+    let mut answer = if has_run { describe_outcome(cluster, command) } else { Answer::default() };
+    let typed = command.details.typed.as_deref().or(find_typed_text(command.line));
+    answer.is_typed = typed.is_some();
+    answer.command =
+        typed.map(shown::line).or_else(|| command.statement.map(print_statement)).unwrap_or_default();
+    if let LineContent::Typed { text, fault: Some(fault) } = &command.line.words {
+        answer.command = text.clone();
+        answer.fault = Some(*fault);
+    }
+    // In a lesson or a story, the button would give the answer away.
+    if model.activity() == Activity::FreePlay {
+        offer_unchecked_read(&mut answer, cluster);
+    }
+    answer
+}
+
+/// Offers the same read without the leader's check, if the leader has too few servers to confirm that it still leads.
+fn offer_unchecked_read(answer: &mut Answer, cluster: &Cluster) {
+    let Some((client, sequence)) = answer.call else { return };
+    let Some(call) = cluster.clients.get(&client).and_then(|it| it.call(sequence)) else { return };
+    let command = &call.operation.command;
+    let is_unconfirmed = command.reads_only()
+        && !matches!(command, Command::Watch { .. } | Command::Unwatch)
+        && call.read_mode != Reads::Local
+        && matches!(Reply::of(call), Reply::Awaited | Reply::TimedOut(_))
+        && asks_lonely_leader(cluster, call)
+        && find_message(cluster, client, call).is_none();
+    if !is_unconfirmed {
+        return;
+    }
+    let read = Operation { at: Some(call.asked), how: ReadMode::Local, ..Operation::clone(&call.operation) };
+    // A line that names its client doesn't wait for the requests that are stuck at this leader.
+    let line = format!("{}: {read}", idle_client(cluster));
+    answer.offer = Some((phrase!("result.read_unchecked").to_string(), StageMsg::Run(line)));
+    answer.can_change = true;
+}
+
+/// Returns whether an ordinary request has gone to a leader that reaches no majority.
+fn asks_lonely_leader(cluster: &Cluster, call: &Call) -> bool {
+    call.operation.how == ReadMode::AsSet
+        && facts::running_server(cluster, call.asked).is_some_and(|server| server.is_leader())
+        && !facts::reaches_majority(cluster, call.asked)
+}
+
+fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
+    let IssuedCommand { replies, statement, is_newest, .. } = *command;
+    let outcome = real_outcome(cluster, command)
+        .or_else(|| partial_refusal(command))
+        .or_else(|| replies.iter().find_map(refusal))
+        .or_else(|| request(cluster, command))
+        .or_else(|| change(cluster, command))
+        .or_else(|| {
+            statement
+                .filter(|it| **it == Statement::Heal(None) && is_newest)
+                .and_then(|_| lasting_loss(cluster))
+        })
+        .or_else(|| lasting_disk_speeds(cluster, statement.filter(|_| is_newest)?))
+        .or_else(|| replies.first().and_then(remark).filter(|_| statement.is_none()));
+    Answer {
+        table: command.details.table.clone(),
+        ..outcome.unwrap_or_else(|| result(phrase!("result.done")))
+    }
+}
+
+/// Returns the number of the refusal or the remark that is a command's answer; `None` if its answer is neither.
+pub(super) fn find_answer_line(command: &IssuedCommand) -> Option<usize> {
+    let refusal = command.replies.iter().position(|line| refusal(line).is_some());
+    let has_remark = command.statement.is_none() && command.replies.first().and_then(remark).is_some();
+    refusal.or(has_remark.then_some(0)).map(|nth| command.first_reply + nth)
+}
+
+/// Returns the answer to `heal` if the network is still set to lose messages, with a button that stops the loss; `None`
+/// if the network loses no messages.
+fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
+    let remedy = Vec::from_iter(why::stop_loss(cluster).iter().map(Statement::to_string));
+    (!remedy.is_empty()).then(|| Answer {
+        detail: phrase!("story.loss").to_string(),
+        offer: Some((phrase!("card.stop_loss").to_string(), StageMsg::Run(remedy.join("\n")))),
+        ..result(phrase!("result.done"))
+    })
+}
+
+/// Returns the answer to a change of `fsync` if some disks have a speed of their own, which overrides that setting.
+fn lasting_disk_speeds(cluster: &Cluster, statement: &Statement) -> Option<Answer> {
+    let Statement::Set(settings) = statement else { return None };
+    let sets_fsync = settings.iter().any(|setting| matches!(setting, Setting::Fsync(..)));
+    let unchanged = cluster.machines.iter().filter(|(_, machine)| machine.disk.own.is_some());
+    let servers = Vec::from_iter(unchanged.map(|(id, _)| *id));
+    (sets_fsync && !servers.is_empty()).then(|| Answer {
+        detail: phrase!("result.own_disks", servers = Slot::list(&servers), n = servers.len()).to_string(),
+        ..result(phrase!("result.done"))
+    })
+}
+
+/// Returns the text of a typed line; `None` for any other line.
+pub(super) fn find_typed_text(line: &Line) -> Option<&str> {
+    match &line.words {
+        LineContent::Typed { text, .. } | LineContent::Asked(text) => Some(text),
+        LineContent::Clicked(_)
+        | LineContent::Answer { .. }
+        | LineContent::Refused(_)
+        | LineContent::Error(_)
+        | LineContent::Help(_)
+        | LineContent::Remark(_) => None,
+    }
+}
+
+fn result(phrase: Phrase) -> Answer {
+    Answer { result: phrase.to_string(), ..Answer::default() }
+}
+
+fn pending(phrase: Phrase) -> Answer {
+    Answer { detail: phrase.to_string(), is_pending: true, ..Answer::default() }
+}
+
+fn refusal(line: &Line) -> Option<Answer> {
+    let (LineContent::Refused(why) | LineContent::Error(why)) = &line.words else { return None };
+    Some(Answer { detail: translate(why), has_failed: true, ..result(phrase!("result.refused")) })
+}
+
+/// Returns the answer to a line such as `add S4 S5`, if some of its statements have run and others were refused.
+fn partial_refusal(command: &IssuedCommand) -> Option<Answer> {
+    let answer = command.replies.iter().find_map(refusal).filter(|_| command.details.is_partly_done)?;
+    Some(Answer { result: phrase!("result.partly").to_string(), ..answer })
+}
+
+fn remark(line: &Line) -> Option<Answer> {
+    let LineContent::Remark(text) = &line.words else { return None };
+    Some(Answer { detail: translate(text), ..Answer::default() })
+}
+
+/// Returns what real servers answered to a request; `None` for other commands, and in a simulation.
+fn real_outcome(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
+    let answered = |reply: &str| Answer { result: reply.into(), ..Answer::default() };
+    (cluster.is_replay() && matches!(command.statement, Some(Statement::Ask { .. })))
+        .then(|| command.real_reply.map_or_else(|| pending(phrase!("result.none")), answered))
+}
+
+/// Describes a request; `None` for any other command.
+fn request(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
+    let known = command
+        .replies
+        .iter()
+        .find_map(|line| if let LineContent::Answer { whose, .. } = line.words { whose } else { None });
+    let (client, call) = match (known, command.statement) {
+        (Some((client, sequence)), _) => {
+            (client, cluster.clients.get(&client).and_then(|it| it.call(sequence)))
+        }
+        (None, Some(Statement::Ask { client, operation })) => {
+            (*client, find_reopened_call(cluster, *client, operation, command))
+        }
+        (None, _) => return None,
+    };
+    Some(call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, client, call)))
+}
+
+/// Finds the call for a request of a run that was opened; `None` while its client is busy with an earlier request.
+fn find_reopened_call<'a>(
+    cluster: &'a Cluster,
+    client: ClientId,
+    operation: &Operation,
+    command: &IssuedCommand,
+) -> Option<&'a Call> {
+    let client = cluster.clients.get(&client)?;
+    let is_since = |call: &&Call| call.invoked_in >= command.line.event && call.invoked_at >= command.line.at;
+    let counted = client.call(command.details.sequence?)?;
+    if is_since(&counted) && counted.operation.command == operation.command {
+        return Some(counted);
+    }
+    // An automatic load uses sequence numbers too.
+    let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
+    calls
+        .take(MAX_SEARCHED_CALLS)
+        .take_while(is_since)
+        .filter(|call| call.operation.command == operation.command)
+        .last()
+}
+
+/// Says what keeps a request from being answered; `None` if nothing obvious does.
+pub(super) fn describe_obstacle(cluster: &Cluster, client: ClientId, call: &Call) -> Option<Phrase> {
+    let id = call.asked;
+    let network = &cluster.network;
+    if cluster.machines.get(&id).is_none_or(|machine| machine.host.is_none()) {
+        Some(phrase!("result.why.off", s = id))
+    } else if cluster.machines[&id].paused {
+        Some(phrase!("result.why.paused", s = id))
+    } else if network.is_cut(client.into(), id.into()) || network.is_cut(id.into(), client.into()) {
+        Some(phrase!("console.stuck.cut", s = id))
+    } else if asks_lonely_leader(cluster, call) && find_message(cluster, client, call).is_none() {
+        Some(phrase!("console.stuck.majority", s = id))
+    } else {
+        None
+    }
+}
+
+/// Returns a call's request or its answer, if one of them is in flight.
+fn find_message<'a>(cluster: &'a Cluster, client: ClientId, call: &Call) -> Option<&'a Body> {
+    let is_of_call = |packet: &&Packet| {
+        matches!(&packet.body, Body::Request(it) if it.client_id == client && it.sequence_num == call.sequence)
+            || matches!(&packet.body, Body::Reply(it) if packet.to == client.into() && it.sequence_num == call.sequence)
+    };
+    cluster
+        .network
+        .in_flight
+        .values()
+        .map(|flight| &*flight.packet)
+        .find(is_of_call)
+        .map(|packet| &packet.body)
+}
+
+/// Prints an operation as it would be typed. The page chooses the server by itself, except for special reads.
+fn command_line(operation: &Operation) -> String {
+    match operation.how == ReadMode::AsSet && operation.revision.is_none() {
+        true => operation.command.to_string(),
+        false => operation.to_string(),
+    }
+}
+
+/// Renders an answer. If its command has failed, `retry` gives the label and the line of the button that repeats it.
+fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answer {
+    let text = |phrase: Option<Phrase>| phrase.map_or_else(String::new, |phrase| phrase.to_string());
+    let has_failed = answer.state == AnswerState::Failed;
+    Answer {
+        result: text(answer.result),
+        detail: translate(&text(answer.detail)),
+        took: answer.took.filter(|time| time.0 > 0).map_or_else(String::new, words::span),
+        is_pending: answer.state == AnswerState::Pending,
+        has_failed,
+        offer: has_failed.then(retry).map(|(label, line)| (label.to_string(), StageMsg::Run(line))),
+        ..Answer::default()
+    }
+}
+
+/// Describes a request, with its server and its entry.
+fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
+    let mut answer = match WatchProgress::of(cluster, client, call) {
+        Some(watch) => of_watch(&watch),
+        None => of_read_or_write(cluster, client, call),
+    };
+    answer.call = Some((client, call.sequence));
+    answer.server = Some(call.asked);
+    if call.operation.command.reads_only() {
+        // Only a read that went through the log has an entry.
+        answer.entry = call.applied;
+    } else {
+        let write = Trace::of(cluster, client, call);
+        answer.entry = write.committed_at.or(write.copies().first().map(|(_, index)| *index));
+        // A lost write leaves the logs later. Without Raft's guarantees, a saved write can leave them too.
+        answer.can_change |= answer.has_failed && answer.entry.is_some() || cluster.committed().is_suspect();
+    }
+    if answer.is_pending {
+        answer.obstacle =
+            describe_obstacle(cluster, client, call).map(|it| it.to_string()).unwrap_or_default();
+        answer.is_stuck = !answer.obstacle.is_empty() || call.end.is_some() || call.attempts > 2;
+        // Beside a leader that is cut off, a bare "No answer yet" would seem to blame the cut.
+        let is_undelivered = matches!(find_message(cluster, client, call), Some(Body::Request(_)));
+        if answer.obstacle.is_empty() && is_undelivered && asks_lonely_leader(cluster, call) {
+            answer.obstacle = phrase!("console.stuck.undelivered", s = call.asked).to_string();
+        }
+    }
+    if let (Command::HGetAll { .. }, Reply::Answered(Response::List(items), _)) =
+        (&call.operation.command, Reply::of(call))
+        && !items.is_empty()
+    {
+        let fields =
+            items.chunks_exact(2).map(|it| format!("{}: {}", shown::whole(&it[0]), shown::whole(&it[1])));
+        answer.result = fields.collect::<Vec<_>>().join("\n");
+    }
+    answer
+}
+
+/// Describes the outcome of a request. A write that has succeeded offers to read its value back.
+fn of_read_or_write(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
+    let command = &call.operation.command;
+    let answer = answers::Answer::of_call(cluster, client, call);
+    let written = match command {
+        _ if answer.took.is_none() => None,
+        Command::Set { .. } => Some(Kind::String),
+        Command::HSet { .. } => Some(Kind::Hash),
+        Command::SSet { .. } => Some(Kind::Set),
+        _ => None,
+    };
+    let is_answered = answer.took.is_some();
+    let mut answer = render(answer, &|| (phrase!("result.again"), command_line(&call.operation)));
+    if is_answered {
+        add_expiry(&mut answer, cluster, call);
+    }
+    if let Some(read) = written.map(|kind| mistakes::read_of(kind, command.key()).to_string()) {
+        answer.offer = Some((read.clone(), StageMsg::Run(read)));
+    }
+    answer
+}
+
+/// Offers a write if a read has found a key that waits for nothing else.
+fn add_expiry(answer: &mut Answer, cluster: &Cluster, call: &Call) {
+    let Some(LogTimeLag::Overdue(key)) = LogTimeLag::of(cluster, call) else { return };
+    answer.is_explained = true;
+    answer.can_change = true;
+    if TimeLeft::of_key(cluster, &key) == Some(TimeLeft::AwaitsEntry) {
+        let lines = format!("{ANY_WRITE}\n{}", command_line(&call.operation));
+        answer.offer = Some((phrase!("result.write_and_read").to_string(), StageMsg::Run(lines)));
+    }
+}
+
+/// Describes a watch. The newest change comes first, because the end of a long answer is folded.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn of_watch(watch: &WatchProgress) -> Answer {
+    let lines: Vec<String> = list_changes(watch).into_iter().rev().chain([describe_watch(watch)]).collect();
+    Answer { result: lines.join("\n"), can_change: watch.is_active, ..Answer::default() }
+}
+
+/// Returns the last known answer to a change that the cluster no longer remembers. It is empty in a reopened run.
+fn recall_change(command: &IssuedCommand) -> Answer {
+    let result = command.replies.iter().find_map(|line| {
+        if let LineContent::Answer { said, .. } = &line.words { Some(said.answer.clone()) } else { None }
+    });
+    Answer { result: result.unwrap_or_default(), ..Answer::default() }
+}
+
+/// Describes a change of members or of the leader; `None` for other commands.
+fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
+    let statement = command.statement?;
+    let event = command.line.event;
+    if let Statement::Kill(server) = statement {
+        // In `kill leader`, the id is a placeholder that belongs to no server.
+        let was_removed = cluster.machines.contains_key(server)
+            && facts::is_removed(cluster, *server)
+            && facts::latest_removal(cluster, *server).is_none_or(|removal| removal.event < event);
+        return was_removed.then(|| result(phrase!("result.off")));
+    }
+    let goal = ChangeGoal::of(statement)?;
+    let request = match cluster.is_replay() {
+        // The event of a reopened run's early statement may no longer be in memory.
+        false if event == EventId(0) => {
+            facts::recent_changes(cluster).find(|it| it.asked_at == command.line.at && it.goal == goal)
+        }
+        false => facts::change_in(cluster, event),
+        // The journals of real servers show the request some events later.
+        true => facts::recent_changes(cluster).filter(|it| it.event >= event && it.goal == goal).last(),
+    };
+    let Some(request) = request else {
+        return Some(if cluster.is_replay() {
+            pending(phrase!("result.none"))
+        } else {
+            recall_change(command)
+        });
+    };
+    let mut answer = render(answers::Answer::of_change(cluster, request), &|| {
+        (phrase!("result.retry"), goal.statement().to_string())
+    });
+    answer.server = Some(request.leader);
+    // The latest change may still get another button, or have its server switched off.
+    answer.can_change = facts::recent_changes(cluster).next().is_some_and(|it| it.event == request.event);
+    if let Statement::Add { server, .. } = statement
+        && request.has_admitted_learner() != Some(false)
+    {
+        answer.can_change |= request.has_admitted_learner().is_none()
+            || cluster.leader().is_none()
+            || facts::list_learners(cluster).contains(server);
+        let promotion = answers::offer_promotion(cluster, request);
+        answer.offer =
+            promotion.map(|(label, statement)| (label.to_string(), StageMsg::Run(statement.to_string())));
+    }
+    if let Some(obstacle) = ChangeObstacle::of(cluster, request)
+        && let Some(remedy) = obstacle.remedy(cluster)
+    {
+        let retry = if answer.has_failed { goal.statement().to_string() } else { String::new() };
+        let label = answers::name_remedy(obstacle).to_string();
+        answer.offer = Some((label, StageMsg::Run(format!("{remedy}\n{retry}"))));
+    }
+    if matches!(statement, Statement::Remove { server, .. } if request.state == ChangeState::Done && is_gone(cluster, *server))
+    {
+        answer.detail = phrase!("result.off").to_string();
+    }
+    Some(answer)
+}

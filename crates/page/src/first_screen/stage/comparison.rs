@@ -1,0 +1,96 @@
+//! Turns a press or a typed command in a comparison into statements for both runs.
+
+use std::rc::Rc;
+
+use crate::base::selection::Selection;
+use crate::commands;
+use crate::model::Model;
+use crate::model::compare_runs::{Pressed, RunComparison, WhatIfMsg};
+use crate::model::msg::SideEffect;
+use crate::model::stage::{Mistake, Stage};
+use crate::recording::link::locks::Locks;
+use crate::run::assignment;
+use crate::run::compare_runs::what_if::Order;
+use crate::script::Line;
+use crate::sim::cluster::Cluster;
+use crate::sim::packet::Pattern;
+use crate::sim::statement::Statement;
+use crate::tools::console::{command, mistakes};
+use crate::words::language::phrase;
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn update(model: &mut Model, msg: WhatIfMsg) {
+    let Some(both) = model.beside.as_mut().map(Rc::make_mut) else { return };
+    let is_item = model.lecture.is_at_comparison();
+    let pressed = both.pressed.take();
+    let refusal = std::mem::take(&mut both.refusal);
+    both.edition = both.edition.wrapping_add(1);
+    match msg {
+        WhatIfMsg::Press(side, subject) => {
+            both.pause();
+            both.pressed = Some(Pressed { side, subject, is_expanded: false });
+        }
+        WhatIfMsg::ExpandMenu(is_expanded) => both.pressed = pressed.map(|it| Pressed { is_expanded, ..it }),
+        WhatIfMsg::CloseMenu => {}
+        WhatIfMsg::Escape if pressed.is_some() || !refusal.is_empty() => {}
+        WhatIfMsg::Escape if both.what_if.is_some() => both.resume(),
+        // As in any other item of a lecture, the stop stays.
+        WhatIfMsg::Escape if is_item && model.screen.present => {
+            model.screen.set_presenting(false);
+            model.errands.push(SideEffect::Paint);
+        }
+        WhatIfMsg::Escape => model.screen.dialog = None,
+        WhatIfMsg::CrashOrStart => {
+            let Some(Pressed { side, subject: Selection::Server(id), .. }) = pressed else { return };
+            let machine = both.players[side].checked().cluster.machines.get(&id);
+            let is_up = machine.is_some_and(|machine| machine.host.is_some());
+            let statement = if is_up { Statement::Kill(id) } else { Statement::Start(id) };
+            run(both, model.locks, side, &statement.to_string());
+        }
+        WhatIfMsg::Run(side, lines) => run(both, model.locks, side, &lines),
+        WhatIfMsg::Submit(line) if line.trim().is_empty() => {}
+        WhatIfMsg::Submit(line) => run(both, model.locks, 0, &line),
+    }
+}
+
+/// Runs lines in both runs. `side` is the run in which they were chosen.
+fn run(both: &mut RunComparison, locks: Locks, side: usize, lines: &str) {
+    let mut orders = both.players.each_ref().map(|player| read(&player.checked().cluster, locks, lines));
+    // In the other run, the same number may belong to quite another message.
+    if orders[side].iter().flatten().any(|statement| matches!(statement.handles(), Some(Pattern::Number(_))))
+    {
+        orders[1 - side] = Err(phrase!("compare.other_message").to_string());
+    }
+    if let Err(reasons) = both.act(&orders) {
+        both.refusal.clone_from(&reasons[side]);
+    }
+}
+
+/// Returns what the lines mean in one cluster, which has its own leader and its own free clients.
+fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
+    let only_actions = || phrase!("compare.only_actions").to_string();
+    let mut statements = Vec::new();
+    for text in lines.lines().map(command::without_slash) {
+        let parsed = command::parse(cluster, text)
+            .map_err(|error| describe(mistakes::of_syntax_without_help(cluster, text, &error)))?;
+        for line in parsed {
+            let Line::Act(mut statement) = line else { return Err(only_actions()) };
+            if matches!(statement, Statement::Note(_) | Statement::Real(_)) {
+                return Err(only_actions());
+            }
+            if let Some(lock) = locks.lock_forbidding(&statement) {
+                return Err(assignment::refusal(lock));
+            }
+            if !super::names_client(text, &statement) {
+                commands::address_request(&mut statement, &Stage::default(), cluster);
+            }
+            statements.push(statement);
+        }
+    }
+    if statements.is_empty() { Err(only_actions()) } else { Ok(statements) }
+}
+
+fn describe(mistake: Mistake) -> String {
+    let reason = mistake.reason.clone();
+    command::describe_correction(mistake).unwrap_or(reason)
+}

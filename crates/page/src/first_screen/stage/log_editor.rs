@@ -1,0 +1,128 @@
+//! The tool *Edit the logs*: changes a copy of the present logs or a log puzzle's table, and starts a run from it.
+
+use std::rc::Rc;
+
+use crate::activities::puzzles;
+use crate::first_screen::stage::network;
+use crate::model::Model;
+use crate::model::layout::Tool;
+use crate::model::log_editor::{LogEditor, LogEditorMsg};
+use crate::model::notice::Notice;
+use crate::model::puzzles::{Mode, PuzzleMsg};
+use crate::puzzle::{Table, name};
+use crate::run::starting_logs;
+use crate::words::language::{Phrase, phrase};
+
+/// Opens the editor with the present logs, unless a lesson's run is open. Earlier edits of the same logs are kept.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn open(model: &mut Model) {
+    model.screen.dialog = None;
+    if !network::is_offered(model) {
+        return model.notice = Some(Notice { text: phrase!("editor.in_lesson").to_string(), offer: None });
+    }
+    let logs = starting_logs::read(&model.frame.cluster);
+    let text = print(&logs.table);
+    if model.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {
+        model.stage.log_editor =
+            Some(Rc::new(LogEditor { first_text: text.clone(), text, logs, error: None }));
+    }
+    model.screen.open_tool(Tool::Editor);
+}
+
+/// Opens the editor with the text that it had before a reload; without one, with the present logs.
+pub fn reopen(model: &mut Model, text: Option<String>) {
+    open(model);
+    if let Some((editor, text)) =
+        model.stage.log_editor.as_mut().zip(text).filter(|(it, text)| it.text != *text)
+    {
+        retype(Rc::make_mut(editor), text);
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
+    let Some(mut editor) = current(model) else { return };
+    if msg == LogEditorMsg::Start {
+        return start(model, &editor);
+    }
+    edit(Rc::make_mut(&mut editor), msg);
+    match model.shows_puzzles() {
+        true => puzzles::update(model, PuzzleMsg::Type(editor.text.clone())),
+        false => model.stage.log_editor = Some(editor),
+    }
+}
+
+/// Returns what the editor shows: the typed table of the open log puzzle, or else its own copy of the run's logs.
+pub fn current(model: &Model) -> Option<Rc<LogEditor>> {
+    let Some(Mode::Own { text, .. }) = model.puzzles.as_ref().map(|open| &open.mode) else {
+        return model.stage.log_editor.clone();
+    };
+    let mut editor = LogEditor::default();
+    retype(&mut editor, text.clone());
+    Some(Rc::new(editor))
+}
+
+fn edit(editor: &mut LogEditor, msg: LogEditorMsg) {
+    let Table { logs, down, .. } = &mut editor.logs.table;
+    match msg {
+        LogEditorMsg::SetTerm { server, index, term } => {
+            let Some(log) = logs.get_mut(server).filter(|_| index > 0 && term > 0) else { return };
+            log.resize(log.len().max(index), term);
+            log[index - 1] = term;
+        }
+        LogEditorMsg::Truncate { server, index } => {
+            logs.get_mut(server).into_iter().for_each(|log| log.truncate(index.saturating_sub(1)));
+        }
+        LogEditorMsg::ToggleDown(server) if down.contains(&server) => down.retain(|other| *other != server),
+        LogEditorMsg::ToggleDown(server) => down.push(server),
+        LogEditorMsg::Type(text) => return retype(editor, text),
+        LogEditorMsg::Start => return,
+    }
+    // The clash and the notes describe the text that was typed, which the edit replaces.
+    editor.logs.table.clash = None;
+    editor.logs.table.notes.clear();
+    (editor.text, editor.error) = (print(&editor.logs.table), None);
+}
+
+/// Replaces the editor's table with the one that the user typed. If the text has an error, the last valid table is
+/// kept.
+fn retype(editor: &mut LogEditor, text: String) {
+    let is_whole =
+        |table: &Table| table.unknown.is_empty() && !table.logs.iter().flatten().any(|term| *term == 0);
+    editor.error = match Table::read_as_written(&text) {
+        Ok(table) if is_whole(&table) => {
+            // Drop the typed row labels, because the servers of a run are always called S1, S2 and so on.
+            editor.logs.table = Table { labels: Vec::new(), ..table };
+            None
+        }
+        Ok(_) => Some(phrase!("editor.not_whole").to_string()),
+        Err(why) => Some(why.to_string()),
+    };
+    editor.text = text;
+}
+
+fn start(model: &mut Model, editor: &LogEditor) {
+    if editor.error.is_some() {
+        return;
+    }
+    let setup = starting_logs::setup(model, &editor.logs, None);
+    if let Err(why) = starting_logs::start(model, setup, &editor.logs.table.down) {
+        let text = phrase!("open.cannot_begin", why = why).to_string();
+        if model.shows_puzzles() {
+            model.notice = Some(Notice { text, offer: None });
+        } else {
+            model.stage.log_editor = Some(Rc::new(LogEditor { error: Some(text), ..editor.clone() }));
+        }
+    }
+}
+
+fn print(table: &Table) -> String {
+    let row = |server| format!("{}: {}", name(server), table.words(server).join(" "));
+    (0..table.logs.len()).map(row).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns the editor's table as input for the solver of the log puzzles, or an error if it is too large for the
+/// solver.
+pub fn puzzle_table(editor: &LogEditor) -> Result<Table, Phrase> {
+    Table::read(&print(&editor.logs.table))
+}

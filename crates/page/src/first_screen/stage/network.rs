@@ -1,0 +1,165 @@
+//! The choices of *Network and size*.
+
+use crate::commands::statements::are_allowed;
+use crate::facts::Connection;
+use crate::model::Model;
+use crate::model::msg::Msg;
+use crate::model::stage::StageMsg;
+use crate::raft::options::BackUp;
+use crate::raft::{Micros, ServerId};
+use crate::run::assignment;
+use crate::run::rewiring::split_off;
+use crate::sim::cluster::Cluster;
+use crate::sim::settings::{LinkSettings, Setting, Settings, Share};
+use crate::sim::statement::{Ends, Party, Statement};
+use crate::story::sides::is_gone;
+use crate::words::language::phrase;
+
+const LOSS_PERCENTS: [u32; 5] = [0, 10, 30, 50, 100];
+const DUPLICATE_PERCENTS: [u32; 3] = [0, 20, 100];
+const SIZES: [u16; 7] = [1, 2, 3, 4, 5, 7, 9];
+
+/// A title with its buttons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    pub title: &'static str,
+    pub choices: Vec<Choice>,
+}
+
+/// A button that changes the cluster.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    pub label: String,
+    /// The message that a press sends; `None` if an assignment or a lesson forbids the change.
+    pub msg: Option<Msg>,
+    /// Whether the button's value is the cluster's current setting; `None` for a button that performs an action instead
+    /// of choosing a value.
+    pub is_current: Option<bool>,
+}
+
+impl Choice {
+    pub(super) fn of_statements(model: &Model, label: String, statements: &[Statement]) -> Choice {
+        let lines = statements.iter().map(|statement| format!("{statement}\n")).collect();
+        Choice {
+            label,
+            msg: are_allowed(model, statements).then_some(Msg::Stage(StageMsg::Run(lines))),
+            is_current: None,
+        }
+    }
+
+    pub(super) fn of_message(model: &Model, label: String, msg: StageMsg) -> Choice {
+        let msg = Some(Msg::Stage(msg)).filter(|msg| assignment::lock_against(model, msg).is_none());
+        Choice { label, msg, is_current: None }
+    }
+}
+
+/// Returns whether the stage offers *Network and size*. An embedded page doesn't, and neither does a lesson,
+/// where the task decides what may be changed.
+pub fn is_offered(model: &Model) -> bool {
+    model.learning.link.is_none() && !model.screen.embedded
+}
+
+/// Returns the rows of buttons, which come below the part where the user chooses servers to split off.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn rows(model: &Model) -> Vec<Row> {
+    let cluster = &model.frame.cluster;
+    let setting = |label: String, setting: Setting| Choice {
+        is_current: Some(
+            link_values(&cluster.settings.link).contains(&setting)
+                || setting == Setting::BackUp(cluster.settings.server.back_up),
+        ),
+        ..Choice::of_statements(model, label, &set_everywhere(cluster, setting))
+    };
+    let share = |percent: u32, kind: fn(Share) -> Setting| {
+        setting(format!("{percent} %"), kind(Share(percent * 10_000)))
+    };
+    let usual = Settings::default().link.latency;
+    let latencies = [
+        (phrase!("network.normal"), Setting::Latency(usual.0, usual.1)),
+        (phrase!("network.slow"), Setting::Latency(Micros::millis(40), Micros::millis(60))),
+        (phrase!("network.very_slow"), Setting::Latency(Micros::millis(100), Micros::millis(150))),
+    ];
+    let repairs = [(phrase!("network.by_term"), BackUp::Term), (phrase!("network.by_entry"), BackUp::Entry)];
+    let size = |servers: u16| Choice::of_message(model, servers.to_string(), StageMsg::FreshCluster(servers));
+    let row = |title: &'static str, choices: &[Choice]| Row { title, choices: choices.to_vec() };
+    // A new cluster would end a lesson or a challenge.
+    let mut rows = Vec::from_iter(
+        model.learning.link.is_none().then(|| row(phrase!("network.size").text(), &SIZES.map(size))),
+    );
+    rows.extend([
+        row(phrase!("network.loss").text(), &LOSS_PERCENTS.map(|percent| share(percent, Setting::Loss))),
+        row(
+            phrase!("network.duplicates").text(),
+            &DUPLICATE_PERCENTS.map(|percent| share(percent, Setting::Duplicate)),
+        ),
+        row(phrase!("network.speed").text(), &latencies.map(|(label, it)| setting(label.to_string(), it))),
+        row(
+            phrase!("network.repair").text(),
+            &repairs.map(|(label, it)| setting(label.to_string(), Setting::BackUp(it))),
+        ),
+    ]);
+    rows
+}
+
+/// Returns the button that opens the log editor.
+pub fn edit_logs(model: &Model) -> Choice {
+    Choice::of_message(model, phrase!("editor.title").to_string(), StageMsg::EditLogs)
+}
+
+/// Returns the servers that can be split off. The list is empty if splitting is forbidden.
+pub fn separable_servers(model: &Model) -> Vec<ServerId> {
+    let cluster = &model.frame.cluster;
+    let servers: Vec<ServerId> =
+        cluster.machines.keys().copied().filter(|id| !is_gone(cluster, *id)).collect();
+    if are_allowed(model, &[Statement::Partition(vec![servers.clone()])]) { servers } else { Vec::new() }
+}
+
+/// Returns the message that splits the chosen servers off; `None` unless some of the separable `servers` are chosen and
+/// some aren't, and a link between them still works.
+pub fn split(cluster: &Cluster, servers: &[ServerId], chosen: &[ServerId]) -> Option<Msg> {
+    let (near, far): (Vec<ServerId>, Vec<ServerId>) = servers.iter().partition(|id| chosen.contains(id));
+    let is_linked = |one: &ServerId| {
+        far.iter()
+            .any(|other| Connection::between(cluster, (*one).into(), (*other).into()) != Connection::Cut)
+    };
+    let lines = || split_off(cluster, &near).iter().map(|statement| format!("{statement}\n")).collect();
+    near.iter().any(is_linked).then(|| Msg::Stage(StageMsg::Run(lines())))
+}
+
+/// Returns a link's latency, loss and duplicates as settings.
+pub(super) fn link_values(link: &LinkSettings) -> [Setting; 3] {
+    [
+        Setting::Latency(link.latency.0, link.latency.1),
+        Setting::Loss(link.loss),
+        Setting::Duplicate(link.duplicate),
+    ]
+}
+
+/// Returns each direction of a link that has settings of its own.
+pub(super) fn custom_links(cluster: &Cluster) -> Vec<(Ends, &LinkSettings)> {
+    let parties = || {
+        cluster
+            .machines
+            .keys()
+            .map(|id| Party::from(*id))
+            .chain(cluster.clients.keys().map(|id| (*id).into()))
+    };
+    let links = parties().flat_map(|from| parties().map(move |to| Ends { from, to, both: false }));
+    links.filter_map(|ends| Some((ends, cluster.network.link_settings(ends.from, ends.to)?))).collect()
+}
+
+/// Returns the statements that change a setting for the whole network.
+///
+/// A link that was once slowed down has its own copy of all link settings, which the `set` statement doesn't change.
+/// Such a link gets the new value too, unless its value of this setting already differs from the network's.
+pub(super) fn set_everywhere(cluster: &Cluster, setting: Setting) -> Vec<Statement> {
+    let is_same_kind = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
+    let old = link_values(&cluster.settings.link).into_iter().find(is_same_kind);
+    let copies = custom_links(cluster)
+        .into_iter()
+        .filter(|(_, own)| old.is_some_and(|old| link_values(own).contains(&old)));
+    copies
+        .map(|(ends, _)| Statement::Link(ends, vec![setting]))
+        .chain([Statement::Set(vec![setting])])
+        .collect()
+}

@@ -1,0 +1,63 @@
+//! Starts the timers in a presented "what if" in which nobody would ever be elected without them.
+
+use super::comparison;
+use crate::activities::story::find_way_back;
+use crate::commands::statements::apply_from_ui;
+use crate::model::Model;
+use crate::model::compare_runs::WhatIfMsg;
+use crate::model::time::playback::Pause;
+use crate::recording::Player;
+use crate::sim::settings::Setting;
+use crate::sim::statement::Statement;
+use crate::story::Scene;
+use crate::words::language::phrase;
+
+/// The number of events within which the messages under way must elect a leader.
+const MAX_FORESEEN_EVENTS: usize = 5_000;
+
+/// Starts the timers if the open "what if" needs them, says so, and waits for the next press. Returns whether it did.
+pub fn start_if_needed(model: &mut Model) -> bool {
+    let start = Statement::Set(vec![Setting::Timers(true)]);
+    if let Some(both) = model.comparison_shown() {
+        if both.what_if.is_none() || !both.players.iter().any(is_stuck) {
+            return false;
+        }
+        // The line about the "what if" names this statement.
+        comparison::update(model, WhatIfMsg::Submit(start.to_string()));
+        return model.comparison_shown().is_some_and(|both| both.refusal.is_empty());
+    }
+    // After Undo, a step is as its lesson left it, and starting the timers would begin another "what if".
+    if find_way_back(model).is_none() || model.branches.is_step_again || !is_stuck(&model.player) {
+        return false;
+    }
+    apply_from_ui(model, start);
+    // A lock may have refused the statement, and must not trap the clicker.
+    let has_started = model.player.checked().cluster.settings.timers;
+    if has_started {
+        model.stretch = None;
+        // A pause that counts as chosen would show its own hint in place of the remark.
+        model.playback.forget_choice();
+        model.playback.pause(Pause::Waiting);
+        model.telling.remark(model.now, phrase!("stops.timers_started").to_string());
+    }
+    has_started
+}
+
+/// Returns whether the timers are off, and neither a later action nor the messages under way give the run a working leader.
+fn is_stuck(player: &Player) -> bool {
+    let cluster = &player.checked().cluster;
+    let is_at_end = player.executed_statement_count() == player.recording().acts.len();
+    if !is_at_end || cluster.settings.timers {
+        return false;
+    }
+    let mut copy = cluster.clone();
+    for _ in 0..MAX_FORESEEN_EVENTS {
+        if Scene::of(&copy).working_leader().is_some() {
+            return false;
+        }
+        if !copy.step() {
+            break;
+        }
+    }
+    true
+}

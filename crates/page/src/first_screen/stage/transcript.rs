@@ -1,0 +1,63 @@
+//! Keeps the transcript up to date with the console's lines and the playhead.
+//!
+//! Describing all answers takes longer than a frame. So while the run simply plays on, only the open ones are described again.
+
+mod items;
+mod news;
+
+use std::rc::Rc;
+
+use crate::facts;
+use crate::model::Model;
+use crate::model::transcript::{Item, Outline};
+use crate::time::notes;
+use crate::words::language::current::has_paper_words;
+
+/// Updates the transcript. `is_tick` says that only time has passed since the last message.
+pub fn sync(model: &mut Model, is_tick: bool) {
+    if !(model.talk.lines.is_empty() && model.stage.queue.is_empty() && model.transcript.items.is_empty()) {
+        update(model, is_tick);
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn update(model: &mut Model, is_tick: bool) {
+    let outline = Outline {
+        total_lines: model.talk.total_lines(),
+        past_lines: model.talk.lines.iter().filter(|line| !line.later).count(),
+        waiting_commands: model.stage.queue.len(),
+        won_elections: items::count_elections(model),
+        latest_expiry: facts::recent_expiries(&model.frame.cluster).next_back().map(|expiry| expiry.event),
+        has_paper_words: has_paper_words(),
+        is_story: notes::are_told(model),
+    };
+    let source = model.transcript.source.replace((model.frame.clone(), outline));
+    let items = match source.as_ref().filter(|(_, earlier)| *earlier == outline) {
+        Some((frame, _)) if Rc::ptr_eq(frame, &model.frame) => return,
+        Some((frame, _)) if is_tick && frame.cluster.now <= model.frame.cluster.now => refresh(model),
+        Some(_) | None => items::list(model).into_iter().map(Rc::new).collect(),
+    };
+    let before = model.transcript.items.clone();
+    let is_same = |(new, old): (&Rc<Item>, &Rc<Item>)| Rc::ptr_eq(new, old) || new == old;
+    if items.len() != before.len() || !items.iter().zip(before.iter()).all(is_same) {
+        model.transcript.items = Rc::new(items);
+        let earlier = source.map_or(Outline { total_lines: 0, ..outline }, |(_, outline)| outline);
+        // The same answers in other words are no news.
+        if earlier.has_paper_words == outline.has_paper_words {
+            news::report_changes(model, &before, earlier.total_lines);
+        }
+    }
+}
+
+/// Returns the same items, with the answers that can still change described again.
+fn refresh(model: &Model) -> Vec<Rc<Item>> {
+    let mut items = model.transcript.items.to_vec();
+    for item in &mut items {
+        if item.answer().is_some_and(|answer| answer.is_pending || answer.can_change)
+            && let Some(new) = items::find_command(model, item.key).filter(|new| *new != **item)
+        {
+            *item = Rc::new(new);
+        }
+    }
+    items
+}

@@ -1,0 +1,272 @@
+//! Lists the stops of whatever the guide narrates.
+
+pub mod heading;
+pub mod lecture;
+pub mod lesson;
+
+use crate::activities::lesson::show;
+use crate::base::direction::Direction;
+use crate::examples::Example;
+use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
+use crate::first_screen::demo_editor as editor;
+use crate::model::Model;
+use crate::model::activity::{Activity, Story};
+use crate::model::compare_runs::CompareMsg;
+use crate::model::decide::Round;
+use crate::model::event_list::EventListMsg;
+use crate::model::layout::Narrator;
+use crate::model::lesson::LessonMsg;
+use crate::model::msg::Msg;
+use crate::model::puzzles::{Disclosure, Mode, Puzzles};
+use crate::model::runs::RunsMsg;
+use crate::model::script_runner::{ScriptMsg, ScriptRunner};
+use crate::model::stage::StageMsg;
+use crate::model::stops::{Control, Stop, Stops};
+use crate::model::stretch::is_note;
+use crate::raft::rules::Rule;
+use crate::recording::link::locks::{Lock, Locks};
+use crate::run::demo;
+use crate::sim::statement::Statement;
+use crate::time::notes;
+use crate::tools::scenario::is_figure_8;
+use crate::words::language::{phrase, scenario_text, translate};
+use crate::words::with_gap;
+
+/// Returns the stops of the open activity; `None` in free play and in a story's "what if".
+pub fn current(model: &Model) -> Option<Stops<Msg>> {
+    match model.layout().narrator? {
+        Narrator::Card => None,
+        Narrator::Notes => Some(of_notes(model).0),
+        Narrator::Script => model.stepping.as_deref().map(of_script),
+        Narrator::Lesson => {
+            Some(lesson::of(&model.learning, show::is_under_way(model), model.screen.present))
+        }
+        Narrator::Case => model.round.as_deref().map(of_round),
+        Narrator::Puzzle => model.puzzles.as_ref().map(|puzzles| {
+            of_puzzles(puzzles, shows_all_answers(puzzles, model.screen.present, model.locks))
+        }),
+    }
+}
+
+/// Returns an empty list, with controls that do what a clicker does.
+fn untitled(leave: Msg) -> Stops<Msg> {
+    Stops {
+        title: String::new(),
+        summary: String::new(),
+        position: None,
+        list: Vec::new(),
+        extras: Vec::new(),
+        leave: Control::new(phrase!("scenarios.leave").text(), leave),
+        back: Control::new(phrase!("dock.back").text(), Msg::Page(Direction::Back)),
+        next: Control::new(phrase!("dock.next").text(), Msg::Page(Direction::Onward)),
+        is_unfinished: false,
+    }
+}
+
+/// Returns the stops of a scenario, a situation or a run with captions, and the sentence of the current stop.
+pub fn of_notes(model: &Model) -> (Stops<Msg>, String) {
+    let slide = notes::slide(model);
+    let mut stops = untitled(Msg::LeaveScenario);
+    let first = notes::first_stop(model);
+    stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
+    let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
+    for (number, title) in titles.enumerate().skip(first) {
+        let open = Msg::Stage(StageMsg::GoToStop(number));
+        stops.list.push(Stop { title, result: ("", ""), is_current: number == slide.number, open });
+    }
+    let item = model.lecture.position().filter(|_| !model.activity().is_mistake());
+    let is_last = slide.number == slide.count;
+    let has_earlier = slide.number > first || notes::find(model, Direction::Back).is_some();
+    stops.back = stops.back.only_if(has_earlier || item.is_some_and(|position| position > 0));
+    stops.next = stops.next.only_if(!is_last);
+    if let Some(scenario) = model.unmodified_scenario() {
+        add_scenario(&mut stops, scenario);
+        if is_last {
+            stops.next =
+                if model.screen.embedded { stops.extras[0].clone() } else { after_scenario(scenario) };
+        }
+    } else if let Activity::Story(Story::Situation(example)) = model.activity() {
+        add_situation(&mut stops, example);
+    } else if let Activity::Story(Story::Mistake(number)) = model.activity() {
+        stops.title = phrase!("decide.story", n = number).to_string();
+        stops.leave.label = phrase!("decide.back").text();
+        if is_last {
+            stops.next = stops.leave.clone();
+        }
+    } else if model.activity().is_solution() {
+        stops.title.clone_from(&model.runs.name);
+        if is_last {
+            stops.next = Control::new(phrase!("codes.back").text(), Msg::LeaveScenario);
+        }
+    } else if model.is_run_of_figure_2() {
+        stops.title = translate(&model.runs.name);
+        if is_last {
+            stops.next = Control::new(phrase!("back.figure_2").text(), Msg::LeaveScenario);
+        }
+    } else {
+        add_own_run(&mut stops, model);
+    }
+    if is_last && let Some(position) = item {
+        let has_next = position + 1 < model.lecture.list().len();
+        let label = if has_next { phrase!("playlist.next") } else { phrase!("dock.next") };
+        stops.next = Control::new(label.text(), Msg::Page(Direction::Onward));
+    }
+    // A scenario's summary isn't true yet of the cluster at its beginning.
+    let sentence = slide.text.unwrap_or_else(|| match model.unmodified_scenario() {
+        Some(_) => phrase!("scenarios.preview", summary = &stops.summary).to_string(),
+        None => stops.summary.clone(),
+    });
+    (stops, sentence)
+}
+
+fn add_scenario(stops: &mut Stops<Msg>, scenario: &Scenario) {
+    stops.title = scenario_text(scenario.title).into();
+    stops.summary = describe_scenario(scenario);
+    stops
+        .extras
+        .push(Control::new(phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id))));
+    if FIGURE_8_ENDINGS.contains(scenario) {
+        stops.extras.extend(figure_8_endings());
+    }
+    if *scenario == FIGURE_8_ENDINGS[0] {
+        stops.extras.push(compare_figure_8());
+    }
+}
+
+fn compare_figure_8() -> Control<Msg> {
+    Control::new(
+        phrase!("compare.offer").text(),
+        Msg::Beside(CompareMsg::With(Statement::Break(vec![Rule::CommitOwnTerm]).to_string())),
+    )
+}
+
+/// Returns the buttons under the captions of Figure 8: its other ending, and the comparison for the ending that the rule
+/// decides. Empty for any other run.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn offer_figure_8(model: &Model) -> Vec<Control<Msg>> {
+    let shown = model.unmodified_scenario().filter(|_| !model.screen.embedded);
+    let [lost, kept] = figure_8_endings();
+    match FIGURE_8_ENDINGS.iter().position(|ending| shown == Some(ending)) {
+        Some(0) => vec![compare_figure_8(), kept],
+        Some(_) => vec![lost],
+        None => Vec::new(),
+    }
+}
+
+fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
+    stops.title = translate(&model.runs.name);
+    stops.summary = phrase!("notes.keys").to_string();
+    stops.leave =
+        Control::new(phrase!("notes.hide").text(), Msg::LeaveScenario).only_if(!model.screen.present);
+    if model.screen.embedded || editor::is_offered(model) {
+        return;
+    }
+    if demo::is_own(model) {
+        stops.summary = with_gap(&stops.summary) + &editor::describe_limits();
+    }
+    if let Some(note) = model.player.events().last().filter(|event| is_note(event) && event.at == model.now) {
+        stops.extras.push(Control::new(phrase!("captions.replace").text(), Msg::List(EventListMsg::Write)));
+        stops
+            .extras
+            .push(Control::new(phrase!("captions.delete").text(), Msg::List(EventListMsg::Forget(note.id))));
+    }
+}
+
+/// Says what happens in a scenario, and what to look for.
+pub fn describe_scenario(scenario: &Scenario) -> String {
+    with_gap(scenario_text(scenario.text)) + scenario_text(scenario.what_to_watch)
+}
+
+fn after_scenario(scenario: &Scenario) -> Control<Msg> {
+    match SCENARIOS.iter().skip_while(|other| other.id != scenario.id).nth(1) {
+        _ if *scenario == FIGURE_8_ENDINGS[0] => figure_8_endings()[1].clone(),
+        Some(next) => Control::new(phrase!("scenarios.next").text(), Msg::Runs(RunsMsg::Scenario(next.id))),
+        None => Control::new(phrase!("scenarios.learn").text(), Msg::Learn(LessonMsg::Show)),
+    }
+}
+
+fn figure_8_endings() -> [Control<Msg>; 2] {
+    let open = |nth: usize| Msg::Stage(StageMsg::OpenEnding(FIGURE_8_ENDINGS[nth].id));
+    [
+        Control::new(phrase!("scenarios.ending.lost").text(), open(0)),
+        Control::new(phrase!("scenarios.ending.kept").text(), open(1)),
+    ]
+}
+
+fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
+    stops.title = translate(example.title);
+    stops.summary = translate(example.text);
+    stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
+    if is_figure_8(example) {
+        stops.extras.extend(figure_8_endings());
+    }
+}
+
+/// Returns the message that opens a situation at its beginning.
+pub fn open_situation(example: &Example) -> Msg {
+    Msg::Runs(RunsMsg::Begin {
+        name: Some(translate(example.title)),
+        script: example.script.into(),
+        play: false,
+    })
+}
+
+/// Returns the stops of a script. Its lines are counted, and the list has the file's runs.
+pub fn of_script(script: &ScriptRunner) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Lines(ScriptMsg::Close));
+    stops.title = phrase!("script.title").to_string();
+    stops.position = Some((script.said, script.lines.len()));
+    stops.leave.label = phrase!("script.close").text();
+    stops.back = stops.back.only_if(script.said > 0);
+    stops.next = Control::new(phrase!("script.next").text(), Msg::Page(Direction::Onward))
+        .only_if(script.next().is_some() && !script.goes);
+    if let Some((cases, current)) = &script.cases {
+        stops.title = phrase!(
+            "script.case.name",
+            n = current + 1,
+            all = cases.names.len(),
+            name = &cases.names[*current]
+        )
+        .to_string();
+        for (nth, name) in cases.names.iter().enumerate() {
+            let open = Msg::Lines(ScriptMsg::Case(nth));
+            stops.list.push(Stop {
+                title: name.clone(),
+                result: ("", ""),
+                is_current: nth == *current,
+                open,
+            });
+        }
+    }
+    stops
+}
+
+/// Returns whether all answers are shown at once: for a typed table, unless it is presented or locked.
+pub fn shows_all_answers(puzzles: &Puzzles, is_presented: bool, locks: Locks) -> bool {
+    matches!(puzzles.mode, Mode::Own { .. }) && !is_presented && !locks.has(Lock::Solutions)
+}
+
+/// Returns the title of a round of *Be a server*, and its position. Its buttons are part of the case.
+fn of_round(round: &Round) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+    stops.title = phrase!("decide.title").to_string();
+    let count = round.state.cases.len();
+    stops.position = (count > 1 && !round.is_over()).then_some((round.state.position + 1, count));
+    stops
+}
+
+/// Returns the controls of the log puzzles. With `shows_all_answers`, there are no questions to go through.
+pub fn of_puzzles(puzzles: &Puzzles, shows_all_answers: bool) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+    stops.is_unfinished = puzzles.progress == Disclosure::Hidden;
+    match &puzzles.mode {
+        Mode::Practice { number, .. } => stops.title = phrase!("puzzle.number", n = *number).to_string(),
+        Mode::Own { answers, .. } => {
+            stops.title = phrase!("puzzle.own").to_string();
+            stops.position = (!shows_all_answers).then_some((puzzles.question + 1, answers.len()));
+            stops.back = stops.back.only_if(!shows_all_answers);
+            stops.next = stops.next.only_if(!shows_all_answers);
+        }
+    }
+    stops
+}

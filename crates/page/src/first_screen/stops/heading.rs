@@ -1,0 +1,123 @@
+//! What the top bar says about the open activity: its name, its stops, and where the way back leads.
+
+use super::lecture;
+use crate::activities::story::find_way_back;
+use crate::first_screen::demo_editor;
+use crate::model::Model;
+use crate::model::activity::{Activity, Story};
+use crate::model::bookmark::Kind;
+use crate::model::lecture::LectureMsg;
+use crate::model::msg::Msg;
+use crate::model::stage::StageMsg;
+use crate::model::stops::{Control, Stop, Stops};
+use crate::words::language::{Phrase, phrase, scenario_text, translate};
+
+/// The open activity in the top bar.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Heading {
+    /// Its control `leave` is the way back.
+    pub stops: Stops<Msg>,
+    /// The way back in a word or two, for a narrow bar.
+    pub destination: &'static str,
+    pub is_what_if: bool,
+    /// The lecture's items; empty outside a lecture. `stops` then belongs to the current item.
+    pub items: Vec<Stop<Msg>>,
+    /// The headings between the items, each with the position of the item under it.
+    pub topics: Vec<(usize, String)>,
+}
+
+/// Returns the heading; `None` in free play, where the top bar has the page's name.
+pub fn of(model: &Model) -> Option<Heading> {
+    let has_left_story = match model.comparison_shown() {
+        Some(both) => both.what_if.is_some(),
+        None => find_way_back(model).is_some(),
+    };
+    let is_what_if = has_left_story && !model.screen.embedded;
+    match super::current(model) {
+        None if !is_what_if && !model.lecture.is_on() => None,
+        stops => Some(describe(model, stops, is_what_if)),
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Heading {
+    let resume = Msg::Stage(StageMsg::ResumeStory);
+    let mut stops =
+        stops.unwrap_or_else(|| Stops { title: name_story(model), ..super::untitled(resume.clone()) });
+    let changes_place = match &stops.leave.msg {
+        Some(Msg::LeaveScenario) => model.activity().is_built_in_story() || model.is_run_of_figure_2(),
+        msg => *msg == Some(Msg::Stage(StageMsg::LeaveCourse)),
+    };
+    let mut destination = stops.leave.label;
+    if is_what_if {
+        let (label, name) = name_story_left(model.activity());
+        // The list of a lesson's steps still leads out of the lesson.
+        if changes_place {
+            stops.extras.push(Control { label: name_way_back(model).0.text(), ..stops.leave });
+        }
+        stops.extras.extend(demo_editor::offer_to_keep_what_if(model));
+        stops.leave = Control::new(label.text(), resume);
+        destination = name.text();
+    } else if changes_place {
+        let (label, name) = name_way_back(model);
+        stops.leave.label = label.text();
+        destination = name.text();
+    } else if model.lecture.is_on() {
+        stops.leave = Control::new(phrase!("lesson.finish").text(), LectureMsg::Finish.wrap());
+        destination = stops.leave.label;
+    }
+    match model.lecture.position() {
+        Some(position) => lecture::adapt(model, &mut stops, position),
+        // A narrow bar has no room for this button.
+        None => stops.extras.extend(lecture::offer_to_add(model)),
+    }
+    Heading {
+        stops,
+        destination,
+        is_what_if,
+        items: lecture::list_items(model),
+        topics: lecture::list_topics(model),
+    }
+}
+
+fn name_story(model: &Model) -> String {
+    match model.activity() {
+        Activity::Story(Story::Scenario(scenario)) => scenario_text(scenario.title).into(),
+        Activity::Story(Story::Situation(example)) => translate(example.title),
+        Activity::Story(Story::Mistake(_) | Story::Solution | Story::Demo)
+        | Activity::FreePlay
+        | Activity::Course
+        | Activity::Puzzles
+        | Activity::Decide
+        | Activity::Live => translate(&model.runs.name),
+    }
+}
+
+/// Returns the long and the short label of the way back from a "what if".
+fn name_story_left(activity: Activity) -> (Phrase, Phrase) {
+    if activity == Activity::Course {
+        (phrase!("back.lesson"), phrase!("back.lesson.short"))
+    } else if activity.is_built_in_story() && !activity.is_solution() {
+        (phrase!("back.scenario"), phrase!("back.scenario.short"))
+    } else {
+        (phrase!("stops.resume"), phrase!("back.story.short"))
+    }
+}
+
+/// Returns the long and the short label of the way back to the place before, or else to the visitor's own run.
+fn name_way_back(model: &Model) -> (Phrase, Phrase) {
+    let visit = &model.visit;
+    match visit.way_back() {
+        _ if model.activity().is_solution() => (phrase!("codes.back"), phrase!("codes.marks")),
+        _ if visit.figure_2_row().is_some() => (phrase!("back.figure_2"), phrase!("back.figure_2.short")),
+        None | Some(Kind::FreePlay | Kind::Demo) => (phrase!("back.run"), phrase!("back.run.short")),
+        Some(Kind::Scenario(_) | Kind::Situation(_) | Kind::Mistake(_)) => {
+            (phrase!("back.scenario"), phrase!("back.scenario.short"))
+        }
+        Some(Kind::Solution) => (phrase!("stops.resume"), phrase!("back.story.short")),
+        Some(Kind::Course) => (phrase!("back.lesson"), phrase!("back.lesson.short")),
+        Some(Kind::Puzzles) => (phrase!("puzzle.back"), phrase!("back.puzzle.short")),
+        Some(Kind::Decide) => (phrase!("decide.back"), phrase!("decide.back.short")),
+        Some(Kind::Live) => (phrase!("back.live"), phrase!("live.real_servers")),
+    }
+}

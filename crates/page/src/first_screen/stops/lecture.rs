@@ -1,0 +1,117 @@
+//! Puts the open activity's stops into the list of a lecture's items.
+
+use crate::base::direction::Direction;
+use crate::first_screen::demo_editor as editor;
+use crate::lesson::data::Part;
+use crate::model::demo::DemoMsg;
+use crate::model::layout::Shelf;
+use crate::model::lecture::LectureMsg;
+use crate::model::lesson::LoadState;
+use crate::model::lesson::place::AnswerState;
+use crate::model::msg::Msg;
+use crate::model::puzzles::Disclosure;
+use crate::model::stage::StageMsg;
+use crate::model::stops::{Control, Stop, Stops};
+use crate::model::{Model, plan};
+use crate::time::notes;
+use crate::tools::lecture::items;
+use crate::words::language::{phrase, scenario_text};
+
+const OPEN_EDITOR: Msg = Msg::Stage(StageMsg::OpenLibrary(Shelf::Runs));
+
+/// Returns *Add to lecture* for what is on the screen, or the way to the lecture that has it already.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn offer_to_add(model: &Model) -> Option<Control<Msg>> {
+    let item = items::find_shown(model).filter(|_| !model.screen.embedded && model.locks.is_empty())?;
+    Some(match item.find_in(&model.lecture.items) {
+        Some(_) => Control::new(phrase!("lecture.added").text(), OPEN_EDITOR),
+        None => Control::new(phrase!("lecture.add").text(), LectureMsg::Add(item).wrap()),
+    })
+}
+
+/// Lists the lecture's items; empty outside a lecture.
+pub(super) fn list_items(model: &Model) -> Vec<Stop<Msg>> {
+    let Some(current) = model.lecture.position() else { return Vec::new() };
+    let mut list = Vec::new();
+    for (position, item) in model.lecture.list().iter().enumerate() {
+        let jump = LectureMsg::Jump(position, Direction::Onward);
+        let time = if model.lecture.plan().is_some() { plan::start_time(position) } else { "" };
+        list.push(Stop {
+            result: (time, time),
+            ..stop(&items::describe(model, item), position == current, jump)
+        });
+    }
+    list
+}
+
+/// Lists the headings between the items of a plan; empty outside a plan.
+pub(super) fn list_topics(model: &Model) -> Vec<(usize, String)> {
+    let lessons = if let LoadState::Here(index) = &model.learning.index { &index.lessons[..] } else { &[] };
+    model.lecture.plan().map(|minutes| plan::list_topics(minutes, lessons)).unwrap_or_default()
+}
+
+/// Turns an activity's stops into those of the lecture's item at this position.
+pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
+    let all = model.lecture.list().len();
+    let counter = match model.lecture.plan() {
+        Some(minutes) => phrase!("lesson.plan", minutes = u32::from(minutes), n = position + 1, all = all),
+        None => phrase!("lecture.counter", n = position + 1, all = all),
+    };
+    // A step shows its own title.
+    let is_step = model.learning.is_in_lecture;
+    stops.title = if is_step { counter.to_string() } else { format!("{counter} · {}", stops.title) };
+    stops.summary.clear();
+    if let Some(both) = model.comparison_shown() {
+        let player = &both.original().players[0];
+        let passed = notes::in_run(player).filter(|(at, _)| *at <= player.time_and_event_count()).count();
+        let captions = notes::in_run(player).map(|(_, text)| scenario_text(text));
+        stops.list.clear();
+        for (number, title) in [phrase!("stops.beginning").text()].into_iter().chain(captions).enumerate() {
+            stops.list.push(stop(title, number == passed, LectureMsg::GoToComparedStop(number)));
+        }
+        stops.position = (stops.list.len() > 1).then_some((passed + 1, stops.list.len()));
+        stops.extras.clear();
+    } else if is_step || model.shows_puzzles() {
+        stops.position.take_if(|_| is_step);
+        stops.list = list_question_and_answer(model, position);
+    } else if model.screen.present && editor::is_offered(model) {
+        for marked in editor::list_marked_stops(model) {
+            if let Some(stop) = stops.list.get_mut(marked) {
+                stop.result = ("⚠\u{fe0e}", phrase!("demo.check").text());
+            }
+        }
+        stops
+            .extras
+            .push(Control::new(phrase!("demo.edit").text(), Msg::Stage(StageMsg::Demo(DemoMsg::Open))));
+    }
+    if model.screen.embedded {
+        return;
+    }
+    if stops.extras.iter().all(|extra| extra.msg != Some(Msg::OpenNotes)) {
+        stops.extras.push(Control::new(phrase!("lesson.notes").text(), Msg::OpenNotes));
+    }
+    stops.extras.push(match model.lecture.plan() {
+        Some(minutes) => Control::new(phrase!("lecture.copy").text(), LectureMsg::CopyPlan(minutes).wrap()),
+        None => Control::new(phrase!("lecture.edit").text(), OPEN_EDITOR),
+    });
+}
+
+/// Lists the two stops of a question, a task, a case or a puzzle; empty for a step that asks nothing.
+fn list_question_and_answer(model: &Model, position: usize) -> Vec<Stop<Msg>> {
+    if model.learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
+        return Vec::new();
+    }
+    let of_case = model.round.as_ref().and_then(|round| round.asked()).map(|asked| asked.disclosure);
+    let is_answered = match of_case.or(model.puzzles.as_ref().map(|open| open.progress)) {
+        Some(disclosure) => disclosure != Disclosure::Hidden,
+        None => model.learning.at.answer != AnswerState::Open || model.learning.at.reached.is_some(),
+    };
+    vec![
+        stop(phrase!("lecture.question").text(), !is_answered, LectureMsg::Jump(position, Direction::Onward)),
+        stop(phrase!("lecture.answer").text(), is_answered, LectureMsg::Jump(position, Direction::Back)),
+    ]
+}
+
+fn stop(title: &str, is_current: bool, open: LectureMsg) -> Stop<Msg> {
+    Stop { title: title.into(), result: ("", ""), is_current, open: open.wrap() }
+}

@@ -1,0 +1,178 @@
+//! Lists the steps of the open lesson or challenge as stops.
+
+use crate::activities::lesson::{LessonMsg, LoadState, homework, slide, steps};
+use crate::base::direction::Direction;
+use crate::lesson::data::Part;
+use crate::model::lecture::LectureMsg;
+use crate::model::lesson::LessonState;
+use crate::model::lesson::link::Link;
+use crate::model::lesson::place::AnswerState;
+use crate::model::lesson::progress::StepOutcome;
+use crate::model::msg::Msg;
+use crate::model::stage::StageMsg;
+use crate::model::stops::{Control, Stop, Stops};
+use crate::words::language::{Phrase, phrase};
+
+/// Returns the stops. `is_playing` says whether the step is still playing its part of the run.
+pub fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops<Msg> {
+    let mut stops = super::untitled(Msg::Stage(StageMsg::LeaveCourse));
+    stops.title = title(learning);
+    stops.list = list(learning);
+    stops.extras = extras(learning, is_playing);
+    stops.is_unfinished = !is_done(learning) && !learning.is_in_lecture;
+    stops.next = next(learning, is_playing);
+    let can_hide_answer = is_presented && learning.at.answer != AnswerState::Open;
+    stops.back = stops
+        .back
+        .only_if(can_hide_answer || learning.is_in_lecture || learning.at.step > 0 && !learning.is_review);
+    if !stops.list.is_empty() {
+        stops.position = Some((learning.at.step + 1, stops.list.len()));
+    }
+    if learning.is_generated() {
+        stops.leave.label = phrase!("puzzle.back").text();
+    }
+    if let Some(position) = learning.homework_position() {
+        list_homework(&mut stops, learning, position);
+    }
+    // While presenting, Next shows the rest of the step, its answer and the reason. In a "what if", it goes from
+    // stop to stop. A learner gets the step's remaining notes first, but may skip those of an answer.
+    let has_more_notes = learning.at.has_more_notes && !matches!(learning.at.answer, AnswerState::Given(_));
+    let has_more_to_present =
+        stops.is_unfinished || is_playing || slide::find_explanation(learning, Direction::Onward).is_some();
+    if learning.at.away || has_more_notes || is_presented && has_more_to_present {
+        stops.next = turn(&phrase!("dock.next"), Direction::Onward);
+        stops.is_unfinished = false;
+    }
+    // After *Read on*, only the list offers to skip.
+    if stops.is_unfinished && learning.at.answer == AnswerState::Open && stops.next.msg.is_some() {
+        stops.extras.insert(0, stops.next.clone());
+    }
+    if learning.at.away {
+        stops.back = turn(&phrase!("dock.back"), Direction::Back);
+    }
+    stops
+}
+
+/// Makes the homework's challenges the stops.
+fn list_homework(stops: &mut Stops<Msg>, learning: &LessonState, position: usize) {
+    let known = if let LoadState::Here(index) = &learning.index { &index.challenges[..] } else { &[] };
+    for (nth, id) in learning.homework.iter().enumerate() {
+        let is_solved = learning.progress.solution(id).is_some();
+        stops.list.push(Stop {
+            title: known.iter().find(|listed| listed.id == *id).map_or(id, |listed| &listed.title).clone(),
+            result: if is_solved { ("✓", phrase!("lesson.step_right").text()) } else { ("", "") },
+            is_current: nth == position,
+            open: Msg::Learn(LessonMsg::Open(Link::challenge(id))),
+        });
+    }
+    stops.title = phrase!("homework.title").text().into();
+    stops.position = Some((position + 1, learning.homework.len()));
+    stops.back = control(&phrase!("dock.back"), LessonMsg::Back).only_if(position > 0);
+    // There is no button that finishes the homework, because leaving would hide the codes to hand in.
+    stops.next = control(&phrase!("stops.next_challenge"), LessonMsg::Next)
+        .only_if(homework::next(learning).is_some());
+}
+
+fn control(label: &Phrase, msg: LessonMsg) -> Control<Msg> {
+    Control::new(label.text(), Msg::Learn(msg))
+}
+
+fn turn(label: &Phrase, direction: Direction) -> Control<Msg> {
+    Control::new(label.text(), Msg::Page(direction))
+}
+
+fn is_done(learning: &LessonState) -> bool {
+    match learning.step().map(|step| &step.part) {
+        Some(Part::Read) => true,
+        Some(Part::Ask(_)) => matches!(learning.at.answer, AnswerState::Told(..)),
+        Some(Part::Do(_) | Part::Challenge(_)) | None => matches!(learning.at.reached, Some(Ok(_))),
+    }
+}
+
+fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
+    if learning.is_in_lecture {
+        return if learning.has_ended_plan() {
+            Control::new(phrase!("lesson.finish").text(), LectureMsg::Finish.wrap())
+        } else {
+            turn(&phrase!("dock.next"), Direction::Onward)
+        };
+    }
+    let Some(lesson) = &learning.lesson else {
+        let next = learning.next_challenge().map(|next| LessonMsg::Open(Link::challenge(&next.id)));
+        return Control { label: phrase!("stops.next_challenge").text(), msg: next.map(Msg::Learn) };
+    };
+    if is_playing && matches!(learning.at.answer, AnswerState::Given(_)) {
+        control(&phrase!("lesson.skip_end"), LessonMsg::Skip)
+    } else if let Some(next) = learning.is_review.then(|| learning.find_next_missed()).flatten() {
+        Control::new(phrase!("practice.next_missed").text(), Msg::Stage(StageMsg::Practice(next.ask_again())))
+    } else if learning.is_review {
+        control(&phrase!("lesson.done"), LessonMsg::Leave)
+    } else if learning.at.step + 1 < lesson.steps.len() {
+        turn(
+            &if is_done(learning) { phrase!("dock.next") } else { phrase!("lesson.skip_step") },
+            Direction::Onward,
+        )
+    } else if learning.is_generated() {
+        control(&phrase!("puzzle.back"), LessonMsg::Leave)
+    } else if steps::next_lesson(learning).is_some() {
+        control(&phrase!("lesson.next_lesson"), LessonMsg::Next)
+    } else {
+        control(&phrase!("lesson.finish"), LessonMsg::Leave)
+    }
+}
+
+fn list(learning: &LessonState) -> Vec<Stop<Msg>> {
+    let Some(lesson) = learning.lesson.as_ref().filter(|_| !learning.is_review) else { return Vec::new() };
+    let mut list = Vec::new();
+    for (nth, step) in lesson.steps.iter().enumerate() {
+        let result = match learning.progress.of(&lesson.id, &step.id) {
+            None => ("", ""),
+            Some(StepOutcome::Seen) => ("·", phrase!("lesson.step_seen").text()),
+            Some(StepOutcome::Wrong) => ("✕", phrase!("lesson.step_wrong").text()),
+            Some(StepOutcome::Right) => ("✓", phrase!("lesson.step_right").text()),
+        };
+        let open = Msg::Learn(LessonMsg::Step(nth));
+        list.push(Stop { title: step.title.clone(), result, is_current: nth == learning.at.step, open });
+    }
+    list
+}
+
+fn extras(learning: &LessonState, is_playing: bool) -> Vec<Control<Msg>> {
+    let mut extras = vec![
+        control(&phrase!("scenarios.replay"), LessonMsg::Again),
+        control(&phrase!("lesson.skip_end"), LessonMsg::Skip).only_if(is_playing),
+    ];
+    if learning.is_review {
+        extras.push(control(&phrase!("lesson.open_lesson"), LessonMsg::Step(learning.at.step)));
+    } else if learning.lesson.is_some() {
+        extras.push(control(&phrase!("lesson.experiment"), LessonMsg::TakeOver).only_if(!learning.at.away));
+        extras.push(Control::new(phrase!("lesson.notes").text(), Msg::OpenNotes));
+    }
+    extras.push(control(&phrase!("lesson.all_lessons"), LessonMsg::Show));
+    extras
+}
+
+fn title(learning: &LessonState) -> String {
+    match (&learning.lesson, &learning.sheet) {
+        (Some(lesson), _) if learning.is_review => {
+            phrase!("lesson.review", title = &lesson.title).to_string()
+        }
+        (Some(lesson), _) => {
+            let listed = if let LoadState::Here(index) = &learning.index { &index.lessons[..] } else { &[] };
+            let position = listed.iter().position(|listed| listed.id == lesson.id);
+            position.map_or_else(
+                || lesson.title.clone(),
+                |position| phrase!("lesson.name", n = position + 1, title = &lesson.title).to_string(),
+            )
+        }
+        (None, Some(sheet)) => {
+            let kind = match learning.daily_challenge().filter(|daily| daily.id == sheet.challenge.id) {
+                Some(daily) if daily.breaks_rule => phrase!("lesson.todays_rule").text(),
+                Some(_) => phrase!("lesson.todays_challenge").text(),
+                None => phrase!("lesson.challenge").text(),
+            };
+            phrase!("lesson.level", kind = kind, n = u32::from(sheet.challenge.level)).to_string()
+        }
+        (None, None) => phrase!("lesson.learn").text().into(),
+    }
+}

@@ -1,0 +1,162 @@
+//! The one value that describes the page's layout, and the names of its tools and dialogs.
+
+/// What the frame shows. The page's regions and the classes that the stylesheets read both follow from this value.
+///
+/// It never depends on the length of a text, so no text can move a control.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Layout {
+    pub host: Host,
+    pub picture: Picture,
+    /// Who speaks in the guide; `None` if there is no guide.
+    pub narrator: Option<Narrator>,
+    pub tool: Option<Tool>,
+    pub sheet: Option<Sheet>,
+}
+
+impl Layout {
+    /// Returns whether *Data* and *Commands* each have a cell, if the window has room for three columns.
+    pub fn has_commands_cell(self) -> bool {
+        let has_own_column =
+            matches!(self.narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
+        self.host == Host::Page && !has_own_column
+    }
+}
+
+/// Where the frame is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Host {
+    Page,
+    Presenting,
+    Embedded,
+}
+
+/// What the picture shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picture {
+    /// The ring and the logs. A small screen with an open tool shows only the ring.
+    Ring,
+    /// The same, but that small screen shows only the logs.
+    Logs,
+    History,
+    /// The table of a log puzzle, or a case of *Be a server*.
+    Puzzle,
+}
+
+/// The kind of narration in the guide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Narrator {
+    /// Free play, which has no guide. The line under the headline explains the last action.
+    Card,
+    /// A scenario, a situation or a run with notes.
+    Notes,
+    Script,
+    /// A lesson or a challenge.
+    Lesson,
+    Puzzle,
+    /// A case of *Be a server*, which has its words beside its cards and needs no guide.
+    Case,
+}
+
+/// A tool at the side of the picture. At most one is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tool {
+    Commands,
+    Inside,
+    Why,
+    Events,
+    Settings,
+    Rules,
+    Figures,
+    Branches,
+    Editor,
+    Data,
+    Legend,
+}
+
+impl Tool {
+    /// All tools, in the order in which they are offered.
+    pub const ALL: [Tool; 11] = [
+        Tool::Commands,
+        Tool::Inside,
+        Tool::Why,
+        Tool::Events,
+        Tool::Settings,
+        Tool::Rules,
+        Tool::Figures,
+        Tool::Branches,
+        Tool::Editor,
+        Tool::Data,
+        Tool::Legend,
+    ];
+
+    /// Returns the value of the attribute `data-tool`.
+    pub fn id(self) -> &'static str {
+        match self {
+            Tool::Commands => "commands",
+            Tool::Inside => "inside",
+            Tool::Why => "why",
+            Tool::Events => "events",
+            Tool::Settings => "settings",
+            Tool::Rules => "rules",
+            Tool::Figures => "figures",
+            Tool::Branches => "branches",
+            Tool::Editor => "editor",
+            Tool::Data => "data",
+            Tool::Legend => "legend",
+        }
+    }
+}
+
+/// A part of a tool that is drawn only on request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Section {
+    /// All of a server's state, or all of a message's fields and bytes.
+    More,
+    Health,
+    Clients,
+    /// The events that the History has in sight.
+    InSight,
+    Faults,
+    AllSettings,
+    NewRun,
+    /// The transcript of *Commands*, which a phone shows only on request.
+    Transcript,
+}
+
+impl Section {
+    pub fn tool(self) -> Tool {
+        match self {
+            Section::Transcript => Tool::Commands,
+            Section::More => Tool::Inside,
+            Section::Health => Tool::Why,
+            Section::Clients | Section::InSight => Tool::Events,
+            Section::Faults | Section::AllSettings | Section::NewRun => Tool::Settings,
+        }
+    }
+}
+
+/// A modal dialog. At most one is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sheet {
+    Library(Shelf),
+    Share,
+    Search,
+    Menu,
+    /// Two branches side by side. They take the whole window.
+    Comparison,
+}
+
+/// A tab of the library.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shelf {
+    Scenarios,
+    Lessons,
+    Challenges,
+    Practice,
+    /// The page *Figure 2*, with the position of its marked row. It takes the place of the tabs.
+    Figure2(Option<u8>),
+    Runs,
+    Teaching,
+    /// The prepared lectures and the visitor's own, for the presenter view. It takes the place of the tabs.
+    Lectures,
+}

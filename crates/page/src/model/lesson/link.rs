@@ -1,0 +1,120 @@
+//! A link to a lesson, a step of it, or a challenge: `#lesson=02-leader-election&step=nobody-leads-yet`.
+
+use crate::lesson::data::Lesson;
+use crate::model::parameters::{Parameters, is_id_letter, trim_to_id};
+
+/// The address of a lesson, step or challenge.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link {
+    /// Its file, without the extension: a lesson's name, or `challenge-` and a challenge's name.
+    pub file: String,
+    /// The step's name, or `None` for the first step.
+    pub step: Option<String>,
+}
+
+/// The prefix of a challenge's file name.
+const CHALLENGE_PREFIX: &str = "challenge-";
+const MAX_HOMEWORK_CHALLENGES: usize = 200;
+
+impl Link {
+    /// Returns the link to a lesson or one of its steps.
+    pub fn lesson(id: &str, step: Option<&str>) -> Link {
+        Link { file: id.into(), step: step.map(String::from) }
+    }
+
+    /// Returns the link to a challenge.
+    pub fn challenge(id: &str) -> Link {
+        Link { file: format!("{CHALLENGE_PREFIX}{id}"), step: None }
+    }
+
+    /// Parses an address's fragment. `None` if it names no lesson or challenge.
+    pub fn read(fragment: &str) -> Option<Link> {
+        Link::among(&Parameters::parse(fragment))
+    }
+
+    /// Returns the lesson or challenge that the parameters name, or else the first challenge of their homework.
+    pub fn among(parameters: &Parameters) -> Option<Link> {
+        let of = |name: &'static str| parameters.values(name).find(|value| is_safe_name(value));
+        match (of("lesson"), of("challenge")) {
+            (Some(id), _) => Some(Link::lesson(id, of("step"))),
+            (None, Some(id)) => Some(Link::challenge(id)),
+            (None, None) => read_homework(parameters).first().map(|id| Link::challenge(id)),
+        }
+    }
+
+    /// Returns the challenge's name, or `None` for a lesson.
+    pub fn to_challenge(&self) -> Option<&str> {
+        self.file.strip_prefix(CHALLENGE_PREFIX)
+    }
+
+    /// Returns the link as a fragment, with its `#`.
+    pub fn fragment(&self) -> String {
+        match (self.to_challenge(), &self.step) {
+            (Some(id), _) => format!("#challenge={id}"),
+            (None, Some(step)) => format!("#lesson={}&step={step}", self.file),
+            (None, None) => format!("#lesson={}", self.file),
+        }
+    }
+
+    /// Returns the position of its step. Earlier releases left accents and no-break spaces out of a step's name.
+    pub fn find_step(&self, lesson: &Lesson) -> Option<usize> {
+        let (wanted, ids) = (self.step.as_ref()?, || lesson.steps.iter().map(|step| &step.id));
+        let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "");
+        ids().position(|id| id == wanted).or_else(|| ids().position(|id| letters(id) == letters(wanted)))
+    }
+
+    /// Appends the link to the fragment of a plan, or of a lesson that travels in its link.
+    pub fn append_to(&self, fragment: &str) -> String {
+        format!("{fragment}&{}", &self.fragment()[1..])
+    }
+}
+
+/// Returns the challenges in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn read_homework(parameters: &Parameters) -> Vec<String> {
+    let list = parameters.values("homework").next().unwrap_or_default();
+    let mut ids: Vec<String> = Vec::new();
+    for id in list.split(',').map(|id| trim_to_id(id.trim())).take(MAX_HOMEWORK_CHALLENGES) {
+        if is_safe_name(id) && !ids.iter().any(|known| known == id) {
+            ids.push(id.into());
+        }
+    }
+    ids
+}
+
+/// Returns the fragment that leads through these challenges.
+pub fn print_homework(ids: &[String]) -> String {
+    format!("#homework={}", ids.join(","))
+}
+
+/// Returns whether a name is safe to use in a file's address.
+pub fn is_safe_name(value: &str) -> bool {
+    !value.is_empty() && value.chars().all(is_id_letter)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_round_trips_and_cannot_point_elsewhere() {
+        let links = [
+            Link::lesson("05-replication", None),
+            Link::lesson("a", Some("b-c")),
+            Link::challenge("elect-s3"),
+        ];
+        for link in links {
+            assert_eq!(Link::read(&format!("{}).", link.fragment())).as_ref(), Some(&link));
+            assert_eq!(Link::read(&link.fragment()), Some(link));
+        }
+        for other in ["", "#run=abc", "#play", "#lesson=", "#lesson=../x", "#lesson=a/b", "#challenge=a.b"] {
+            assert_eq!(Link::read(other), None, "{other}");
+        }
+        assert_eq!(
+            Link::read("#lesson=%E9%80%89&step=elecci%C3%B3n"),
+            Some(Link::lesson("选", Some("elección")))
+        );
+        assert_eq!(Link::read("#lesson=%2E%2E%2Fx"), None);
+        assert_eq!(Link::read("#lesson=a&step=../b"), Some(Link::lesson("a", None)));
+    }
+}

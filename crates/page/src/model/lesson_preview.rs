@@ -1,0 +1,38 @@
+//! The preview of draft lessons.
+
+use std::collections::BTreeMap;
+
+/// A folder of draft lessons.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LessonPreview {
+    /// The folder's name.
+    pub name: String,
+    /// The file, line and message of each fault.
+    pub faults: Vec<(String, u64, String)>,
+    /// Why it cannot be read at all.
+    pub trouble: Option<String>,
+    /// The files that `lesson build` would write, by name.
+    pub files: BTreeMap<String, String>,
+    /// The source files, by path.
+    pub texts: BTreeMap<String, String>,
+    /// The fragment that holds a lesson that was handed out; `None` for an author's folder.
+    pub received_link: Option<String>,
+}
+
+/// A message about the drafts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PreviewMsg {
+    /// The folder was read. Holds JSON with its name and either its texts and fallback files, or an error.
+    Read(String),
+    /// The worker's result, or `None` if the worker failed.
+    Judged(Option<String>),
+    /// Returns to the course.
+    Leave,
+}
+
+impl LessonPreview {
+    /// Returns a rendered file by its name without the extension.
+    pub fn file(&self, name: &str) -> Option<&String> {
+        self.files.get(&format!("{name}.json"))
+    }
+}

@@ -1,0 +1,16 @@
+//! The messages of the command palette.
+
+pub mod items;
+
+use crate::base::direction::Direction;
+
+/// A user action in the palette.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PaletteMsg {
+    /// Replaces the query.
+    Query(String),
+    /// Selects the next or previous result.
+    Choose(Direction),
+    /// Runs the result with this index, or the selected one for `None`.
+    Take(Option<usize>),
+}

@@ -1,0 +1,88 @@
+//! The state and messages of the log puzzles.
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution, Table};
+
+/// How the addresses of a typed table and of a numbered puzzle begin.
+pub const LOGS_FRAGMENT: &str = "#logs";
+pub const PUZZLE_FRAGMENT: &str = "#puzzle";
+
+/// The open table. It stays while one of its runs is watched as a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Puzzles {
+    pub mode: Mode,
+    /// A typed table whose search is still running. Until it ends, `mode` has the answers to the table before.
+    pub unsolved: Option<Table>,
+    /// The question that is presented, and how far.
+    pub question: usize,
+    pub progress: Disclosure,
+    /// The answer to a numbered puzzle; `None` until it is given, and if the solution was shown without a guess.
+    pub guess: Option<Guess>,
+    /// The run that is being watched; `None` while the table is shown.
+    pub watched: Option<Run>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Mode {
+    /// A table that the user typed. If `text` has an error, `solution` still belongs to the last valid table, and isn't
+    /// shown.
+    Own { text: String, error: Option<String>, solution: Rc<Solution>, answers: Rc<Vec<Answer>> },
+    /// A generated puzzle. `feedback` is `None` until it is answered.
+    Practice { number: u32, puzzle: Rc<Puzzle>, picked: Vec<usize>, feedback: Option<Rc<Feedback>> },
+}
+
+/// How much of an answer has been shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Disclosure {
+    Hidden,
+    Revealed,
+    Played,
+}
+
+/// A user action in the log puzzles.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PuzzleMsg {
+    /// Opens an example of a typed table.
+    Show,
+    /// Replaces the text of the typed table.
+    Type(String),
+    /// Delivers the result of a search that took several slices.
+    Solved(Box<Solution>),
+    /// Adds a server to the guess, or removes it.
+    Pick(usize),
+    /// Answers the puzzle. `None` shows the answer without a guess.
+    Answer(Option<Guess>),
+    Watch(Run),
+    /// Goes to the next question about a typed table.
+    Onward,
+}
+
+impl Puzzles {
+    pub fn solution(&self) -> &Solution {
+        match &self.mode {
+            Mode::Own { solution, .. } => solution,
+            Mode::Practice { puzzle, .. } => &puzzle.solution,
+        }
+    }
+
+    /// Returns the answer to the current question; `None` while a puzzle is unanswered, or a text can't be read.
+    pub fn answer(&self) -> Option<&Answer> {
+        match &self.mode {
+            Mode::Own { answers, error, .. } => answers.get(self.question).filter(|_| error.is_none()),
+            Mode::Practice { feedback, .. } => feedback.as_ref().map(|feedback| &feedback.answer),
+        }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn fragment(&self) -> String {
+        match &self.mode {
+            Mode::Own { solution, .. } => {
+                format!("{LOGS_FRAGMENT}={}", self.unsolved.as_ref().unwrap_or(&solution.table).to_link())
+            }
+            Mode::Practice { number, .. } => format!("{PUZZLE_FRAGMENT}={number}"),
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! What the page has yet to do in one branch of a run: the commands that wait for their turn, and the servers to switch off.
+//!
+//! None of it is in the recording. So each branch and each undo step keeps its own [`Queue`], and copies share their memory.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::sim::statement::Statement;
+use crate::store::shown;
+use crate::words::language::phrase;
+
+/// The identity of a waiting command. A later command has a higher one.
+pub type WaitingId = usize;
+
+/// A command that waits for its turn.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Waiting {
+    pub id: WaitingId,
+    pub statement: Statement,
+    /// The text that was typed; `None` for a press, and after a reload.
+    pub typed: Option<String>,
+    /// The paste of which this command completes a line; `None` for any other command.
+    paste: Option<WaitingId>,
+}
+
+/// A paste of which some lines still wait.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WaitingPaste {
+    /// The id of its last waiting command.
+    pub id: WaitingId,
+    /// The numbers of its lines that have run, and that wait.
+    pub ran: usize,
+    pub waiting: usize,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Queue {
+    /// The waiting commands, oldest first.
+    commands: Rc<VecDeque<Waiting>>,
+    pastes: Vec<WaitingPaste>,
+    next_id: WaitingId,
+    /// The servers to switch off once their removal is saved.
+    pub leaving: Vec<ServerId>,
+}
+
+impl Queue {
+    pub fn len(&self) -> usize {
+        self.commands.len()
+    }
+
+    /// Returns whether no command waits.
+    pub fn is_empty(&self) -> bool {
+        self.commands.is_empty()
+    }
+
+    pub fn commands(&self) -> impl DoubleEndedIterator<Item = &Waiting> {
+        self.commands.iter()
+    }
+
+    pub fn statements(&self) -> impl DoubleEndedIterator<Item = &Statement> {
+        self.commands.iter().map(|waiting| &waiting.statement)
+    }
+
+    pub fn get(&self, id: WaitingId) -> Option<&Waiting> {
+        self.commands.get(self.position_of(id)?)
+    }
+
+    /// Returns the id that the next waiting command will get.
+    pub fn next_id(&self) -> WaitingId {
+        self.next_id
+    }
+
+    pub fn push(&mut self, statement: Statement, typed: Option<String>) {
+        Rc::make_mut(&mut self.commands).push_back(Waiting {
+            id: self.next_id,
+            statement,
+            typed,
+            paste: None,
+        });
+        self.next_id += 1;
+    }
+
+    /// Takes a command out, to run it or to cancel it. Returns `None` if it no longer waits.
+    pub fn remove(&mut self, id: WaitingId, will_run: bool) -> Option<Waiting> {
+        let position = self.position_of(id)?;
+        let waiting = Rc::make_mut(&mut self.commands).remove(position)?;
+        if let Some(paste) = self.pastes.iter_mut().find(|paste| Some(paste.id) == waiting.paste) {
+            paste.waiting -= 1;
+            paste.ran += usize::from(will_run);
+        }
+        Some(waiting)
+    }
+
+    fn position_of(&self, id: WaitingId) -> Option<usize> {
+        self.commands.binary_search_by_key(&id, |waiting| waiting.id).ok()
+    }
+
+    /// Begins to count the lines of a paste. `last_ids` has the last command of each line that had to wait. Returns false if
+    /// none of those still waits.
+    pub fn add_paste(&mut self, lines: usize, last_ids: &[WaitingId]) -> bool {
+        let positions: Vec<usize> = last_ids.iter().filter_map(|id| self.position_of(*id)).collect();
+        let Some(id) = positions.last().map(|last| self.commands[*last].id) else { return false };
+        let commands = Rc::make_mut(&mut self.commands);
+        positions.iter().for_each(|position| commands[*position].paste = Some(id));
+        self.pastes.push(WaitingPaste { id, ran: lines - positions.len(), waiting: positions.len() });
+        true
+    }
+
+    pub fn pastes(&self) -> &[WaitingPaste] {
+        &self.pastes
+    }
+
+    /// Forgets a paste of which no line waits any more, and returns the number of its lines that have run.
+    pub fn take_finished_paste(&mut self) -> Option<usize> {
+        let position = self.pastes.iter().position(|paste| paste.waiting == 0)?;
+        Some(self.pastes.remove(position).ran)
+    }
+
+    /// Says that the waiting commands are dropped; `None` if none waits.
+    pub fn describe_dropping(&self) -> Option<String> {
+        let first = shown::line(&self.statements().next()?.to_string());
+        Some(phrase!("result.dropped", n = self.len(), command = first).to_string())
+    }
+}

@@ -1,0 +1,107 @@
+//! The state and messages of saved runs.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use crate::export::Form;
+use crate::store::fnv;
+
+/// The saved runs and the status of the open one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Runs {
+    /// The name of the open run.
+    pub name: String,
+    /// The saved runs.
+    pub kept: Vec<SavedRunInfo>,
+    /// The error of the last save, if it failed.
+    pub trouble: Option<String>,
+    /// Whether the open run could only be saved as a file when the dialog opened.
+    pub is_too_large: bool,
+    /// The status message of the latest action.
+    pub said: String,
+    /// Hash of the open run as this tab last read or wrote it, used to detect changes by another tab. It is `None`
+    /// if the run was never saved.
+    pub seen: Rc<Cell<Option<TextHash>>>,
+}
+
+/// The hash of a saved text.
+pub type TextHash = u64;
+
+/// Hashes a text with FNV-1a.
+pub fn hash_text(text: &str) -> TextHash {
+    fnv::hash(text.as_bytes())
+}
+
+/// A summary of a saved run.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SavedRunInfo {
+    pub name: String,
+    /// Its size in bytes.
+    pub size: usize,
+    /// Whether a rule is switched off at any point in the run.
+    pub modified: bool,
+}
+
+/// A user action on runs, or a result from storage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RunsMsg {
+    /// The open run was saved under this new name, because another tab has changed the original.
+    Moved(String),
+    /// Starts a new default cluster.
+    New,
+    /// Starts a run from a script.
+    Begin { name: Option<String>, script: String, play: bool },
+    /// Play the scenario of this name from its beginning.
+    Scenario(&'static str),
+    /// Renames the open run.
+    Name(String),
+    /// Loads a saved run.
+    Open(String),
+    /// The text of a saved run or a file, or the reason why it could not be read.
+    Opened { name: String, text: Result<String, String> },
+    /// Deletes a saved run.
+    Forget(String),
+    /// Brings back the run that was deleted last.
+    UndoDeletion,
+    /// Asks the user for a file to open.
+    Import,
+    /// Saves the open run to a file that the user chooses.
+    SaveAs,
+    /// The status message after `SaveAs`.
+    Saved(String),
+    /// Downloads the open run.
+    Export,
+    /// Downloads the open run in another program's format.
+    Tell(Form),
+    /// Downloads the clients' history.
+    ExportHistory,
+}
+
+/// Returns the first name that is not taken among `first`, `stem 2`, `stem 3` and so on.
+pub fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let mut names = [first.to_owned()].into_iter().chain((2..).map(|number| format!("{stem} {number}")));
+    names.find(|name| !is_taken(name)).expect("there are more numbers than names in use")
+}
+
+/// Returns whether a name is `stem` with a number, as [`free_name`] makes it.
+pub fn is_numbered(name: &str, stem: &str) -> bool {
+    name.rsplit_once(' ').is_some_and(|(start, number)| start == stem && number.parse::<u32>().is_ok())
+}
+
+impl Runs {
+    /// Returns `wanted`, with a number appended if a saved run already has that name.
+    pub fn unique_name(&self, wanted: &str) -> String {
+        // The stored lecture gives line ends and tabs a meaning.
+        let wanted = wanted.replace(char::is_control, " ");
+        free_name(&wanted, &wanted, |name| self.has(name))
+    }
+
+    pub fn has(&self, name: &str) -> bool {
+        self.kept.iter().any(|kept| kept.name == name)
+    }
+
+    /// Returns an unused name for a new run.
+    pub fn new_name(&self) -> String {
+        free_name("Run 1", "Run", |name| name == self.name || self.has(name))
+    }
+}

@@ -1,0 +1,323 @@
+//! The state of the layout and the theme.
+
+use crate::base::selection::Selection;
+use crate::lesson::view::View;
+use crate::model::layout::{Section, Sheet, Shelf, Tool};
+use crate::model::panes::{Pane, Panes};
+
+/// Which tool and dialog are open, and how the page looks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Screen {
+    /// The user's preferences.
+    pub look: Preferences,
+    /// Whether the system uses a dark theme.
+    pub dark_system: bool,
+    /// Whether the open tool is hidden.
+    pub folded: bool,
+    /// Whether the presenter view is on.
+    pub present: bool,
+    /// Whether the page is embedded in another page.
+    pub embedded: bool,
+    pub dialog: Option<Dialog>,
+    /// Whether servers are being put into groups, for a partition.
+    pub parting: bool,
+    /// The panes that the visitor opened.
+    pub open: Panes,
+    tool: Option<Tool>,
+    /// The part of the tool that was asked for; `None` for its main part.
+    section: Option<Section>,
+    /// The library's tab while `dialog` is `Dialog::Scenarios`.
+    shelf: Shelf,
+    /// While presenting, the tool that comes back afterwards.
+    tool_before_presenting: Option<Tool>,
+    /// Whether a small screen shows the logs beside a tool, rather than the ring.
+    pub prefers_logs: bool,
+    /// Whether the command field runs each line exactly as it is written.
+    pub runs_lines_exactly: bool,
+    /// Whether the selection's menu has given way to a tool.
+    pub hides_menu: bool,
+    /// The server or link whose menu shows all its actions; `None` if no menu does.
+    pub expanded_menu: Option<Selection>,
+    /// The view that the open lesson chose last; `None` outside lessons.
+    pub lesson_view: Option<View>,
+    /// Whether an embedded page has loaded the code for its strip of the whole run.
+    pub has_strip: bool,
+    /// Whether the visitor has chosen the paper's words; `None` until they choose. It is saved between visits.
+    pub wants_paper_words: Option<bool>,
+    /// Whether the visitor has switched them off in a lesson that chose them.
+    pub overrules_lessons: bool,
+    /// The size of the text while presenting. It is saved between visits.
+    pub text_size: TextSize,
+    /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
+    pub is_small: bool,
+    /// The site's languages; empty until the palette has been opened.
+    pub languages: Vec<LanguageChoice>,
+}
+
+/// A language of the site.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LanguageChoice {
+    pub code: String,
+    /// The language's name in that language, such as "Español".
+    pub name: String,
+    /// The language's name in the page's current language and in English.
+    pub other_names: String,
+}
+
+/// The user's preferences, which are saved between visits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Preferences {
+    /// Light or dark.
+    pub theme: Theme,
+    /// Whether single-letter shortcuts are enabled. They get in the way of speech input.
+    pub letters: bool,
+}
+
+impl Default for Preferences {
+    fn default() -> Preferences {
+        Preferences { theme: Theme::System, letters: true }
+    }
+}
+
+/// Light or dark.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Theme {
+    /// Use the system's theme.
+    #[default]
+    System,
+    Light,
+    Dark,
+}
+
+/// The size of the text in the presenter view, where the browser's zoom has little effect.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum TextSize {
+    #[default]
+    Normal,
+    Large,
+    Largest,
+}
+
+impl TextSize {
+    /// Returns the factor by which text grows. `styles/grid.css` has the same values.
+    pub fn scale(self) -> f64 {
+        match self {
+            TextSize::Normal => 1.0,
+            TextSize::Large => 1.15,
+            TextSize::Largest => 1.3,
+        }
+    }
+}
+
+/// The modal dialogs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Dialog {
+    /// The list of shortcuts.
+    Keys,
+    /// The user's preferences.
+    Look,
+    /// The saved runs.
+    Runs,
+    Palette,
+    NewRun,
+    /// Saves a view as a picture.
+    Picture,
+    About,
+    Branches,
+    /// Compares two runs.
+    Beside,
+    Share,
+    /// All scenarios.
+    Scenarios,
+    /// Term, leader, majority and the guarantees that are checked.
+    Health,
+    /// The header's overflow menu on a phone.
+    Menu,
+}
+
+impl Screen {
+    pub fn new(look: Preferences, dark_system: bool) -> Screen {
+        Screen {
+            look,
+            dark_system,
+            folded: false,
+            present: false,
+            embedded: false,
+            dialog: None,
+            parting: false,
+            open: Panes::default(),
+            tool: None,
+            section: None,
+            shelf: Shelf::Scenarios,
+            tool_before_presenting: None,
+            prefers_logs: false,
+            runs_lines_exactly: false,
+            hides_menu: false,
+            expanded_menu: None,
+            lesson_view: None,
+            has_strip: false,
+            wants_paper_words: None,
+            overrules_lessons: false,
+            text_size: TextSize::Normal,
+            is_small: false,
+            languages: Vec::new(),
+        }
+    }
+
+    /// Takes over what belongs to the visitor or the browser from the screen of another activity.
+    pub fn keep_choices_of(&mut self, other: &Screen) {
+        self.look = other.look;
+        self.dark_system = other.dark_system;
+        self.present = other.present;
+        self.embedded = other.embedded;
+        self.runs_lines_exactly = other.runs_lines_exactly;
+        self.has_strip = other.has_strip;
+        self.wants_paper_words = other.wants_paper_words;
+        self.overrules_lessons = other.overrules_lessons;
+        self.text_size = other.text_size;
+        self.is_small = other.is_small;
+        self.languages.clone_from(&other.languages);
+    }
+
+    pub fn tool(&self) -> Option<Tool> {
+        self.tool.filter(|_| !self.folded)
+    }
+
+    pub fn section(&self) -> Option<Section> {
+        self.section
+    }
+
+    /// Opens a tool in place of any other tool or dialog.
+    pub fn open_tool(&mut self, tool: Tool) {
+        self.tool = Some(tool);
+        self.section = None;
+        self.folded = false;
+        self.dialog = None;
+        self.hides_menu = true;
+    }
+
+    pub fn open_section(&mut self, section: Section) {
+        self.open_tool(section.tool());
+        self.section = Some(section);
+    }
+
+    pub fn close_tool(&mut self) {
+        self.tool = None;
+        self.section = None;
+        self.dialog = self.sheet().and(self.dialog);
+    }
+
+    /// Closes the open tool only if it is this one.
+    pub fn close_if_open(&mut self, tool: Tool) {
+        if self.tool == Some(tool) {
+            self.close_tool();
+        }
+    }
+
+    /// Returns the open dialog. Some values of `dialog` name a tool instead.
+    pub fn sheet(&self) -> Option<Sheet> {
+        match self.dialog? {
+            Dialog::Scenarios => Some(Sheet::Library(self.shelf)),
+            Dialog::Runs => Some(Sheet::Library(Shelf::Runs)),
+            Dialog::Share | Dialog::Picture => Some(Sheet::Share),
+            Dialog::Palette | Dialog::Keys => Some(Sheet::Search),
+            Dialog::Menu | Dialog::Look | Dialog::About => Some(Sheet::Menu),
+            Dialog::Beside => Some(Sheet::Comparison),
+            Dialog::NewRun | Dialog::Branches | Dialog::Health => None,
+        }
+    }
+
+    /// Returns the library's open tab; `None` if the library is closed.
+    pub fn shelf(&self) -> Option<Shelf> {
+        if let Some(Sheet::Library(shelf)) = self.sheet() { Some(shelf) } else { None }
+    }
+
+    pub fn open_library(&mut self, shelf: Shelf) {
+        self.shelf = shelf;
+        self.dialog = Some(if shelf == Shelf::Runs { Dialog::Runs } else { Dialog::Scenarios });
+    }
+
+    pub fn close_library(&mut self) {
+        if self.shelf().is_some() {
+            self.dialog = None;
+        }
+    }
+
+    /// Closes the tool and the dialog, so that a new lesson, scenario or situation begins in full sight.
+    pub fn make_room_for_text(&mut self) {
+        self.close_tool();
+        self.dialog = None;
+    }
+
+    /// Starts or ends the presenter view. Starting it closes the tool, and ending it restores that tool. *Inside*
+    /// stays open, because it is made for lectures.
+    pub fn set_presenting(&mut self, present: bool) {
+        if self.present == present {
+            return;
+        }
+        let before = std::mem::replace(&mut self.tool_before_presenting, self.tool.filter(|_| present));
+        let close_up = self.tool.filter(|tool| *tool == Tool::Inside);
+        self.close_tool();
+        self.tool = close_up.or(before);
+        self.present = present;
+    }
+
+    /// Returns the tool to reopen at the next visit, as a set of panes. Only the tools of the time bar are remembered.
+    pub fn panes_to_save(&self) -> Panes {
+        let tool = if self.present { self.tool_before_presenting } else { self.tool };
+        let mut panes = Panes::default();
+        for pane in Pane::ALL {
+            panes.set(pane, tool.is_some() && pane.tool() == tool);
+        }
+        panes
+    }
+
+    /// Returns whether the dark theme applies. The presenter view ignores the system's theme, because dark
+    /// pages project badly in a lit room.
+    pub fn is_dark(&self) -> bool {
+        match self.look.theme {
+            Theme::System => self.dark_system && !self.present,
+            theme => theme == Theme::Dark,
+        }
+    }
+}
+
+impl Theme {
+    /// Returns the name used in the DOM and in storage.
+    pub fn name(self) -> &'static str {
+        match self {
+            Theme::System => "system",
+            Theme::Light => "light",
+            Theme::Dark => "dark",
+        }
+    }
+
+    /// Parses a theme's name. Unknown names give the system's theme.
+    pub fn named(name: &str) -> Theme {
+        [Theme::Light, Theme::Dark].into_iter().find(|theme| theme.name() == name).unwrap_or_default()
+    }
+}
+
+impl TextSize {
+    /// Returns the name used in the DOM and in storage.
+    pub fn name(self) -> &'static str {
+        match self {
+            TextSize::Normal => "normal",
+            TextSize::Large => "large",
+            TextSize::Largest => "largest",
+        }
+    }
+
+    /// Parses a size's name. Unknown names give the normal size.
+    pub fn named(name: &str) -> TextSize {
+        [TextSize::Large, TextSize::Largest].into_iter().find(|size| size.name() == name).unwrap_or_default()
+    }
+
+    pub fn larger(self) -> TextSize {
+        if self == TextSize::Normal { TextSize::Large } else { TextSize::Largest }
+    }
+
+    pub fn smaller(self) -> TextSize {
+        if self == TextSize::Largest { TextSize::Large } else { TextSize::Normal }
+    }
+}

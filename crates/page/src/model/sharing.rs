@@ -1,0 +1,101 @@
+//! The state and messages of the Share dialog.
+
+use crate::recording::link::locks::Lock;
+use crate::recording::link::{MAX_LINK_LENGTH, Options};
+use crate::recording::{Digest, Moment};
+use crate::words::language::phrase;
+
+/// The link being shared and its options.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Sharing {
+    /// The fragment of the address.
+    pub fragment: String,
+    /// Why there can be no link, or `None` if there is one.
+    pub refusal: Option<&'static str>,
+    /// How the linked page opens.
+    pub options: Options,
+    /// Whether the link opens at the playhead rather than at the end.
+    pub here: bool,
+    /// Whether the link opens the current lesson, challenge or scenario rather than the recorded run.
+    pub of_lesson: bool,
+    /// Index of the selected iframe size.
+    pub size: usize,
+    /// The run's digest and the position at which the link opens. The digest is the same on every machine.
+    pub digest: Option<(Digest, Moment)>,
+    /// The status message after copying.
+    pub said: String,
+    /// Whether the dialog was opened to make an assignment.
+    pub is_assignment: bool,
+}
+
+/// A user action in the Share dialog.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ShareMsg {
+    /// Opens the dialog.
+    Show,
+    /// Opens the dialog with this option toggled.
+    ShowWith(LinkOption),
+    /// Toggles an option.
+    Switch(LinkOption),
+    /// Copies the link.
+    Copy,
+    /// Selects an iframe size by its index.
+    Size(usize),
+    /// Copies the `<iframe>` element.
+    CopySnippet,
+    /// Chooses between linking to the lesson and to the run.
+    OfLesson(bool),
+    /// Opens the dialog to create an assignment.
+    Assign,
+    /// Toggles one of the assignment's locks.
+    Lock(Lock),
+    /// Reports whether copying succeeded.
+    Copied(bool),
+    /// Downloads the link to a lesson of one's own as a file.
+    SaveLesson,
+}
+
+/// An option of a shared link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkOption {
+    /// Opens at the playhead rather than at the end.
+    Here,
+    /// Starts playing at once.
+    Play,
+    /// Embedded: only the stage and the history.
+    Embed,
+    /// Opens in the presenter view.
+    Present,
+    /// Without the console.
+    Bare,
+}
+
+impl Sharing {
+    /// Returns whether the link is too long to share reliably.
+    pub fn is_long(&self) -> bool {
+        self.fragment.len() > MAX_LINK_LENGTH
+    }
+
+    /// Returns each option with its label and whether it is on.
+    pub fn choices(&self) -> [(LinkOption, &'static str, bool); 5] {
+        let Options { playing, embedded, presenting, without_console, .. } = self.options;
+        [
+            (LinkOption::Here, phrase!("share.at_moment").text(), self.here),
+            (LinkOption::Play, phrase!("share.playing").text(), playing),
+            (LinkOption::Embed, phrase!("share.embedded").text(), embedded),
+            (LinkOption::Present, phrase!("share.presenting").text(), presenting),
+            (LinkOption::Bare, phrase!("share.without_console").text(), without_console),
+        ]
+    }
+
+    pub fn switch(&mut self, choice: LinkOption) {
+        let on = match choice {
+            LinkOption::Here => &mut self.here,
+            LinkOption::Play => &mut self.options.playing,
+            LinkOption::Embed => &mut self.options.embedded,
+            LinkOption::Present => &mut self.options.presenting,
+            LinkOption::Bare => &mut self.options.without_console,
+        };
+        *on = !*on;
+    }
+}

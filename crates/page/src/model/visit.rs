@@ -1,0 +1,212 @@
+//! Where the visitor is, and the places that they have left.
+//!
+//! [`Model::go`], in `shell/visit/moves.rs`, is the only function that changes the activity. It keeps the whole model as a
+//! snapshot and continues with a fresh one, to which `shell/visit/visitor.rs` copies only what belongs to the visitor. So an
+//! activity can't inherit anything from the one before, and no feature has to tidy up after another.
+//!
+//! `shell/visit/address.rs` derives the address and the browser's history from the place. `shell/visit/bookmark.rs` describes a
+//! place in a few values, and `shell/visit/reload.rs` keeps those over a reload.
+
+use std::rc::Rc;
+
+use crate::examples::scenarios::Scenario;
+use crate::model::Model;
+use crate::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId, Story};
+use crate::model::bookmark::{Bookmark, Kind};
+use crate::model::lecture::item::Subject;
+use crate::model::screen::Dialog;
+
+/// The visitor's way through the page. Only this file and `shell/visit/` may use the fields.
+#[derive(Clone, Default)]
+pub struct Visit {
+    pub here: Place,
+    /// The places that were left, oldest first. None of them has the id of `here`.
+    pub left: Vec<Snapshot>,
+    /// The highest id that was given to a place.
+    pub latest_id: PlaceId,
+    /// The place that Undo has just left; `None` once the visitor has done anything else.
+    pub undone: Option<PlaceId>,
+    pub bar: AddressBar,
+}
+
+#[derive(Clone, Default)]
+pub struct Place {
+    pub id: PlaceId,
+    pub activity: Activity,
+    /// The place to which *Leave* returns; `None` if the visit began here.
+    pub came_from: Option<PlaceId>,
+    /// The fragment from which the visitor's run was opened; empty if the run didn't come from a link.
+    pub link: String,
+    /// The bookmark to return to as soon as the lesson or the real run has loaded.
+    pub pending: Option<Rc<Bookmark>>,
+    /// The dialog that the browser's Back button has closed, and that Forward opens again.
+    pub closed_dialog: Option<Dialog>,
+    /// The runs that the visitor has named here or put into the lecture. They stay saved even without a "what if".
+    pub claimed_runs: Vec<String>,
+}
+
+/// A place that was left. It only names a saved run, so on return it shows whatever has become of that run.
+#[derive(Clone)]
+pub struct Snapshot {
+    pub bookmark: Rc<Bookmark>,
+    /// The model as it was left. It is `None` after a reload, and for a run that is too long to keep in memory. The
+    /// place is then opened again from its bookmark, as it is if its saved run has changed meanwhile.
+    pub model: Option<Rc<Model>>,
+}
+
+/// What the browser's history has, as far as the page knows.
+#[derive(Clone, Default)]
+pub struct AddressBar {
+    pub entry: HistoryEntry,
+    /// The derived address when the bar was last written. The browser may show another spelling of that address.
+    pub address: String,
+    /// The number of covers that were open after the previous message.
+    pub covers: usize,
+    /// Whether the page has loaded with a cover that has no entry yet, such as the list of `#lessons`.
+    pub began_covered: bool,
+    /// Whether the browser's current entry has yet to get its `HistoryEntry`.
+    pub is_unmarked: bool,
+    pub changes: Vec<HistoryChange>,
+}
+
+impl Visit {
+    /// Begins a visit whose places have ids from `id` on.
+    pub fn new(id: PlaceId) -> Visit {
+        let entry = HistoryEntry::new(id, 0);
+        let bar = AddressBar { entry, is_unmarked: true, ..AddressBar::default() };
+        Visit { here: Place { id, ..Place::default() }, latest_id: id, bar, ..Visit::default() }
+    }
+
+    /// Returns the changes that the browser has yet to make to its history.
+    pub fn take_history_changes(&mut self) -> Vec<HistoryChange> {
+        std::mem::take(&mut self.bar.changes)
+    }
+
+    /// Returns whether the visitor has moved since the address was last derived.
+    pub fn has_moved(&self) -> bool {
+        self.bar.entry.place != self.here.id
+    }
+
+    /// Takes over what a later copy of this visit knows about the browser, because the model has gone back to this copy.
+    pub fn keep_browser_of(&mut self, later: Visit) {
+        self.bar = later.bar;
+        self.latest_id = later.latest_id;
+    }
+
+    /// Returns the kind of place to which *Leave* returns; `None` if that place is forgotten, or the visit began here.
+    pub fn way_back(&self) -> Option<&Kind> {
+        self.find(self.here.came_from?).map(|left| &left.bookmark.kind)
+    }
+
+    /// Returns the row of *Figure 2* to which *Leave* returns; `None` unless the place was opened from that page.
+    pub fn figure_2_row(&self) -> Option<&str> {
+        self.find(self.here.came_from?)?.bookmark.figure_2.as_deref()
+    }
+
+    /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.
+    pub fn undo_target(&self) -> Option<PlaceId> {
+        self.here.came_from.filter(|id| self.here.activity.is_own() && self.find(*id).is_some())
+    }
+
+    /// Returns the place that Redo opens again; `None` unless Undo has just left one.
+    pub fn redo_target(&self) -> Option<PlaceId> {
+        self.undone.filter(|id| self.find(*id).is_some())
+    }
+
+    /// Returns whether Undo and Redo lead to another place when the run has no step for them.
+    pub fn can_undo_and_redo(&self) -> (bool, bool) {
+        (self.undo_target().is_some(), self.redo_target().is_some())
+    }
+
+    pub fn place(&self) -> PlaceId {
+        self.here.id
+    }
+
+    pub fn forget_redo(&mut self) {
+        self.undone = None;
+    }
+
+    /// Makes *Leave* return to where the lecture began, and lets the open place replace that of the `previous` item.
+    pub fn continue_lecture(&mut self, previous: Option<PlaceId>) {
+        for _ in 0..self.left.len() {
+            let Some(left) = self.here.came_from.and_then(|id| self.find(id)) else { break };
+            if left.bookmark.is_in_lecture {
+                self.here.came_from = left.bookmark.came_from;
+            }
+        }
+        if let Some(id) = previous {
+            self.left.retain(|left| left.bookmark.id != id);
+            self.here.id = id;
+        }
+    }
+
+    /// Returns whether the visitor's open run has taken the place of this saved run. Going from link to link doesn't count.
+    pub fn has_replaced(&self, run_name: &str) -> bool {
+        self.undo_target().and_then(|id| self.find(id)).is_some_and(|left| {
+            left.bookmark.has_saved_run(run_name)
+                && (left.bookmark.link.is_empty() || self.here.link.is_empty())
+        })
+    }
+
+    /// Records that only the visitor may delete this run.
+    pub fn claim_run(&mut self, name: &str) {
+        if !self.is_claimed(name) {
+            self.here.claimed_runs.push(name.into());
+        }
+    }
+
+    pub fn is_claimed(&self, name: &str) -> bool {
+        self.here.claimed_runs.iter().any(|claimed| claimed == name)
+    }
+
+    /// Lets the places that name a saved run use its new name.
+    pub fn rename_run(&mut self, old: &str, new: &str) {
+        for left in self.left.iter_mut().filter(|left| left.bookmark.has_saved_run(old)) {
+            let bookmark = Rc::make_mut(&mut left.bookmark);
+            bookmark.run_name = new.into();
+            bookmark.is_claimed = true;
+            if let Some(cursor) =
+                bookmark.lecture.as_mut().filter(|cursor| cursor.item.run_name() == Some(old))
+            {
+                cursor.item.subject = Subject::Run(new.into());
+            }
+        }
+    }
+
+    /// Makes the lessons that were left load again on return, because other lessons have replaced the course.
+    pub fn unload_lessons(&mut self) {
+        for left in &mut self.left {
+            left.model.take_if(|model| model.activity() == Activity::Course);
+        }
+    }
+
+    pub fn find(&self, id: PlaceId) -> Option<&Snapshot> {
+        self.left.iter().find(|left| left.bookmark.id == id)
+    }
+
+    /// Returns the latest place with a run of the visitor's own, among those that were left.
+    pub fn find_home(&self) -> Option<PlaceId> {
+        self.left.iter().rfind(|left| left.bookmark.kind.is_own()).map(|left| left.bookmark.id)
+    }
+}
+
+impl Model {
+    pub fn activity(&self) -> Activity {
+        self.visit.here.activity
+    }
+
+    /// Returns whether the run is a scenario or a situation as we wrote it. A "what if" is always on another branch.
+    pub fn is_prepared(&self) -> bool {
+        self.activity().is_built_in_story() && self.branches.open == 0
+    }
+
+    /// Returns whether the run shows what goes wrong without a rule of *Figure 2*.
+    pub fn is_run_of_figure_2(&self) -> bool {
+        self.activity() == Activity::Story(Story::Demo) && self.visit.figure_2_row().is_some()
+    }
+
+    /// Returns the open scenario, unless the visitor is in a "what if".
+    pub fn unmodified_scenario(&self) -> Option<&'static Scenario> {
+        self.activity().scenario().filter(|_| self.is_prepared())
+    }
+}

@@ -1,0 +1,134 @@
+//! Applies a statement to the simulated run, and returns what it changed.
+
+use std::rc::Rc;
+
+use crate::model::Model;
+use crate::model::branches::{StepScope, UndoStep};
+use crate::model::console::line::LineContent;
+use crate::model::last_statement::{LastStatement, last_event_id};
+use crate::run::autosave;
+use crate::run::{branches, notes};
+use crate::sim::event::{EventId, Trigger};
+use crate::sim::real::RealEvent;
+use crate::sim::statement::Statement;
+use crate::time::notes::{are_told, find_story_to_keep, is_item_without_captions};
+use crate::time::playhead::Playhead;
+
+/// What a statement changed in the run.
+pub struct RunChange {
+    /// The last event before the statement.
+    pub before: EventId,
+    /// The branch that was left, or `None` if the statement continues the open one.
+    pub fork: Option<Fork>,
+}
+
+/// A branch that a statement left for a new one.
+pub struct Fork {
+    pub name: String,
+    /// Whether it showed what real servers did.
+    pub was_real: bool,
+}
+
+/// Applies a statement at the playhead. In the past or in a real run this creates a branch, unless it is a note.
+///
+/// Only the player has the new events afterwards. The caller must sync the model with it.
+///
+/// # Errors
+///
+/// Why the statement was refused.
+pub fn simulate(model: &mut Model, statement: &Statement) -> Result<RunChange, String> {
+    model.playhead().finish_seek();
+    let was_real = model.player.checked().cluster.is_replay();
+    if was_real
+        && model.stepping.is_none()
+        && matches!(statement, Statement::Real(event) if **event != RealEvent::Off)
+    {
+        return Err("only real servers write `real` lines".into());
+    }
+    let departure = Departure::of(model, statement);
+    branches::push_step(model);
+    let before = last_event_id(&model.player);
+    let done = match statement {
+        Statement::Note(text) => notes::insert(&mut model.playhead(), text),
+        _ => model.player.act(statement.clone()),
+    };
+    model.notice = None;
+    if let Err(why) = done {
+        branches::discard_step(model);
+        autosave::schedule_save(model);
+        return Err(why.to_string());
+    }
+    let fork = departure.map(|departure| departure.fork(model, statement));
+    branches::record_playhead(model);
+    Ok(RunChange { before, fork })
+}
+
+/// Lets a statement wait at the playhead. Where running it would begin a branch, so does this, because waiting commands only
+/// continue their own branch. Returns the branch that was left, if any.
+pub fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) -> Option<Fork> {
+    let departure = Departure::of(model, statement);
+    branches::push_step(model);
+    let fork = departure.map(|departure| {
+        model.player.end_here();
+        model.notice = None;
+        departure.fork(model, statement)
+    });
+    model.stage.queue.push(statement.clone(), typed);
+    branches::record_playhead(model);
+    fork
+}
+
+/// Returns whether an action at the playhead begins a new branch.
+pub fn begins_branch(model: &Model) -> bool {
+    // A story stays as it was prepared, even at its end, unless the visitor is recording it.
+    let leaves_story = || {
+        are_told(model) && !model.guide.extends_demo
+            || model.screen.present && is_item_without_captions(model)
+    };
+    model.step_scope != StepScope::Releasing
+        && (model.stepping.is_none() && (model.player.checked().cluster.is_replay() || leaves_story())
+            || model.now < model.latest
+            || has_simultaneous_statement_ahead(model))
+}
+
+/// The branch that a statement is about to leave.
+struct Departure {
+    state: UndoStep,
+    was_real: bool,
+    /// The branch of which the new one is a "what if"; `None` if the new one is the run from now on.
+    story: Option<u32>,
+}
+
+impl Departure {
+    /// Returns `None` if the statement continues the open branch.
+    fn of(model: &Model, statement: &Statement) -> Option<Departure> {
+        (!matches!(statement, Statement::Note(_)) && begins_branch(model)).then(|| Departure {
+            state: UndoStep::of(model),
+            was_real: model.player.checked().cluster.is_replay(),
+            story: find_story_to_keep(model),
+        })
+    }
+
+    fn fork(self, model: &mut Model, statement: &Statement) -> Fork {
+        let name = branches::fork_from(model, &self.state, statement);
+        if let Some(story) = self.story {
+            model.branches.mark_what_if(story);
+        }
+        model.latest = model.now;
+        Fork { name, was_real: self.was_real }
+    }
+}
+
+/// Returns whether the next event is a statement with the same timestamp as the playhead.
+fn has_simultaneous_statement_ahead(model: &Model) -> bool {
+    let next = model.player.kept_events().get(model.player.events().len());
+    next.is_some_and(|next| next.at == model.now && matches!(next.trigger, Trigger::Act(_)))
+}
+
+/// Shows why a statement was refused, in the console and the caption.
+pub fn refuse(playhead: &mut Playhead, heard: &mut LastStatement, why: &str) {
+    heard.refused = Some(why.into());
+    Rc::make_mut(playhead.talk).append(*playhead.now, LineContent::Refused(why.into()));
+    playhead.telling.refuse(*playhead.now, why);
+    playhead.sync();
+}

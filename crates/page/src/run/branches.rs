@@ -1,0 +1,145 @@
+//! Branches of a run. Changing the past keeps the original future as a branch.
+//!
+//! A branch is a recording and a playhead position. To open one, the player replays it from the last point
+//! that it shares with the current recording.
+
+pub mod tree;
+pub mod undo;
+
+use std::rc::Rc;
+
+pub use crate::run::branches::undo::{discard_step, push_step, record_playhead, replace_run};
+
+use crate::base::clock;
+use crate::facts;
+use crate::model::Model;
+use crate::model::compare_runs::OtherRun;
+use crate::model::console::line::LineContent;
+use crate::model::queue::Queue;
+use crate::raft::{ServerId, Time};
+use crate::run::autosave;
+use crate::run::branches::undo::{load_state, redo, undo};
+use crate::sim::statement::Statement;
+
+use crate::model::branches::{Branch, BranchMsg, Branches};
+use crate::model::branches::{UndoStep, branch, unique_name};
+use crate::words::language::{phrase, translate};
+
+/// Applies a user action to the branches.
+pub fn change(model: &mut Model, fork: BranchMsg) {
+    match fork {
+        BranchMsg::Undo => undo(model),
+        BranchMsg::Redo => redo(model),
+        BranchMsg::Open(id) => open(model, id),
+        BranchMsg::Name(id, name) => replace_all(model, with_name(&model.branches, id, name.trim())),
+        BranchMsg::Delete(id) => replace_all(model, without(&model.branches, id)),
+    }
+}
+
+/// Like [`fork`], with the state that the old branch keeps. The waiting commands stay with that branch.
+pub fn fork_from(model: &mut Model, before: &UndoStep, statement: &Statement) -> String {
+    model.stage.queue = Queue::default();
+    model.stage.queue.leaving = list_leaving(model, before);
+    if model.branches.all.is_empty() {
+        let trunk = branch(before, 0, "Main".into(), None);
+        model.branches.all = Rc::new(vec![trunk]);
+        model.branches.open = 0;
+    }
+    let open = model.branches.open;
+    save_branch(&mut model.branches, before, open);
+    if let Some(left) = model.branches.get_mut(open) {
+        Rc::make_mut(&mut left.console).remove_last_statement(model.now);
+    }
+    let from = model.branches.parent_for(open, model.player.recording(), model.now);
+    let old = model.branches.name().to_string();
+    let id = find_free_id(model);
+    let name = unique_name(model.branches.all.iter(), &statement.to_string());
+    let new = branch(before, id, name, Some((from, model.now)));
+    Rc::make_mut(&mut model.branches.all).push(new);
+    model.branches.open = id;
+    old
+}
+
+/// Returns the servers whose removal is under way at the playhead, and that the branch `before` switches off afterwards.
+fn list_leaving(model: &Model, before: &UndoStep) -> Vec<ServerId> {
+    let cluster = &model.player.checked().cluster;
+    let is_under_way = |id: ServerId| facts::latest_removal(cluster, id).is_some_and(|it| it.state.is_open());
+    let is_switched_off = |id: ServerId| {
+        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= model.now);
+        before.queue.leaving.contains(&id) || later.any(|act| act.statement == Statement::Kill(id))
+    };
+    cluster.machines.keys().copied().filter(|id| is_under_way(*id) && is_switched_off(*id)).collect()
+}
+
+/// Returns the id for a new branch. A deleted branch's id stays taken while an item of the lecture names it.
+fn find_free_id(model: &Model) -> u32 {
+    let items = model.lecture.items.iter().filter(|item| item.run_name() == Some(&model.runs.name));
+    let mut taken: Vec<u32> = model.branches.all.iter().map(|branch| branch.id).collect();
+    let mut id = taken.iter().copied().max().unwrap_or(0);
+    for item in items {
+        if let OtherRun::Branches(one, other) = OtherRun::from_change(&item.change) {
+            taken.extend([one, other]);
+        }
+    }
+    while taken.contains(&id) {
+        id = id.wrapping_add(1);
+    }
+    id
+}
+
+/// Stores `state` in the branch that is being closed.
+fn save_branch(branches: &mut Branches, state: &UndoStep, open: u32) {
+    let UndoStep { run, now, latest, origin, console: talk, queue, .. } = state.clone();
+    if let Some(branch) = branches.get_mut(open) {
+        (branch.run, branch.now, branch.latest, branch.console) = (run, now, latest, talk);
+        branch.origin = origin;
+        branch.queue = queue;
+    }
+}
+
+fn open(model: &mut Model, id: u32) {
+    let Some(wanted) = model.branches.get(id).cloned().filter(|_| id != model.branches.open) else { return };
+    push_step(model);
+    let before = UndoStep::of(model);
+    let old = model.branches.open;
+    save_branch(&mut model.branches, &before, old);
+    model.branches.open = id;
+    let Branch { run, now, latest, origin, console: talk, queue, name, .. } = wanted;
+    let all = model.branches.all.clone();
+    load_state(
+        model,
+        &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, queue, ..before },
+    );
+    model.playhead().print(LineContent::Remark(format!("{name} is open.")));
+}
+
+/// Replaces the list of branches, as a step that can be undone. `None` changes nothing.
+fn replace_all(model: &mut Model, all: Option<Vec<Branch>>) {
+    let Some(all) = all else { return };
+    push_step(model);
+    model.branches.all = Rc::new(all);
+    autosave::schedule_save(model);
+}
+
+/// Returns the branches with one of them renamed; `None` if the name is empty or changes nothing.
+fn with_name(branches: &Branches, id: u32, name: &str) -> Option<Vec<Branch>> {
+    let name: String = name.chars().filter(|letter| !letter.is_control()).take(60).collect();
+    let new = unique_name(branches.all.iter().filter(|branch| branch.id != id), &name);
+    let mut all = branches.all.to_vec();
+    let branch = all.iter_mut().find(|branch| branch.id == id && branch.name != new && !name.is_empty())?;
+    branch.name = new;
+    Some(all)
+}
+
+/// Returns the branches without one of them, whose children are kept; `None` if that branch is open or doesn't exist.
+fn without(branches: &Branches, id: u32) -> Option<Vec<Branch>> {
+    branches.get(id).filter(|_| id != branches.open)?;
+    let mut all = branches.all.to_vec();
+    tree::remove_branch(&mut all, id);
+    Some(all)
+}
+
+/// Returns the message shown after the past was changed.
+pub fn describe_fork(now: Time, old: &str) -> String {
+    phrase!("branches.forked", time = clock::seconds(now), name = translate(old)).to_string()
+}

@@ -1,0 +1,232 @@
+//! Compares the open run with another branch, or with a copy that has a different setting, rule or seed.
+
+pub mod bookmark;
+mod captions;
+mod clock;
+pub mod what_if;
+
+use std::mem::discriminant;
+use std::rc::Rc;
+
+use crate::compare::{self};
+use crate::model::Model;
+use crate::model::compare_runs::{ComparedStop, ComparedView, OtherRun};
+use crate::model::screen::Dialog;
+use crate::model::time::playback::Pause;
+use crate::raft::rules::Rule;
+use crate::raft::{Micros, Time};
+use crate::recording::Recording;
+use crate::script::{self, Line};
+use crate::sim::settings::Setting;
+use crate::sim::statement::Statement;
+use crate::words::language::{Phrase, Slot, phrase};
+
+use crate::model::compare_runs::{CompareMsg, RunComparison};
+pub use crate::run::compare_runs::clock::intercept;
+
+const MAX_COMPARED_EVENTS: usize = 300_000;
+
+/// How far simulated runs are at least played beyond their last statement, so that its effect can be compared.
+const MIN_AFTERMATH: Micros = Micros::millis(1_000);
+
+/// Applies a user action to the comparison.
+pub fn update(model: &mut Model, msg: CompareMsg) {
+    let other = match msg {
+        CompareMsg::Branch(id) => OtherRun::Branch(id),
+        CompareMsg::With(line) => OtherRun::Changed(line.trim().into()),
+        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => {
+            return model.beside.iter_mut().for_each(|both| Rc::make_mut(both).move_playhead(&msg));
+        }
+    };
+    match compare(model, other) {
+        Ok(Some(both)) => show(model, both),
+        Ok(None) => {}
+        Err(why) => model.said_beside = why,
+    }
+}
+
+fn show(model: &mut Model, both: RunComparison) {
+    model.playback.pause(Pause::Waiting);
+    model.beside = Some(Rc::new(both));
+    model.said_beside.clear();
+    model.screen.dialog = Some(Dialog::Beside);
+}
+
+/// Returns whether a line is a setting, a rule or a seed that this release knows.
+pub fn is_change(line: &str) -> bool {
+    let is_setting =
+        matches!(script::parse_line(&format!("set {line}")), Ok(Some(Line::Act(Statement::Set(_)))));
+    is_setting || with_change(&Recording::default(), line).is_ok()
+}
+
+/// Returns a copy of the recording with `line` applied to its setup, and the titles of the original and the copy.
+fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase; 2]), String> {
+    let expected = phrase!("compare.expected").text();
+    if recording.is_real() {
+        return Err(phrase!("compare.is_real").to_string());
+    }
+    // `set` may be left out.
+    let short = script::parse_line(&format!("set {line}")).ok().flatten();
+    let short = short.filter(|line| matches!(line, Line::Act(Statement::Set(_))));
+    let parsed = match short {
+        Some(parsed) => Some(parsed),
+        None => script::parse_line(line).map_err(|error| error.message)?,
+    };
+    let mut changed = recording.clone();
+    let titles = match parsed.ok_or(expected)? {
+        Line::Act(Statement::Set(settings)) => {
+            changed.setup.settings.set_all(&settings)?;
+            retain(&mut changed, |statement| remove_settings(statement, &settings));
+            [recording, &changed].map(|run| name_by_settings(run, &settings))
+        }
+        Line::Act(Statement::Break(rules)) => {
+            rules.iter().for_each(|rule| changed.setup.rules.break_rule(*rule));
+            [recording, &changed].map(|run| name_by_rules(run, &rules))
+        }
+        Line::Act(Statement::Mend(rules)) => {
+            rules.iter().for_each(|rule| changed.setup.rules.mend(*rule));
+            retain(&mut changed, |statement| remove_rules(statement, &rules));
+            [recording, &changed].map(|run| name_by_rules(run, &rules))
+        }
+        Line::Seed(seed) => {
+            changed.setup.seed = seed;
+            [recording.setup.seed, seed].map(|seed| phrase!("compare.with", line = format!("seed {seed}")))
+        }
+        _ => return Err(expected.into()),
+    };
+    Ok((changed, titles))
+}
+
+fn name_by_rules(run: &Recording, rules: &[Rule]) -> Phrase {
+    let in_force = run.ever_broken();
+    match rules.iter().all(|rule| in_force.keep(*rule)) {
+        true => phrase!("compare.rule.on", n = rules.len()),
+        false => phrase!("compare.rule.off", n = rules.len()),
+    }
+}
+
+/// Names the last value that a run gives to each of the compared settings.
+fn name_by_settings(run: &Recording, compared: &[Setting]) -> Phrase {
+    let mut values = script::settings::all(&run.setup.settings).to_vec();
+    for act in run.acts.iter() {
+        if let Statement::Set(later) = &act.statement {
+            values.extend_from_slice(later);
+        }
+    }
+    let find_last =
+        |setting: &Setting| values.iter().rfind(|it| discriminant(*it) == discriminant(setting)).copied();
+    phrase!("compare.with", line = Slot::list(compared.iter().filter_map(find_last)))
+}
+
+/// Lets `keep` edit each statement, and drops those for which it returns false.
+fn retain(recording: &mut Recording, keep: impl Fn(&mut Statement) -> bool) {
+    let mut acts = std::mem::take(&mut recording.acts).iter().cloned().collect::<Vec<_>>();
+    acts.retain_mut(|act| keep(&mut act.statement));
+    recording.acts = acts.into_iter().collect();
+}
+
+/// Removes the settings that would override `once` from a statement. Returns false if it becomes empty.
+fn remove_settings(statement: &mut Statement, once: &[Setting]) -> bool {
+    let Statement::Set(settings) = statement else { return true };
+    settings.retain(|later| !once.iter().any(|one| discriminant(one) == discriminant(later)));
+    !settings.is_empty()
+}
+
+/// Removes the `mended` rules from a `break` statement. Returns false if it becomes empty.
+fn remove_rules(statement: &mut Statement, mended: &[Rule]) -> bool {
+    let Statement::Break(rules) = statement else { return true };
+    rules.retain(|rule| !mended.contains(rule));
+    !rules.is_empty()
+}
+
+/// One of the two runs, before it is played.
+struct ComparedRun {
+    name: String,
+    recording: Recording,
+    /// The latest moment that the run has reached.
+    latest: Time,
+}
+
+fn find_branch(model: &Model, id: u32) -> Option<ComparedRun> {
+    if id == model.branches.open {
+        let recording = model.player.recording().clone();
+        return Some(ComparedRun { name: model.branches.name().into(), recording, latest: model.latest });
+    }
+    let branch = model.branches.get(id)?;
+    Some(ComparedRun { name: branch.name.clone(), recording: (*branch.run).clone(), latest: branch.latest })
+}
+
+/// Returns the runs to compare; `None` if a branch doesn't exist.
+fn find_runs(model: &Model, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, String> {
+    let find_pair = |one, other| Some([find_branch(model, one)?, find_branch(model, other)?]);
+    match other {
+        OtherRun::Branch(id) => Ok(model.branches.get(*id).and_then(|_| find_pair(model.branches.open, *id))),
+        OtherRun::Branches(one, other) => Ok(find_pair(*one, *other)),
+        OtherRun::Changed(line) => {
+            let own = model.player.recording();
+            let (changed, [own_title, title]) = with_change(own, line)?;
+            let titled = |title: Phrase, recording| ComparedRun {
+                name: title.to_string(),
+                recording,
+                latest: model.latest,
+            };
+            Ok(Some([titled(own_title, own.clone()), titled(title, changed)]))
+        }
+    }
+}
+
+/// Compares the open run with another, and goes to their first difference. Returns `None` if there is no such branch.
+fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, String> {
+    let Some([own, second]) = find_runs(model, &other)? else { return Ok(None) };
+    let ComparedRun { name: own_name, recording: own, latest: own_latest } = own;
+    let ComparedRun { name, recording: run, latest } = second;
+    let last_statement = own.acts.iter().chain(run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
+    let until = match own.is_real() {
+        true => own_latest.min(latest),
+        false => own_latest.max(latest).max(last_statement + MIN_AFTERMATH),
+    };
+    let comparison = compare::recordings((&own, until), (&run, until), MAX_COMPARED_EVENTS)
+        .map_err(|why| why.to_string())?;
+    let modified = [&own, &run].map(broken_rules_label);
+    let mut players = [model.player.clone(), model.player.clone()];
+    for (player, run) in players.iter_mut().zip([own, run]) {
+        if *player.recording() != run {
+            player.switch_recording(run).map_err(|why| why.to_string())?;
+        }
+    }
+    let at = comparison.first.as_ref().map_or(model.now, |first| first.at);
+    let mut both = RunComparison {
+        names: [own_name, name],
+        players,
+        other,
+        end: own_latest.max(latest).max(until),
+        until,
+        at,
+        comparison,
+        view: if model.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
+        stop: ComparedStop::Beginning,
+        searches: None,
+        leg: None,
+        plays_on: false,
+        edition: 0,
+        told: Default::default(),
+        harms: Default::default(),
+        modified,
+        what_if: None,
+        pressed: None,
+        refusal: String::new(),
+    };
+    // The end of that time would be after its captions.
+    let caption = captions::find_first_at(&both.players[0], at);
+    both.arrive(caption.map_or(ComparedStop::at(at), ComparedStop::Caption));
+    Ok(Some(both))
+}
+
+/// Returns a label naming the rules that are off at any point in the run.
+fn broken_rules_label(recording: &Recording) -> Option<String> {
+    let rules: Vec<Rule> = recording.ever_broken().broken().collect();
+    (!rules.is_empty()).then(|| phrase!("fault.rule", rule = Slot::rule_names(&rules)).to_string())
+}
+
+/// The size of one run's diagram in SVG units: its width, and the minimum total height of its rows.
+pub const HISTORY_SIZE: (f64, f64) = (900.0, 150.0);

@@ -1,0 +1,127 @@
+//! Carries out the requests of the article that embeds the page, and reports to it. `public/raft-cluster.js` is the other end.
+//!
+//! An article is a stranger: it may do only what a script may, and an embedded page never shows real servers.
+
+use serde_json::{Value, json};
+
+use crate::activities::lesson::steps;
+use crate::activities::story;
+use crate::base::direction::Direction;
+use crate::commands;
+use crate::model::Model;
+use crate::model::article::{Article, ArticleMsg};
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::notice::Notice;
+use crate::model::screen::Theme;
+use crate::model::time::playback::Pause;
+use crate::recording::{Frame, Player};
+use crate::run::assignment;
+use crate::sim::event::{EventDetail, EventId, Outcome};
+use crate::store::{Response, text};
+use crate::time::notes;
+use crate::tools::console::command;
+
+/// The number of events after a seek among which answers are looked for.
+const MAX_REPORTED_EVENTS: usize = 2_000;
+
+/// Carries out a request.
+pub fn update(model: &mut Model, request: ArticleMsg) {
+    match request {
+        ArticleMsg::Run(id, lines) => {
+            let error = lines.lines().try_for_each(|line| run_line(model, line)).err();
+            post(&mut model.article, "done", json!({ "id": id, "error": error }));
+        }
+        ArticleMsg::Play | ArticleMsg::Pause if model.playback.playing != (request == ArticleMsg::Play) => {
+            model.playhead().play_or_pause();
+        }
+        ArticleMsg::Pause => model.playback.pause(Pause::Chosen),
+        ArticleMsg::Play => {}
+        ArticleMsg::Theme(name) => {
+            model.screen.look.theme = Theme::named(&name);
+            model.errands.push(SideEffect::Paint);
+        }
+    }
+}
+
+/// Returns the page key to pass on to the article; `None` while a note or a step is left in that direction.
+pub fn find_unused_page_key(model: &Model, direction: Direction) -> Option<&'static str> {
+    let (is_used, key) = match (direction, model.learning.link.is_some()) {
+        _ if !model.screen.embedded || story::find_way_back(model).is_some() => return None,
+        (Direction::Onward, true) => (steps::has_more(model), "PageDown"),
+        (Direction::Back, true) => (
+            model.learning.at.step > 0 || model.lecture.position().is_some_and(|position| position > 0),
+            "PageUp",
+        ),
+        (Direction::Onward, false) => (notes::find(model, direction).is_some(), "PageDown"),
+        (Direction::Back, false) => (notes::find(model, direction).is_some(), "PageUp"),
+    };
+    (!is_used).then_some(key)
+}
+
+/// Returns whether Escape is for the article, because the embed has nothing to close.
+pub fn takes_escape(model: &Model) -> bool {
+    let has_selection = model.selection.is_some() || model.asked.is_some();
+    model.screen.embedded && !has_selection && model.screen.sheet().is_none()
+}
+
+/// Passes a key on to the article.
+pub fn pass_key(article: &mut Article, key: &str) {
+    post(article, "key", json!({ "key": key }));
+}
+
+fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
+    if assignment::forbids(model, &Msg::Try(line.into())) {
+        return Err("The link's locks forbid it.".into());
+    }
+    // Commands of the page, such as those that save files, don't parse as a script.
+    command::parse(&model.frame.cluster, line).map_err(|error| error.message)?;
+    if !command::run_command_line(model, line) {
+        return Err(model.talk.latest_error().unwrap_or_default().into());
+    }
+    commands::keep_watching(&mut model.playhead());
+    Ok(())
+}
+
+/// Reports what has changed since the last call: the leader, the clients' answers and the notice.
+pub fn report_changes(article: &mut Article, frame: &Frame, player: &Player, notice: Option<&Notice>) {
+    let cluster = &frame.cluster;
+    let leader =
+        cluster.leader().and_then(|id| Some((id, cluster.machines[&id].host.as_ref()?.server.current_term)));
+    if std::mem::replace(&mut article.leader, leader) != leader {
+        let (name, term) = (leader.map(|(id, _)| id.to_string()), leader.map(|(_, term)| term.0));
+        post(article, "leader", json!({ "leader": name, "term": term }));
+    }
+    for answer in new_answers(article, player) {
+        post(article, "answer", answer);
+    }
+    article.event = player.events().last().map_or(EventId(0), |event| event.id);
+    let text = notice.map_or("", |notice| &notice.text);
+    if text != article.notice {
+        article.notice = text.into();
+        if notice.is_some() {
+            post(article, "notice", json!({ "text": text }));
+        }
+    }
+}
+
+/// Returns the answers that clients have got since the last report, oldest first.
+fn new_answers(article: &Article, player: &Player) -> Vec<Value> {
+    let events = player.events();
+    let first = events.partition_point(|event| event.id <= article.event);
+    let new = &events[first.max(events.len().saturating_sub(MAX_REPORTED_EVENTS))..];
+    let answers = new.iter().flat_map(|event| &event.news).filter_map(|detail| {
+        let EventDetail::Closed { client, sequence, outcome: Outcome::Answered(response), .. } = detail
+        else {
+            return None;
+        };
+        let command = &player.checked().cluster.clients.get(client)?.call(*sequence)?.operation.command;
+        let reply =
+            if let Response::Value(value) = response { text::escaped(value) } else { response.to_string() };
+        Some(json!({ "client": client.to_string(), "command": command.to_string(), "reply": reply }))
+    });
+    answers.collect()
+}
+
+fn post(article: &mut Article, kind: &str, detail: Value) {
+    article.outbox.push(json!({ "raftarium": kind, "detail": detail }).to_string());
+}

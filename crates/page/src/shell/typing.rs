@@ -1,0 +1,146 @@
+//! Typing outside the command line: single keys are shortcuts, and words go to the command line.
+//!
+//! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
+
+use crate::activities::live::orders;
+use crate::model::editing::Edit;
+use crate::model::keys;
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::press::KeyPress;
+use crate::model::stage::StageMsg;
+use crate::model::{LastKey, Model};
+use crate::run::autosave;
+use crate::run::autosave::{needs_saving, schedule_save};
+use crate::script::{self, KnownNames};
+use crate::tools::console::command::page_commands;
+use crate::tools::console::editing;
+
+/// Longest pause between two letters of a word, in milliseconds.
+const MAX_PAUSE: f64 = 500.0;
+/// The number of letters from which keys are a word, and not shortcuts.
+const MIN_WORD_LETTERS: usize = 2;
+
+/// Decides which keys outside the command line go to [`press`].
+///
+/// The line gets the focus only after the next render. Until then, the rest of a word must be text, although a space would
+/// otherwise press the focused button, and a colon or Enter would be dropped.
+#[derive(Default)]
+pub struct WordTracker {
+    /// The number of characters in a row without a pause.
+    length: usize,
+    last_at: f64,
+}
+
+impl WordTracker {
+    /// Returns whether a key that was pressed at this time of the page may be text.
+    pub fn is_text(&mut self, press: &KeyPress, now: f64) -> bool {
+        let length = if now - self.last_at <= MAX_PAUSE { self.length } else { 0 };
+        let is_in_word = length >= MIN_WORD_LETTERS && keys::is_free_character(press);
+        let ends_word = length >= MIN_WORD_LETTERS && press.key == "Enter" && keys::is_free(press);
+        let is_letter = keys::may_be_text(press) && press.key.chars().all(char::is_alphanumeric);
+        self.length = if is_in_word || is_letter { length + 1 } else { 0 };
+        self.last_at = now;
+        is_in_word || ends_word || keys::may_be_text(press)
+    }
+}
+
+/// Handles a character that was typed at this time of the page. `run_shortcut` carries out a shortcut.
+pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Msg)) {
+    let key = &press.key;
+    model.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
+    let has_clicker = model.screen.present || model.is_blank;
+    // While the History is shown, + and - zoom the History, and don't change the size of the text.
+    let shortcut = keys::message_for(press);
+    let zooms = model.shows_history() && matches!(shortcut, Some(Msg::Zoom { .. }));
+    let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker && !zooms);
+    match (model.last_key.take(), presented.or(shortcut)) {
+        (Some(LastKey::Typed { .. }), _) if key == "Enter" => {
+            run_shortcut(model, Msg::Stage(StageMsg::Submit))
+        }
+        _ if key == "Enter" => {}
+        (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
+        (Some(LastKey::Shortcut { letter, at, before }), _)
+            if now - at <= MAX_PAUSE && is_command_prefix(model, &format!("{letter}{key}")) =>
+        {
+            undo_shortcut(model, *before);
+            type_text(model, &format!("{letter}{key}"), now);
+        }
+        (_, Some(Msg::GoToCommand)) => type_text(model, "", now),
+        (_, Some(shortcut)) => {
+            let may_be_word = key.chars().all(char::is_alphabetic) && is_command_prefix(model, key);
+            let before = may_be_word.then(|| Box::new(model.clone()));
+            run_shortcut(model, shortcut);
+            model.last_key = before.map(|before| LastKey::Shortcut { letter: key.clone(), at: now, before });
+        }
+        (_, None) => type_text(model, key, now),
+    }
+}
+
+/// Returns whether a line of the console can begin with these letters.
+fn is_command_prefix(model: &Model, letters: &str) -> bool {
+    let (cluster, letters) = (&model.frame.cluster, letters.to_lowercase());
+    let begins = |word: &str| word.to_lowercase().starts_with(&letters);
+    let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
+    is_client
+        || script::synonyms().any(begins)
+        || page_commands::completions("", cluster).iter().any(|word| begins(word))
+        || script::complete("", &KnownNames::of(cluster)).words.iter().any(|word| begins(word))
+}
+
+/// Appends text to the command line, and opens it.
+fn type_text(model: &mut Model, text: &str, now: f64) {
+    editing::edit(model, Edit::Draft(format!("{}{text}", model.talk.input)));
+    model.errands.push(SideEffect::FillLine);
+    model.last_key = Some(LastKey::Typed { at: now });
+}
+
+/// Undoes a shortcut, including its side effects in the browser.
+fn undo_shortcut(model: &mut Model, before: Model) {
+    let mut after = std::mem::replace(model, before);
+    // If only the shortcut made the run worth saving, the saved copy goes too.
+    let is_saved_by_mistake = needs_saving(&after)
+        && !model.runs.has(&after.runs.name)
+        && !(needs_saving(model) && autosave::has_changes(model));
+    if is_saved_by_mistake {
+        model.runs.seen.set(None);
+    }
+    if let Some(mut live) = after.live.take() {
+        orders::take_back_shortcut(&mut live, model.live.take(), &model.player);
+        model.live = Some(live);
+    }
+    model.reading.edition = after.reading.edition;
+    model.runs.kept.clone_from(&after.runs.kept);
+    // Both models share the operation log, so it still contains the undone events. Rebuild it.
+    model.trails = Default::default();
+    model.trails.0.borrow_mut().sync(model.player.events());
+    model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+    model.visit.keep_browser_of(after.visit);
+    schedule_save(model);
+    if is_saved_by_mistake {
+        model.errands.push(SideEffect::ForgetRun(after.runs.name));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::press::Focus;
+
+    #[test]
+    fn the_rest_of_a_word_is_text_even_while_a_button_has_the_focus() {
+        let mut word = WordTracker::default();
+        let mut is_text = |key: &str, now| {
+            word.is_text(
+                &KeyPress { key: key.into(), shift: false, command: false, on: Focus::Button, letters: true },
+                now,
+            )
+        };
+        assert!(!is_text(" ", 1_000.0), "it presses the button");
+        for (key, now) in [("G", 1_100.0), ("E", 1_200.0), ("T", 1_300.0), (" ", 1_400.0), (":", 1_500.0)] {
+            assert!(is_text(key, now), "{key}");
+        }
+        assert!(is_text("Enter", 1_600.0));
+        assert!(!is_text("Enter", 1_700.0), "the word has ended");
+        assert!(!is_text(" ", 3_000.0));
+    }
+}

@@ -1,0 +1,58 @@
+//! Reads version 1 of a tab's bookmark, which a tab holds when it is reloaded across an update of the page.
+//!
+//! Version 1 has only the stop. The address and the saved runs have the rest.
+
+use std::rc::Rc;
+
+use serde::Deserialize;
+
+use crate::model::Model;
+use crate::model::activity::{Activity, Move, Story};
+use crate::model::bookmark::Bookmark;
+use crate::model::lesson::StepBookmark;
+use crate::shell::visit::bookmark;
+use crate::story::turning::stops::Position;
+use crate::time::notes;
+use crate::tools::scenario;
+use crate::words::language::translate;
+
+#[derive(Deserialize)]
+struct FirstBookmark {
+    is_presenting: bool,
+    /// The open situation's title. A situation has no address and isn't saved, so nothing else would bring it back.
+    situation: Option<String>,
+    /// The number of the run's statements, by which another run is noticed.
+    statements: usize,
+    position: Position,
+    is_playing: bool,
+    /// Whether the visitor had acted while the captions were shown.
+    has_left_script: bool,
+    /// The sentence about the event at this stop; `None` if the headline is shown.
+    sentence: Option<String>,
+    /// The stop within a lesson's step; `None` outside lessons and challenges.
+    step: Option<StepBookmark>,
+}
+
+/// Returns to a bookmark, after the page has opened what its address names. A damaged bookmark is ignored.
+pub(super) fn restore(model: &mut Model, text: &str) {
+    let Ok(first) = serde_json::from_str::<FirstBookmark>(text) else { return };
+    model.screen.set_presenting(first.is_presenting);
+    if model.activity() == Activity::Course {
+        let pending = Bookmark { step: first.step, view: None, ..bookmark::write(model) };
+        model.visit.here.pending = Some(Rc::new(pending));
+        return;
+    }
+    if let Some(example) = first.situation.as_deref().and_then(scenario::find_situation) {
+        scenario::open_situation(model, example, &translate(example.title));
+    }
+    if model.player.recording().acts.len() != first.statements || model.activity() == Activity::Live {
+        return;
+    }
+    model.playhead().go_to_stop(first.position, first.sentence);
+    if first.is_playing {
+        model.playback.play();
+    }
+    if first.has_left_script && model.activity() == Activity::Story(Story::Demo) && notes::are_told(model) {
+        model.go(Move::Become(Activity::FreePlay));
+    }
+}

@@ -1,0 +1,198 @@
+//! Keeps the open place and the way back over a reload, as JSON in the tab's storage. Changing the language is a
+//! reload too.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::model::Model;
+use crate::model::activity::HistoryEntry;
+use crate::model::bookmark::{Bookmark, Kind, PlayheadBookmark};
+use crate::model::storage::UnsavedRun;
+use crate::model::visit::Snapshot;
+use crate::recording::link::locks::Locks;
+use crate::run::{saved_run, storage};
+use crate::script::conversion::Conversion;
+use crate::shell::visit::moves::MAX_LEFT_PLACES;
+use crate::shell::visit::{bookmark, first_bookmark, named_run};
+use crate::words::language::phrase;
+
+/// Version 1 had no number, and is read by `first_bookmark.rs`.
+const VERSION: u32 = 4;
+/// The last version whose waiting commands have the old meanings.
+const VERSION_WITH_OLD_MEANINGS: u32 = 3;
+/// The version in which each place had a copy of its saved run.
+const VERSION_WITH_COPIES: u32 = 2;
+/// The size of all runs together. Browsers give a tab about five million characters.
+const MAX_STORED_BYTES: usize = 1 << 20;
+
+#[derive(Serialize, Deserialize)]
+struct StoredVisit {
+    version: u32,
+    locks: String,
+    /// The name of the language that was shown; `None` from an earlier release.
+    language: Option<String>,
+    /// The places, oldest first. The last one was open, unless it was too large to store.
+    places: Vec<Bookmark>,
+    /// The runs that the storage has refused, each with its name.
+    #[serde(default)]
+    unsaved: Vec<(String, UnsavedRun)>,
+}
+
+/// What a tab remembers from before the page was loaded.
+#[derive(Clone, Debug, Default)]
+pub struct TabMemory {
+    /// The text that [`write`] returned when the page closed.
+    pub text: String,
+    /// Whether the tab still has the address with which the page closed.
+    pub has_same_address: bool,
+    /// The current entry of the browser's history; `None` if the page has never marked that entry.
+    pub entry: Option<HistoryEntry>,
+    /// The text of each stored run, by the name that a bookmark has.
+    pub runs: BTreeMap<String, String>,
+}
+
+/// Returns the text to store as the page closes; `None` if the visitor has only watched the opening screen.
+/// The caller must first save the open run.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn write(model: &Model) -> Option<String> {
+    if model.screen.embedded || model.guide.idle_time.is_some() && model.visit.left.is_empty() {
+        return None;
+    }
+    let mut room = MAX_STORED_BYTES;
+    let mut unsaved = Vec::new();
+    for (name, run) in &model.pending.borrow().runs {
+        if let Some(rest) = room.checked_sub(run.text.len()) {
+            room = rest;
+            unsaved.push((name.clone(), run.clone()));
+        }
+    }
+    let left = model.visit.left.iter().map(|left| (*left.bookmark).clone());
+    let mut places = Vec::new();
+    for mut place in left.chain([bookmark::write(model)]).rev() {
+        named_run::take_text(&mut place);
+        // After a reload, the page must connect to the real servers again.
+        if place.kind == Kind::Live {
+            place.run = None;
+            place.is_saved = false;
+        }
+        if let Some(rest) = room.checked_sub(measure(&place)) {
+            room = rest;
+            places.insert(0, place);
+        }
+    }
+    let language = Some(phrase!("language.name").to_string());
+    serde_json::to_string(&StoredVisit {
+        version: VERSION,
+        language,
+        locks: model.locks.print(),
+        places,
+        unsaved,
+    })
+    .ok()
+}
+
+/// Returns the size of the texts that can be long.
+fn measure(place: &Bookmark) -> usize {
+    let script = place.script.as_ref().map_or(0, |script| {
+        let lines: usize = script.lines.iter().map(|(_, line)| line.len()).sum();
+        lines + script.cases.as_ref().map_or(0, |(_, text, _)| text.len())
+    });
+    let texts: usize = place.run.iter().chain(&place.result_codes).map(String::len).sum();
+    texts + script + place.typed.len() + place.address.len() + place.link.len()
+}
+
+/// Opens the place of the browser's current entry in a blank model. Returns `false` if the tab doesn't remember that
+/// place, and the caller must then open the address.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
+    let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok();
+    let stored = stored.filter(|it| (VERSION_WITH_COPIES..=VERSION).contains(&it.version));
+    let Some((StoredVisit { version, locks, language, mut places, unsaved }, entry)) =
+        stored.zip(memory.entry)
+    else {
+        return false;
+    };
+    let Some(position) = places.iter().position(|place| place.id == entry.place) else { return false };
+    if position + 1 == places.len() && !memory.has_same_address {
+        return false;
+    }
+    if language.is_some_and(|name| name != phrase!("language.name").text()) {
+        places.iter_mut().for_each(Bookmark::forget_sentences);
+    }
+    if version <= VERSION_WITH_OLD_MEANINGS {
+        for line in places.iter_mut().flat_map(|place| &mut place.waiting) {
+            *line = Conversion::default().convert_text(line).trim_end().into();
+        }
+    }
+    restore_runs(model, &memory.runs, unsaved, &mut places);
+    let here = named_run::catch_up(model, Rc::new(places.remove(position)));
+    model.locks = Locks::read(&locks);
+    bookmark::open(model, &here);
+    model.screen.present = here.is_presenting;
+    let visit = &mut model.visit;
+    for place in places.into_iter().rev().take(MAX_LEFT_PLACES) {
+        visit.latest_id = visit.latest_id.max(place.id);
+        visit.left.insert(0, Snapshot { bookmark: Rc::new(place), model: None });
+    }
+    visit.latest_id = visit.latest_id.max(here.id);
+    visit.bar.entry = entry;
+    visit.bar.is_unmarked = false;
+    true
+}
+
+/// Gives the tab the runs that its places name. The copies that an earlier version kept in the places become such runs.
+fn restore_runs(
+    model: &Model,
+    stored: &BTreeMap<String, String>,
+    unsaved: Vec<(String, UnsavedRun)>,
+    places: &mut [Bookmark],
+) {
+    let mut pending = model.pending.borrow_mut();
+    pending.texts = stored.clone();
+    for (name, run) in unsaved {
+        pending.texts.insert(name.clone(), run.text.clone());
+        pending.runs.insert(name, run);
+    }
+    let mut names = BTreeSet::new();
+    for place in places.iter_mut().rev() {
+        let seen = place.seen;
+        let Some(text) = named_run::take_text(place) else { continue };
+        place.playhead = read_playhead(&text);
+        // Of several copies, the latest counts. It replaces no stored run, because it may be stale even so.
+        if names.insert(place.run_name.clone()) {
+            if !storage::is_seen(seen, &text) {
+                pending
+                    .runs
+                    .insert(place.run_name.clone(), UnsavedRun { text: text.clone(), replaces: None });
+            }
+            pending.texts.insert(place.run_name.clone(), text);
+        }
+    }
+}
+
+fn read_playhead(text: &str) -> Option<PlayheadBookmark> {
+    let run = saved_run::read(text).ok()?;
+    Some(PlayheadBookmark {
+        branch: run.branches.open,
+        at: run.now.at,
+        after: run.now.after,
+        latest: run.end,
+    })
+}
+
+/// Applies the bookmark of an earlier release, after the page has opened its address.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn restore_first_version(model: &mut Model, memory: &TabMemory) {
+    if memory.has_same_address {
+        first_bookmark::restore(model, &memory.text);
+    }
+}
+
+/// Returns to the stop in a lesson or a real run that has loaded since its place was opened again.
+pub fn finish(model: &mut Model) {
+    if model.visit.here.pending.is_some() {
+        bookmark::finish(model);
+    }
+}

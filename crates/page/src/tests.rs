@@ -1,0 +1,472 @@
+//! Tests of the model, which run without a browser.
+
+mod activities;
+mod advice;
+mod article;
+pub(crate) mod assignment;
+pub(crate) mod branches;
+mod clicker;
+mod commands;
+mod comparison;
+pub(crate) mod decide;
+mod demo;
+mod dialogs;
+pub(crate) mod editing;
+pub(crate) mod event_list;
+mod expiry;
+pub(crate) mod explain;
+mod far_stops;
+mod figure_2;
+mod film;
+mod first_visit;
+pub(crate) mod highlight;
+mod history;
+mod inside;
+mod layout;
+mod lecture_link;
+pub(crate) mod lesson;
+mod live;
+mod members;
+pub(crate) mod newcomers;
+mod order;
+pub(crate) mod origins;
+pub(crate) mod palette;
+mod past;
+mod probes;
+mod puzzles;
+mod real_time;
+mod routes;
+pub(crate) mod runs;
+mod scenarios;
+pub(crate) mod script_runner;
+mod scripts;
+pub(crate) mod searching;
+mod sitting;
+pub(crate) mod specimens;
+mod stage;
+mod story;
+pub(crate) mod terminal;
+mod transcript;
+mod tutorials;
+mod typing;
+mod visits;
+mod voice;
+mod waiting;
+mod what_if;
+
+use crate::base::direction::Direction;
+use crate::base::selection::Selection;
+use crate::model::console::line::LineContent;
+use crate::model::explain::ExplainMsg;
+use crate::model::layout::{Section, Tool};
+use crate::model::lesson::LessonMsg;
+use crate::model::msg::{Msg, SelectableKind, SideEffect, UserAction};
+use crate::model::screen::{Dialog, Theme};
+use crate::model::stage::StageMsg;
+use crate::model::time::playback;
+use crate::model::{Model, StartupInput};
+use crate::page_fixture;
+use crate::raft::{ServerId, Time};
+use crate::run::saved_run;
+use crate::run::set_button::NextSetCommand;
+use crate::shell::update::apply as update;
+use crate::sim::statement::{ClientId, Statement};
+use crate::tools::console::command;
+
+/// Plays at 60 frames per second until `holds` is true, for at most ten seconds. Returns the real
+/// microseconds played.
+fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) -> f64 {
+    let frame = 1_000_000.0 / 60.0;
+    let mut wall = 0.0;
+    while !holds(model) && wall < 10_000_000.0 {
+        update(model, Msg::Tick(frame));
+        wall += frame;
+    }
+    wall
+}
+
+/// Plays for this many seconds of real time.
+fn watch(model: &mut Model, seconds: u32) {
+    for _ in 0..seconds * 20 {
+        update(model, Msg::Tick(50_000.0));
+    }
+}
+
+/// Returns the statements of the run.
+fn statements(model: &Model) -> Vec<String> {
+    model.player.recording().acts.iter().map(|act| act.statement.to_string()).collect()
+}
+
+fn has_leader(model: &Model) -> bool {
+    model.frame.cluster.leader().is_some()
+}
+
+fn new_model() -> Model {
+    page_fixture::in_new_tab(StartupInput::default())
+}
+
+/// Opens an address in a new tab, and serves the lessons that it asks for.
+fn open_address(fragment: &str) -> Model {
+    let mut model = page_fixture::at_address(fragment);
+    lesson::serve_requested_files(&mut model);
+    model
+}
+
+/// Builds a paused model whose first leader is selected.
+fn with_a_leader() -> (Model, ServerId) {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    let leader = model.frame.cluster.leader().unwrap();
+    update(&mut model, Msg::Select(Some(Selection::Server(leader))));
+    update(&mut model, Msg::PlayOrPause);
+    (model, leader)
+}
+
+fn console_lines(model: &Model) -> Vec<String> {
+    let words = model.talk.lines.iter().map(|line| match &line.words {
+        LineContent::Typed { text, .. }
+        | LineContent::Clicked(text)
+        | LineContent::Refused(text)
+        | LineContent::Error(text) => text.clone(),
+        LineContent::Answer { said, .. } => said.answer.clone(),
+        LineContent::Asked(text) | LineContent::Help(text) | LineContent::Remark(text) => text.clone(),
+    });
+    words.collect()
+}
+
+#[test]
+fn pausing_shows_the_latest_caption() {
+    let (model, _) = with_a_leader();
+    assert!(model.reading.told.text.contains("it leads term"), "{:?}", model.reading.told);
+}
+
+#[test]
+fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
+    let mut model = new_model();
+    assert_eq!(model.pace(), playback::Pace::UntilLeader);
+    let wall = play_until(&mut model, has_leader);
+    assert!(wall < 2_000_000.0, "{wall} µs");
+    assert_ne!(model.pace(), playback::Pace::UntilLeader);
+
+    let before = model.now;
+    for _ in 0..60 {
+        update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
+    }
+    let passed = model.now - before;
+    assert!((8_000..80_000).contains(&passed.0), "{passed:?} in a second at 1/100");
+}
+
+#[test]
+fn playback_speeds_through_quiet_periods() {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    update(&mut model, Msg::Speed(0));
+    while model.pace() != playback::Pace::Quiet {
+        update(&mut model, Msg::Step(Direction::Onward));
+    }
+    update(&mut model, Msg::PlayOrPause);
+    let wall = play_until(&mut model, |model| model.pace() != playback::Pace::Quiet);
+    assert!(wall <= 650_000.0, "{wall} µs");
+}
+
+#[test]
+fn a_tab_that_was_hidden_does_not_jump() {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    let before = model.now;
+    update(&mut model, Msg::Tick(3_600_000_000.0));
+    assert!((model.now - before).0 < 20_000);
+}
+
+#[test]
+fn healing_without_a_cut_keeps_the_future() {
+    let (mut model, _) = with_a_leader();
+    let latest = model.latest;
+    update(&mut model, Msg::Start);
+    update(&mut model, Msg::Do(UserAction::Heal));
+    assert_eq!((model.latest, model.telling.told.text.as_str()), (latest, "Refused: No link is cut."));
+}
+
+#[test]
+fn tick_does_nothing_while_paused() {
+    let (mut model, _) = with_a_leader();
+    let before = model.now;
+    update(&mut model, Msg::Tick(16_000.0));
+    assert_eq!(model.now, before);
+}
+
+#[test]
+fn a_frame_in_which_only_time_passed_draws_nothing() {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    let mut drawn = 0;
+    for _ in 0..600 {
+        let (frame, now) = (model.frame.clone(), model.now);
+        let draws = update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
+        assert!(model.now > now);
+        assert!(draws || std::rc::Rc::ptr_eq(&frame, &model.frame), "what happened is drawn");
+        drawn += u32::from(draws);
+    }
+    assert!((1..300).contains(&drawn), "{drawn} of 600");
+}
+
+#[test]
+fn stepping_pauses_and_works_in_both_directions() {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    update(&mut model, Msg::Step(Direction::Onward));
+    assert!(!model.playback.playing);
+    let (event, at) = (model.frame.event.clone(), model.now);
+    update(&mut model, Msg::Step(Direction::Onward));
+    update(&mut model, Msg::Step(Direction::Back));
+    assert_eq!(model.frame.event, event);
+    assert!(model.now >= at);
+    update(&mut model, Msg::Start);
+    assert_eq!(model.now, Time(0));
+    update(&mut model, Msg::Latest);
+    assert!(model.now > at);
+}
+
+#[test]
+fn a_turning_point_is_found_in_both_directions() {
+    let mut model = new_model();
+    model.playback.still = true;
+    update(&mut model, Msg::Turn(Direction::Onward));
+    let first = model.frame.event.clone().expect("an election is won");
+    assert_eq!(crate::words::weight(&first), crate::words::Weight::Turning);
+    update(&mut model, Msg::Turn(Direction::Onward));
+    update(&mut model, Msg::Turn(Direction::Back));
+    assert_eq!(model.frame.event, Some(first));
+}
+
+#[test]
+fn seeks_to_just_before_a_violation() {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    for line in ["break majority-elects one-vote-a-term", "timeout S3", "timeout S2", "run 50ms"] {
+        command::run_command_line(&mut model, line);
+    }
+    assert!(!model.frame.violations.is_empty() && model.telling.told.broken);
+    update(&mut model, Msg::BeforeViolation);
+    assert!(model.frame.violations.is_empty());
+    update(&mut model, Msg::Step(Direction::Onward));
+    assert!(!model.frame.violations.is_empty());
+}
+
+#[test]
+fn invalid_setting_is_reported_in_the_caption() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
+    update(&mut model, Msg::Try("set loss=20%".into()));
+    assert!(!model.telling.told.text.starts_with("Refused"), "{:?}", model.telling.told);
+    update(&mut model, Msg::Try("set loss=much".into()));
+    assert!(model.telling.told.text.starts_with("Refused: loss takes"), "{:?}", model.telling.told);
+    assert_eq!(model.frame.cluster.settings.link.loss.0, 200_000);
+}
+
+#[test]
+fn click_echoes_its_statement() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    assert!(model.frame.cluster.machines[&leader].host.is_none());
+    assert_eq!(console_lines(&model), [format!("kill {leader}")]);
+    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    assert!(model.frame.cluster.machines[&leader].host.is_some());
+}
+
+#[test]
+fn a_refused_statement_says_why_and_changes_nothing() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::Say(Statement::Start(leader)));
+    assert_eq!(console_lines(&model).len(), 2);
+    assert!(model.frame.cluster.machines[&leader].host.is_some());
+}
+
+#[test]
+fn crash_without_a_selection_asks_for_one() {
+    let mut model = new_model();
+    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    assert_eq!(console_lines(&model), ["Select a server first: press it, or its number."]);
+}
+
+#[test]
+fn the_cut_shortcut_cycles_through_a_links_directions() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::SelectNext(SelectableKind::Link));
+    let Some(Selection::Link(ends)) = model.selection else { panic!("no link is selected") };
+    assert_eq!(ends.from, leader.into());
+    for _ in 0..4 {
+        update(&mut model, Msg::Do(UserAction::CutOrCopy));
+    }
+    let (a, b) = (ends.from, ends.to);
+    let each = ["cut A -> B", "cut B -> A", "heal A -> B", "heal B -> A"];
+    assert_eq!(
+        console_lines(&model),
+        each.map(|line| line.replace('A', &a.to_string()).replace('B', &b.to_string()))
+    );
+    for _ in 0..4 {
+        update(&mut model, Msg::SelectNext(SelectableKind::Link));
+    }
+    assert_eq!(model.selection, Some(Selection::Link(ends)), "after its last link comes its first");
+}
+
+#[test]
+fn selecting_a_message_pauses() {
+    let mut model = new_model();
+    play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
+    update(&mut model, Msg::SelectNext(SelectableKind::Message));
+    assert!(!model.playback.playing);
+    let Some(Selection::Message(id)) = model.selection else { panic!("no message is selected") };
+    for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
+        update(&mut model, Msg::Do(action));
+    }
+    assert_eq!(
+        console_lines(&model),
+        ["hold", "release", "duplicate", "drop"].map(|word| format!("{word} {id}"))
+    );
+    assert_eq!(model.selection, None, "what is gone cannot be looked at");
+}
+
+#[test]
+fn a_message_can_be_delayed_and_delivered_by_key() {
+    let mut model = new_model();
+    play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
+    update(&mut model, Msg::SelectNext(SelectableKind::Message));
+    let Some(Selection::Message(id)) = model.selection else { panic!("no message is selected") };
+    let arrives = |model: &Model| model.frame.cluster.network.in_flight[&id].packet.arrives_at;
+    let before = arrives(&model);
+    update(&mut model, Msg::Do(UserAction::Delay));
+    assert!(arrives(&model) > before);
+    update(&mut model, Msg::Do(UserAction::Deliver));
+    let output = console_lines(&model);
+    assert!(
+        output[0].starts_with(&format!("delay {id} ")) && output[1] == format!("deliver {id}"),
+        "{output:?}"
+    );
+    assert_eq!(model.selection, None, "it has arrived");
+}
+
+#[test]
+fn selection_is_kept_if_no_message_is_in_flight() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::Start);
+    update(&mut model, Msg::SelectNext(SelectableKind::Message));
+    assert_eq!(model.selection, Some(Selection::Server(leader)));
+    assert!(model.telling.told.text.contains("no message"), "{:?}", model.telling.told);
+}
+
+#[test]
+fn crashing_the_leader_shows_the_consequence() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    let shown = model.telling.told.text.clone();
+    assert!(shown.contains(&leader.to_string()) && shown.contains("No leader: "), "{shown}");
+}
+
+#[test]
+fn time_waits_while_a_message_is_dragged() {
+    let mut model = new_model();
+    play_until(&mut model, has_leader);
+    update(&mut model, Msg::Grasp(true));
+    let before = model.now;
+    update(&mut model, Msg::Tick(16_000.0));
+    assert_eq!(model.now, before);
+    update(&mut model, Msg::Grasp(false));
+    update(&mut model, Msg::Tick(16_000.0));
+    assert!(model.now > before);
+}
+
+#[test]
+fn refusal_is_shown_in_the_caption() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Do(UserAction::Promote));
+    assert!(model.telling.told.text.starts_with("Refused: "), "{:?}", model.telling.told);
+}
+
+#[test]
+fn set_button_is_answered_and_increments_its_value() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Do(UserAction::SetX));
+    assert_eq!(console_lines(&model), ["SET x 1", "…"]);
+    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, Msg::Speed(playback::SPEEDS.len() - 1));
+    play_until(&mut model, |model| console_lines(model)[1] != "…");
+    assert_eq!(console_lines(&model), ["SET x 1", "OK"]);
+    let next = |model: &Model| NextSetCommand::of(model).statement().to_string();
+    assert_eq!(next(&model), "SET x 2");
+    update(&mut model, Msg::Try("c2: SET x 40".into()));
+    assert_eq!(next(&model), "SET x 41");
+    update(&mut model, Msg::Select(Some(Selection::Client(ClientId(2)))));
+    assert_eq!(next(&model), "c2: SET x 41");
+    assert!(NextSetCommand::of(&model).waits);
+    update(&mut model, Msg::Start);
+    assert_eq!(next(&model), "SET x 1", "in the past nobody has asked yet");
+}
+
+#[test]
+fn slow_steady_playback_uses_browser_animations() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::PlayOrPause);
+    play_until(&mut model, |model| model.steady_rate().is_some());
+    assert_eq!(model.steady_rate(), Some(0.01));
+    let next = model.until_next();
+    let events = model.player.events().len();
+    update(&mut model, Msg::Tick((next - 1_000.0).min(99_000.0)));
+    assert_eq!(model.player.events().len(), events, "nothing happens before");
+    for (msg, glides) in [
+        (Msg::Speed(playback::SPEEDS.len() - 1), false),
+        (Msg::Speed(playback::DEFAULT_SPEED), true),
+        (Msg::Grasp(true), false),
+        (Msg::Grasp(false), true),
+        (Msg::PlayOrPause, false),
+    ] {
+        update(&mut model, msg.clone());
+        assert_eq!(model.steady_rate().is_some(), glides, "{msg:?}");
+    }
+}
+
+#[test]
+fn the_past_can_be_changed_and_what_came_later_is_undone() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    let crashed_at = model.now;
+    for _ in 0..3 {
+        update(&mut model, Msg::Step(Direction::Onward));
+    }
+    update(&mut model, Msg::Seek(Time(crashed_at.0 - 1_000)));
+    assert!(model.frame.cluster.machines[&leader].host.is_some());
+    update(&mut model, Msg::Do(UserAction::Isolate));
+    assert_eq!(model.talk.lines.iter().map(|line| line.undone).collect::<Vec<_>>(), [true, false, false]);
+    update(&mut model, Msg::Latest);
+    assert!(model.frame.cluster.machines[&leader].host.is_some());
+}
+
+#[test]
+fn a_late_close_event_does_not_close_the_next_dialog() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Show(Dialog::Keys));
+    update(&mut model, Msg::Show(Dialog::Palette));
+    update(&mut model, Msg::Closed(Dialog::Keys));
+    assert_eq!(model.screen.dialog, Some(Dialog::Palette));
+    update(&mut model, Msg::Closed(Dialog::Palette));
+    assert_eq!(model.screen.dialog, None);
+}
+
+#[test]
+fn escape_closes_what_is_open_first() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Show(Dialog::Keys));
+    update(&mut model, Msg::Escape);
+    assert_eq!(model.screen.dialog, None);
+    assert!(model.selection.is_some());
+    update(&mut model, Msg::Escape);
+    assert_eq!(model.selection, None);
+}
+
+#[test]
+fn the_theme_is_changed_and_remembered() {
+    let mut model = new_model();
+    update(&mut model, Msg::ChangeTheme);
+    assert_eq!(model.screen.look.theme, Theme::Dark);
+    assert_eq!(model.errands, [SideEffect::Paint, SideEffect::KeepLook]);
+}

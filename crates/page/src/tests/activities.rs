@@ -1,0 +1,210 @@
+//! Properties of every activity, and of every pair of activities, in a simulated browser tab.
+
+mod deleting;
+mod history;
+mod language;
+mod lecture;
+mod marks;
+mod memory_storage;
+mod next;
+mod pairs;
+mod random_visitor;
+mod rehearsal;
+mod saving;
+mod tab;
+mod two_tabs;
+
+use rand_core::Rng;
+use rand_pcg::Pcg32;
+
+use super::*;
+use crate::examples::EXAMPLES;
+use crate::first_screen::stage::answers;
+use crate::first_screen::stops;
+use crate::model::activity::{Activity, Story};
+use crate::model::compare_runs::CompareMsg;
+use crate::model::layout::{Narrator, Tool};
+use crate::model::lesson::link::Link;
+use crate::model::panes::Pane;
+use crate::model::puzzles::PuzzleMsg;
+use crate::model::runs::RunsMsg;
+use crate::model::sharing::ShareMsg;
+use crate::model::stage::StageMsg;
+use crate::puzzle::Run;
+use crate::shell::visit::address;
+use crate::story::Action;
+use tab::Tab;
+
+const NEXT: Msg = Msg::Page(Direction::Onward);
+const BACK: Msg = Msg::Page(Direction::Back);
+const QUESTION: &str = "#lesson=02-leader-election&step=why-a-majority";
+
+/// One way into an activity: a link if there is one, and then some presses.
+#[derive(Clone)]
+struct Entrance {
+    name: &'static str,
+    link: Option<String>,
+    presses: Vec<Msg>,
+}
+
+impl Entrance {
+    fn link(name: &'static str, link: &str) -> Entrance {
+        Entrance { name, link: Some(link.into()), presses: Vec::new() }
+    }
+
+    fn button(name: &'static str, press: Msg) -> Entrance {
+        Entrance { name, link: None, presses: vec![press] }
+    }
+
+    fn enter(&self, tab: &mut Tab) {
+        self.link.iter().for_each(|link| tab.click_link(link));
+        self.presses.iter().for_each(|press| tab.send(press.clone()));
+    }
+
+    fn open_in_fresh_tab(&self) -> Tab {
+        let mut tab = Tab::open(self.link.as_deref().unwrap_or_default());
+        self.presses.iter().for_each(|press| tab.send(press.clone()));
+        tab
+    }
+}
+
+fn open_file(name: &str, text: String) -> Msg {
+    Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text) })
+}
+
+fn link_to_a_run() -> String {
+    let mut model = new_model();
+    for line in ["run 400ms", "kill S2"] {
+        command::run_command_line(&mut model, line);
+    }
+    update(&mut model, Msg::Share(ShareMsg::Show));
+    model.sharing.fragment
+}
+
+/// Returns the ways into one kind of activity. A new activity doesn't compile until it has one.
+fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
+    match activity {
+        Activity::FreePlay => vec![
+            Entrance::button("Start over", Msg::Stage(StageMsg::OpeningScreen)),
+            Entrance::link("a shared run", &link_to_a_run()),
+            Entrance::button("a script", open_file("a.raft", "cluster 5\nrun 300ms\nexpect safe\n".into())),
+        ],
+        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Demo) => vec![
+            Entrance { presses: vec![NEXT, NEXT], ..Entrance::link("a mistake", &decide::link_to_story()) },
+            Entrance::button("a scenario", Msg::Runs(RunsMsg::Scenario("crash"))),
+            Entrance::link("a scenario's link", "#scenario=figure-8"),
+            Entrance::button("a situation", stops::open_situation(&EXAMPLES[0])),
+            Entrance::button("a demo", open_file("demo.raft", story::demo())),
+            Entrance {
+                presses: vec![Msg::Beside(CompareMsg::With("prevote=on".into()))],
+                ..Entrance::link("a comparison", "#scenario=split-brain")
+            },
+        ],
+        // Only the list of marks leads there, so `marks.rs` tests its ways in and out.
+        Activity::Story(Story::Solution) => Vec::new(),
+        Activity::Course => vec![
+            Entrance::link("a question", QUESTION),
+            Entrance::button("a challenge", Msg::Learn(LessonMsg::Open(Link::challenge("elect-s3")))),
+            Entrance::link("a plan", "#plan=45&lesson=02-leader-election&step=nobody-leads-yet"),
+            Entrance::link("homework", "#homework=two-leaders,stop-the-service"),
+            Entrance {
+                presses: vec![Msg::Puzzle(PuzzleMsg::Watch(Run::Past))],
+                ..Entrance::link("a puzzle's run", "#logs=1,1/1/1")
+            },
+        ],
+        Activity::Puzzles => vec![Entrance::link("a puzzle", "#puzzle=4")],
+        Activity::Decide => vec![Entrance::link("a round", "#decide=7")],
+        Activity::Live => vec![Entrance::link("real servers", "#live")],
+    }
+}
+
+fn list_entrances() -> Vec<Entrance> {
+    let kinds = [
+        Activity::FreePlay,
+        Activity::Story(Story::Demo),
+        Activity::Course,
+        Activity::Puzzles,
+        Activity::Decide,
+        Activity::Live,
+    ];
+    kinds.into_iter().flat_map(list_entrances_to).collect()
+}
+
+/// Does what a visitor might do without leaving the activity. It may end while *Next* is still playing.
+fn use_at_random(tab: &mut Tab, seed: u64) {
+    let mut rng = Pcg32::new(seed, 0);
+    for _ in 0..6 {
+        let msg = match rng.next_u32() % 12 {
+            0 => Msg::Speed(3),
+            1 => Msg::Toggle(Pane::History),
+            2 => Msg::Stage(StageMsg::OpenTool(Tool::Events)),
+            3 => Msg::Stage(StageMsg::OpenTool(Tool::Inside)),
+            4 => Msg::PlayOrPause,
+            5 => Msg::Stage(StageMsg::Run("kill S1".into())),
+            6 => Msg::Act(Action::Write),
+            7 => Msg::Learn(LessonMsg::Answer(Some(0))),
+            8 => Msg::Tick(90_000.0),
+            _ => NEXT,
+        };
+        // A comparison hides the run's buttons and its command field. A puzzle also hides the controls of time.
+        let is_puzzle = tab.model.shows_puzzles();
+        let is_hidden = match msg {
+            Msg::Act(_) | Msg::Stage(StageMsg::Run(_)) => is_puzzle || tab.model.comparison_shown().is_some(),
+            Msg::Speed(_) | Msg::PlayOrPause => is_puzzle,
+            _ => false,
+        };
+        if is_hidden {
+            continue;
+        }
+        let before = tab.clone();
+        tab.send(msg);
+        if tab.place() != before.place() || tab.model.screen.sheet() != before.model.screen.sheet() {
+            *tab = before;
+        }
+    }
+}
+
+/// Describes what must come back after a reload: the run, the stop, the answer, the tool and the speed.
+fn describe(model: &Model) -> String {
+    let layout = model.layout();
+    let narration = match layout.narrator {
+        _ if let Some(both) = model.comparison_shown() => format!("{:?}", (both.at, both.view)),
+        Some(Narrator::Notes) => stops::of_notes(model).1,
+        Some(Narrator::Lesson) => {
+            let at = &model.learning.at;
+            format!("{:?}", (&model.learning.link, &at.answer, at.away, at.actions, at.reached.is_some()))
+        }
+        Some(Narrator::Script) => format!("{:?}", model.stepping),
+        Some(Narrator::Puzzle) => {
+            format!("{:?}", model.puzzles.as_ref().map(|it| (it.question, it.progress)))
+        }
+        Some(Narrator::Case) => {
+            format!("{:?}", model.round.as_ref().map(|it| (&it.state, it.shown.is_some())))
+        }
+        Some(Narrator::Card) | None => String::new(),
+    };
+    format!(
+        "{:?} at {}\n{layout:?}\n{narration}\n{:?} at {:?}, waiting {:?}\nspeed 1/{}, playing {}",
+        std::mem::discriminant(&model.activity()),
+        address::derive(model),
+        statements(model),
+        model.player.time_and_event_count(),
+        crate::commands::queue::write_waiting(&model.stage),
+        model.playback.slowdown(),
+        model.playback.playing,
+    )
+}
+
+/// Describes the page, now and after further messages, which would bring hidden state to light.
+fn describe_fully(tab: &Tab) -> String {
+    let mut tab = tab.clone();
+    let mut text = String::new();
+    for msg in [Msg::Dismiss, Msg::Tick(90_000.0), Msg::Act(Action::Write), Msg::Tick(90_000.0)] {
+        tab.send(msg);
+        let model = &tab.model;
+        let answers: Vec<_> = answers::latest(model).into_iter().map(|it| it.result).collect();
+        let seen = (&model.telling.told.text, answers, model.selection, &model.talk.input);
+        text += &format!("{}\n{seen:?}\n\n", describe(model));
+    }
+    text
+}

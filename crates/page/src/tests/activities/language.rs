@@ -1,0 +1,31 @@
+//! Changing the language keeps what the visitor has typed, and drops what the page has worded.
+
+use super::tab::Tab;
+use crate::base::direction::Direction;
+use crate::model::editing::Edit;
+use crate::model::log_editor::LogEditorMsg;
+use crate::model::msg::Msg;
+use crate::model::stage::StageMsg;
+
+#[test]
+fn unfinished_texts_are_kept() {
+    let mut tab = Tab::open("");
+    tab.send(Msg::Edit(Edit::Type("SET half".into())));
+    tab.send(Msg::Stage(StageMsg::EditLogs));
+    tab.send(Msg::Stage(StageMsg::LogEditor(LogEditorMsg::Type("S1: 1 2\nS2: 1".into()))));
+    tab.change_language();
+    assert_eq!(tab.model.talk.input, "SET half");
+    assert_eq!(tab.model.stage.log_editor.unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
+}
+
+#[test]
+fn only_a_reload_in_the_same_language_keeps_the_sentence() {
+    let mut tab = Tab::open("");
+    tab.send(Msg::Step(Direction::Onward));
+    tab.reload();
+    assert!(tab.model.guide.shows_events);
+    let moment = tab.model.moment();
+    tab.change_language();
+    assert!(!tab.model.guide.shows_events);
+    assert_eq!(tab.model.moment(), moment);
+}

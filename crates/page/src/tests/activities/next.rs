@@ -1,0 +1,158 @@
+//! Tests that time, *Next* and a "what if" behave alike in every activity.
+
+use super::*;
+use crate::activities::story::find_way_back;
+use crate::model::event_list::EventListMsg;
+use crate::model::explain::ExplainMsg;
+use crate::model::presenter::PresenterMsg;
+
+/// Returns the activities that narrate a run, each at a stop, with reduced motion so that *Next* arrives at once.
+fn list_narrations() -> Vec<(&'static str, Tab)> {
+    let names = ["a scenario", "a scenario's link", "a situation", "a demo", "a question", "a plan"];
+    let open = |entrance: Entrance| {
+        let mut tab = entrance.open_in_fresh_tab();
+        tab.send(Msg::Still(true));
+        let is_lesson = tab.model.activity() == Activity::Course;
+        tab.send(if is_lesson { Msg::Learn(LessonMsg::Skip) } else { NEXT });
+        (entrance.name, tab)
+    };
+    list_entrances().into_iter().filter(|it| names.contains(&it.name)).map(open).collect()
+}
+
+/// Returns the message of the guide's button for going on.
+fn find_next_button(model: &Model) -> Option<Msg> {
+    let is_playing = crate::activities::lesson::show::is_under_way(model);
+    match model.layout().narrator? {
+        Narrator::Notes => stops::of_notes(model).0.next.msg,
+        Narrator::Lesson => stops::lesson::of(&model.learning, is_playing, model.screen.present).next.msg,
+        Narrator::Script => stops::of_script(model.stepping.as_ref()?).next.msg,
+        Narrator::Puzzle => stops::of_puzzles(model.puzzles.as_ref()?, false).next.msg,
+        Narrator::Card | Narrator::Case => None,
+    }
+}
+
+#[test]
+fn opening_and_closing_panels_in_any_order_keeps_play_or_pause() {
+    let why = [Msg::Explain, Msg::Stage(StageMsg::CloseDialog)];
+    let cause = [Msg::Ask(ExplainMsg::Told), Msg::Stage(StageMsg::CloseDialog)];
+    let share = [Msg::Share(ShareMsg::Show), Msg::CloseDialog];
+    for is_playing in [true, false] {
+        for [open, close] in [&why, &cause] {
+            for order in [[open, &share[0], &share[1], close], [open, &share[0], close, &share[1]]] {
+                let (mut model, _) = with_a_leader();
+                if is_playing {
+                    update(&mut model, Msg::PlayOrPause);
+                }
+                let played = order.map(|msg| {
+                    update(&mut model, msg.clone());
+                    model.playback.playing
+                });
+                assert_eq!(played, [false, false, false, is_playing], "{order:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_key_the_button_and_the_notes_window_are_one_next() {
+    for entrance in list_entrances() {
+        let mut tab = entrance.open_in_fresh_tab();
+        tab.send(Msg::Still(true));
+        for press in 0..6 {
+            let mut others =
+                [find_next_button(&tab.model), Some(Msg::Notes(PresenterMsg::Next))].map(|msg| {
+                    let mut other = tab.clone();
+                    other.send(msg?);
+                    Some(describe(&other.model))
+                });
+            tab.send(NEXT);
+            for other in others.iter_mut().flatten() {
+                assert_eq!(*other, describe(&tab.model), "{}, press {press}", entrance.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn on_a_blank_screen_every_next_only_brings_the_picture_back() {
+    for (name, mut tab) in list_narrations() {
+        tab.model.screen.present = true;
+        let before = describe(&tab.model);
+        for next in [NEXT, Msg::Notes(PresenterMsg::Next), Msg::Notes(PresenterMsg::PlayOrPause)] {
+            tab.send(Msg::Stage(StageMsg::Blank));
+            tab.send(next);
+            assert_eq!((describe(&tab.model), tab.model.is_blank), (before.clone(), false), "{name}");
+        }
+    }
+}
+
+#[test]
+fn next_goes_on_from_figure_8_to_its_other_ending() {
+    let mut tab = Tab::open("#scenario=figure-8");
+    tab.send(Msg::Still(true));
+    let endings = crate::examples::scenarios::FIGURE_8_ENDINGS;
+    let has_arrived = (0..20).any(|_| {
+        tab.send(NEXT);
+        tab.model.unmodified_scenario() == Some(&endings[1])
+    });
+    assert!(has_arrived);
+}
+
+#[test]
+fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
+    for is_presenting in [false, true] {
+        for (name, mut tab) in list_narrations() {
+            tab.model.screen.present |= is_presenting;
+            tab.send(Msg::Dismiss);
+            let stop = describe(&tab.model);
+            let acted_at = tab.model.now;
+            let running = *tab.model.frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
+            tab.send(Msg::Say(Statement::Kill(running)));
+            assert_eq!(find_way_back(&tab.model), Some(acted_at), "{name}");
+            assert!(!(is_presenting && tab.model.playback.playing), "{name}: the class can predict");
+            let mut reloaded = tab.clone();
+            reloaded.reload();
+            reloaded.send(Msg::Still(true));
+            let resume = Msg::Stage(StageMsg::ResumeStory);
+            for (mut tab, way_back) in
+                [(tab.clone(), resume.clone()), (reloaded, resume), (tab.clone(), BACK), (tab, NEXT)]
+            {
+                let has_returned = (0..30).any(|_| {
+                    tab.send(way_back.clone());
+                    find_way_back(&tab.model).is_none()
+                });
+                assert!(has_returned, "{name}, {way_back:?}");
+                assert_eq!(describe(&tab.model), stop, "{name}, {way_back:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_action_after_a_new_caption_extends_the_demo_until_the_presenter_goes_back() {
+    let mut tab = Tab::open("");
+    let caption = Msg::List(EventListMsg::Note("A write".into()));
+    for msg in [Msg::Still(true), Msg::Try("run 1s".into()), Msg::Try("pause".into()), Msg::Present, caption]
+    {
+        tab.send(msg);
+    }
+    tab.send(Msg::Try("SET x 1".into()));
+    (0..5).for_each(|_| tab.send(NEXT));
+    assert_eq!((statements(&tab.model).len(), find_way_back(&tab.model)), (2, None));
+    for msg in [BACK, NEXT, Msg::Try("kill S1".into())] {
+        tab.send(msg);
+    }
+    assert!(find_way_back(&tab.model).is_some());
+}
+
+#[test]
+fn next_leads_from_one_ending_of_figure_8_to_the_other() {
+    let mut tab = Tab::open("#scenario=figure-8");
+    tab.send(Msg::Still(true));
+    let mut captions = (0..20).map(|_| {
+        tab.send(NEXT);
+        stops::of_notes(&tab.model).1
+    });
+    assert!(captions.any(|caption| caption.starts_with("(d)")));
+    assert!(captions.any(|caption| caption.starts_with("(e)")));
+}

@@ -1,0 +1,273 @@
+//! Goes from every activity to every other one, and back.
+
+use super::*;
+use crate::activities::lesson::show;
+use crate::long_runs::sized;
+use crate::model::lesson::place::{AnswerState, SolutionState};
+use crate::recording::link::locks::Locks;
+use crate::run::autosave::needs_saving;
+
+/// Returns each activity after it has been used, with the entrance's name.
+fn list_used_tabs(seed: u64) -> Vec<(&'static str, Tab)> {
+    let used = |(entrance, nth): (Entrance, u64)| {
+        let mut tab = Tab::open("");
+        entrance.enter(&mut tab);
+        use_at_random(&mut tab, 100 * seed + nth);
+        (entrance.name, tab)
+    };
+    list_entrances().into_iter().zip(0..).map(used).collect()
+}
+
+/// Returns whether the second activity is opened as a part of the first: a lesson stays within a lecture plan.
+fn continues(first: &str, second: &str) -> bool {
+    first == second || first == "a plan" && matches!(second, "a question" | "a challenge")
+}
+
+#[test]
+fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_left() {
+    let fresh = |entrance: Entrance| {
+        let tab = entrance.open_in_fresh_tab();
+        (entrance, describe_fully(&tab), tab)
+    };
+    let destinations: Vec<_> = list_entrances().into_iter().map(fresh).collect();
+    for (first, used) in (0..sized(1, 6)).flat_map(list_used_tabs) {
+        let left = describe_fully(&used);
+        let saved = needs_saving(&used.model).then(|| saved_run::write(&used.model));
+        for (second, expected, fresh_tab) in destinations.iter().filter(|it| !continues(first, it.0.name)) {
+            let pair = format!("from {first} to {}", second.name);
+            let mut tab = used.clone();
+            second.enter(&mut tab);
+            assert!(
+                saved.iter().all(|run| tab.storage.runs().values().any(|it| it == run)),
+                "{pair}: the run is saved"
+            );
+            // The presenter view is the visitor's, so it stays.
+            assert!(tab.model.screen.present || !used.model.screen.present, "{pair}");
+            tab.model.screen.present = fresh_tab.model.screen.present;
+            let servers = |tab: &Tab| tab.model.frame.cluster.machines.len();
+            assert_eq!(servers(&tab), servers(fresh_tab), "{pair}");
+            assert_eq!(&describe_fully(&tab), expected, "{pair}");
+
+            let opened = describe(&tab.model);
+            let moves = usize::from(second.link.is_some()) + usize::from(!second.presses.is_empty());
+            (0..moves).for_each(|_| tab.go_back());
+            assert_eq!(tab.place(), used.place(), "{pair}");
+            // Real servers have gone on meanwhile.
+            if first != "real servers" {
+                assert_eq!(describe_fully(&tab), left, "{pair}, and back");
+            }
+            (0..moves).for_each(|_| tab.go_forward());
+            tab.model.screen.present = fresh_tab.model.screen.present;
+            assert_eq!(describe(&tab.model), opened, "{pair}, back and forward");
+        }
+    }
+}
+
+#[test]
+fn leaving_returns_to_what_was_open_before() {
+    let leaves = [
+        ("#scenario=split-brain", Msg::LeaveScenario),
+        ("#lesson=05-replication", Msg::Stage(StageMsg::LeaveCourse)),
+        ("#puzzle=5", Msg::Stage(StageMsg::LeaveCourse)),
+    ];
+    for (first, used) in (0..sized(1, 6)).flat_map(list_used_tabs).filter(|(name, _)| *name != "real servers")
+    {
+        for (link, leave) in &leaves {
+            let mut tab = used.clone();
+            tab.click_link(link);
+            let kind = |tab: &Tab| std::mem::discriminant(&tab.model.activity());
+            let is_sequel = kind(&tab) == kind(&used) && !used.model.activity().is_own();
+            tab.send(leave.clone());
+            match is_sequel {
+                true => assert_ne!(kind(&tab), kind(&used), "from {first} to {link}"),
+                false => assert_eq!(describe_fully(&tab), describe_fully(&used), "from {first} to {link}"),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_reload_restores_every_activity_and_the_way_back() {
+    for (name, mut tab) in
+        (0..sized(2, 12)).flat_map(list_used_tabs).filter(|(name, _)| *name != "real servers")
+    {
+        let mut reloaded = tab.clone();
+        reloaded.reload();
+        // A reload arrives where Next was going.
+        if tab.model.navigator().arrive_at_once() {
+            tab.send(Msg::Dismiss);
+        }
+        if tab.model.comparison_shown().is_some_and(|both| both.leg.is_some()) {
+            tab.send(NEXT);
+        }
+        assert_eq!(describe(&reloaded.model), describe(&tab.model), "{name}");
+        assert_eq!(reloaded.address(), tab.address(), "{name}");
+
+        let left = describe(&tab.model);
+        tab.click_link("#puzzle=9");
+        tab.reload();
+        tab.go_back();
+        assert_eq!(describe(&tab.model), left, "{name}, after a reload elsewhere");
+    }
+}
+
+#[test]
+fn a_reload_keeps_each_stop_of_a_lesson() {
+    let stop = |it: &Model| {
+        let at = &it.learning.at;
+        (describe(it), at.remark.clone(), at.picked.clone(), at.solution)
+    };
+    let mut seen = Vec::new();
+    for id in ["02-leader-election", "08-repairing-logs"] {
+        let mut tab = Tab::open(&format!("#lesson={id}"));
+        tab.send(Msg::Present);
+        while tab.model.learning.link.as_ref().is_some_and(|link| link.file == id) {
+            play_until(&mut tab.model, |model| !model.playback.playing);
+            tab.send(Msg::Learn(LessonMsg::Pick(ServerId(4))));
+            let mut reloaded = tab.clone();
+            reloaded.reload();
+            assert_eq!(stop(&reloaded.model), stop(&tab.model), "{id}");
+            seen.push((show::is_under_way(&tab.model), tab.model.learning.at.clone()));
+            tab.send(NEXT);
+        }
+    }
+    assert!(seen.iter().any(|(is_under_way, at)| *is_under_way && at.remark.is_some()), "a cue point");
+    assert!(seen.iter().any(|(_, at)| matches!(at.answer, AnswerState::Told(..)) && at.picked.is_some()));
+    assert!(seen.iter().any(|(_, at)| at.solution == SolutionState::Played));
+}
+
+#[test]
+fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
+    let mut tab = Tab::open("#challenge=everybody-wins");
+    tab.send(Msg::Learn(LessonMsg::Skip));
+    for line in ["timeout S1", "timeout S2"] {
+        tab.send(Msg::Try(line.into()));
+    }
+    let solved = tab.model.learning.at.reached.clone();
+    assert!(matches!(solved, Some(Ok((_, Some(_))))), "{solved:?}");
+    tab.reload();
+    assert_eq!(tab.model.learning.at.reached, solved);
+}
+
+#[test]
+fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation() {
+    for (link, msg) in [
+        ("#lesson=01-one-server&step=lose-one", Msg::Learn(LessonMsg::Wait)),
+        ("#lesson=01-one-server&step=lose-one", Msg::Try("GET x".into())),
+        ("#lesson=08-repairing-logs&step=until-they-agree", Msg::Try("settle".into())),
+        (QUESTION, Msg::Try("timeout S2".into())),
+    ] {
+        let context = format!("{link}, {msg:?}");
+        let mut tab = Tab::open(link);
+        for msg in [Msg::Learn(LessonMsg::Skip), msg, Msg::Tick(50_000.0)] {
+            tab.send(msg);
+        }
+        assert!(show::is_under_way(&tab.model), "{context}");
+        let mut reloaded = tab.clone();
+        reloaded.reload();
+        assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}");
+
+        play_until(&mut tab.model, |model| !model.playback.playing);
+        play_until(&mut reloaded.model, |model| !model.playback.playing || model.now > tab.model.now);
+        assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, played on");
+        reloaded.reload();
+        assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, at the pause");
+    }
+}
+
+#[test]
+fn a_reload_keeps_pasted_result_codes_whether_their_table_is_open_or_not() {
+    let mut tab = Tab::open("");
+    tab.send(Msg::Learn(LessonMsg::ShowResults(Some("first code\nsecond code".into()))));
+    for address in ["#verify", ""] {
+        let before = (describe(&tab.model), tab.model.learning.results.clone());
+        tab.reload();
+        assert_eq!((describe(&tab.model), tab.model.learning.results.clone()), before);
+        assert_eq!(tab.address(), address);
+        tab.go_back();
+    }
+}
+
+#[test]
+fn real_servers_come_back_with_their_tool_and_picture() {
+    let mut tab = Tab::open("#live");
+    tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Events)));
+    tab.send(Msg::Toggle(Pane::History));
+    let layout = tab.model.layout();
+    tab.click_link("#scenario=crash");
+    tab.go_back();
+    assert_eq!(tab.model.layout(), layout);
+    tab.reload();
+    assert_eq!(tab.model.layout(), layout);
+}
+
+#[test]
+fn a_damaged_memory_falls_back_to_the_address() {
+    let damages: [fn(String) -> String; 3] = [
+        |text| text[..text.len() / 2].into(),
+        |text| text.replace("\"version\":4", "\"version\":5"),
+        |_| "{}".into(),
+    ];
+    for damage in damages {
+        let mut tab = Tab::open("#scenario=crash");
+        let fresh = describe(&tab.model);
+        tab.send(Msg::Speed(0));
+        tab.reload_with(damage);
+        assert_eq!(describe(&tab.model), fresh);
+    }
+}
+
+#[test]
+fn every_address_opens_its_own_activity() {
+    for (name, tab) in list_used_tabs(0).into_iter().filter(|(_, tab)| !tab.model.activity().is_own()) {
+        let address = address::derive(&tab.model);
+        if !address.is_empty() && !address.ends_with("&watch") {
+            let opened = Tab::open(&address).model;
+            assert_eq!(
+                (opened.activity(), address::derive(&opened)),
+                (tab.model.activity(), address),
+                "{name}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_refused_move_changes_no_place_and_a_move_keeps_the_locks() {
+    for (name, mut used) in list_used_tabs(0) {
+        // A refusal closes the dialog, which would hide its notice.
+        used.send(Msg::CloseDialog);
+        let before = describe(&used.model);
+        for link in ["#scenario=none", "#plan=7", "#run=AAAA", "#script=teleport", "#anchor"] {
+            let mut tab = used.clone();
+            tab.click_link(link);
+            assert_eq!((describe(&tab.model), tab.address()), (before.clone(), link), "{name}");
+        }
+        let mut tab = used.clone();
+        tab.send(open_file("bad.raft", "cluster 99\n".into()));
+        tab.model.report_saving(Some("It does not fit."));
+        tab.send(Msg::Stage(StageMsg::OpeningScreen));
+        assert_eq!((describe(&tab.model), tab.place()), (before, used.place()), "{name}");
+
+        let mut tab = used.clone();
+        tab.click_link("#lesson=05-replication&locks=hints");
+        tab.go_back();
+        tab.reload();
+        assert_eq!(tab.model.locks, Locks::read("hints"), "{name}");
+    }
+}
+
+#[test]
+fn a_late_file_changes_no_place_and_its_lesson_loads_on_return() {
+    for second in list_entrances().into_iter().filter(|it| it.link.is_none() && it.name != "a challenge") {
+        let mut tab = Tab::open("");
+        tab.unanswered = Some(Vec::new());
+        tab.click_link(QUESTION);
+        second.enter(&mut tab);
+        let before = describe(&tab.model);
+        tab.unanswered.take().unwrap().into_iter().for_each(|file| tab.serve(file));
+        assert_eq!(describe(&tab.model), before, "{}", second.name);
+        tab.go_back();
+        assert_eq!(describe(&tab.model), describe(&Tab::open(QUESTION).model), "{}", second.name);
+    }
+}

@@ -1,0 +1,341 @@
+//! What the visitor can see of the page between two steps.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::rc::Rc;
+
+use super::super::describe;
+use super::super::tab::Tab;
+use crate::activities::{lesson, story};
+use crate::lesson::{Challenge, Means};
+use crate::model::Model;
+use crate::model::activity::Activity as PageActivity;
+use crate::model::console::ConsoleState;
+use crate::model::console::line::LineContent;
+use crate::model::layout::Host;
+use crate::model::lesson::LoadState;
+use crate::model::lesson::place::SolutionState;
+use crate::model::live::Tracking;
+use crate::model::queue::Queue;
+use crate::raft::Time;
+use crate::recording::link::locks::Locks;
+use crate::recording::{Frame, Moment, Player, Recording};
+use crate::sim::statement::Statement;
+use crate::words::language::phrase;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Activity {
+    /// A lesson or real servers that aren't there yet.
+    Loading,
+    FreePlay,
+    Script,
+    Story,
+    Lesson,
+    /// A lesson's task, or a challenge.
+    Task,
+    Live,
+    Puzzle,
+    Practice,
+}
+
+impl Activity {
+    pub const ALL: [Activity; 9] = {
+        use Activity::*;
+        [Loading, FreePlay, Script, Story, Lesson, Task, Live, Puzzle, Practice]
+    };
+
+    fn of(model: &Model) -> Activity {
+        let learning = &model.learning;
+        let awaits_servers = model.live.as_ref().is_some_and(|live| live.tracking == Tracking::Soon);
+        match model.activity() {
+            PageActivity::Live if awaits_servers || !model.player.recording().is_real() => Activity::Loading,
+            PageActivity::Live => Activity::Live,
+            PageActivity::Course if learning.lesson.is_none() && learning.sheet.is_none() => {
+                Activity::Loading
+            }
+            PageActivity::Course if learning.is_staged() && learning.task().is_some() => Activity::Task,
+            PageActivity::Course => Activity::Lesson,
+            PageActivity::Puzzles => Activity::Puzzle,
+            PageActivity::Decide => Activity::Practice,
+            PageActivity::FreePlay | PageActivity::Story(_) if model.stepping.is_some() => Activity::Script,
+            PageActivity::FreePlay => Activity::FreePlay,
+            PageActivity::Story(_) => Activity::Story,
+        }
+    }
+
+    fn shows_run(self) -> bool {
+        !matches!(self, Activity::Loading | Activity::Puzzle | Activity::Practice)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Surface {
+    Page,
+    Presenter,
+    Embed,
+}
+
+/// One opening of an activity, and in a lesson one step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Place {
+    pub id: u64,
+    pub step: usize,
+}
+
+/// Work that goes on over several frames.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Job {
+    Seek,
+    Skip,
+    Script,
+    FindStop,
+}
+
+impl Job {
+    fn of(model: &Model) -> Option<Job> {
+        let jobs = [
+            (model.stage.skip.is_some(), Job::Skip),
+            (model.runs_script(), Job::Script),
+            (model.goal.is_some(), Job::Seek),
+            (model.guide.waiting_press.is_some(), Job::FindStop),
+        ];
+        jobs.into_iter().find(|(is_under_way, _)| *is_under_way).map(|(_, job)| job)
+    }
+}
+
+/// Why the page says that it hasn't done something.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refuser {
+    Lock,
+    Task,
+    /// Real servers, or their absence.
+    Activity,
+    /// The cluster or the parser.
+    Other,
+}
+
+/// Where the page shows a [`Status`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Spot {
+    /// The line of *Commands* with this number.
+    Line(usize),
+    UnderField,
+    Notice,
+}
+
+/// A refusal or a notice.
+#[derive(Clone, Debug)]
+pub struct Status {
+    pub spot: Spot,
+    pub text: String,
+    /// `None` for a notice or a remark that refuses nothing.
+    pub refuser: Option<Refuser>,
+}
+
+impl Status {
+    fn new(spot: Spot, text: &str, is_refusal: bool) -> Status {
+        let of_servers = [phrase!("live.real_servers_arent").text(), phrase!("live.real_cluster").text()];
+        let refuser = if text.contains("Locked by this assignment") {
+            Some(Refuser::Lock)
+        } else if text.contains(phrase!("task.forbidden").text()) {
+            Some(Refuser::Task)
+        } else if of_servers.iter().any(|refusal| text.contains(refusal)) {
+            Some(Refuser::Activity)
+        } else {
+            is_refusal.then_some(Refuser::Other)
+        };
+        Status { spot, text: text.into(), refuser }
+    }
+
+    pub fn is_in_transcript(&self) -> bool {
+        matches!(self.spot, Spot::Line(_))
+    }
+
+    fn list(model: &Model) -> Vec<Status> {
+        let mut all = Vec::new();
+        for (line, number) in model.talk.lines.iter().zip(model.talk.gone..) {
+            match &line.words {
+                LineContent::Refused(text) | LineContent::Error(text) => {
+                    // Trouble with the storage looks like a refusal, but the command has run.
+                    let is_refusal = model.runs.trouble.as_ref() != Some(text);
+                    all.push(Status::new(Spot::Line(number), text, is_refusal))
+                }
+                LineContent::Remark(text) => all.push(Status::new(Spot::Line(number), text, false)),
+                _ => {}
+            }
+        }
+        all.extend(model.notice.iter().map(|notice| Status::new(Spot::Notice, &notice.text, false)));
+        all.extend(
+            model.stage.mistake.iter().map(|mistake| Status::new(Spot::UnderField, &mistake.reason, true)),
+        );
+        all
+    }
+}
+
+/// What one branch of a run holds.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Branch {
+    pub recording: Recording,
+    pub queue: Vec<Statement>,
+    /// The commands that *Commands* lists.
+    pub transcript: Vec<String>,
+}
+
+impl Branch {
+    fn new(recording: &Recording, queue: &Queue, console: &ConsoleState) -> Branch {
+        let mut transcript = Vec::new();
+        for (line, number) in console.lines.iter().zip(console.gone..) {
+            let text = match &line.words {
+                LineContent::Typed { text, fault: None } => text,
+                LineContent::Clicked(text) if console.find_command(number).is_some() => text,
+                _ => continue,
+            };
+            if !line.undone && number >= console.first_line_of_run {
+                transcript.push(text.clone());
+            }
+        }
+        Branch { recording: recording.clone(), queue: queue.statements().cloned().collect(), transcript }
+    }
+
+    pub fn recorded(&self) -> Vec<Statement> {
+        self.recording.acts.iter().map(|act| act.statement.clone()).collect()
+    }
+}
+
+/// The run on screen.
+#[derive(Clone)]
+pub struct Run {
+    pub branch: Branch,
+    pub branch_id: u32,
+    /// The branches that aren't open, by id.
+    pub other_branches: BTreeMap<u32, Branch>,
+    /// The statements that are on their way to real servers.
+    pub sent: Vec<Statement>,
+    /// The moment of `frame`.
+    pub moment: Moment,
+    pub frame: Rc<Frame>,
+}
+
+impl Run {
+    fn of(model: &Model) -> Run {
+        let mut other_branches = BTreeMap::new();
+        for branch in model.branches.all.iter().filter(|branch| branch.id != model.branches.open) {
+            other_branches.insert(branch.id, Branch::new(&branch.run, &branch.queue, &branch.console));
+        }
+        let outbox = model.live.as_ref().map(|live| live.outbox.clone()).unwrap_or_default();
+        Run {
+            branch: Branch::new(model.player.recording(), &model.stage.queue, &model.talk),
+            branch_id: model.branches.open,
+            other_branches,
+            sent: outbox.sent.into_iter().chain(outbox.queue).collect(),
+            moment: model.player.moment(),
+            frame: model.frame.clone(),
+        }
+    }
+
+    /// Plays the recording up to the playhead, in a new player.
+    pub fn replay(&self) -> Result<Player, String> {
+        let mut player =
+            Player::open(self.branch.recording.clone()).map_err(|refused| refused.to_string())?;
+        player.go_to(self.moment);
+        Ok(player)
+    }
+}
+
+/// What the author of the open task has ruled out.
+#[derive(Clone)]
+pub struct Task {
+    pub means: Means,
+    pub challenge: Option<Challenge>,
+    pub is_solved: bool,
+    pub hints_shown: usize,
+    pub shows_solution: bool,
+}
+
+impl Task {
+    fn of(model: &Model) -> Option<Task> {
+        let learning = &model.learning;
+        Some(Task {
+            means: learning.task().filter(|_| learning.is_staged())?.means.clone(),
+            challenge: learning.sheet.as_ref().map(|sheet| sheet.challenge.clone()),
+            is_solved: learning.at.reached.is_some(),
+            hints_shown: learning.at.hints,
+            shows_solution: learning.at.solution != SolutionState::Closed,
+        })
+    }
+}
+
+#[derive(Clone)]
+pub struct Observation {
+    pub place: Place,
+    pub activity: Activity,
+    pub surface: Surface,
+    pub locks: Locks,
+    pub task: Option<Task>,
+    /// `None` in an activity that shows no run.
+    pub run: Option<Run>,
+    pub now: Time,
+    pub is_playing: bool,
+    /// Whether *Next* is still playing towards its stop.
+    pub is_between_stops: bool,
+    pub job: Option<Job>,
+    /// The text in the command field.
+    pub field: String,
+    pub runs_lines_exactly: bool,
+    pub statuses: Vec<Status>,
+    /// Whether a dialog, a comparison or a blank screen covers the page.
+    pub is_covered: bool,
+    pub is_in_lecture: bool,
+    /// Whether the visitor is grouping servers for a partition, which brings up the ring meanwhile.
+    pub is_grouping: bool,
+    /// Whether a round of *Be a server* is open without its cases.
+    pub lacks_cases: bool,
+    /// The texts of the runs in the browser's storage.
+    pub stored_runs: Vec<String>,
+    /// Whether the page says that something isn't saved, and warns before it closes.
+    pub has_unsaved_work: bool,
+    /// What Back and a reload must restore.
+    pub description: String,
+}
+
+impl Observation {
+    pub fn of(tab: &Tab) -> Observation {
+        let model = &tab.model;
+        let activity = Activity::of(model);
+        let layout = model.layout();
+        Observation {
+            place: Place { id: model.visit.place().0, step: model.learning.at.step },
+            activity,
+            surface: match layout.host {
+                Host::Page => Surface::Page,
+                Host::Presenting => Surface::Presenter,
+                Host::Embedded => Surface::Embed,
+            },
+            locks: model.locks,
+            task: Task::of(model),
+            run: activity.shows_run().then(|| Run::of(model)),
+            now: model.now,
+            is_playing: model.playback.playing,
+            is_between_stops: story::is_under_way(model) || lesson::show::is_under_way(model),
+            job: Job::of(model),
+            field: model.talk.input.clone(),
+            runs_lines_exactly: model.screen.runs_lines_exactly,
+            statuses: Status::list(model),
+            is_covered: layout.sheet.is_some() || model.is_blank,
+            is_in_lecture: model.lecture.is_on(),
+            is_grouping: model.screen.parting,
+            lacks_cases: model.round.is_some() && !matches!(model.learning.bank, LoadState::Here(_)),
+            stored_runs: tab.storage.runs().into_values().collect(),
+            has_unsaved_work: model.has_unsaved_work(),
+            description: describe(model),
+        }
+    }
+}
+
+impl fmt::Display for Observation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{:?} at {:?}, job {:?}, field {:?}", self.activity, self.place, self.job, self.field)?;
+        writeln!(f, "says {:?}", Vec::from_iter(self.statuses.iter().map(|it| &it.text)))?;
+        f.write_str(&self.description)
+    }
+}

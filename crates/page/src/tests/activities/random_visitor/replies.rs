@@ -1,0 +1,183 @@
+//! What comes to the page from outside: files, the search's worker and real servers. Each reply waits for a step of its own,
+//! so it can come late, out of order, or never.
+
+use std::sync::LazyLock;
+
+use super::super::tab::Tab;
+use crate::live::memory::MemoryCluster;
+use crate::live::settings::ClusterInfo;
+use crate::model::decide::PracticeMsg;
+use crate::model::lesson::LessonMsg;
+use crate::model::live::{self, LiveMsg};
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::search::SearchMsg;
+use crate::model::search::worker::{SearchRequest, WorkerReport};
+use crate::model::stage::StageMsg;
+use crate::model::storage::StorageMsg;
+use crate::raft::Micros;
+use crate::raft::rules::Rule;
+use crate::sim::statement::Statement;
+use crate::tests::decide;
+
+/// The only rule for which the visitor starts a search, because a search takes long.
+pub const SEARCHED_RULE: Rule = Rule::MajorityElects;
+
+/// What the worker reports of that search.
+static REPORTS: LazyLock<Vec<WorkerReport>> = LazyLock::new(|| {
+    let request = SearchRequest { rule: SEARCHED_RULE, servers: Some(3), actions: 40, budget: 100, seed: 1 };
+    let mut reports = Vec::new();
+    request.run_search(|| false, |report| reports.push(report));
+    reports
+});
+
+/// A real cluster's growing recording, at four moments. The cluster answers commands, but doesn't carry them out.
+static RECORDINGS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let mut cluster = MemoryCluster::new(3, ClusterInfo::new(7, "").unwrap());
+    cluster.run(Micros::millis(1_000));
+    cluster.with_node(cluster.leader().unwrap(), |node, uptime| node.save(uptime));
+    cluster.run(Micros::millis(700));
+    let epoch = cluster.newest_epoch();
+    let mut recordings = Vec::new();
+    for _ in 0..4 {
+        cluster.run(Micros::millis(300));
+        let mut merger = cluster.merger(epoch);
+        merger.advance(Micros::millis(80)).unwrap();
+        recordings.push(merger.take_text());
+    }
+    recordings
+});
+
+/// The file that the visitor picks.
+const SCRIPT: &str =
+    "cluster 3\nrun 400ms\nSET lock me TTL 3600s\nrun 100ms\nkill S2\nexpect leader S2\nrun 100ms\n";
+
+/// A reply that is on its way.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Reply {
+    /// A file of the course.
+    Lesson(String),
+    /// The cases of *Be a server*.
+    Cases,
+    PickedFile,
+    Search,
+    /// The real cluster's whole recording.
+    Connection,
+    /// The next lines of that recording.
+    News,
+    /// The real cluster's answer to a statement.
+    Answer(Statement),
+}
+
+impl Reply {
+    /// Returns the reply's name in a step.
+    pub fn name(&self) -> String {
+        match self {
+            Reply::Lesson(file) => file.clone(),
+            Reply::Answer(statement) => format!("the answer to {statement}"),
+            other => format!("the {}", other.noun()),
+        }
+    }
+
+    /// Returns the kind of the reply.
+    pub fn noun(&self) -> &'static str {
+        match self {
+            Reply::Lesson(_) => "file of the course",
+            Reply::Cases => "cases",
+            Reply::PickedFile => "picked file",
+            Reply::Search => "search's result",
+            Reply::Connection => "real servers' recording",
+            Reply::News => "real servers' news",
+            Reply::Answer(_) => "real servers' answer",
+        }
+    }
+}
+
+#[derive(Clone, Default)]
+pub struct Replies {
+    /// The replies on their way, oldest first.
+    pub pending: Vec<Reply>,
+    /// The position in [`RECORDINGS`] that the real cluster has reached.
+    cluster_age: usize,
+}
+
+impl Replies {
+    /// Takes the page's new requests.
+    pub fn take_requests(&mut self, tab: &mut Tab) {
+        let files = tab.unanswered.replace(Vec::new()).unwrap_or_default();
+        self.pending.extend(files.into_iter().map(Reply::Lesson));
+        if tab.needs_cases() && !self.pending.contains(&Reply::Cases) {
+            self.pending.push(Reply::Cases);
+        }
+        for request in std::mem::take(&mut tab.requests) {
+            match request {
+                SideEffect::Search(_) => self.replace(&[Reply::Search], Some(Reply::Search)),
+                SideEffect::EndSearch => self.replace(&[Reply::Search], None),
+                SideEffect::Connect { .. } => {
+                    self.replace(&[Reply::Connection, Reply::News], Some(Reply::Connection))
+                }
+                SideEffect::Import => self.replace(&[Reply::PickedFile], Some(Reply::PickedFile)),
+                SideEffect::Order(statement) => self.pending.push(Reply::Answer(statement)),
+                other => panic!("nothing answers {other:?}"),
+            }
+        }
+    }
+
+    fn replace(&mut self, ended: &[Reply], new: Option<Reply>) {
+        self.pending.retain(|reply| !ended.contains(reply));
+        self.pending.extend(new);
+    }
+
+    /// Takes the oldest reply with this name; `None` if none is on its way.
+    pub fn take(&mut self, name: &str) -> Option<Reply> {
+        let position = self.pending.iter().position(|reply| reply.name() == name)?;
+        Some(self.pending.remove(position))
+    }
+
+    pub fn deliver(&mut self, tab: &mut Tab, reply: Reply) {
+        match reply {
+            Reply::Lesson(file) => tab.serve(file),
+            Reply::Cases => tab.send(decide::deliver_bank()),
+            Reply::PickedFile => tab.send(read_file(Ok(SCRIPT.into()))),
+            Reply::Search => {
+                for report in REPORTS.iter() {
+                    tab.send(Msg::Search(SearchMsg::Told(Some(report.clone()))));
+                }
+            }
+            Reply::Connection => self.stream(tab, LiveMsg::Run(RECORDINGS[self.cluster_age].clone())),
+            Reply::News => {
+                // The last line of a recording only says where it ends.
+                let sent = RECORDINGS[self.cluster_age].lines().count() - 1;
+                self.cluster_age += 1;
+                let lines = Vec::from_iter(RECORDINGS[self.cluster_age].lines().skip(sent));
+                self.stream(tab, LiveMsg::More(lines.join("\n")));
+            }
+            Reply::Answer(statement) => {
+                tab.send(Msg::Live(LiveMsg::Answered(statement, live::Reply::Done("OK".into()))))
+            }
+        }
+    }
+
+    fn stream(&mut self, tab: &mut Tab, msg: LiveMsg) {
+        tab.send(Msg::Live(msg));
+        if self.cluster_age + 1 < RECORDINGS.len() {
+            self.pending.push(Reply::News);
+        }
+    }
+}
+
+/// Tells the page that the request for a reply has failed.
+pub fn fail(tab: &mut Tab, reply: Reply) {
+    let why = String::from("the network is down");
+    tab.send(match reply {
+        Reply::Lesson(file) => Msg::Learn(LessonMsg::Loaded { file, text: Err(why) }),
+        Reply::Cases => Msg::Stage(StageMsg::Practice(PracticeMsg::Loaded(Err(why)))),
+        Reply::PickedFile => read_file(Err(why)),
+        Reply::Search => Msg::Search(SearchMsg::Told(None)),
+        Reply::Connection | Reply::News => Msg::Live(LiveMsg::Disconnected { is_busy: false }),
+        Reply::Answer(statement) => Msg::Live(LiveMsg::Answered(statement, live::Reply::Failed(why))),
+    });
+}
+
+fn read_file(text: Result<String, String>) -> Msg {
+    Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name: "lock.raft".into(), text }))
+}

@@ -1,0 +1,182 @@
+//! Carries out the steps of a visit in a simulated tab.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use super::super::tab::Tab;
+use super::controls::{self, Control};
+use super::observation::Observation;
+use super::replies::{self, Replies, Reply};
+use super::step::{Action, Intent, Step, Verb};
+use crate::model::editing::Edit;
+use crate::model::msg::Msg;
+use crate::model::palette::PaletteMsg;
+use crate::model::palette::items::Item;
+use crate::model::screen::Dialog;
+use crate::model::stage::StageMsg;
+use crate::model::storage::StorageMsg;
+
+/// The real microseconds between two frames.
+const FRAME_MICROS: f64 = 100_000.0;
+
+/// The texts of [`Verb::Browser`].
+pub const BROWSER_CHANGES: [&str; 6] = [
+    "storage is full",
+    "storage is blocked",
+    "storage works",
+    "storage has changed",
+    "window is small",
+    "window is large",
+];
+
+/// Returns the time of a slow computer, on which a skip takes many frames.
+fn read_slow_stopwatch() -> f64 {
+    thread_local!(static MILLIS: Cell<f64> = const { Cell::new(0.0) });
+    MILLIS.replace(MILLIS.get() + 4.0)
+}
+
+/// A tab with the replies that are on their way to it. A clone can try steps without changing the original.
+#[derive(Clone)]
+pub struct Session {
+    tab: Tab,
+    replies: Replies,
+}
+
+impl Session {
+    pub fn open(address: &str, is_embedded: bool) -> Session {
+        let mut session =
+            Session { tab: Tab::open_unanswered(address, is_embedded), replies: Replies::default() };
+        session.replies.take_requests(&mut session.tab);
+        session
+    }
+
+    pub fn observe(&self) -> Observation {
+        Observation::of(&self.tab)
+    }
+
+    pub fn list_controls(&self, verb: Verb) -> Vec<Control> {
+        controls::list(&self.tab.model, verb)
+    }
+
+    pub fn has_field(&self) -> bool {
+        controls::has_field(&self.tab.model)
+    }
+
+    /// Returns the replies that are on their way, oldest first.
+    pub fn pending_replies(&self) -> &[Reply] {
+        &self.replies.pending
+    }
+
+    /// Takes a step, and returns what it was meant to do. Returns `None`, and changes nothing, if the step is impossible now.
+    pub fn take(&mut self, Step { verb, text }: &Step) -> Option<Intent> {
+        self.tab.model.stopwatch = read_slow_stopwatch;
+        let intent = match verb {
+            Verb::Press | Verb::Menu | Verb::Palette | Verb::Key => self.press(*verb, text)?,
+            Verb::Type | Verb::Enter | Verb::Paste => self.write(*verb, text)?,
+            Verb::Open | Verb::Embed => {
+                *self = Session::open(text, *verb == Verb::Embed);
+                Action::Link.into()
+            }
+            Verb::Frames => {
+                for _ in 0..text.parse::<u32>().expect("a number of frames") {
+                    self.tab.send(Msg::Tick(FRAME_MICROS));
+                }
+                Action::Wait.into()
+            }
+            Verb::Link => {
+                self.tab.click_link(text);
+                Action::Link.into()
+            }
+            Verb::Back => {
+                self.tab.go_back();
+                Action::History.into()
+            }
+            Verb::Forward => {
+                self.tab.go_forward();
+                Action::History.into()
+            }
+            Verb::Reload => {
+                self.reload();
+                Action::Reload.into()
+            }
+            Verb::Deliver => {
+                let reply = self.replies.take(text)?;
+                self.replies.deliver(&mut self.tab, reply);
+                Action::Reply.into()
+            }
+            Verb::Fail => {
+                replies::fail(&mut self.tab, self.replies.take(text)?);
+                Action::FailedReply.into()
+            }
+            Verb::Browser => {
+                self.change_browser(text);
+                Action::Browser.into()
+            }
+        };
+        self.replies.take_requests(&mut self.tab);
+        Some(intent)
+    }
+
+    /// Delivers the course's files and the cases, until the page asks for no more.
+    pub fn finish_loading(&mut self) {
+        let is_download = |reply: &&Reply| matches!(reply, Reply::Lesson(_) | Reply::Cases);
+        while let Some(reply) = self.replies.pending.iter().find(is_download) {
+            self.take(&Step::new(Verb::Deliver, reply.name()));
+        }
+    }
+
+    fn press(&mut self, verb: Verb, label: &str) -> Option<Intent> {
+        let control = self.list_controls(verb).into_iter().find(|control| control.label == label)?;
+        for msg in control.messages {
+            if verb == Verb::Palette {
+                self.tab.send(Msg::Show(Dialog::Palette));
+                // This stands for typing the item's name, which would be slow.
+                Rc::make_mut(&mut self.tab.model.palette).shown = vec![Item::new("", label, "", msg)];
+                self.tab.send(Msg::Palette(PaletteMsg::Take(Some(0))));
+            } else {
+                self.tab.send(msg);
+            }
+        }
+        Some(control.intent)
+    }
+
+    fn write(&mut self, verb: Verb, text: &str) -> Option<Intent> {
+        if !self.has_field() {
+            return None;
+        }
+        let edit = if verb == Verb::Paste { Edit::Paste(text.into()) } else { Edit::Type(text.into()) };
+        self.tab.send(Msg::Edit(edit));
+        if verb == Verb::Enter {
+            self.tab.send(Msg::Stage(StageMsg::Submit));
+        }
+        Some(if verb == Verb::Type { Action::Edit.into() } else { Intent::of_lines(text) })
+    }
+
+    fn reload(&mut self) {
+        let is_small = self.tab.model.screen.is_small;
+        self.replies.pending.clear();
+        self.tab.reload();
+        self.resize(is_small);
+    }
+
+    fn resize(&mut self, is_small: bool) {
+        self.tab.model.screen.is_small = is_small;
+        self.tab.send(Msg::Still(false));
+    }
+
+    fn change_browser(&mut self, change: &str) {
+        let storage = self.tab.storage.clone();
+        match change {
+            "storage is full" => storage.leave_room(0),
+            "storage is blocked" => storage.is_blocked.set(true),
+            "storage works" => {
+                storage.quota.set(None);
+                storage.is_blocked.set(false);
+            }
+            "storage has changed" => self.tab.send(Msg::Stage(StageMsg::Storage(StorageMsg::Changed))),
+            "window is small" => self.resize(true),
+            "window is large" => self.resize(false),
+            other => panic!("`{other}` is no change of the browser"),
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Tests that an assignment refuses locked actions with a message and allows the others.
+
+use super::*;
+use crate::model::editing::Edit;
+use crate::model::runs::RunsMsg;
+use crate::page_fixture;
+use crate::recording::link::Link;
+use crate::recording::link::locks::Locks;
+
+/// Opens a link with the given locks.
+fn model_with_locks(locks: &str) -> Model {
+    let (model, _) = with_a_leader();
+    let options = crate::recording::link::Options { locks: Locks::read(locks), ..Default::default() };
+    let link =
+        Link { recording: model.player.recording().clone(), end: model.latest, options, ..Link::default() };
+    page_fixture::at_address(&link.encode())
+}
+
+pub(super) fn notice(model: &Model) -> &str {
+    model.notice.as_ref().map_or("", |notice| &notice.text)
+}
+
+#[test]
+fn locked_actions_are_announced_and_refused() {
+    let mut model = model_with_locks("settings,faults");
+    assert!(
+        notice(&model).starts_with("This is an assignment: settings and rules are fixed"),
+        "{}",
+        notice(&model)
+    );
+    let before = model.player.recording().clone();
+    for line in ["set latency=5..5ms", "break persist-vote", "kill S1"] {
+        command::run_command_line(&mut model, line);
+        assert!(
+            console_lines(&model).iter().any(|text| text.contains("Locked by this assignment")),
+            "{line}"
+        );
+    }
+    assert_eq!(model.player.recording(), &before);
+    update(&mut model, Msg::Runs(RunsMsg::New));
+    assert_eq!(model.player.recording(), &before);
+    assert!(notice(&model).contains("Locked"), "{}", notice(&model));
+    command::run_command_line(&mut model, "SET x 1");
+    assert_eq!(model.player.recording().acts.len(), before.acts.len() + 1, "clients may be asked");
+}
+
+#[test]
+fn locked_console_ignores_input_but_buttons_work() {
+    let mut model = model_with_locks("console");
+    update(&mut model, Msg::Edit(Edit::Type("kill S1".into())));
+    update(&mut model, Msg::Edit(Edit::Enter));
+    assert!(model.player.recording().acts.is_empty());
+    update(&mut model, Msg::SelectNth(0));
+    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    assert_eq!(model.player.recording().acts.len(), 1);
+}
+
+#[test]
+fn without_locks_nothing_is_refused() {
+    let mut model = model_with_locks("");
+    assert_eq!(notice(&model), "");
+    command::run_command_line(&mut model, "set latency=5..5ms");
+    assert_eq!(model.player.recording().acts.len(), 1);
+}

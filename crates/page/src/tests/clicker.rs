@@ -1,0 +1,137 @@
+//! Tests that a clicker's keys work wherever the focus is: in the notes window, in a comparison and after a command.
+
+use super::*;
+use crate::activities::lesson::notes_keys::{message_for_word, word_for_key};
+use crate::model::compare_runs::CompareMsg;
+use crate::model::editing::Edit;
+use crate::model::keys::{is_typed_text, message_in_comparison, message_while_presenting, name_blank_key};
+use crate::model::panes::Pane;
+use crate::model::press::{Focus, KeyPress};
+use crate::model::runs::RunsMsg;
+use crate::model::screen::TextSize;
+use crate::model::stage::StageMsg;
+
+pub(super) fn key(key: &str, on: Focus) -> KeyPress {
+    KeyPress { key: key.into(), shift: false, command: false, on, letters: true }
+}
+
+#[test]
+fn a_key_in_the_notes_window_does_what_it_does_in_the_presentation() {
+    let mut start = new_model();
+    let next = Msg::Page(Direction::Onward);
+    for msg in [Msg::Runs(RunsMsg::Scenario("crash")), Msg::Still(true), Msg::Present, next.clone(), next] {
+        update(&mut start, msg);
+    }
+    let state_after = |msg: Msg| {
+        let mut model = start.clone();
+        update(&mut model, msg);
+        (model.player.time_and_event_count(), model.playback.playing, model.is_blank, model.screen.present)
+    };
+    let names =
+        ["ArrowRight", "ArrowLeft", "ArrowDown", "ArrowUp", "PageDown", "PageUp", "b", ".", " ", "Escape"];
+    for (name, shift) in names.into_iter().flat_map(|name| [(name, false), (name, true)]) {
+        let press = KeyPress { shift: shift && name != " ", ..key(name, Focus::Page) };
+        let passed_on = word_for_key(&press).and_then(message_for_word).expect(name);
+        let direct = message_while_presenting(&press, false).unwrap_or(Msg::Key { press, at: 0.0 });
+        assert_ne!(state_after(direct.clone()), state_after(Msg::Dismiss), "{name} does something");
+        assert_eq!(state_after(passed_on), state_after(direct), "{name}, with Shift: {shift}");
+    }
+}
+
+#[test]
+fn the_notes_window_keeps_other_keys() {
+    let with_ctrl = KeyPress { command: true, ..key("ArrowRight", Focus::Page) };
+    let without_letters = KeyPress { letters: false, ..key("b", Focus::Page) };
+    for press in [key(" ", Focus::Button), key("x", Focus::Page), with_ctrl, without_letters] {
+        assert_eq!(word_for_key(&press), None, "{press:?}");
+    }
+}
+
+#[test]
+fn b_blanks_a_comparison_and_shows_it_again() {
+    let mut model = new_model();
+    update(&mut model, Msg::Beside(CompareMsg::With("prevote=on".into())));
+    update(&mut model, message_in_comparison(&key("b", Focus::Button)).unwrap());
+    assert!(model.is_blank);
+    // The blank screen replaces the dialog, so the key is now the page's.
+    update(&mut model, Msg::Key { press: key("b", Focus::Page), at: 0.0 });
+    assert!(!model.is_blank && model.comparison_shown().is_some());
+    let space = [Focus::Slider, Focus::Button].map(|on| message_in_comparison(&key(" ", on)));
+    assert_eq!(space, [Some(Msg::PlayOrPause), None]);
+}
+
+#[test]
+fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
+    for (presents, line, releases) in
+        [(true, "SET a 1", true), (true, "SET", false), (false, "SET a 1", false)]
+    {
+        let mut model = new_model();
+        model.screen.set_presenting(presents);
+        update(&mut model, Msg::Edit(Edit::Type(line.into())));
+        update(&mut model, Msg::Stage(StageMsg::Submit));
+        assert_eq!(model.errands.contains(&SideEffect::LeaveLine), releases, "{line}");
+    }
+}
+
+#[test]
+fn enter_sends_a_word_that_was_typed_before_the_field_got_the_focus() {
+    let mut model = new_model();
+    model.screen.set_presenting(true);
+    for name in "kill S2".chars().map(String::from).chain(["Enter".into()]) {
+        update(&mut model, Msg::Key { press: key(&name, Focus::Page), at: 0.0 });
+    }
+    assert_eq!(model.talk.input, "");
+    assert!(model.frame.cluster.machines[&ServerId(2)].host.is_none());
+}
+
+#[test]
+fn the_blank_keys_work_under_every_layout() {
+    // French, Turkish, Dvorak and Bépo. On Dvorak's keys, X would crash a server and V would open the History.
+    for (name, code) in
+        [(":", "Period"), ("ç", "Period"), ("v", "Period"), ("x", "KeyB"), ("k", "KeyB"), ("Dead", "Period")]
+    {
+        let mut model = new_model();
+        update(&mut model, Msg::Present);
+        let press = name_blank_key(key(name, Focus::Page), code, false);
+        update(&mut model, Msg::Key { press, at: 0.0 });
+        assert!(model.is_blank, "{name}");
+    }
+}
+
+#[test]
+fn a_blank_key_keeps_its_character_with_a_modifier_and_as_a_letter_in_a_field() {
+    let with_shift = KeyPress { shift: true, ..key("/", Focus::Page) };
+    let with_ctrl = KeyPress { command: true, ..key("v", Focus::Page) };
+    for (press, is_in_field) in [(with_shift, false), (with_ctrl, false), (key("h", Focus::Text), true)] {
+        assert_eq!(name_blank_key(press.clone(), "Period", is_in_field), press);
+    }
+    assert_eq!(name_blank_key(key(":", Focus::Text), "Period", true).key, ".");
+    assert_eq!(
+        ["", "bb", "ии", "s", "break", "из"].map(is_typed_text),
+        [false, false, false, true, true, true]
+    );
+}
+
+#[test]
+fn plus_and_minus_size_the_presented_text_unless_they_zoom_the_history() {
+    let mut model = new_model();
+    let size_after = |model: &mut Model, name| {
+        update(model, Msg::Key { press: key(name, Focus::Page), at: 0.0 });
+        model.screen.text_size
+    };
+    update(&mut model, Msg::Present);
+    let sizes = ["-", "+", "=", "+", "-"].map(|name| size_after(&mut model, name));
+    assert_eq!(
+        sizes,
+        [TextSize::Normal, TextSize::Large, TextSize::Largest, TextSize::Largest, TextSize::Large]
+    );
+
+    update(&mut model, Msg::Runs(RunsMsg::Scenario("crash")));
+    assert_eq!(model.screen.text_size, TextSize::Large, "the next item keeps the size");
+    update(&mut model, Msg::Toggle(Pane::History));
+    assert_eq!(size_after(&mut model, "+"), TextSize::Large);
+
+    let from_notes = word_for_key(&key("-", Focus::Page)).and_then(message_for_word).unwrap();
+    update(&mut model, from_notes);
+    assert_eq!(model.screen.text_size, TextSize::Normal);
+}

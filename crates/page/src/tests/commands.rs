@@ -1,0 +1,270 @@
+//! Properties of the one path that commands take, for random mixtures of typing, pasting, buttons and captions.
+
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+
+use super::stage::enter;
+use super::*;
+use crate::commands::queue;
+use crate::first_screen::guide;
+use crate::first_screen::stage::answers;
+use crate::model::branches::BranchMsg;
+use crate::model::editing::Edit;
+use crate::model::event_list::EventListMsg;
+use crate::model::event_list::kind::note_of;
+use crate::model::stage::StageMsg;
+use crate::model::transcript::Answer;
+use crate::page_fixture;
+use crate::recording::Timed;
+use crate::story::{self, Action};
+
+const REQUESTS: &[&str] = &["SET x 1", "SET x 2", "INCR n", "GET x", "HSET h a:1", "c1: SET y 3"];
+const CHANGES: &[&str] = &["add S4", "remove S3", "transfer S2", "add S5 S6"];
+const FAULTS: &[&str] = &["kill S1", "start S1", "kill S2 S3", "partition S1 | S2 S3", "heal"];
+const WAITS: &[&str] = &["run 3ms", "run 25ms", "run 200ms", "step 4", "settle"];
+const PAGE_COMMANDS: &[&str] = &["pause", "play", "undo", "go 20 ms", "go end"];
+
+/// Something that a visitor does.
+#[derive(Clone, Debug)]
+enum Move {
+    Lines(Vec<&'static str>),
+    Send(Msg),
+}
+
+fn moves(lines: &[&[&'static str]], msgs: &[Msg]) -> impl Strategy<Value = Vec<Move>> {
+    let lines = vec(select(lines.concat()), 2..5).prop_map(Move::Lines);
+    vec(prop_oneof![2 => lines, 1 => select(msgs.to_vec()).prop_map(Move::Send)], 2..6)
+}
+
+/// Returns a paused cluster, in which S1 leads or nobody does.
+pub(super) fn paused_cluster(servers: u16, has_leader: bool) -> Model {
+    let mut model = new_model();
+    let election: &[&str] = if has_leader { &["timeout S1", "run 60ms"] } else { &[] };
+    for line in ["pause", &format!("cluster {servers}")].iter().chain(election) {
+        assert!(command::run_command_line(&mut model, line), "{line}");
+    }
+    model
+}
+
+fn three_servers(has_leader: bool) -> Model {
+    paused_cluster(3, has_leader)
+}
+
+/// Returns a copy that shares no state with the original.
+pub(super) fn copy(model: &Model) -> Model {
+    Model { trails: Default::default(), ..model.clone() }
+}
+
+pub(super) fn paste(model: &mut Model, lines: &[&str]) {
+    update(model, Msg::Edit(Edit::Paste(lines.join("\n"))));
+}
+
+/// Types a line, and returns whether it was accepted.
+fn try_typing(model: &mut Model, line: &str) -> bool {
+    let first = model.talk.total_lines();
+    model.heard.refused = None;
+    enter(model, line);
+    // A waiting command that is refused while time passes is not this line's fault.
+    let is_refused = if FAULTS.contains(&line) {
+        !model.talk.has_no_error_since(first)
+    } else {
+        model.heard.refused.is_some()
+    };
+    model.stage.mistake.is_none() && !is_refused
+}
+
+fn acts(model: &Model) -> Vec<Timed> {
+    model.player.recording().acts.iter().cloned().collect()
+}
+
+/// Returns what commands may have changed.
+fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) {
+    (
+        acts(model),
+        queue::write_waiting(&model.stage),
+        model.now,
+        model.playback.playing,
+        answers::latest(model),
+    )
+}
+
+/// Returns the answers under the field and in the transcript.
+fn all_answers(model: &Model) -> (Vec<Answer>, Vec<String>) {
+    let lines = model.talk.lines.iter().filter(|line| !line.later);
+    let replies = lines.filter(|line| matches!(line.words, LineContent::Answer { .. }));
+    (answers::latest(model), replies.map(ToString::to_string).collect())
+}
+
+fn add_caption(model: &mut Model) {
+    update(model, Msg::List(EventListMsg::Note("Look".into())));
+}
+
+/// Adds or deletes a caption, or adds one and undoes that, at a percentage of the run. Then returns to the present.
+fn edit_captions(model: &mut Model, (edit, percent): (u8, u64)) {
+    update(model, Msg::Seek(Time(model.latest.0 * percent.min(100) / 100)));
+    let caption = model.player.events().iter().find(|event| note_of(event).is_some()).map(|event| event.id);
+    match (edit, caption) {
+        (0, Some(event)) => _ = update(model, Msg::List(EventListMsg::Forget(event))),
+        (1, _) => {
+            add_caption(model);
+            update(model, Msg::Fork(BranchMsg::Undo));
+        }
+        _ => add_caption(model),
+    }
+    update(model, Msg::Latest);
+}
+
+/// Writes the next number to `x` in one of four ways, and returns the commands that this asks for.
+fn write_next(model: &mut Model, way: usize, number: usize) -> Vec<String> {
+    let lines = [format!("SET x {number}0"), format!("SET x {number}5")];
+    match way {
+        0 => lines.iter().for_each(|line| enter(model, line)),
+        1 => paste(model, &[&lines[0], &lines[1]]),
+        2 => _ = update(model, Msg::Stage(StageMsg::Run(lines.join("\n")))),
+        _ => {
+            let offer = guide::adapt_offer(model, story::offer(&model.frame.cluster, Action::Write));
+            update(model, Msg::Act(Action::Write));
+            return vec![offer.title.replace("Write x =", "SET x")];
+        }
+    }
+    lines.into()
+}
+
+proptest! {
+    /// A paste with a line that typing would refuse changes nothing instead.
+    #[test]
+    fn pasting_equals_typing(
+        has_leader: bool,
+        moves in moves(
+            &[REQUESTS, REQUESTS, CHANGES, FAULTS, WAITS, PAGE_COMMANDS],
+            &[Msg::Act(Action::Write), Msg::Act(Action::Crash), Msg::Do(UserAction::SetX), Msg::Tick(100_000.0)],
+        ),
+    ) {
+        let mut model = three_servers(has_leader);
+        for next in moves {
+            match next {
+                Move::Send(msg) => _ = update(&mut model, msg),
+                Move::Lines(lines) => {
+                    let mut typed = copy(&model);
+                    let is_accepted = lines.iter().all(|line| try_typing(&mut typed, line));
+                    let expected = outcome(if is_accepted { &typed } else { &model });
+                    paste(&mut model, &lines);
+                    prop_assert_eq!(outcome(&model), expected, "{:?}", lines);
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn writes_are_applied_in_the_order_in_which_they_were_entered(
+        has_leader: bool,
+        writes in vec((0..4usize, select(&["pause", "play", "run 4ms", "step 2", "GET x"][..])), 2..5),
+    ) {
+        let mut model = three_servers(has_leader);
+        let mut entered = Vec::new();
+        for (nth, (way, between)) in writes.into_iter().enumerate() {
+            entered.extend(write_next(&mut model, way, nth + 1));
+            enter(&mut model, between);
+            update(&mut model, Msg::Tick(50_000.0));
+        }
+        enter(&mut model, "run 600ms");
+        let calls = model.frame.cluster.clients.values().flat_map(|client| client.closed.iter());
+        let mut writes: Vec<_> = calls.filter(|call| !call.operation.command.reads_only()).collect();
+        writes.sort_by_key(|call| call.applied.expect("nothing fails"));
+        prop_assert_eq!(Vec::from_iter(writes.iter().map(|call| call.operation.command.to_string())), entered);
+    }
+
+    #[test]
+    fn captions_change_no_answer(
+        has_leader: bool,
+        moves in moves(&[REQUESTS, CHANGES, CHANGES, FAULTS, WAITS], &[Msg::Act(Action::Write), Msg::Act(Action::Crash)]),
+        edits in vec((0..4u8, 0..130u64), 6),
+    ) {
+        let mut plain = three_servers(has_leader);
+        let mut captioned = copy(&plain);
+        for (next, edit) in moves.into_iter().zip(edits) {
+            for model in [&mut plain, &mut captioned] {
+                match &next {
+                    Move::Send(msg) => _ = update(model, msg.clone()),
+                    Move::Lines(lines) => lines.iter().for_each(|line| enter(model, line)),
+                }
+                enter(model, "run 1ms");
+            }
+            edit_captions(&mut captioned, edit);
+            prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
+        }
+        let middle = Msg::Seek(Time(plain.latest.0 / 2));
+        update(&mut plain, middle.clone());
+        update(&mut captioned, middle);
+        prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
+    }
+}
+
+#[test]
+fn waiting_commands_go_on_after_a_reload() {
+    let mut model = three_servers(false);
+    let lines = ["SET x \"a\\nb c\"", "GET x", "SET y 2 @S2", "add S4", "remove leader"];
+    paste(&mut model, &lines);
+    let mut stored = queue::write_waiting(&model.stage);
+    assert_eq!(stored.len(), lines.len());
+    stored.extend(["SET x \"".into(), "kill S1".into(), "run 1s".into(), String::new()]);
+    let left_open = Some(("Run".into(), saved_run::write(&model)));
+    let mut reloaded =
+        page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
+    queue::restore_waiting(&mut reloaded.stage, &stored);
+    assert!(reloaded.stage.queue.statements().eq(model.stage.queue.statements()));
+    enter(&mut model, "run 1s");
+    enter(&mut reloaded, "run 1s");
+    assert_eq!((acts(&reloaded), reloaded.stage.queue.len()), (acts(&model), 0));
+}
+
+#[test]
+fn a_caption_says_that_waiting_commands_are_not_recorded() {
+    let mut model = three_servers(false);
+    paste(&mut model, &["INCR n", "INCR n"]);
+    for expected in ["2 commands are still waiting", "1 command is still waiting"] {
+        add_caption(&mut model);
+        assert!(model.notice.as_ref().unwrap().text.starts_with(expected), "{expected}");
+        let (_, cancel) = answers::latest(&model).remove(0).offer.unwrap();
+        update(&mut model, Msg::Stage(cancel));
+        assert!(model.notice.is_none());
+    }
+    add_caption(&mut model);
+    assert!(model.notice.is_none());
+}
+
+#[test]
+fn an_undone_command_loses_its_answer_until_it_is_redone() {
+    let mut model = three_servers(true);
+    for line in ["kill S3", "SET x 1", "add S4"] {
+        let before = answers::latest(&model);
+        enter(&mut model, line);
+        let after = answers::latest(&model);
+        update(&mut model, Msg::Fork(BranchMsg::Undo));
+        assert_eq!(answers::latest(&model), before, "{line}");
+        update(&mut model, Msg::Fork(BranchMsg::Redo));
+        assert_eq!(answers::latest(&model), after, "{line}");
+    }
+}
+
+#[test]
+fn a_waiting_command_changes_the_past_only_if_it_was_entered_there() {
+    let mut model = three_servers(true);
+    paste(&mut model, &["SET x 1", "SET x 2"]);
+    for back in [Msg::Step(Direction::Back), Msg::Seek(Time(59_000))] {
+        update(&mut model, back);
+        assert_eq!(statements(&model), ["timeout S1", "SET x 1 @S1"]);
+    }
+    paste(&mut model, &["go end", "run 100ms", "go 1 ms", "SET y 1", "run 60ms"]);
+    assert_eq!(statements(&model), ["timeout S1", "SET y 1 @S1"]);
+}
+
+#[test]
+fn a_pasted_script_finds_its_waiting_commands_done() {
+    for wait in ["run 100ms", "settle", "run until reply 3", "step 100", "at 200ms heal"] {
+        let mut model = three_servers(true);
+        paste(&mut model, &["INCR n", "INCR n", "INCR n", wait, "expect reply 3"]);
+        assert_eq!(model.stage.mistake, None, "{wait}");
+    }
+}

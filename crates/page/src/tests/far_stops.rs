@@ -1,0 +1,72 @@
+//! Tests stops that are further away than one frame searches.
+
+use super::*;
+use crate::model::compare_runs::CompareMsg;
+use crate::recording::{Player, Recording};
+use crate::story::turning::stops::Position;
+
+const NEXT: Msg = Msg::Page(Direction::Onward);
+const BACK: Msg = Msg::Page(Direction::Back);
+
+const CRASH_TIME: Time = Time(70_000_000);
+
+/// Returns a model in a healthy cluster, long before a crash that it hasn't simulated yet.
+fn before_a_long_wait() -> Model {
+    let mut model = new_model();
+    let script = "cluster 5\ntimeout S1\nrun 70s\nkill S1\nrun 1s";
+    model.begin_with(Player::open(Recording::of_text(script).unwrap().0).unwrap());
+    update(&mut model, Msg::Still(true));
+    update(&mut model, Msg::Seek(Time(200_000)));
+    model
+}
+
+/// Lets a search finish, and returns the position.
+fn wait(model: &mut Model) -> Position {
+    for _ in 0..100 {
+        if !model.needs_frames() {
+            return model.player.time_and_event_count();
+        }
+        update(model, Msg::Tick(16_000.0));
+    }
+    panic!("the page never comes to rest");
+}
+
+#[test]
+fn next_and_back_cross_a_long_wait_over_several_frames() {
+    let mut model = before_a_long_wait();
+    let mut jumped = model.clone();
+    update(&mut jumped, BACK);
+    update(&mut model, NEXT);
+    assert_eq!((model.now, &*model.reading.told.text), (Time(200_000), "Looking for the stop…"));
+    update(&mut model, NEXT);
+    assert_eq!(wait(&mut model), (CRASH_TIME, 1));
+    assert!(model.reading.told.text.contains("S1 crashes"), "{:?}", model.reading.told);
+
+    update(&mut model, Msg::Turn(Direction::Back));
+    assert_eq!(model.now, CRASH_TIME);
+    assert_eq!(wait(&mut model), wait(&mut jumped));
+}
+
+#[test]
+fn playing_or_seeking_cancels_a_search() {
+    let mut searching = before_a_long_wait();
+    update(&mut searching, NEXT);
+    for presses in [vec![Msg::Start], vec![Msg::PlayOrPause, Msg::Tick(16_000.0), Msg::PlayOrPause]] {
+        let mut model = searching.clone();
+        for msg in presses {
+            update(&mut model, msg);
+        }
+        assert!(wait(&mut model).0 < Time(1_000_000));
+    }
+}
+
+#[test]
+fn a_comparison_crosses_a_long_wait_too() {
+    let mut model = before_a_long_wait();
+    update(&mut model, Msg::Beside(CompareMsg::With("seed 7".into())));
+    update(&mut model, Msg::Beside(CompareMsg::Seek(Time(40_000_000))));
+    update(&mut model, NEXT);
+    assert!(model.needs_frames());
+    wait(&mut model);
+    assert_eq!(model.beside.as_ref().unwrap().at, CRASH_TIME);
+}

@@ -1,0 +1,134 @@
+//! Tests of highlighting across views.
+
+use super::*;
+use crate::raft::Index;
+use crate::tools::find::highlight::{highlighted, parse_attribute};
+use crate::tools::find::history_highlights::collect;
+
+fn sample_run() -> Model {
+    let (mut model, _) = with_a_leader();
+    for line in ["SET x 1", "run 300ms"] {
+        command::run_command_line(&mut model, line);
+    }
+    update(&mut model, Msg::Select(None));
+    update(&mut model, Msg::Toggle(crate::model::panes::Pane::History));
+    model
+}
+
+fn is_highlighted(model: &Model, selector: &str) -> bool {
+    highlighted(model).iter().any(|lit| lit == selector)
+}
+
+#[test]
+fn event_highlights_its_row_servers_message_and_entry() {
+    let mut model = sample_run();
+    assert!(highlighted(&model).is_empty());
+    let known = model.player.kept_events();
+    let committed =
+        known.iter().rev().find(|event| crate::words::caption(event).text.contains("commits up to index 2"));
+    let event = committed.expect("x is committed").id;
+    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
+    let leader = model.frame.cluster.leader().unwrap();
+    for selector in [
+        format!("[data-event=\"{}\"]", event.0),
+        format!("[data-server=\"{leader}\"]"),
+        format!("[data-of=\"{leader}\"]"),
+        format!("[data-entry=\"{leader}:2\"]"),
+    ] {
+        assert!(is_highlighted(&model, &selector), "{selector} of {:?}", highlighted(&model));
+    }
+    assert_eq!(collect(&model).points.len(), 1);
+    assert_eq!(collect(&model).lines.len(), 1, "the message that brought it");
+    update(&mut model, Msg::PointAt(None));
+    assert!(highlighted(&model).is_empty());
+}
+
+#[test]
+fn crash_highlights_its_server_and_console_line() {
+    let mut model = sample_run();
+    command::run_command_line(&mut model, "kill S3");
+    let event = model.player.events().last().unwrap().id;
+    command::run_command_line(&mut model, "kill S4");
+    let statement_event = model.talk.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
+    assert_eq!(
+        parse_attribute(&model, "data-said", &statement_event.0.to_string()),
+        Some(Selection::Event(event))
+    );
+    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
+    for selector in ["[data-server=\"S3\"]".into(), format!("[data-said=\"{}\"]", statement_event.0)] {
+        assert!(is_highlighted(&model, &selector), "{selector} of {:?}", highlighted(&model));
+    }
+}
+
+#[test]
+fn entry_highlights_its_events_only_while_paused() {
+    let mut model = sample_run();
+    model.playback.playing = false;
+    update(&mut model, Msg::PointAt(Some(("data-entry", "S3:2".into()))));
+    assert!(is_highlighted(&model, "[data-entry$=\":2\"]"));
+    let known = model.player.kept_events();
+    let committed =
+        known.iter().find(|event| crate::words::caption(event).text.contains("commits up to index 2"));
+    assert!(is_highlighted(&model, &format!("[data-event=\"{}\"]", committed.unwrap().id.0)));
+    assert!(collect(&model).points.len() >= 5, "each server stored it");
+    model.playback.playing = true;
+    assert_eq!(highlighted(&model).len(), 1, "nobody reads that while time moves");
+}
+
+#[test]
+fn data_attributes_parse_to_selections() {
+    let model = sample_run();
+    let check = |attribute, value: &str, found| {
+        assert_eq!(parse_attribute(&model, attribute, value), found, "{value}")
+    };
+    check("data-server", "S3", Some(Selection::Server(ServerId(3))));
+    check("data-of", "c1", Some(Selection::Client(crate::sim::statement::ClientId(1))));
+    check("data-entry", "S3:2", Some(Selection::Entry(ServerId(3), Index(2))));
+    check("data-event", "7", Some(Selection::Event(crate::sim::event::EventId(7))));
+    check("data-server", "", None);
+    check("data-of", "Süd", None);
+    check("data-entry", "S3", None);
+    let statement_event = model.talk.lines.first().unwrap().event;
+    let found = parse_attribute(&model, "data-said", &statement_event.0.to_string());
+    assert!(matches!(found, Some(Selection::Event(_))), "{found:?}");
+}
+
+#[test]
+fn seek_shows_the_most_important_skipped_event() {
+    let (mut model, leader) = with_a_leader();
+    command::run_command_line(&mut model, &format!("kill {leader}"));
+    command::run_command_line(&mut model, "run 900ms");
+    let shown = &model.telling.told;
+    assert!(["leads term 2", "has saved entry"].iter().any(|words| shown.text.contains(words)), "{shown:?}");
+    command::run_command_line(&mut model, "SET x 1");
+    command::run_command_line(&mut model, "settle");
+    assert!(!model.telling.told.text.contains("changes nothing"), "{:?}", model.telling.told);
+}
+
+#[test]
+fn future_event_is_not_highlighted() {
+    let mut model = sample_run();
+    let event = model.frame.event.as_ref().unwrap().id;
+    update(&mut model, Msg::Select(Some(Selection::Event(event))));
+    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
+    assert!(!highlighted(&model).is_empty());
+    update(&mut model, Msg::Start);
+    assert!(highlighted(&model).is_empty(), "{:?}", highlighted(&model));
+    update(&mut model, Msg::Latest);
+    assert!(!highlighted(&model).is_empty(), "it is selected yet");
+}
+
+#[test]
+fn the_console_goes_to_turning_points_of_a_kind() {
+    let mut model = sample_run();
+    let end = model.now;
+    assert!(command::run_command_line(&mut model, "go start") && model.now == crate::raft::Time(0));
+    assert!(command::run_command_line(&mut model, "go next election"));
+    let elected = model.now;
+    assert!(crate::words::caption(model.frame.event.as_ref().unwrap()).text.contains("leads term"));
+    assert!(command::run_command_line(&mut model, "go next answer") && model.now > elected);
+    assert!(model.telling.told.text.contains("has its answer"), "{:?}", model.telling.told);
+    assert!(command::run_command_line(&mut model, "go previous election") && model.now == elected);
+    assert!(command::run_command_line(&mut model, "go end") && model.now == end);
+    assert!(!command::run_command_line(&mut model, "go nowhere"));
+}

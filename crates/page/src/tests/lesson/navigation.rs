@@ -1,0 +1,132 @@
+//! Tests opening, navigating and leaving lessons.
+
+use super::*;
+use crate::page_fixture;
+use crate::run::autosave::needs_saving;
+
+#[test]
+fn leaving_a_lesson_restores_the_previous_run() {
+    let (mut model, leader) = with_a_leader();
+    enter_line(&mut model, &format!("kill {leader}"));
+    let (name, now) = (model.runs.name.clone(), model.now);
+    model.errands.clear();
+    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("05-replication", None))));
+    assert!(
+        model
+            .errands
+            .iter()
+            .any(|effect| matches!(effect, SideEffect::KeepText { name: kept, .. } if *kept == name))
+    );
+    serve_requested_files(&mut model);
+    assert_ne!(model.runs.name, name);
+    assert!(!needs_saving(&model), "a lesson's run is not kept as anybody's");
+    learn(&mut model, LessonMsg::Leave);
+    assert_eq!((model.runs.name.clone(), model.now), (name, now));
+    assert!(model.frame.cluster.machines[&leader].host.is_none());
+}
+
+#[test]
+fn a_failed_load_can_be_retried() {
+    let mut model = new_model();
+    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("05-replication", None))));
+    let file = "05-replication".to_string();
+    for text in [Err("the network does not answer".into()), Ok("<!doctype html>".into()), Ok("{}".into())] {
+        update(&mut model, Msg::Learn(LessonMsg::Loaded { file: file.clone(), text }));
+        assert!(model.learning.trouble.is_some() && model.learning.lesson.is_none());
+        model.errands.clear();
+        update(&mut model, Msg::Learn(LessonMsg::Retry));
+        assert!(model.errands.contains(&SideEffect::Learn(LessonEffect::Fetch(file.clone()))));
+    }
+    serve_requested_files(&mut model);
+    assert!(model.learning.lesson.is_some());
+    learn(&mut model, LessonMsg::Leave);
+    assert_eq!(model.learning.link, None);
+}
+
+#[test]
+fn lesson_keys_open_the_list_if_no_lesson_is_open() {
+    let (mut model, _) = with_a_leader();
+    let run = model.player.recording().clone();
+    for learn in [LessonMsg::Next, LessonMsg::Back] {
+        update(&mut model, Msg::Escape);
+        update(&mut model, Msg::Learn(learn));
+        assert_eq!((model.shows_only_course(), model.player.recording()), (true, &run));
+    }
+}
+
+#[test]
+fn page_keys_move_by_lesson_step_or_else_by_event() {
+    let (mut model, _) = with_a_leader();
+    model.playback.still = true;
+    let before = model.frame.event.clone();
+    update(&mut model, Msg::Page(Direction::Onward));
+    assert_ne!(model.frame.event, before);
+    let mut model = lesson("nobody-leads-yet");
+    update(&mut model, Msg::Page(Direction::Onward));
+    assert_eq!(model.learning.at.step, 1);
+    update(&mut model, Msg::Page(Direction::Back));
+    assert_eq!(model.learning.at.step, 0);
+}
+
+#[test]
+fn one_key_presents_a_whole_step() {
+    let mut model = lesson("nobody-leads-yet");
+    update(&mut model, Msg::Present);
+    let mut turns = 0;
+    while model.learning.at.step == 0 {
+        update(&mut model, Msg::Page(Direction::Onward));
+        turns += 1;
+    }
+    assert_eq!(turns, 5, "the end of what is shown, the answer, its end, its reason, the next step");
+}
+
+#[test]
+fn a_link_opens_its_step_and_an_empty_one_leaves() {
+    let fragment = "#lesson=02-leader-election&step=why-a-majority".to_string();
+    let mut model = open_address(&fragment);
+    assert_eq!(model.learning.at.step, 2);
+    assert!(model.shows_only_course());
+    update(&mut model, Msg::linked("#lesson=02-leader-election&step=question-1".into()));
+    assert_eq!(model.learning.at.step, 5);
+    update(&mut model, Msg::linked(String::new()));
+    assert_eq!(model.learning.link, None);
+}
+
+#[test]
+fn locks_stay_in_force_in_the_list() {
+    let fragment = "#challenge=elect-s3&locks=solutions".to_string();
+    let mut model = open_address(&fragment);
+    update(&mut model, Msg::Learn(LessonMsg::Leave));
+    let list = "#lessons&locks=solutions".to_string();
+    assert!(model.has_pushed(&list));
+    let again = page_fixture::at_address(&list);
+    assert_eq!((again.locks, again.shows_only_course()), (model.locks, true));
+}
+
+#[test]
+fn a_progress_file_is_imported_wherever_it_is_opened() {
+    let mut other = Progress::default();
+    other.note("02-leader-election", "why-a-majority", StepOutcome::Right);
+    let mut model = new_model();
+    let run = model.runs.name.clone();
+    let (name, text) = ("raftarium progress.txt".into(), Ok(other.write()));
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name, text }));
+    assert_eq!(step_outcome(&model, "why-a-majority"), Some(StepOutcome::Right));
+    assert_eq!(model.runs.name, run, "the run that is open stays");
+    assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Imported")));
+}
+
+#[test]
+fn only_a_link_that_is_not_in_the_list_counts_as_unknown() {
+    for (link, is_unknown) in [
+        (Link::lesson("02-leader", None), true),
+        (Link::challenge("02-leader-election"), true),
+        (Link::lesson("02-leader-election", None), false),
+    ] {
+        let mut model = new_model();
+        learn(&mut model, LessonMsg::Show);
+        update(&mut model, Msg::Learn(LessonMsg::Open(link.clone())));
+        update(&mut model, Msg::Learn(LessonMsg::Loaded { file: link.file, text: Err("it failed".into()) }));
+        assert_eq!(lesson::loading::is_unknown_link(&model.learning), is_unknown);
+    }
+}

@@ -1,0 +1,77 @@
+//! Tests of opening runs that another version recorded.
+
+use super::*;
+use crate::model::branches::BranchMsg;
+use crate::model::runs::RunsMsg;
+use crate::recording::{CORE, DigestTrail, Origin};
+use crate::run::saved_run;
+
+/// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
+fn as_other_version(text: &str, trail: DigestTrail) -> String {
+    let (first, rest) = text.split_once('\n').unwrap();
+    let rest: Vec<&str> = rest.lines().filter(|line| !line.starts_with("# Core ")).collect();
+    format!("{first}\n{}{}\n", Origin { core_version: CORE + 1, trail }.comment(), rest.join("\n"))
+}
+
+fn open(text: String) -> Model {
+    let mut model = new_model();
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "theirs".into(), text: Ok(text) }));
+    assert_eq!(model.runs.said, "theirs is open.");
+    model
+}
+
+fn sample_run(last: &str) -> Model {
+    let (mut model, _) = with_a_leader();
+    for line in ["SET x 1", "run 300ms", last, "run 1s"] {
+        command::run_command_line(&mut model, line);
+    }
+    model
+}
+
+#[test]
+fn difference_is_reported_once_with_a_link_to_the_original_release() {
+    let (theirs, ours) = (sample_run("kill S2"), sample_run("kill S3"));
+    let mut model = open(as_other_version(&saved_run::write(&ours), theirs.player.origin().trail));
+    let notice = model.notice.clone().unwrap();
+    assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
+    assert!(console_lines(&model).contains(&notice.text));
+    let address = "https://example.org/v/0.1.0/#run=AQ".to_string();
+    update(&mut model, Msg::Released(address.clone()));
+    assert_eq!(model.notice.as_ref().unwrap().offer, Some(("Open it there", Msg::Visit(address))));
+    update(&mut model, Msg::Dismiss);
+    update(&mut model, Msg::Start);
+    assert_eq!(model.notice, None, "it is said once");
+
+    let text = saved_run::write(&model);
+    assert!(
+        text.contains(&format!("\n# Core {} ", CORE + 1)),
+        "as it is, it is still a run of that version: {text}"
+    );
+    command::run_command_line(&mut model, "SET y 1");
+    assert!(saved_run::write(&model).contains(&format!("\n# Core {CORE} ")), "{}", saved_run::write(&model));
+}
+
+#[test]
+fn run_that_plays_the_same_opens_without_a_notice() {
+    let ours = sample_run("kill S3");
+    let text = as_other_version(&saved_run::write(&ours), ours.player.origin().trail);
+    assert_eq!(open(text).notice, None);
+}
+
+#[test]
+fn each_branch_keeps_its_origin() {
+    let mut model = sample_run("kill S3");
+    let before = Time(model.now.0 - 1_200_000);
+    update(&mut model, Msg::Seek(before));
+    command::run_command_line(&mut model, "SET y 1");
+    let text = saved_run::write(&model);
+    assert_eq!(text.matches("# Core ").count(), 2, "{text}");
+    let other = text.replacen(&format!("#| # Core {CORE} "), &format!("#| # Core {} ", CORE + 1), 1);
+    let mut again = open(other);
+    assert_eq!(again.notice, None);
+    assert!(saved_run::write(&again).contains(&format!("#| # Core {} ", CORE + 1)));
+    let left = again.branches.all.iter().find(|branch| branch.id != again.branches.open).unwrap().id;
+    update(&mut again, Msg::Fork(BranchMsg::Open(left)));
+    assert!(again.player.is_foreign());
+    assert_eq!(again.notice, None, "it plays alike");
+}

@@ -1,0 +1,267 @@
+//! Tests of the command palette.
+
+use super::*;
+use crate::base::paper_rules::VARIABLES;
+use crate::model::figure_2::ROWS;
+use crate::model::keys::ACTIONS;
+use crate::model::palette::PaletteMsg;
+use crate::model::picture::{Format, View};
+use crate::raft::Term;
+use crate::raft::rules::Rule;
+
+fn open(model: &mut Model, typed: &str) -> Vec<String> {
+    update(model, Msg::Show(Dialog::Palette));
+    update(model, Msg::Palette(PaletteMsg::Query(typed.into())));
+    model.palette.shown.iter().map(|item| item.name.clone()).collect()
+}
+
+/// Types a query and runs the first result.
+fn run_first_match(model: &mut Model, typed: &str) {
+    open(model, typed);
+    update(model, Msg::Palette(PaletteMsg::Take(None)));
+}
+
+#[test]
+fn every_action_is_found_by_its_name() {
+    let (mut model, _) = with_a_leader();
+    for action in ACTIONS {
+        assert_eq!(open(&mut model, action.name).first().map(String::as_str), Some(action.name));
+    }
+}
+
+#[test]
+fn the_names_of_figure_2_lead_to_their_rows_and_rules() {
+    let (mut model, _) = with_a_leader();
+    for (name, row, _) in VARIABLES {
+        assert!(open(&mut model, name).contains(&format!("{name} in Figure 2")), "{name}");
+        assert!(ROWS.iter().any(|it| it.id == row), "{row}");
+    }
+    assert!(open(&mut model, "lastLogTerm").contains(&"Break fresh-by-term".into()));
+}
+
+#[test]
+fn choosing_an_item_runs_it_and_closes_the_palette() {
+    let (mut model, leader) = with_a_leader();
+    run_first_match(&mut model, &format!("crash {leader}"));
+    assert!(model.frame.cluster.machines[&leader].host.is_none());
+    assert_eq!((model.screen.dialog, console_lines(&model)), (None, vec![format!("kill {leader}")]));
+    run_first_match(&mut model, "break persist-vote");
+    assert!(!model.frame.cluster.rules.keep(Rule::PersistVote));
+    assert_eq!(open(&mut model, "persist-vote")[0], "Mend persist-vote");
+    run_first_match(&mut model, "set prevote=on");
+    assert!(model.frame.cluster.settings.server.prevote);
+    run_first_match(&mut model, "speed real time");
+    assert_eq!(model.playback.slowdown(), 1);
+    run_first_match(&mut model, "find run one-vote-a-term");
+    assert!(model.searching.is_running());
+}
+
+#[test]
+fn the_names_of_the_literature_find_scenarios_settings_and_rules() {
+    let mut model = new_model();
+    for (typed, wanted) in [
+        ("PreVote", "six-hour outage"),
+        ("PreVote", "Break pre-vote"),
+        ("ReadIndex", "set reads=index"),
+        ("election restriction", "Break vote-for-fresh-log"),
+        ("previous terms", "breaks commit-own-term"),
+    ] {
+        let found = open(&mut model, typed);
+        assert!(found.iter().any(|name| name.contains(wanted)), "{typed}: {found:?}");
+    }
+}
+
+#[test]
+fn focus_moves_to_the_opened_panel() {
+    let (mut model, _) = with_a_leader();
+    run_first_match(&mut model, "show the rules");
+    assert_eq!(model.screen.tool(), Some(Tool::Rules));
+    assert!(model.errands.contains(&SideEffect::FocusRail));
+    run_first_match(&mut model, "show the console");
+    assert!(model.errands.contains(&SideEffect::FocusCommand));
+}
+
+#[test]
+fn palette_drafts_statements_and_shows_help() {
+    let (mut model, _) = with_a_leader();
+    run_first_match(&mut model, "partition S1 S2");
+    assert_eq!((model.talk.input.as_str(), model.screen.tool()), ("partition ", None));
+    assert!(model.errands.contains(&SideEffect::FocusCommand));
+    run_first_match(&mut model, "help on transfer");
+    assert!(console_lines(&model).last().is_some_and(|text| text.contains("transfer S2")));
+}
+
+/// Returns the terms of the servers that are up.
+fn terms(model: &Model) -> impl Iterator<Item = Term> {
+    let hosts = model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+    hosts.map(|host| host.server.current_term)
+}
+
+#[test]
+fn search_for_the_next_turning_point_is_bounded() {
+    let (mut model, _) = with_a_leader();
+    command::run_command_line(&mut model, "run 2s");
+    let (here, event) = (model.moment(), model.frame.event.as_ref().map(|event| event.id));
+    update(&mut model, Msg::Turn(Direction::Onward));
+    assert_eq!(model.telling.told.text, "This is the last stop: nothing more changes by itself.");
+    assert_eq!((model.moment(), model.frame.event.as_ref().map(|event| event.id)), (here, event));
+    command::run_command_line(&mut model, "go next commit");
+    assert_eq!(model.telling.told.text, "No commit comes in the next 10 s.");
+    command::run_command_line(&mut model, "c1: SET x 1");
+    update(&mut model, Msg::Turn(Direction::Onward));
+    update(&mut model, Msg::Turn(Direction::Onward));
+    assert!(
+        model.now > here.at && model.telling.told.text.contains("appends entry 2"),
+        "{}",
+        model.telling.told.text
+    );
+}
+
+#[test]
+fn seeks_to_a_time_event_term_or_index() {
+    let (mut model, leader) = with_a_leader();
+    for line in ["SET x 1".to_string(), "run 300ms".into(), format!("kill {leader}"), "run 2s".into()] {
+        command::run_command_line(&mut model, &line);
+    }
+    let (end, elected) = (model.now, terms(&model).max().unwrap());
+    run_first_match(&mut model, "0.3 s");
+    assert_eq!(model.now, Time(300_000));
+    run_first_match(&mut model, "event 12");
+    assert_eq!(model.frame.event.as_ref().map(|event| event.id.0), Some(12));
+    run_first_match(&mut model, "index 2");
+    let committed = |model: &Model| {
+        let hosts = model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+        hosts.map(|host| host.server.commit_index.0).max()
+    };
+    assert_eq!(committed(&model), Some(2));
+    run_first_match(&mut model, &format!("term {}", elected.0));
+    assert!(model.frame.cluster.leader().is_some_and(|new| new != leader) && model.now < end);
+    let here = model.now;
+    run_first_match(&mut model, "term 99");
+    let shown = model.telling.told.text.as_str();
+    assert_eq!((model.now, shown), (here, "No server was in term 99 so far."));
+    // Term 2 had no leader, so this seeks to its start.
+    run_first_match(&mut model, "term 2");
+    assert!(elected > Term(2) && terms(&model).max() == Some(Term(2)) && model.now < here);
+    let here = model.now;
+    run_first_match(&mut model, "event 999999");
+    assert_eq!(model.now, here);
+    run_first_match(&mut model, "99 s");
+    assert_eq!(model.now, end, "no farther than it went");
+}
+
+#[test]
+fn go_to_item_starts_a_query() {
+    let (mut model, _) = with_a_leader();
+    run_first_match(&mut model, "go to a term");
+    assert_eq!((model.palette.query.as_str(), model.screen.dialog), ("term ", Some(Dialog::Palette)));
+    update(&mut model, Msg::Palette(PaletteMsg::Choose(Direction::Back)));
+    assert_eq!(model.palette.chosen, model.palette.shown.len() - 1, "before the first comes the last");
+    assert_eq!(open(&mut model, "no such gizmo at all"), [""; 0]);
+    update(&mut model, Msg::Palette(PaletteMsg::Take(None)));
+    assert_eq!(model.screen.dialog, Some(Dialog::Palette));
+}
+
+#[test]
+fn lessons_situations_sizes_presets_and_branches_are_found() {
+    let (mut model, leader) = with_a_leader();
+    open(&mut model, "");
+    update(&mut model, Msg::Palette(PaletteMsg::Query("lesson".into())));
+    lesson::serve_requested_files(&mut model);
+    let shown = |kind: &str| model.palette.shown.iter().any(|item| item.name.starts_with(kind));
+    assert!(shown("Lesson: "), "the list is asked for, and taken up when it comes");
+    run_first_match(&mut model, "preset flaky");
+    assert_eq!(model.frame.cluster.settings.link.loss.0, 100_000);
+    let end = model.now;
+    command::run_command_line(&mut model, "run 500ms");
+    update(&mut model, Msg::Seek(end));
+    command::run_command_line(&mut model, &format!("kill {leader}"));
+    assert_eq!(open(&mut model, "compare with the branch").len(), 1);
+    let figure_8 = open(&mut model, "figure 8");
+    assert_eq!(
+        figure_8.iter().filter(|name| name.ends_with("Figure 8)") || *name == "Situation: Figure 8").count(),
+        1,
+        "{figure_8:?}"
+    );
+    run_first_match(&mut model, "situation figure 7");
+    assert_eq!(model.runs.name, "Figure 7");
+    run_first_match(&mut model, "new run with 25 servers");
+    assert_eq!(model.frame.cluster.machines.len(), 25);
+}
+
+#[test]
+fn palette_cuts_and_heals_links_and_exports() {
+    let (mut model, _) = with_a_leader();
+    let (s1, s2) = (ServerId(1).into(), ServerId(2).into());
+    let cut = |model: &Model| {
+        (model.frame.cluster.network.is_cut(s1, s2), model.frame.cluster.network.is_cut(s2, s1))
+    };
+    run_first_match(&mut model, "cut S1 – S2");
+    assert_eq!(cut(&model), (true, true));
+    run_first_match(&mut model, "heal S2 → S1");
+    assert_eq!(cut(&model), (true, false));
+    assert!(!open(&mut model, "cut S1 S2").contains(&"Cut S1 → S2".to_string()), "it is cut already");
+    run_first_match(&mut model, "shiviz");
+    let name = |effect: &SideEffect| matches!(effect, SideEffect::HandOver { name, .. } if name.ends_with("shiviz.log"));
+    assert!(model.errands.iter().any(name));
+    run_first_match(&mut model, "save png ring");
+    assert!(model.errands.contains(&SideEffect::SavePicture(View::Ring, Format::Png)));
+    run_first_match(&mut model, "share run playing");
+    assert!(model.screen.dialog == Some(Dialog::Share) && model.sharing.options.playing);
+}
+
+#[test]
+fn likeliest_match_comes_first() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::Select(None));
+    let crash = format!("Crash {leader}, the leader");
+    for (typed, first) in [
+        ("crash leader", crash.as_str()),
+        ("S3", "Select S3"),
+        ("kill s3", "Crash S3"),
+        ("dark", "Dark or light"),
+        ("share", "Share this run"),
+        ("partition", "Partition: group the servers, then press again to split"),
+        ("pre-vote", "set prevote=on"),
+        ("figure 8", "Scenario: Copied, yet lost (Figure 8)"),
+        ("export", "Export the run as a .raft file"),
+        ("speed", "Speed: 1/1000"),
+        ("real time", "Speed: real time"),
+        ("lessons", "Lessons and challenges"),
+        ("next election", "Next election"),
+        ("why elections", "Why? The cause of repeated elections, or of a write that hangs"),
+        ("settings", "Show the settings"),
+        ("console", "Show the console"),
+        ("rules", "Show the rules"),
+        ("help", "Help on everything"),
+        ("heal", "Heal everything"),
+        ("loss", "set loss=…"),
+        ("new", "New run"),
+        ("pause", "Play or pause"),
+        ("open file", "Open a run or a file; name, export, import"),
+        ("shortcuts", "All keys"),
+        ("projector", "Presenter view, for a projector"),
+        ("5 servers", "New run with 5 servers"),
+        ("csv", "Save the figures as CSV"),
+    ] {
+        assert_eq!(open(&mut model, typed).first().map(String::as_str), Some(first), "{typed}");
+    }
+    assert_eq!(open(&mut model, "font"), [""; 0]);
+}
+
+#[test]
+fn the_tools_for_teaching_are_found_by_their_names() {
+    use crate::model::layout::Shelf;
+    let shelves = [
+        ("lecture", Shelf::Runs),
+        ("playlist", Shelf::Runs),
+        ("result codes", Shelf::Teaching),
+        ("homework", Shelf::Teaching),
+    ];
+    let mut model = new_model();
+    for (typed, shelf) in shelves {
+        run_first_match(&mut model, typed);
+        assert_eq!(model.screen.shelf(), Some(shelf), "{typed}");
+    }
+    assert!(model.learning.shows_homework_form && model.learning.results.is_none());
+}

@@ -1,0 +1,57 @@
+//! Starts a model as the page does, and reads what the page would show in its frame and its address bar.
+
+use crate::model::Model;
+use crate::model::activity::{HistoryChange, HistoryEntry};
+use crate::model::layout::Shelf;
+use crate::model::msg::Msg;
+use crate::model::stage::StageMsg;
+use crate::time::playhead::playhead;
+use crate::tools::runs::set_trouble;
+
+impl Msg {
+    /// Returns what the browser reports when the visitor follows a link to this fragment.
+    pub(crate) fn linked(fragment: String) -> Msg {
+        Msg::Stage(StageMsg::Arrive(fragment, None))
+    }
+}
+
+impl Model {
+    /// Reports why the open run couldn't be saved, or with `None` that it is saved again.
+    pub(super) fn report_saving(&mut self, trouble: Option<&str>) {
+        set_trouble(&mut playhead!(self), &mut self.runs, trouble.map(String::from));
+    }
+
+    /// Returns whether a lesson or the list of lessons is in sight, with no tool beside it.
+    pub(super) fn shows_only_course(&self) -> bool {
+        let has_lesson = self.learning.link.is_some() && self.screen.tool().is_none();
+        has_lesson || self.screen.shelf() == Some(Shelf::Lessons)
+    }
+
+    /// Returns whether the page has added an entry with this address to the browser's history.
+    pub(super) fn has_pushed(&self, address: &str) -> bool {
+        let mut changes = self.visit.bar.changes.iter();
+        changes.any(|change| matches!(change, HistoryChange::Push(_, Some(pushed)) if pushed == address))
+    }
+
+    /// Returns the addresses that the page has written without adding an entry, oldest first.
+    pub(super) fn rewritten_addresses(&self) -> Vec<&str> {
+        let mut addresses = Vec::new();
+        for change in &self.visit.bar.changes {
+            if let HistoryChange::Replace(_, Some(address)) = change {
+                addresses.push(address.as_str());
+            }
+        }
+        addresses
+    }
+
+    /// Returns the entry that Back or Forward reports for a place that was left at this address; `None` if no place was.
+    pub(super) fn find_entry(&self, address: &str) -> Option<HistoryEntry> {
+        let place = self.visit.left.iter().rfind(|left| left.bookmark.address == address)?.bookmark.id;
+        self.visit.bar.changes.iter().rev().find_map(|change| match change {
+            HistoryChange::Push(entry, _) | HistoryChange::Replace(entry, _) => {
+                (entry.place == place).then_some(*entry)
+            }
+            HistoryChange::SkipBack | HistoryChange::SkipForward => None,
+        })
+    }
+}

@@ -1,0 +1,182 @@
+//! Tests of saving, closing and opening runs.
+
+use super::*;
+use crate::model::runs::{RunsMsg, SavedRunInfo};
+use crate::model::script_runner::ScriptMsg;
+use crate::page_fixture;
+use crate::run::autosave::needs_saving;
+use crate::run::saved_run;
+
+fn change(model: &mut Model, change: RunsMsg) {
+    update(model, Msg::Runs(change));
+}
+
+fn saved_run_info(name: &str) -> SavedRunInfo {
+    SavedRunInfo { name: name.into(), size: 10, modified: false }
+}
+
+#[test]
+fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
+    let (mut model, text) = model_and_saved_text();
+    assert!(!saved_run::is_modified(&text));
+    command::run_command_line(&mut model, "break persist-vote");
+    command::run_command_line(&mut model, "mend persist-vote");
+    let text = saved_run::write(&model);
+    assert!(saved_run::is_modified(&text), "{text}");
+    assert!(text.contains("# Modified Raft without persist-vote\n"));
+    assert_eq!(saved_run::read(&text).map(|kept| kept.recording), Ok(model.player.recording().clone()));
+}
+
+/// Builds a changed run and its saved text.
+fn model_and_saved_text() -> (Model, String) {
+    let (mut model, leader) = with_a_leader();
+    for line in ["set loss=5%".to_string(), "SET x 1".into(), "run 300ms".into(), format!("kill {leader}")] {
+        command::run_command_line(&mut model, &line);
+    }
+    update(&mut model, Msg::Speed(4));
+    let before = Time(model.now.0 - 40_000);
+    update(&mut model, Msg::Seek(before));
+    let text = saved_run::write(&model);
+    (model, text)
+}
+
+#[test]
+fn saved_run_reopens_at_the_same_position() {
+    let (model, text) = model_and_saved_text();
+    let remembered = StartupInput {
+        runs: vec![saved_run_info("Mine")],
+        left_open: Some(("Mine".into(), text)),
+        ..StartupInput::default()
+    };
+    let mut again = page_fixture::in_new_tab(remembered);
+    assert_eq!(again.player.recording(), model.player.recording());
+    assert_eq!((again.now, again.latest), (model.now, model.latest));
+    assert_eq!(again.frame.event, model.frame.event);
+    assert_eq!((again.runs.name.as_str(), again.playback.stop), ("Mine", 4));
+    assert!(!again.playback.playing);
+    update(&mut again, Msg::Latest);
+    assert_eq!(again.frame.cluster.settings.link.loss.0, 50_000);
+}
+
+#[test]
+fn run_is_saved_after_its_first_change() {
+    let mut model = new_model();
+    assert!(!needs_saving(&model));
+    update(&mut model, Msg::Do(UserAction::SetX));
+    update(&mut model, Msg::Do(UserAction::SetX));
+    assert_eq!(model.errands, [SideEffect::KeepRun]);
+}
+
+#[test]
+fn unreadable_file_is_reported_and_changes_nothing() {
+    let (mut model, text) = model_and_saved_text();
+    let before = saved_run::write(&model);
+    let cut: Vec<&str> = (60..text.len()).map(|length| &text[..length]).collect();
+    for bad in ["PK\u{3}\u{4}\0\0", "hello", "{\"a\": 1}", "cluster 99\n"].into_iter().chain(cut) {
+        change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(bad.into()) });
+        assert!(model.runs.said.starts_with("theirs cannot be opened: "), "{bad:?}: {}", model.runs.said);
+        assert_eq!(saved_run::write(&model), before, "{bad:?}");
+    }
+    change(&mut model, RunsMsg::Opened { name: "big".into(), text: Err("it is larger than 16 MB".into()) });
+    assert_eq!(model.runs.said, "big cannot be opened: it is larger than 16 MB. Your run is unchanged.");
+}
+
+#[test]
+fn altered_recording_opens_with_a_warning() {
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Msg::Say(Statement::Kill(leader)));
+    update(&mut model, Msg::Say(Statement::Start(leader)));
+    let text = saved_run::write(&model);
+    for (altered, refused) in [(text.clone(), false), (text.replace("kill S", "pause S"), true)] {
+        let mut model = new_model();
+        change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(altered) });
+        let has_notice = model.notice.as_ref().is_some_and(|notice| notice.text.contains("runs already"));
+        assert_eq!(has_notice, refused, "{:?}", model.notice);
+    }
+}
+
+#[test]
+fn opening_a_script_runs_its_lines() {
+    let mut model = new_model();
+    let text = "cluster 3\nset reads=log\ngiven S1 term=1 log=1\ntimeout S1\nrun 100ms\nexpect leader S1\n";
+    change(&mut model, RunsMsg::Opened { name: "story".into(), text: Ok(text.into()) });
+    assert_eq!(model.frame.cluster.machines.len(), 3);
+    assert_eq!(model.player.recording().setup.given.len(), 1);
+    assert_eq!(
+        console_lines(&model).last().map(String::as_str),
+        Some("holds"),
+        "{:?}",
+        console_lines(&model)
+    );
+    assert_eq!(model.runs.name, "story");
+    let end = model.now;
+
+    let mut model = super::script_runner::opened_before_first_line(text);
+    let next = |model: &Model| model.stepping.as_ref().unwrap().next().cloned();
+    assert_eq!((next(&model), model.now), (Some((4, "timeout S1".into())), Time(0)));
+    assert_eq!(statements(&model), [""; 0]);
+    update(&mut model, Msg::Lines(ScriptMsg::Next));
+    assert_eq!(next(&model), Some((5, "run 100ms".into())));
+    update(&mut model, Msg::Page(crate::base::direction::Direction::Onward));
+    assert_eq!(model.now, Time(100_000), "the clicker runs a line too");
+    update(&mut model, Msg::Lines(ScriptMsg::Rest));
+    assert_eq!((next(&model), model.now), (None, end));
+    update(&mut model, Msg::Lines(ScriptMsg::Close));
+    assert_eq!(model.stepping, None);
+}
+
+#[test]
+fn unsaved_run_cannot_be_closed() {
+    let (mut model, text) = model_and_saved_text();
+    model.report_saving(Some("It does not fit."));
+    assert_eq!(model.telling.told.text, "Refused: It does not fit.");
+    let before = saved_run::write(&model);
+    for leaving in
+        [RunsMsg::New, RunsMsg::Opened { name: "a".into(), text: Ok(text) }, RunsMsg::Open("b".into())]
+    {
+        change(&mut model, leaving);
+        assert!(model.runs.said.contains("is not saved. Export"), "{}", model.runs.said);
+        assert_eq!(saved_run::write(&model), before);
+    }
+    // Deleting another run retries the save at once.
+    model.errands.clear();
+    change(&mut model, RunsMsg::Forget("another".into()));
+    assert_eq!(
+        model.errands,
+        [SideEffect::DeleteRun { name: "another".into(), was_open: false }, SideEffect::KeepRun]
+    );
+    let name = model.runs.name.clone();
+    change(&mut model, RunsMsg::Forget(name));
+    assert!(model.player.recording().acts.is_empty());
+}
+
+#[test]
+fn run_names_are_unique() {
+    let (mut model, _) = model_and_saved_text();
+    let kept = vec![saved_run_info("Mine"), saved_run_info("Run 1")];
+    model.runs.kept = kept;
+    model.errands.clear();
+    change(&mut model, RunsMsg::Name("Mine".into()));
+    assert_eq!(model.runs.name, "Mine 2");
+    // The old copy is deleted only after the new one is saved, because that save may fail.
+    assert_eq!(model.errands, [SideEffect::RenameRun("Run 1".into())]);
+    change(&mut model, RunsMsg::Name("  ".into()));
+    assert_eq!(model.runs.name, "Mine 2");
+}
+
+#[test]
+fn run_saved_by_another_tab_is_not_overwritten() {
+    let mut model = new_model();
+    let name = model.runs.name.clone();
+    change(&mut model, RunsMsg::Moved("Mine 2".into()));
+    assert_eq!(model.runs.name, "Mine 2");
+    assert!(model.runs.said.starts_with(&format!("Another run is saved as {name}")), "{}", model.runs.said);
+}
+
+#[test]
+fn a_file_from_the_prompt_that_is_cut_gets_a_notice() {
+    let (mut model, _) = model_and_saved_text();
+    change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok("# Core 3\ncluster 3\n".into()) });
+    let notice = model.notice.unwrap().text;
+    assert!(notice.contains("cut short"), "{notice}");
+}

@@ -1,0 +1,110 @@
+//! Tests scenarios, their URLs and paging through their notes.
+
+use super::*;
+use crate::examples::scenarios::SCENARIOS;
+use crate::first_screen::stops::{heading, of_notes};
+use crate::model::runs::RunsMsg;
+use crate::model::sharing::ShareMsg;
+use crate::page_fixture;
+use crate::run::autosave::needs_saving;
+use crate::story::Action;
+use crate::time::notes::slide;
+
+/// How long a scenario may play from one caption to the next.
+const MAX_STEP_SECONDS: u32 = 15;
+
+#[test]
+fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
+    for scenario in SCENARIOS {
+        let mut model = page_fixture::at_address(&scenario.fragment());
+        assert!(of_notes(&model).1.starts_with("Coming up: "), "{}", scenario.id);
+        watch(&mut model, 3);
+        assert_eq!(model.now, Time(0), "{}: its summary is being read", scenario.id);
+        for number in 1..=slide(&model).count {
+            if number > 1 {
+                update(&mut model, Msg::PlayOrPause);
+            }
+            watch(&mut model, MAX_STEP_SECONDS);
+            assert_eq!((slide(&model).number, model.playback.playing), (number, false), "{}", scenario.id);
+        }
+        assert!(!needs_saving(&model));
+        update(&mut model, Msg::Share(ShareMsg::Show));
+        assert_eq!(model.sharing.fragment, scenario.fragment());
+    }
+}
+
+#[test]
+fn the_back_button_returns_to_the_run_before() {
+    let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::Act(Action::Crash));
+    update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
+    assert!(model.has_pushed("#scenario=slow-disk"));
+    update(&mut model, Msg::linked("#scenario=crash).".into()));
+    assert_eq!(model.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
+    update(&mut model, Msg::linked(String::new()));
+    assert_eq!((statements(&model), model.runs.name.as_str()), (vec!["kill S1".into()], "Run 1"));
+    assert_eq!((model.unmodified_scenario(), model.playback.slowdown()), (None, 100));
+}
+
+#[test]
+fn a_changed_scenario_is_the_visitors_own_run() {
+    let mut model = page_fixture::at_address("#scenario=crash");
+    watch(&mut model, 3);
+    update(&mut model, Msg::Act(Action::Split));
+    assert!(model.unmodified_scenario().is_none() && model.errands.contains(&SideEffect::KeepRun));
+}
+
+#[test]
+fn an_unknown_scenario_is_named() {
+    assert_eq!(
+        page_fixture::at_address("#scenario=crush").notice.unwrap().text,
+        "There is no scenario called `crush`."
+    );
+    assert_eq!(page_fixture::at_address("#scenario=").notice.unwrap().text, "This link names no scenario.");
+    let long = page_fixture::at_address(&format!("#scenario={}", "w".repeat(500))).notice.unwrap().text;
+    assert!(long.ends_with("w…`.") && long.len() < 80, "{long}");
+}
+
+#[test]
+fn without_notes_the_clicker_goes_to_turning_points() {
+    let mut model = new_model();
+    model.playback.still = true;
+    // A timeout, the requests in flight, the first vote, and the vote that makes a majority.
+    let leaders = [(); 4].map(|()| {
+        update(&mut model, Msg::Page(Direction::Onward));
+        has_leader(&model)
+    });
+    assert_eq!(leaders, [false, false, false, true]);
+}
+
+#[test]
+fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
+    use crate::base::direction::Direction;
+    use crate::first_screen::guide;
+    let mut model = page_fixture::at_address("#scenario=figure-8");
+    model.playback.still = true;
+    for _ in 0..5 {
+        update(&mut model, Msg::Page(Direction::Onward));
+    }
+    let (step, next) = (slide(&model), crate::story::next(&model.frame.cluster, &model.guide.tried));
+    update(&mut model, Msg::Act(Action::Start));
+    assert!(guide::card(&model, &next).is_some());
+    update(&mut model, Msg::Step(Direction::Back));
+    assert_eq!(guide::card(&model, &next), None);
+    let way_back = heading::of(&model).unwrap().stops.leave.msg.unwrap();
+    update(&mut model, way_back);
+    assert_eq!((slide(&model), model.playback.playing), (step, false));
+    assert!(model.unmodified_scenario().is_some());
+}
+
+#[test]
+fn the_previous_turning_point_turns_the_clock_back_to_the_latest_event() {
+    use crate::base::direction::Direction;
+    let mut model = page_fixture::at_address(
+        "#script=cluster%203%0Aset%20timers=off%0Arun%2010ms%0Akill%20S1%0Arun%2050ms",
+    );
+    model.playhead().go_to_latest();
+    assert_eq!(model.now, Time(60_000));
+    update(&mut model, Msg::Page(Direction::Back));
+    assert_eq!(model.now, Time(10_000));
+}

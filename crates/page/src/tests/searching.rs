@@ -1,0 +1,163 @@
+//! Tests of the search's status messages and of the run that it opens.
+
+use super::*;
+use crate::activities::story::failure;
+use crate::first_screen::stage::faults;
+use crate::model::layout::Tool;
+use crate::model::lesson::link::Link;
+use crate::model::runs::RunsMsg;
+use crate::model::search::worker::{BestRun, SearchRequest, WorkerReport};
+use crate::model::search::{SearchMsg, SearchStatus};
+use crate::raft::rules::Rule;
+use crate::time::notes;
+use crate::time::playhead::playhead;
+
+fn step(model: &mut Model, step: SearchMsg) {
+    update(model, Msg::Search(step));
+}
+
+fn status_after(model: &mut Model, message: WorkerReport) -> String {
+    step(model, SearchMsg::Told(Some(message)));
+    model.searching.describe()
+}
+
+/// Returns the request that the model sent to its worker.
+fn sent_request(model: &mut Model) -> SearchRequest {
+    let order = model.errands.iter().find_map(|effect| match effect {
+        SideEffect::Search(order) => Some(*order),
+        _ => None,
+    });
+    model.errands.clear();
+    order.expect("a worker is sent for")
+}
+
+/// Runs a search and returns its best result.
+fn best_result(order: SearchRequest) -> BestRun {
+    let mut found = None;
+    order.run_search(
+        || false,
+        |message| {
+            if let WorkerReport::Found(best) = message {
+                found = Some(best)
+            }
+        },
+    );
+    found.expect("it breaks soon")
+}
+
+#[test]
+fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
+    let (mut model, _) = with_a_leader();
+    step(&mut model, SearchMsg::Servers(3));
+    step(&mut model, SearchMsg::Runs(100));
+    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    let order = sent_request(&mut model);
+    assert_eq!(
+        (order.rule, order.servers, order.actions, order.budget),
+        (Rule::MajorityElects, Some(3), 40, 100)
+    );
+    assert_eq!(status_after(&mut model, WorkerReport::Tried(60)), "Tried 60 runs");
+    let best = best_result(order);
+    assert!(
+        status_after(&mut model, WorkerReport::Found(best))
+            .starts_with("Tried 60 runs. Found a run of 2 events")
+    );
+    let text = status_after(&mut model, WorkerReport::Over(100));
+    assert!(text.starts_with("Found in 100 runs: 2 events without “a majority elects”."), "{text}");
+    assert!(model.errands.contains(&SideEffect::EndSearch));
+    assert_eq!(model.runs.name, "Without “a majority elects”");
+    assert!(!model.playback.playing && model.frame.violations.is_empty());
+    assert!(!model.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
+    assert_eq!((notes::slide(&model).number, model.screen.tool()), (1, None));
+    let mut reopened = new_model();
+    // The story was written in another language than the one in which it is read.
+    let spanish = "Aquí habría intervenido la regla: ";
+    let text = Ok(saved_run::write(&model).replace("Here is the mistake: ", spanish));
+    assert!(text.as_ref().is_ok_and(|text: &String| text.contains(spanish)));
+    update(&mut reopened, Msg::Runs(RunsMsg::Opened { name: "Demo".into(), text }));
+    for model in [&mut model, &mut reopened] {
+        let mut tools = Vec::new();
+        for number in 2..=notes::slide(model).count {
+            notes::go_to_number(&mut model.playhead(), number);
+            failure::on_arrival(&mut playhead!(model), &mut model.screen, &mut model.inside, number);
+            tools.push(model.screen.tool());
+        }
+        tools.dedup();
+        assert_eq!(tools, [Some(Tool::Inside), None], "the first lone victory is the mistake");
+    }
+    assert!(
+        notes::slide(&model).text.unwrap().starts_with("The write SET x 2 is lost")
+            && !model.frame.violations.is_empty()
+    );
+    assert!(faults::list(&model).is_empty(), "the story hides the search's settings");
+    update(&mut model, Msg::Try("kill S3".into()));
+    let named = format!("{:?}", faults::list(&model));
+    assert!(named.contains("Timers are stopped") && !named.contains("Messages take"), "{named}");
+}
+
+#[test]
+fn an_empty_search_result_is_not_reported_as_proof() {
+    let mut model = new_model();
+    step(&mut model, SearchMsg::Begin(Rule::PersistVote));
+    assert_eq!(
+        status_after(&mut model, WorkerReport::Over(20_000)),
+        "No violation in 20,000 runs. That is not a proof."
+    );
+    let first = sent_request(&mut model);
+    step(&mut model, SearchMsg::Begin(Rule::PersistVote));
+    assert_ne!(sent_request(&mut model).seed, first.seed, "to search again is to try other runs");
+}
+
+#[test]
+fn a_worker_that_fails_changes_nothing() {
+    let (mut model, _) = with_a_leader();
+    let before = model.player.recording().clone();
+    step(&mut model, SearchMsg::Begin(Rule::PersistVote));
+    step(&mut model, SearchMsg::Told(None));
+    assert_eq!(model.searching.describe(), "The search stopped unexpectedly. Your cluster is unaffected.");
+    assert_eq!(model.player.recording(), &before);
+}
+
+#[test]
+fn reports_after_cancelling_are_ignored() {
+    let (mut model, _) = with_a_leader();
+    step(&mut model, SearchMsg::Runs(100));
+    let name = model.runs.name.clone();
+    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    let best = best_result(sent_request(&mut model));
+    status_after(&mut model, WorkerReport::Tried(60));
+    step(&mut model, SearchMsg::Cancel);
+    assert_eq!(model.searching.describe(), "Cancelled after 60 runs");
+    status_after(&mut model, WorkerReport::Found(best));
+    status_after(&mut model, WorkerReport::Over(100));
+    assert_eq!((model.searching.describe().as_str(), model.runs.name), ("Cancelled after 60 runs", name));
+}
+
+#[test]
+fn result_does_not_replace_an_unsaved_run() {
+    let (mut model, _) = with_a_leader();
+    step(&mut model, SearchMsg::Runs(100));
+    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    let best = best_result(sent_request(&mut model));
+    model.report_saving(Some("It does not fit."));
+    status_after(&mut model, WorkerReport::Found(best));
+    step(&mut model, SearchMsg::Take);
+    assert!(matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. }))));
+    model.report_saving(None);
+    step(&mut model, SearchMsg::Take);
+    assert_eq!(model.runs.name, "Without “a majority elects”");
+}
+
+#[test]
+fn result_does_not_close_a_challenge_by_itself() {
+    let mut model = lesson::open(Link::challenge("keep-the-leader"));
+    step(&mut model, SearchMsg::Runs(100));
+    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    let best = best_result(sent_request(&mut model));
+    status_after(&mut model, WorkerReport::Found(best));
+    let text = status_after(&mut model, WorkerReport::Over(100));
+    assert!(model.learning.task().is_some(), "{text}");
+
+    step(&mut model, SearchMsg::Take);
+    assert_eq!(model.runs.name, "Without “a majority elects”");
+}

@@ -1,0 +1,85 @@
+//! Tests that data stored or exported by earlier releases still opens completely.
+
+mod demos_and_rounds;
+mod lecture_and_backup;
+mod named_runs;
+mod old_meanings;
+mod tabs;
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::Value;
+
+use super::*;
+use crate::model::branches::BranchMsg;
+use crate::model::lesson::progress::Progress;
+use crate::model::runs::RunsMsg;
+use crate::page_fixture;
+use crate::recording::link::Link;
+
+fn specimen(name: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/specimens").join(name);
+    fs::read_to_string(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
+}
+
+/// Returns an item from the saved local storage of release 0.1.0.
+fn stored_item(name: &str) -> String {
+    let storage: Value = serde_json::from_str(&specimen("browser.json")).unwrap();
+    storage["localStorage"][format!("raftarium.{name}")].as_str().unwrap().to_owned()
+}
+
+fn open(name: &str, text: String) -> Model {
+    let mut model = new_model();
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text) }));
+    assert_eq!(model.runs.said, format!("{} is open.", name.trim_end_matches(".raft")));
+    model
+}
+
+#[test]
+fn a_run_opens_with_its_branches() {
+    for (name, text, latest) in [
+        ("Membership.raft", specimen("runs/Membership.raft"), 2_300_000),
+        ("Membership", stored_item("run.Membership"), 1_600_000),
+    ] {
+        let mut model = open(name, text);
+        let found: Vec<(&str, usize)> =
+            model.branches.all.iter().map(|branch| (branch.name.as_str(), branch.run.acts.len())).collect();
+        assert_eq!(found, [("Main", 6), ("remove S5", 8), ("set sessions=off", 5)]);
+        assert_eq!((model.branches.name(), model.latest), ("set sessions=off", Time(latest)));
+        let main = model.branches.all[0].id;
+        update(&mut model, Msg::Fork(BranchMsg::Open(main)));
+        assert_eq!((model.player.recording().acts.len(), model.latest), (6, Time(4_800_000)));
+    }
+}
+
+#[test]
+fn the_run_that_was_left_open_is_open_again() {
+    let (name, text) = (stored_item("open"), stored_item("run.Run 1"));
+    let model =
+        page_fixture::in_new_tab(StartupInput { left_open: Some((name, text)), ..StartupInput::default() });
+    assert_eq!((model.runs.name.as_str(), model.player.recording().acts.len()), ("Run 1", 5));
+    assert_eq!(open("Leases", stored_item("run.Leases")).player.recording().acts.len(), 8);
+}
+
+#[test]
+fn links_open_in_the_page() {
+    for name in ["page-membership", "page-sessions-switched", "page-assignment", "page-modified-raft"] {
+        let text = specimen(&format!("links/{name}.raft"));
+        let fragment = text.lines().next().unwrap().trim_start_matches("# Link ").to_owned();
+        let (link, _) = Link::decode(&fragment).unwrap();
+        let model = page_fixture::at_address(&fragment);
+        assert_eq!(*model.player.recording(), link.recording, "{name}");
+        assert_eq!((model.now, model.latest, model.locks), (link.now.at, link.end, link.options.locks));
+    }
+}
+
+#[test]
+fn lesson_progress_is_restored() {
+    for text in [specimen("progress.txt"), stored_item("progress")] {
+        let mut progress = Progress::default();
+        progress.take(&text).unwrap();
+        assert_eq!(progress.write(), text);
+        assert_eq!(progress.solution("hand-over").map(|(actions, _)| *actions), Some(2));
+    }
+}

@@ -1,0 +1,149 @@
+//! Tests that the console's transcript matches the playhead.
+
+use super::*;
+use crate::model::editing::Edit;
+use crate::model::runs::RunsMsg;
+
+fn run_lines(model: &mut Model, lines: &[&str]) {
+    lines.iter().for_each(|line| assert!(command::run_command_line(model, line), "{line}"));
+}
+
+/// Returns each line and whether it is after the playhead.
+fn lines_with_future_flag(model: &Model) -> Vec<(String, bool)> {
+    model.talk.lines.iter().map(|line| (line.to_string(), line.later)).collect()
+}
+
+#[test]
+fn seeking_back_hides_answers_and_marks_later_statements() {
+    let (mut model, _) = with_a_leader();
+    run_lines(&mut model, &["SET x 1"]);
+    let asked = model.now;
+    run_lines(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
+    let end = lines_with_future_flag(&model);
+    assert!(end[1].0.starts_with("OK  index 2 · "), "{end:?}");
+    assert!(end.iter().all(|(_, later)| !later));
+
+    update(&mut model, Msg::Seek(Time(asked.0 + 1_000)));
+    let back = lines_with_future_flag(&model);
+    assert!(back[1].0.starts_with('…'), "it is not answered yet: {back:?}");
+    assert_eq!(
+        back.iter().map(|(_, later)| *later).collect::<Vec<_>>(),
+        [false, false, false, true, true, true]
+    );
+
+    update(&mut model, Msg::Seek(Time(asked.0 - 1)));
+    assert!(lines_with_future_flag(&model).iter().all(|(_, later)| *later));
+    update(&mut model, Msg::Latest);
+    assert_eq!(lines_with_future_flag(&model), end, "and forth all is as it was");
+}
+
+#[test]
+fn replication_status_is_updated_after_the_leader_crashes() {
+    let (mut model, leader) = with_a_leader();
+    run_lines(&mut model, &["SET x 1"]);
+    let step_until_stored_on = |model: &mut Model, servers: usize| {
+        let stored = |model: &Model| {
+            let machines = model.frame.cluster.machines.values();
+            machines.filter(|machine| machine.disk.durable.log.last_index().0 >= 2).count()
+        };
+        while stored(model) < servers {
+            update(model, Msg::Step(Direction::Onward));
+        }
+    };
+    step_until_stored_on(&mut model, 2);
+    run_lines(&mut model, &[&format!("kill {leader}")]);
+    step_until_stored_on(&mut model, 5);
+    let answer =
+        model.talk.lines.iter().find(|line| matches!(line.words, LineContent::Answer { .. })).unwrap();
+    assert!(answer.to_string().contains("on S1 S2 S3 S4 S5"), "{answer}");
+}
+
+#[test]
+fn playhead_can_be_between_simultaneous_statements() {
+    let (mut model, _) = with_a_leader();
+    run_lines(&mut model, &["pause S4", "pause S5"]);
+    update(&mut model, Msg::Step(Direction::Back));
+    assert!(!model.frame.cluster.machines[&ServerId(5)].paused);
+    assert_eq!(
+        lines_with_future_flag(&model).iter().map(|(_, later)| *later).collect::<Vec<_>>(),
+        [false, true]
+    );
+    run_lines(&mut model, &["kill S4"]);
+    let undone: Vec<bool> = model.talk.lines.iter().map(|line| line.undone).collect();
+    assert_eq!(undone, [false, true, false, false], "{:?}", console_lines(&model));
+}
+
+#[test]
+fn page_commands_are_never_undone() {
+    let (mut model, _) = with_a_leader();
+    for line in ["run 300ms", "go end", "kill S77", "go start", "kill S2"] {
+        command::run_command_line(&mut model, line);
+    }
+    let undone = model.talk.lines.iter().filter(|line| line.undone).map(ToString::to_string);
+    assert_eq!(undone.collect::<Vec<_>>(), ["# undone: run 300ms"], "{:?}", console_lines(&model));
+}
+
+#[test]
+fn opened_run_marks_only_lines_after_the_playhead() {
+    let (mut model, _) = with_a_leader();
+    run_lines(&mut model, &["SET x 1", "run 300ms", "pause S4", "pause S5", "run 100ms"]);
+    let opened = RunsMsg::Opened { name: "theirs".into(), text: Ok(saved_run::write(&model)) };
+    let mut model = new_model();
+    update(&mut model, Msg::Runs(opened));
+    let said_later = |model: &Model| -> Vec<bool> {
+        lines_with_future_flag(model)[..3].iter().map(|(_, later)| *later).collect()
+    };
+    update(&mut model, Msg::Step(Direction::Back));
+    assert_eq!(said_later(&model), [false; 3], "{:?}", lines_with_future_flag(&model));
+    while model.frame.cluster.machines[&ServerId(5)].paused {
+        update(&mut model, Msg::Step(Direction::Back));
+    }
+    assert_eq!(said_later(&model), [false, false, true], "{:?}", lines_with_future_flag(&model));
+}
+
+#[test]
+fn changing_the_past_discards_later_answers() {
+    let (mut model, leader) = with_a_leader();
+    run_lines(&mut model, &["SET x 1"]);
+    let asked = model.now;
+    run_lines(&mut model, &["run 300ms"]);
+    update(&mut model, Msg::Seek(Time(asked.0 + 1_000)));
+    run_lines(&mut model, &[&format!("kill {leader}"), "run 100ms"]);
+    let answer =
+        model.talk.lines.iter().find(|line| matches!(line.words, LineContent::Answer { .. })).unwrap();
+    assert!(answer.to_string().starts_with('…'), "{answer}");
+}
+
+#[test]
+fn history_contains_only_submitted_lines() {
+    let (mut model, _) = with_a_leader();
+    let mut enter = |text: &str| {
+        update(&mut model, Msg::Edit(Edit::Type(text.into())));
+        update(&mut model, Msg::Edit(Edit::Enter));
+        model.talk.history.clone()
+    };
+    assert_eq!(enter("pause S5"), ["pause S5"]);
+    assert_eq!(
+        enter("pause S9"),
+        ["pause S5", "pause S9"],
+        "what was refused can be brought back and mended"
+    );
+    let stopped = enter("pause S4\nexpect leader S4\nresume S4");
+    assert_eq!(stopped[2..], ["pause S4", "expect leader S4"], "the line behind never ran");
+    update(&mut model, Msg::Edit(Edit::Type("only typed".into())));
+    update(&mut model, Msg::Edit(Edit::Walk(Direction::Back)));
+    update(&mut model, Msg::Edit(Edit::Walk(Direction::Onward)));
+    assert_eq!((model.talk.input.as_str(), model.talk.history.len()), ("only typed", 4));
+}
+
+#[test]
+fn the_figures_are_saved_up_to_the_moment_that_is_shown() {
+    let (mut model, _) = with_a_leader();
+    run_lines(&mut model, &["set timers=off", "settle", "at 1234ms"]);
+    update(&mut model, Msg::SaveFigures);
+    let saved = model.errands.iter().find_map(|effect| match effect {
+        SideEffect::HandOver { text, .. } => text.lines().last().and_then(|row| row.split(',').nth(1)),
+        _ => None,
+    });
+    assert_eq!(saved, Some("1.2340"), "{:?}", model.errands);
+}

@@ -1,0 +1,208 @@
+//! Finds the stops of a run that has captions. A caption is a `note` statement.
+
+use std::rc::Rc;
+
+use crate::base::direction::Direction;
+use crate::model::Model;
+use crate::model::activity::{Activity, Move, Story};
+use crate::model::demo::hash_last_line;
+use crate::model::guide::Guide;
+use crate::raft::Time;
+use crate::recording::{Moment, Player, Recording, Timed};
+use crate::sim::statement::Statement;
+use crate::story::turning::stops::{self, Position, moment_of};
+use crate::time::playhead::Playhead;
+use crate::time::seek;
+use crate::words::language::{phrase, scenario_text};
+
+/// The playhead's position among the run's captions.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Slide {
+    /// Number of captions up to now.
+    pub number: usize,
+    /// Number of captions in the whole run.
+    pub count: usize,
+    /// The latest caption; `None` before the first.
+    pub text: Option<String>,
+}
+
+/// Returns each note with the position just after it.
+pub fn in_run(player: &Player) -> impl DoubleEndedIterator<Item = (Position, &str)> {
+    player.recording().acts.iter().filter_map(|Timed { at, nth, statement }| {
+        let Statement::Note(text) = statement else { return None };
+        Some(((*at, nth + 1), text.as_str()))
+    })
+}
+
+/// Returns the notes, and then the run's ending if that comes after the last note.
+fn captions<'a>(player: &'a Player, guide: &Guide) -> impl DoubleEndedIterator<Item = (Position, &'a str)> {
+    let ending = guide.ending.filter(|_| guide.ending_edition == Some(player.edition()));
+    in_run(player).chain(ending.map(|position| (position, phrase!("stops.ending").text())))
+}
+
+pub fn exist(model: &Model) -> bool {
+    in_run(&model.player).next().is_some()
+}
+
+/// Finds the run's ending again if the run has changed. Our own stories, embeds, runs that show a broken rule, and demos
+/// whose ending was deleted, end at their last caption.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn update_ending(model: &mut Model) {
+    let edition = Some(model.player.edition());
+    if std::mem::replace(&mut model.guide.ending_edition, edition) == edition {
+        return;
+    }
+    let run = model.player.recording();
+    let ends_with_note =
+        run.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
+    let is_complete = model.is_prepared()
+        || model.screen.embedded
+        || model.learning.is_staged()
+        || run.is_real()
+        || model.demo.no_ending_after == hash_last_line(run)
+        // Replaying such a run would block the page.
+        || model.player.timeline().until() < model.latest
+        || ends_with_note && run.ever_broken().are_modified();
+    let last_note = in_run(&model.player).next_back().filter(|_| !is_complete).map(|(position, _)| position);
+    model.guide.ending = last_note.and_then(|last_note| {
+        let ending = stops::last(&model.player).unwrap_or((model.latest, 0));
+        (ending > last_note).then_some(ending)
+    });
+}
+
+/// Returns the playhead's position among the run's captions.
+pub fn slide(model: &Model) -> Slide {
+    let passed = || {
+        captions(&model.player, &model.guide)
+            .filter(|(position, _)| *position <= model.player.time_and_event_count())
+    };
+    Slide {
+        number: count_passed(&model.player, &model.guide),
+        count: captions(&model.player, &model.guide).count(),
+        text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
+    }
+}
+
+/// Returns the number of captions up to the playhead.
+pub fn count_passed(player: &Player, guide: &Guide) -> usize {
+    captions(player, guide).filter(|(position, _)| *position <= player.time_and_event_count()).count()
+}
+
+/// Returns the position of the next or previous caption.
+pub fn find(model: &Model, direction: Direction) -> Option<Position> {
+    let here = model.player.time_and_event_count();
+    let mut positions = captions(&model.player, &model.guide).map(|(position, _)| position);
+    match direction {
+        Direction::Onward => positions.find(|position| *position > here),
+        Direction::Back => positions.rfind(|position| *position < here),
+    }
+}
+
+/// Returns the number of a story's first stop. Scenarios and situations introduce themselves at their beginning, which is 0.
+/// Other runs start at their first caption.
+pub fn first_stop(model: &Model) -> usize {
+    usize::from(!model.is_prepared() || model.activity().is_mistake() || model.activity().is_solution())
+}
+
+/// Returns the moment of the caption of this number, counted from 1, or the beginning for 0.
+pub fn moment_of_number(player: &Player, guide: &Guide, number: usize) -> Moment {
+    let caption = number.checked_sub(1).and_then(|nth| captions(player, guide).nth(nth));
+    caption.map_or(seek::BEGINNING, |(position, _)| moment_of(position))
+}
+
+/// Goes to the caption of this number, counted from 1, or to the beginning for 0.
+pub fn go_to_number(playhead: &mut Playhead, number: usize) {
+    playhead.go_to_event(moment_of_number(playhead.player, playhead.guide, number));
+    playhead.guide.shows_events = false;
+}
+
+/// Shows the first caption of a run that has just been opened, if the run has captions.
+pub fn open_at_first(model: &mut Model) {
+    if exist(model) {
+        show_as_story(model);
+        go_to_number(&mut model.playhead(), 1);
+    }
+}
+
+/// Lets the guide show the run's captions.
+pub fn show_as_story(model: &mut Model) {
+    Rc::make_mut(&mut model.talk).mark_as_reopened();
+    model.screen.make_room_for_text();
+    tell(model);
+    update_ending(model);
+}
+
+/// Makes free play a demo, so that the guide shows its captions.
+pub fn tell(model: &mut Model) {
+    if model.activity() == Activity::FreePlay {
+        model.go(Move::Become(Activity::Story(Story::Demo)));
+    }
+}
+
+/// Returns whether the run is a story. While presenting, any simulated run with captions is one.
+fn is_story(model: &Model) -> bool {
+    match model.activity() {
+        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => {
+            true
+        }
+        Activity::Story(Story::Demo) => exist(model) || find_story(model).is_some(),
+        Activity::FreePlay => model.screen.present && !model.player.recording().is_real() && exist(model),
+        Activity::Course | Activity::Puzzles | Activity::Decide | Activity::Live => false,
+    }
+}
+
+/// Returns whether the guide shows the run's captions.
+pub fn are_told(model: &Model) -> bool {
+    is_story(model) && find_story(model).is_none()
+}
+
+/// Returns whether the open branch is what the lecture's current item plays, and has only automatic stops.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn is_item_without_captions(model: &Model) -> bool {
+    let run_name = model.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
+    run_name == Some(model.runs.name.as_str()) && !exist(model) && find_story(model).is_none()
+}
+
+/// Returns the branch of which a new branch would be a "what if"; `None` if the new branch would be the run from now on.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn find_story_to_keep(model: &Model) -> Option<u32> {
+    match find_story(model) {
+        Some((story, _)) => Some(story),
+        None => (exist(model) || is_item_without_captions(model)).then_some(model.branches.open),
+    }
+}
+
+/// Returns the story's branch and the time at which the visitor left it; `None` unless they are in a "what if".
+pub fn find_what_if(model: &Model) -> Option<(u32, Time)> {
+    is_story(model).then(|| find_story(model)).flatten()
+}
+
+/// Returns the branch that has the run's story, and the time at which the open branch left that story; `None` if the
+/// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story. If
+/// that parent has no captions either, the branch must have begun as a "what if".
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn find_story(model: &Model) -> Option<(u32, Time)> {
+    fn notes(run: &Recording) -> Vec<&Timed> {
+        run.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()
+    }
+    let mut branch = model.branches.get(model.branches.open)?;
+    let mut own = notes(model.player.recording());
+    let mut story = None;
+    for _ in model.branches.all.iter() {
+        let Some((id, at)) = branch.left else { break };
+        let is_what_if = branch.is_what_if;
+        branch = model.branches.get(id)?;
+        let inherited = notes(&branch.run);
+        if inherited.is_empty() && !is_what_if || !inherited.starts_with(&own) {
+            break;
+        }
+        own = inherited;
+        story = Some((id, at));
+    }
+    story
+}
+
+/// Returns the text of each caption, in the page's language.
+pub fn texts(model: &Model) -> Vec<String> {
+    captions(&model.player, &model.guide).map(|(_, text)| scenario_text(text).into()).collect()
+}

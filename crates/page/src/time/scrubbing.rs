@@ -1,0 +1,164 @@
+//! Applies pressing, dragging and zooming to the History. Positions are in pixels of the screen from the beginning of the
+//! picture: `x` along time, and `y` across it.
+
+use crate::base::selection::Selection;
+use crate::diagram::{Level, Place, Target};
+use crate::model::time::playback::Pause;
+use crate::model::time::viewport::{Gesture, Press, Viewport};
+use crate::raft::Time;
+use crate::sim::event::EventId;
+use crate::time::playhead::Playhead;
+
+/// How far the pointer must move before a press becomes a drag, in pixels.
+const DRAG_THRESHOLD: f64 = 4.0;
+/// The zoom level changes once the logarithms of the accumulated zoom factors add up to this value, in either
+/// direction. That takes two notches of a mouse wheel.
+const ZOOM_PER_LEVEL: f64 = 0.38;
+
+/// Zooms out if `factor` is above one, and in otherwise, around `x` or the playhead.
+pub fn zoom(playhead: &mut Playhead, factor: f64, x: Option<f64>) {
+    let viewport = &mut *playhead.viewport;
+    viewport.gesture.zoom += factor.clamp(0.01, 100.0).ln();
+    if viewport.gesture.zoom.abs() >= ZOOM_PER_LEVEL {
+        let step = std::mem::take(&mut viewport.gesture.zoom).signum() as isize;
+        let level = (viewport.level as usize).checked_add_signed(step).and_then(|nth| Level::ALL.get(nth));
+        level.into_iter().for_each(|level| viewport.set_level(*level, x, playhead.player));
+        *playhead.pointed = None;
+    }
+}
+
+/// Scrolls towards later times by `pixels`.
+pub fn pan(playhead: &mut Playhead, pixels: f64) {
+    *playhead.pointed = None;
+    if pixels < 0.0 {
+        playhead.viewport.load_earlier(playhead.player);
+    }
+    playhead.viewport.pan(pixels, playhead.player, *playhead.latest);
+}
+
+/// Centres the picture on the time that is `fraction` (0 to 1) of the way through the run. If the playhead is at that
+/// time, the picture scrolls with the playhead again instead.
+pub fn center_on(playhead: &mut Playhead, fraction: f64) {
+    let at = Time((fraction.clamp(0.0, 1.0) * playhead.latest.0 as f64) as u64);
+    (*playhead.pointed, playhead.viewport.is_panned) = (None, false);
+    if at.0.abs_diff(playhead.now.0) > 1_000
+        && let Some(event) = playhead.player.events_between(at, *playhead.latest, 1).first()
+    {
+        playhead.viewport.look_at(playhead.player, event.id, event.at);
+    }
+}
+
+/// Zooms to the most detailed level, from `Level::Steps` on, at which the whole run is in sight, or to the least
+/// detailed level if the run never fits. If the History is already zoomed out like this, returns to `Level::Steps`.
+pub fn toggle_whole_run(playhead: &mut Playhead) {
+    let Playhead { viewport, player, pointed, .. } = playhead;
+    (**pointed, viewport.is_panned) = (None, false);
+    if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
+        return viewport.set_level(Level::Steps, None, player);
+    }
+    for level in [Level::Steps, Level::Outline, Level::Sketch, Level::Terms] {
+        viewport.set_level(level, None, player);
+        if viewport.shows_whole_run(player) {
+            break;
+        }
+    }
+}
+
+/// Scrolls and zooms with two fingers. `distance` is the distance between the fingers, and `x` is their midpoint.
+pub fn pinch(playhead: &mut Playhead, distance: f64, x: f64) {
+    playhead.viewport.gesture.press = None;
+    if let Some((before, middle)) = playhead.viewport.gesture.pinch.replace((distance, x)) {
+        playhead.viewport.pan(middle - x, playhead.player, *playhead.latest);
+        zoom(playhead, before / distance.max(1.0), Some(x));
+    }
+}
+
+/// Starts a press. Nothing happens until it ends, because it may still become a drag or a pinch.
+pub fn press(viewport: &mut Viewport, x: f64, y: f64) {
+    viewport.gesture = Gesture { press: Some(Press::Rests(x, y)), ..Gesture::default() };
+}
+
+/// Moves the playhead if the drag began on the playhead, and otherwise scrolls the picture.
+pub fn drag(playhead: &mut Playhead, x: f64) {
+    let viewport = &mut *playhead.viewport;
+    let press = match viewport.gesture.press {
+        Some(Press::Rests(from, _)) if (from - x).abs() <= DRAG_THRESHOLD => return,
+        Some(Press::Rests(from, _)) if viewport.is_on_playhead(from) => Press::Scrubs,
+        Some(Press::Rests(from, _) | Press::Pans(from)) => {
+            viewport.pan(from - x, playhead.player, *playhead.latest);
+            Press::Pans(x)
+        }
+        Some(Press::Scrubs) => Press::Scrubs,
+        None => return,
+    };
+    viewport.gesture.press = Some(press);
+    if press == Press::Scrubs {
+        seek_to_position(playhead, x);
+    }
+}
+
+/// Ends a press without an effect.
+pub fn cancel_press(viewport: &mut Viewport) {
+    viewport.gesture = Gesture::default();
+}
+
+/// Ends a press. If the pointer hasn't moved, the press is a click, which seeks to the message, event or time under the
+/// pointer. Returns what to select if the click hit a message or an event, and `None` otherwise.
+pub fn release(playhead: &mut Playhead) -> Option<Selection> {
+    match std::mem::take(&mut playhead.viewport.gesture).press? {
+        Press::Rests(x, y) => {
+            let Some(target) = playhead.viewport.target_at(x, y, *playhead.now) else {
+                seek_to_position(playhead, x);
+                return None;
+            };
+            let (event, selection) = open_target(target);
+            event.into_iter().for_each(|event| seek_event(playhead, event));
+            if let Selection::Event(event) = selection {
+                (playhead.viewport.chosen, playhead.viewport.is_panned) = (Some(event), false);
+            }
+            Some(selection)
+        }
+        Press::Pans(_) => {
+            playhead.viewport.load_earlier(playhead.player);
+            None
+        }
+        Press::Scrubs => None,
+    }
+}
+
+/// Returns the event to seek to when `target` is clicked, and what to select there. For a message, that is the event
+/// just before it arrives, so that the message can still be dropped or delayed. For a message that is still in flight,
+/// the event is `None`.
+pub fn open_target(target: Target) -> (Option<EventId>, Selection) {
+    match target {
+        Target::Message { id, ended_in: None, .. } => (None, Selection::Message(id)),
+        Target::Message { id, sent_in, ended_in: Some(end) } if sent_in < end => {
+            (Some(EventId(end.0 - 1)), Selection::Message(id))
+        }
+        Target::Message { sent_in: event, .. } | Target::Event(event) => {
+            (Some(event), Selection::Event(event))
+        }
+    }
+}
+
+fn seek_to_position(playhead: &mut Playhead, x: f64) {
+    let position = playhead.viewport.position_at(x);
+    match playhead.viewport.figure().map(|figure| figure.place_at(position, *playhead.latest)) {
+        Some(Place::After(event)) => seek_event(playhead, event),
+        Some(Place::At(time)) => {
+            playhead.seek(time);
+            playhead.guide.shows_events = false;
+        }
+        None => {}
+    }
+    playhead.viewport.is_panned = false;
+}
+
+fn seek_event(playhead: &mut Playhead, event: EventId) {
+    playhead.playback.pause(Pause::Waiting);
+    *playhead.goal = None;
+    playhead.guide.shows_events = true;
+    playhead.player.seek_event(event);
+    playhead.sync();
+    playhead.show_current_caption();
+}

@@ -1,0 +1,412 @@
+//! Seeks through a run by event, turning point or time, and syncs the model with the player afterwards.
+
+use std::rc::Rc;
+
+use crate::base::clock;
+use crate::base::direction::Direction;
+use crate::facts;
+use crate::model::Model;
+use crate::model::console as state;
+use crate::model::notice::Notice;
+use crate::model::place::SeekTarget;
+use crate::model::time::lost::{LostMark, list_current_losses, lost_in};
+use crate::model::time::playback::Pause;
+use crate::model::time::stop_search::{PressKind, StopSearch, WaitingPress};
+use crate::raft::{Micros, Time};
+use crate::recording::timeline::Category;
+use crate::recording::{Moment, Player};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail, EventId};
+use crate::story::turning::stops::{Outcome, Position, moment_of};
+use crate::time::origins;
+use crate::time::places;
+use crate::time::playhead::Playhead;
+use crate::words::language::phrase;
+
+/// The moment before the first event, even if that is at time zero.
+pub const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
+
+/// How far past the end of the run to search for a turning point.
+const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
+const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
+
+/// Events replayed per frame during a seek.
+const EVENTS_PER_FRAME: u32 = 4_000;
+
+/// Events that a seek replays at once before it continues frame by frame. Lower in tests, which are not
+/// optimized.
+const MAX_SYNCHRONOUS_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
+
+const MAX_SHOWN_LOSSES: usize = 12;
+/// Except in real time, a lost message is shown until `MAX_LOSS_AGE` has passed or `MAX_LOSS_EVENTS` events have
+/// happened. The second limit matters when many events happen while the clock stands still.
+const MAX_LOSS_AGE: Micros = Micros::millis(14);
+const MAX_LOSS_EVENTS: usize = 16;
+
+impl Playhead<'_> {
+    /// Moves the player towards `goal` by one frame's budget of events.
+    #[inline(never)]
+    pub fn continue_seek(&mut self, goal: Time) {
+        let reached = self.player.seek_towards(goal, EVENTS_PER_FRAME);
+        *self.goal = (!reached).then_some(goal);
+        self.sync();
+    }
+
+    /// Starts a seek. A long one continues in later frames, because a shared run can have any length.
+    pub fn seek_towards(&mut self, to: Moment) {
+        let reached = self.player.seek_towards(to.at, MAX_SYNCHRONOUS_EVENTS);
+        *self.goal = (!reached).then_some(to.at);
+        if reached {
+            self.player.go_to(to);
+        }
+    }
+
+    /// Restores a run's playhead, first replaying its future unless that is very long.
+    pub fn restore(&mut self, now: Moment, latest: Time) {
+        self.player.seek_towards(latest, 2 * MAX_SYNCHRONOUS_EVENTS);
+        *self.latest = latest.max(now.at);
+        self.seek_towards(now);
+    }
+
+    /// Replays the future to rebuild the timeline, unless it is very long, and returns to `here`.
+    pub fn rebuild_timeline(&mut self, here: Moment) {
+        if here.at < *self.latest {
+            self.player.seek_towards(*self.latest, MAX_SYNCHRONOUS_EVENTS);
+        }
+        self.player.go_to(here);
+    }
+
+    /// Ends an unfinished seek before a user action. A nearby target in the known run is reached first; otherwise
+    /// the player stops short.
+    pub fn finish_seek(&mut self) {
+        if let Some(goal) = self.dragged_to() {
+            self.player.seek_towards(goal, MAX_SYNCHRONOUS_EVENTS);
+            *self.now = self.player.now();
+        }
+        *self.goal = None;
+    }
+
+    /// Toggles playback.
+    pub fn play_or_pause(&mut self) {
+        *self.goal = self.dragged_to();
+        if self.playback.playing {
+            self.playback.pause(Pause::Chosen);
+            return self.telling.on_pause(self.frame, self.player.events());
+        }
+        self.playback.play();
+        if !self.frame.cluster.settings.timers && self.player.next_at().is_none() && !self.tracks_real_time {
+            self.telling.remark(*self.now, phrase!("clock.off").to_string());
+        }
+    }
+
+    /// Pauses because the user wants to look at a moment. In a lesson this doesn't count as a pause that the user chose, so
+    /// the next action still plays on to show its effect.
+    pub fn pause_to_look(&mut self) {
+        self.playback.pause(if self.is_in_lesson { Pause::Waiting } else { Pause::Chosen });
+    }
+
+    /// Pauses and ends any unfinished seek.
+    fn prepare_seek(&mut self) {
+        self.pause_to_look();
+        // After the seek, something else will be under the pointer.
+        *self.pointed = None;
+        self.finish_seek();
+    }
+
+    /// Steps forward or back by one event.
+    pub fn step(&mut self, direction: Direction) {
+        self.prepare_seek();
+        // At either end of the run there is no further event, and nothing changes.
+        let _ = match direction {
+            Direction::Onward => self.player.step(),
+            Direction::Back => self.player.back(),
+        };
+        self.sync();
+    }
+
+    /// Jumps to the next or previous automatic stop.
+    pub fn go_to_turning_point(&mut self, direction: Direction) {
+        self.finish_seek();
+        let outcome = self.search_stop(direction, PressKind::TurningPoint);
+        self.jump_to_outcome(outcome);
+    }
+
+    /// Searches for the next or previous automatic stop. An unfinished search pauses playback, and the press is repeated in
+    /// each frame until the search has finished.
+    pub fn search_stop(&mut self, direction: Direction, kind: PressKind) -> Outcome {
+        let waiting = self.guide.waiting_press.take().map(|press| press.search);
+        let begun = waiting.filter(|search| search.direction == direction && search.is_for(self.player));
+        let is_new = begun.is_none();
+        let mut search = begun.unwrap_or_else(|| StopSearch::new(self.player, direction));
+        let outcome = search.advance();
+        match outcome {
+            Outcome::Found(_) => search.hand_over(self.player),
+            Outcome::Settled => {}
+            Outcome::Unfinished => self.guide.waiting_press = Some(WaitingPress { search, kind }),
+        }
+        if is_new && outcome == Outcome::Unfinished {
+            self.pause_to_look();
+            self.telling.remark(*self.now, phrase!("stops.searching").to_string());
+        }
+        outcome
+    }
+
+    /// Jumps to the stop that a search has found, or reports that there is none.
+    pub fn jump_to_outcome(&mut self, outcome: Outcome) {
+        self.prepare_seek();
+        match outcome {
+            Outcome::Unfinished => {}
+            Outcome::Settled => {
+                let remark = match facts::has_deadlines(&self.player.checked().cluster) {
+                    true => phrase!("stops.settled.deadline"),
+                    false => phrase!("stops.settled"),
+                };
+                self.telling.remark(*self.now, remark.to_string());
+            }
+            Outcome::Found(stop) if moment_of(stop.position) == BEGINNING => self.go_to_start(),
+            Outcome::Found(stop) => self.go_to_stop(stop.position, stop.sentence),
+        }
+    }
+
+    /// Goes to a stop and shows its sentence. Without a sentence, the headline describes the whole cluster.
+    pub fn go_to_stop(&mut self, position: Position, sentence: Option<String>) {
+        self.go_to_event(moment_of(position));
+        self.viewport.is_panned = false;
+        self.guide.shows_events = sentence.is_some();
+        if let Some(sentence) = sentence {
+            self.telling.reword(*self.now, sentence);
+        }
+    }
+
+    /// Goes to the start of the run.
+    pub fn go_to_start(&mut self) {
+        self.prepare_seek();
+        // In a lesson or a run of real servers, stop after the events at time zero. They set the run up, and the user must
+        // not change them.
+        match self.is_in_lesson || self.player.recording().is_real() {
+            true => self.player.seek(Time(0)),
+            false => self.player.go_to(BEGINNING),
+        }
+        self.sync();
+    }
+
+    /// Goes to the latest moment reached.
+    pub fn go_to_latest(&mut self) {
+        self.prepare_seek();
+        self.seek_towards(Moment::end_of(*self.latest));
+        self.sync();
+    }
+
+    /// Seeks to `time`, after all events with that timestamp.
+    pub fn seek(&mut self, time: Time) {
+        self.prepare_seek();
+        self.seek_towards(Moment::end_of(time));
+        self.sync();
+    }
+
+    /// Goes to a moment, and describes the event that led to it.
+    pub fn go_to_event(&mut self, moment: Moment) {
+        self.prepare_seek();
+        self.seek_towards(moment);
+        self.sync();
+        self.show_current_caption();
+    }
+
+    /// Goes to just after an event, and describes it.
+    pub fn go_to_event_id(&mut self, event: EventId) {
+        self.prepare_seek();
+        self.player.seek_event(event);
+        self.sync();
+        self.show_current_caption();
+    }
+
+    /// Goes to the moment before an invariant first broke.
+    pub fn go_before_violation(&mut self) {
+        self.prepare_seek();
+        before_violation(self.player);
+        self.sync();
+    }
+
+    /// Seeks to a named position, or reports that it does not exist.
+    pub fn go_to(&mut self, target: SeekTarget) {
+        self.pause_to_look();
+        self.finish_seek();
+        let result = match target {
+            SeekTarget::Moment(time) => {
+                self.seek_towards(Moment::end_of(time.min(*self.latest)));
+                match time <= *self.latest {
+                    true => Ok(()),
+                    false => Err(phrase!("go.beyond", time = clock::seconds(*self.latest)).to_string()),
+                }
+            }
+            SeekTarget::Turn(direction, wanted) => return self.seek_turn_and_report(direction, wanted),
+            _ => places::seek_to(self.player, target, *self.latest),
+        };
+        self.sync();
+        match result {
+            Ok(()) if !matches!(target, SeekTarget::Moment(_)) => self.show_current_caption(),
+            result => result.unwrap_or_else(|why| self.telling.remark(*self.now, why)),
+        }
+    }
+
+    /// Seeks to a turning point, or reports that there is none.
+    fn seek_turn_and_report(&mut self, direction: Direction, wanted: Category) {
+        let result = self.seek_turning_point(direction, wanted);
+        self.sync();
+        match result {
+            Ok(()) => self.show_current_caption(),
+            Err(why) => self.telling.remark(*self.now, why),
+        }
+    }
+
+    /// Shows the current event's caption, even if the seek passed more important events.
+    pub(super) fn show_current_caption(&mut self) {
+        let frame = self.frame.clone();
+        if let Some(event) = frame.event.as_ref().filter(|event| self.telling.event() != Some(event.id)) {
+            self.telling.show_event(event.id, self.player.events(), &frame);
+        }
+    }
+
+    /// Seeks to the next or previous turning point of one kind. A forward search may simulate a
+    /// limited distance past the end of the run.
+    ///
+    /// # Errors
+    ///
+    /// A message for the user if there is none. The playhead then stays where it was.
+    fn seek_turning_point(&mut self, direction: Direction, wanted: Category) -> Result<(), String> {
+        let player = &mut *self.player;
+        let (here, last) =
+            (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
+        let end = here.at.max(*self.latest) + MAX_LOOKAHEAD;
+        let found = match direction {
+            Direction::Back => player
+                .timeline()
+                .turns_before(last)
+                .find(|turn| turn.kind.category() == wanted)
+                .map(|turn| turn.event),
+            Direction::Onward => {
+                let find = |player: &Player| {
+                    player
+                        .timeline()
+                        .turns_after(last)
+                        .find(|turn| turn.kind.category() == wanted)
+                        .map(|turn| turn.event)
+                };
+                let comes = |player: &Player| player.next_at().is_some_and(|at| at <= end);
+                (0..MAX_LOOKAHEAD_EVENTS).any(|_| find(player).is_some() || !comes(player) || !player.step());
+                find(player)
+            }
+        };
+        match found {
+            Some(event) => {
+                // If time has passed since the latest event, seeking straight to that event wouldn't turn the clock back.
+                if event == last && direction == Direction::Back {
+                    player.seek_event(EventId(event.0.saturating_sub(1)));
+                }
+                player.seek_event(event);
+            }
+            None => {
+                player.go_to(here);
+                return Err(no_turning_point_message(direction, wanted));
+            }
+        }
+        Ok(())
+    }
+
+    /// Brings the other fields up to date with the player's position.
+    pub fn sync(&mut self) {
+        *self.now = self.dragged_to().unwrap_or_else(|| self.player.now());
+        *self.latest = Time::max(*self.latest, *self.now);
+        // Once the run has had a leader, the initial speed-up stays off, even after seeking back.
+        if self.player.timeline().lanes.values().any(|lane| !lane.crowns.is_empty()) {
+            self.playback.end_fast_forward();
+        }
+        if self.player.exceeds_memory_limit() && !*self.is_large && !self.tracks_real_time {
+            *self.is_large = true;
+            let text = phrase!("open.memory").text();
+            *self.notice = Some(Notice { text: text.into(), offer: None });
+        }
+        if self.hurries {
+            return;
+        }
+        origins::warn_if_different(self);
+        let frame = self.player.frame();
+        state::sync(self.talk, &frame, *self.now);
+        if Rc::ptr_eq(&frame, self.frame) {
+            return;
+        }
+        let events = self.player.events();
+        let known = self.frame.event.as_ref().map(|event| event.id);
+        let fresh = &events[events.partition_point(|event| Some(event.id) <= known)..];
+        *self.frame = frame;
+        match self.playback.is_in_real_time() && !self.is_within_stretch() {
+            true => add_losses(self.lost, fresh),
+            false => set_losses(self.lost, events, &self.frame.cluster),
+        }
+        self.trails.0.borrow_mut().sync(events);
+        self.telling.update(self.frame, events, self.playback.playing);
+        self.clear_stale_selection();
+    }
+
+    /// Clears the selection if its item no longer exists, such as a delivered message.
+    fn clear_stale_selection(&mut self) {
+        if self.selection.is_some_and(|thing| !thing.exists_in(self.frame, self.player)) {
+            *self.asked = None;
+            *self.selection = None;
+        }
+    }
+}
+
+/// Seeks to the last event before the first violation.
+fn before_violation(player: &mut Player) {
+    if let Some(first) = player.checked().witness.violations().first().map(|violation| violation.at) {
+        player.seek(first);
+        while !player.checked().witness.violations().is_empty() && player.back() {}
+    }
+}
+
+fn no_turning_point_message(direction: Direction, wanted: Category) -> String {
+    let what = places::name_category(wanted);
+    match direction {
+        Direction::Onward => format!("No {what} comes in the next {} s.", MAX_LOOKAHEAD.0 / 1_000_000),
+        Direction::Back => format!("There was no {what} before."),
+    }
+}
+
+/// Returns whether nothing is recorded after the playhead, not even in the same microsecond.
+pub fn is_present(model: &Model) -> bool {
+    let player = &model.player;
+    player.now() >= model.latest && player.executed_statement_count() == player.recording().acts.len()
+}
+
+/// Syncs the model with the player's position.
+pub fn sync_with_player(model: &mut Model) {
+    model.playhead().sync();
+}
+
+/// Sets `lost` to the messages that were lost in the latest events. The result depends only on the run, so a paused
+/// picture looks the same however the user reached that moment.
+fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event], cluster: &Cluster) {
+    let (latest, now) =
+        (&events[events.len().saturating_sub(MAX_LOSS_EVENTS)..], events.last().map(|event| event.at));
+    let recent = &latest[latest.partition_point(|event| Some(event.at + MAX_LOSS_AGE) <= now)..];
+    let has_losses =
+        recent.iter().any(|event| event.news.iter().any(|it| matches!(it, EventDetail::Lost(..))));
+    let recent = if has_losses { list_current_losses(recent, cluster) } else { Vec::new() };
+    if **lost != recent {
+        *lost = Rc::new(recent);
+    }
+}
+
+/// Adds the messages that were lost in the `fresh` events, or clears the list if there are no such events. This is for
+/// playback in real time, where older losses must stay in the list because they are still fading out.
+fn add_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
+    let new = lost_in(fresh);
+    if !new.is_empty() {
+        let lost = Rc::make_mut(lost);
+        lost.extend(new);
+        lost.drain(..lost.len().saturating_sub(MAX_SHOWN_LOSSES));
+    } else if fresh.is_empty() {
+        *lost = Rc::default();
+    }
+}

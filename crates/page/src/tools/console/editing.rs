@@ -1,0 +1,132 @@
+//! Editing on the command line: completion, history search and pasting.
+
+use std::rc::Rc;
+
+use crate::base::direction::Direction;
+use crate::model::Model;
+use crate::model::console::ConsoleState;
+use crate::model::console::suggestions::Suggestions;
+use crate::model::msg::SideEffect;
+use crate::script::{self, KnownNames};
+use crate::sim::cluster::Cluster;
+use crate::tools::console::command::{self, page_commands};
+use crate::tools::console::pasting;
+use crate::tools::screen::{go_to_command, go_to_console};
+use crate::words;
+
+use crate::model::editing::Edit;
+
+/// Applies an edit to the command line. Lines that it runs are run exactly as they are written.
+pub fn edit(model: &mut Model, edit: Edit) {
+    let cluster = &model.frame.cluster;
+    let console = Rc::make_mut(&mut model.talk);
+    match edit {
+        Edit::Type(text) => {
+            // A fast typist has begun the next line before the field was released.
+            model.errands.retain(|effect| text.is_empty() || !matches!(effect, SideEffect::LeaveLine));
+            console.type_in(text);
+            update_suggestions(console, cluster);
+        }
+        Edit::Enter => match console.offers.chosen {
+            Some(index) => accept_suggestion(console, cluster, &mut model.errands, index),
+            None => {
+                let text = take_text(console);
+                run_text(model, &text);
+            }
+        },
+        Edit::Walk(direction) if console.arrow_selects_suggestion(direction) => {
+            console.offers.choose(direction)
+        }
+        Edit::Walk(direction) => console.recall(direction),
+        Edit::Complete => complete(console, cluster, &mut model.errands),
+        Edit::Take(index) => accept_suggestion(console, cluster, &mut model.errands, index),
+        Edit::Close => console.offers = Suggestions::default(),
+        Edit::Search => console.offers = Suggestions::of_history(&console.input, &console.history),
+        Edit::Paste(text) => run_text(model, &text),
+        Edit::Draft(text) => {
+            console.type_in(text);
+            update_suggestions(console, cluster);
+            go_to_command(&mut model.errands, &model.screen, &model.learning);
+        }
+        Edit::Hear(text) => {
+            command::run_command_line(model, &text);
+            go_to_console(&mut model.screen, &mut model.errands, &model.learning);
+        }
+        Edit::Copy => copy(model, &model.talk.text()),
+        Edit::Clear => console.clear(),
+    }
+}
+
+/// Copies a transcript to the clipboard, under a line that names the rules that are off.
+pub fn copy(model: &mut Model, text: &str) {
+    Rc::make_mut(&mut model.talk).copied = true;
+    let mark = words::modified(model.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
+    model.errands.push(SideEffect::Copy(mark.unwrap_or_default() + text));
+}
+
+/// Recomputes the suggestions for the current input.
+fn update_suggestions(console: &mut ConsoleState, cluster: &Cluster) {
+    let line = &console.input;
+    console.offers = if console.offers.of_history {
+        Suggestions::of_history(line, &console.history)
+    } else if line.trim().is_empty() || line.contains('\n') {
+        Suggestions::default()
+    } else {
+        let mut completion = script::complete(line, &KnownNames::of(cluster));
+        let (before, typed) = line.split_at(completion.start);
+        let own =
+            page_commands::completions(before, cluster).into_iter().filter(|word| word.starts_with(typed));
+        completion.words.extend(own);
+        Suggestions::of_words(line, completion.start, completion.words)
+    };
+}
+
+fn accept_suggestion(
+    console: &mut ConsoleState,
+    cluster: &Cluster,
+    effects: &mut Vec<SideEffect>,
+    index: usize,
+) {
+    if let Some(line) = console.offers.apply(&console.input, index) {
+        let of_history = console.offers.of_history;
+        console.type_in(line);
+        console.offers = Suggestions::default();
+        if !of_history {
+            update_suggestions(console, cluster);
+        }
+    }
+    effects.push(SideEffect::FocusCommand);
+}
+
+/// Completes the last word as far as it is unambiguous, or else selects the first suggestion.
+fn complete(console: &mut ConsoleState, cluster: &Cluster, effects: &mut Vec<SideEffect>) {
+    // The suggestions may be stale, because the run continues while the user types.
+    if console.offers.chosen.is_none() {
+        update_suggestions(console, cluster);
+    }
+    match (console.offers.chosen, console.offers.words.len()) {
+        (Some(index), _) => accept_suggestion(console, cluster, effects, index),
+        (None, 1) => accept_suggestion(console, cluster, effects, 0),
+        (None, _) => match console.offers.extend_by_common_prefix(&console.input) {
+            Some(longer) => {
+                console.type_in(longer);
+                update_suggestions(console, cluster);
+            }
+            None => console.offers.choose(Direction::Onward),
+        },
+    }
+}
+
+/// Takes the text out of the command line, and adds it to the history if it is a single line.
+fn take_text(console: &mut ConsoleState) -> String {
+    let text = console.take_input();
+    if !text.contains('\n') {
+        console.add_to_history(&text);
+    }
+    text
+}
+
+fn run_text(model: &mut Model, text: &str) {
+    pasting::run(model, text, command::run_command_line);
+    model.errands.push(SideEffect::KeepHistory);
+}

@@ -1,0 +1,253 @@
+//! Runs what was typed or pasted into the command line. A text of which a line is wrong changes nothing.
+
+mod plan;
+
+use std::rc::Rc;
+
+use crate::commands::queue;
+use crate::model::Model;
+use crate::model::console::line::LineContent;
+use crate::model::msg::SideEffect;
+use crate::model::stage::{Mistake, PlannedLine, RunnableLines};
+use crate::run::branches::undo;
+use crate::script::Error;
+use crate::script::Line;
+use crate::script::parse::parse_lines;
+use crate::script::paste::{self, MAX_PROBLEMS, Problem};
+use crate::store::text::cut;
+use crate::tools::console::command::{self, expects_refusal, page_commands, print_line};
+use crate::tools::console::mistakes;
+use crate::tools::console::pasting::plan::Plan;
+use crate::words::join_sentences;
+use crate::words::language::{Slot, phrase, translate};
+
+/// The number of characters of a line that a message repeats.
+const MAX_LINE_LETTERS: usize = 32;
+
+/// Runs one line, and returns whether it succeeded. If it didn't, the stage's mistake or else the transcript says why.
+type LineRunner = fn(&mut Model, &str) -> bool;
+
+/// Runs a text from the command line, each of its lines with `run_line`. If the text is refused, it stays on the command
+/// line.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn run(model: &mut Model, text: &str, run_line: LineRunner) {
+    let text = text.trim_end();
+    model.stage.mistake = None;
+    Rc::make_mut(&mut model.talk).take_input();
+    let paste = paste::read_all(command::without_slash(text));
+    let answers = paste.answers;
+    let is_one_line = paste.lines.len() + paste.problems.len() <= 1 && !text.contains('\n');
+    if is_one_line && paste.problems.is_empty() && !paste.lines.iter().any(plan::is_greeting) {
+        run_line(model, paste.lines.first().map_or("", |line| &line.text));
+        return;
+    }
+    let plan = Plan::of(model, text, paste);
+    match &plan.problems[..] {
+        [] => run_lines(model, text, &plan.lines, answers, run_line),
+        [problem] if is_one_line => keep(model, text.into(), problem.clone().into()),
+        _ => refuse_plan(model, text, plan),
+    }
+}
+
+/// Runs the lines that the stage's mistake offers in place of the text on the command line.
+pub fn run_rest(model: &mut Model, run_line: LineRunner) {
+    let Some((_, rest)) = model.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
+    // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
+    let text = model.talk.input.clone();
+    Rc::make_mut(&mut model.talk).take_input();
+    model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+    run_lines(model, &text, &rest.lines, 0, run_line);
+    // After a refusal, the whole text is back on the command line. After a failed `expect`, a part of it is.
+    if let Some(first) = rest.kept_from.filter(|_| model.talk.input != text) {
+        let kept = Vec::from_iter(model.talk.input.lines().chain(text.lines().skip(first - 1))).join("\n");
+        let remark = || Mistake::new(None, phrase!("paste.kept", n = first).to_string());
+        let mistake = model.stage.mistake.take().unwrap_or_else(remark);
+        keep(model, kept, mistake);
+    }
+}
+
+/// Returns the mistake of a line that names an unknown server or client. Which ones exist depends on the lines before
+/// it, and on the commands that were waiting, so this is checked just before the line runs.
+fn find_unknown_name(model: &Model, text: &str) -> Option<Mistake> {
+    let cluster = &model.player.checked().cluster;
+    let text = command::without_slash(text);
+    let error = parse_after_queue(model, text).err().filter(|_| page_commands::check(text).is_none())?;
+    Some(mistakes::of_syntax(cluster, text, &error))
+}
+
+/// Like [`command::parse`], but a change of members may also name the servers that the changes before it will add.
+pub fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, Error> {
+    let cluster = &model.player.checked().cluster;
+    command::parse(cluster, text).or_else(|error| {
+        let lines = crate::script::parse_typed(text)?;
+        let mut names = command::known_names(cluster);
+        for change in model.stage.queue.statements().filter(|it| queue::is_change(it)) {
+            names.learn(&Line::Act(change.clone()));
+        }
+        for line in &lines {
+            if !matches!(line, Line::Act(statement) if queue::is_change(statement)) {
+                return Err(error);
+            }
+            names.check(line, text)?;
+            names.learn(line);
+        }
+        Ok(lines)
+    })
+}
+
+impl From<Problem> for Mistake {
+    fn from(Problem { reason, offers, .. }: Problem) -> Mistake {
+        let mut offers = offers.into_iter();
+        Mistake { offer: offers.next(), alternative: offers.next(), reason, rest: None }
+    }
+}
+
+/// Refuses a text because of one line.
+fn refuse(model: &mut Model, text: &str, problem: Problem) {
+    // An offer's button replaces the whole text, so a correction of only a part is given in words.
+    let mistake = match text.contains('\n') || text.trim_end_matches(';').contains(';') {
+        true => Mistake::new(None, describe_problems(text, &[problem])),
+        false => problem.into(),
+    };
+    keep(model, text.into(), mistake);
+}
+
+/// Refuses a text because of all its wrong lines, and offers what can be run of it.
+fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
+    let mut reason = describe_problems(text, &plan.problems);
+    let has_only_deletions = plan.problems.iter().all(|problem| problem.deleted_prefix.is_some());
+    let rest = match plan.with_suggestions(model, text).filter(|_| !has_only_deletions) {
+        Some(lines) => {
+            reason = join_sentences([reason].into_iter().chain(list_suggestions(&plan.problems)));
+            Some((
+                phrase!("paste.run_with_suggestions").to_string(),
+                Rc::new(RunnableLines { lines, kept_from: None }),
+            ))
+        }
+        None => plan.into_offer(),
+    };
+    keep(model, text.into(), Mistake { rest, ..Mistake::new(None, reason) });
+}
+
+/// Lists the suggestion for each wrong line; `None` if there is only one, which its cause has named.
+fn list_suggestions(problems: &[Problem]) -> Option<String> {
+    let quote = |offer: &String| format!("`{}`", cut(&offer.replace('`', ""), MAX_LINE_LETTERS));
+    let lines = Slot::list(problems.iter().flat_map(|problem| &problem.offers).map(quote));
+    (problems.len() > 1).then(|| phrase!("paste.suggestions", lines = lines).to_string())
+}
+
+/// Names the wrong lines of a text, and says what is wrong with the first, and with each that a `DEL` could replace.
+fn describe_problems(text: &str, problems: &[Problem]) -> String {
+    let rows: Vec<&str> = text.lines().collect();
+    let quote = |problem: &Problem| {
+        cut(&rows.get(problem.number - 1).unwrap_or(&"").trim().replace('`', ""), MAX_LINE_LETTERS)
+    };
+    let describe_cause = |problem: &Problem| {
+        let reason = translate(&problem.reason);
+        command::describe_correction(Mistake { reason: reason.clone(), ..problem.clone().into() })
+            .unwrap_or(reason)
+    };
+    if let [only] = problems {
+        let place = phrase!("paste.refused", n = only.number, line = quote(only)).to_string();
+        return join_sentences([place, describe_cause(only)]);
+    }
+    let lines = Slot::list(problems.iter().map(|it| format!("{} (`{}`)", it.number, quote(it))));
+    let mut sentences = vec![phrase!("paste.refused.several", lines = lines).to_string()];
+    sentences.extend((problems.len() >= MAX_PROBLEMS).then(|| phrase!("paste.refused.more").to_string()));
+    // The parser's messages have no full stop, so the first problem's cause comes last.
+    let deletions = problems.iter().skip(1).filter(|problem| problem.deleted_prefix.is_some());
+    for problem in deletions.chain(problems.first()) {
+        sentences
+            .push(phrase!("paste.cause", n = problem.number, cause = describe_cause(problem)).to_string());
+    }
+    join_sentences(sentences)
+}
+
+/// Puts a text back on the command line, and shows the mistake under it.
+fn keep(model: &mut Model, text: String, mistake: Mistake) {
+    Rc::make_mut(&mut model.talk).type_in(text);
+    model.stage.mistake = Some(mistake);
+    model.errands.push(SideEffect::FillLine);
+}
+
+/// Runs lines that parse. If a line names an unknown server or client, or the cluster refuses a statement, everything is
+/// taken back. If another line fails, such as an `expect`, the run stays where it failed, and that line and the rest go
+/// back on the command line. `answers` is the number of lines that were skipped as a transcript's answers.
+fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usize, run_line: LineRunner) {
+    let before = model.clone();
+    // A paste is one undo step, unless its own `undo` needs a step for each line.
+    let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
+    let mut last_ids = Vec::new();
+    for (index, line) in lines.iter().enumerate() {
+        if has_undo {
+            undo::end_step(model);
+        }
+        let first_id = model.stage.queue.next_id();
+        Rc::make_mut(&mut model.talk).add_to_history(&line.text);
+        if let Some(note) = &line.note {
+            print_note(model, &line.text, note);
+            continue;
+        }
+        let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));
+        let unknown_name = find_unknown_name(model, &line.text);
+        if unknown_name.is_none()
+            && (run_line(model, &line.text) || is_expected && model.heard.refused.is_some())
+        {
+            // After another branch or run was opened, the ids begin again.
+            let next_id = model.stage.queue.next_id();
+            last_ids.truncate(last_ids.partition_point(|id| *id < next_id));
+            last_ids.extend((first_id..next_id).next_back());
+            continue;
+        }
+        let mistake = unknown_name.or_else(|| model.stage.mistake.take());
+        if mistake.is_none() && !is_statement(&line.text) {
+            return stop(model, &lines[index..], text.lines().count());
+        }
+        let refusal = || Mistake::new(None, model.talk.latest_error().unwrap_or_default().into());
+        let Mistake { offer, reason, .. } = mistake.unwrap_or_else(refusal);
+        take_back(model, before);
+        let offers = Vec::from_iter(offer);
+        return refuse(model, text, Problem { number: line.number, reason, offers, ..Problem::default() });
+    }
+    if lines.len() != 1 && !model.stage.queue.add_paste(lines.len(), &last_ids) {
+        print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
+    }
+    if answers > 0 {
+        print_line(model, LineContent::Remark(phrase!("paste.skipped", n = answers).to_string()));
+    }
+}
+
+/// Prints a line that isn't run, with the page's own answer.
+fn print_note(model: &mut Model, text: &str, note: &str) {
+    let number = model.talk.total_lines();
+    print_line(model, LineContent::Asked(text.into()));
+    print_line(model, LineContent::Remark(note.into()));
+    Rc::make_mut(&mut model.talk).record_command(number, None);
+}
+
+fn is_statement(text: &str) -> bool {
+    let lines = parse_lines(command::without_slash(text)).unwrap_or_default();
+    lines.iter().any(|line| matches!(line, Line::Act(_) | Line::At { line: Some(_), .. }))
+}
+
+/// Returns to the model from before a paste. The paste's side effects go with it, because none has run yet.
+fn take_back(model: &mut Model, before: Model) {
+    *model = before;
+    // Copies of the model share this log, so it has the steps that were taken back.
+    model.trails.0.borrow_mut().sync(model.player.events());
+}
+
+/// Reports that the first of the lines that are `left` has failed, in a text of `all` lines.
+fn stop(model: &mut Model, left: &[PlannedLine], all: usize) {
+    let rest = match left.len() - 1 {
+        0 => phrase!("console.stopped.last"),
+        1 => phrase!("console.stopped.one"),
+        more => phrase!("console.stopped.more", n = more),
+    };
+    let cause = translate(model.talk.latest_error().unwrap_or_default());
+    let place = phrase!("console.stopped", n = left[0].number, all = all, line = &left[0].text, rest = rest)
+        .to_string();
+    print_line(model, LineContent::Error(place.clone()));
+    let texts: Vec<&str> = left.iter().map(|line| line.text.as_str()).collect();
+    keep(model, texts.join("\n"), Mistake::new(None, join_sentences([place, cause])));
+}

@@ -1,0 +1,199 @@
+//! Runs a script file line by line.
+//!
+//! A long script runs in batches, one per frame, so that the page stays responsive and can show progress. The
+//! view is refreshed after each batch, and batched lines are undone as one step.
+
+mod line;
+
+use std::rc::Rc;
+
+use crate::model::Model;
+use crate::model::msg::Msg;
+use crate::model::notice::Notice;
+use crate::model::search::with_separators;
+use crate::model::time::playback::Pause;
+use crate::run::autosave;
+use crate::run::branches::{self, undo};
+use crate::script::file::{Case, Source};
+use crate::script::run::{NoObserver, Report, run_case};
+use crate::script::{Line, Script, Session};
+use crate::time::notes;
+use crate::time::seek::sync_with_player;
+use crate::tools::script_link::describe_wrong_lines;
+use crate::words::language::phrase;
+
+use crate::model::script_runner::{Cases, ScriptMsg, ScriptRunner};
+
+const MAX_LINES_PER_FRAME: usize = 2_000;
+
+/// A longer script runs only after the user confirms.
+const MAX_AUTORUN_LINES: usize = 10_000;
+
+/// A frame starts no further line after this many events.
+const MAX_EVENTS_PER_FRAME: u64 = 4_000;
+
+/// Number of lines at the end of a script that can be undone individually.
+const UNBATCHED_LINES: usize = 100;
+
+/// Applies a user action to the open script.
+pub fn update(model: &mut Model, lines: ScriptMsg) {
+    let Some(stepping) = model.stepping.clone() else { return };
+    match lines {
+        ScriptMsg::Close => {
+            stop(model);
+            model.stepping = None;
+            model.script = Rc::default();
+        }
+        ScriptMsg::Stop => stop(model),
+        ScriptMsg::Case(place) => {
+            let Some((cases, _)) = &stepping.cases else { return };
+            // This cannot fail, because the whole file was parsed when it was opened.
+            let Ok(case) = read_case(&cases.text, place) else { return };
+            // The lecture's item keeps the case with which it was added.
+            let is_in_lecture =
+                model.lecture.items.iter().any(|item| item.run_name() == Some(&model.runs.name));
+            if !is_in_lecture || autosave::branch_off(model, &(place + 1).to_string()) {
+                let _ = branches::replace_run(model, |model| open_case(model, case));
+            }
+        }
+        ScriptMsg::Next if model.goal.is_some() => {} // Wait until the current seek has finished.
+        ScriptMsg::Next => {
+            line::run_next(model);
+            if model.script.unfinished.is_some() {
+                start(model, true);
+            }
+        }
+        ScriptMsg::Rest => run_remaining(model),
+    }
+}
+
+/// Reads the case number `case_index` of a script, and runs its set-up.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn read_case(text: &str, case_index: usize) -> Result<ScriptRunner, String> {
+    let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
+    let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
+    let (set_up, rest) = lines.split_at(count_set_up_lines(&script, lines));
+    let mut report = Report::default();
+    let (session, _) =
+        run_case(&script, &Case { name: None, lines: set_up.into() }, &mut report, &mut NoObserver);
+    let failed = report.failures.into_iter().next().map(|it| (it.error.line, it.error.message));
+    let statements =
+        rest.iter().map(|at| (script.lines[*at].number, spell_statement(&script.lines, *at))).collect();
+    let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
+    let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), case_index));
+    Ok(ScriptRunner { cases, failed, ..ScriptRunner::of(session.setup, statements) })
+}
+
+/// Returns the number of a case's lines that set it up, including an `expect refused` about the last of them.
+fn count_set_up_lines(script: &Script, lines: &[usize]) -> usize {
+    let fresh = Session::default();
+    let begins_run = |line: &Line| fresh.needs_cluster(line);
+    let count = lines.iter().take_while(|at| !script.lines[**at].line.as_ref().is_ok_and(begins_run)).count();
+    count + lines[count..].iter().take_while(|at| script.lines[**at].expects_refusal()).count()
+}
+
+/// Returns the text of one statement: its line, unless the line has other statements too, or a semicolon.
+fn spell_statement(sources: &[Source], at: usize) -> String {
+    let Source { number, text, line } = &sources[at];
+    let is_in_line = |other: usize| sources.get(other).is_some_and(|it| it.number == *number);
+    match line {
+        Ok(line) if text.contains(';') || is_in_line(at + 1) || at.checked_sub(1).is_some_and(is_in_line) => {
+            line.to_string()
+        }
+        Ok(_) | Err(_) => text.clone(),
+    }
+}
+
+/// Opens the run as a story once the script has ended, if it has captions.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn open_story_at_end(model: &mut Model) {
+    let has_ended = model.stepping.as_ref().is_some_and(|script| script.next().is_none() && !script.goes);
+    let has_story = has_ended && notes::exist(model);
+    let progress = Rc::make_mut(&mut model.script);
+    progress.opens_story = !has_ended;
+    if has_story {
+        model.stepping = None;
+        notes::open_at_first(model);
+        model.notice = describe_wrong_lines(&model.script.failures).map(|text| Notice { text, offer: None });
+    }
+}
+
+/// Replaces the run with the script's cluster, and runs the script line by line.
+pub fn open_case(model: &mut Model, script: ScriptRunner) -> Result<(), String> {
+    model.begin(script.setup.clone()).map_err(|refused| refused.to_string())?;
+    Rc::make_mut(&mut model.talk).clear();
+    model.playback.pause(Pause::Waiting);
+    // A script that only sets the cluster up has no lines to step through.
+    if !script.lines.is_empty() || script.cases.is_some() || script.failed.is_some() {
+        open_and_run(model, script);
+    }
+    Ok(())
+}
+
+/// Opens a script and runs it. Asks first if it is very long.
+pub fn open_and_run(model: &mut Model, stepping: ScriptRunner) {
+    let count = stepping.lines.len();
+    model.stepping = Some(Rc::new(stepping));
+    if count <= MAX_AUTORUN_LINES {
+        return run_remaining(model);
+    }
+    let text = phrase!("console.many_lines", n = with_separators(count as u64)).to_string();
+    model.notice = Some(Notice::new(text, phrase!("console.run_all").text(), Msg::Lines(ScriptMsg::Rest)));
+}
+
+/// Runs the remaining lines, starting with the next one at once.
+fn run_remaining(model: &mut Model) {
+    start(model, false);
+    // Run the first line outside the batch, so that it creates the undo step.
+    line::run_next(model);
+    run_batch(model);
+}
+
+/// Lets the script go on in the next frames.
+fn start(model: &mut Model, stops_after_line: bool) {
+    model.stepping.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = true);
+    Rc::make_mut(&mut model.script).stops_after_line = stops_after_line;
+}
+
+/// Returns whether a script is running.
+pub fn is_running(model: &Model) -> bool {
+    model.runs_script()
+}
+
+/// Stops the running script, if there is one.
+pub fn stop(model: &mut Model) {
+    if is_running(model) {
+        model.stepping.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = false);
+        autosave::schedule_save(model);
+    }
+}
+
+/// Runs one frame's batch of lines.
+#[inline(never)]
+pub fn run_batch(model: &mut Model) {
+    let first = last_event_id(model);
+    let mut lines = 0;
+    while lines < MAX_LINES_PER_FRAME
+        && last_event_id(model).saturating_sub(first) < MAX_EVENTS_PER_FRAME
+        && is_running(model)
+        && model.goal.is_none()
+    {
+        let left = model.stepping.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
+        model.hurries = left > UNBATCHED_LINES;
+        undo::end_step(model);
+        if !line::run_next(model) || model.script.stops_after_line && model.script.unfinished.is_none() {
+            stop(model);
+        }
+        lines += 1;
+    }
+    model.hurries = false;
+    sync_with_player(model);
+    if model.script.opens_story {
+        open_story_at_end(model);
+    }
+}
+
+/// Returns the id of the latest event.
+fn last_event_id(model: &Model) -> u64 {
+    model.player.events().last().map_or(0, |event| event.id.0)
+}

@@ -1,0 +1,179 @@
+//! Runs one line of the open script.
+//!
+//! A [`Session`] decides what the line does and whether it fails, as for a link and on the command line. The player then
+//! goes to where the session is, and records the line's statement.
+
+use std::rc::Rc;
+
+use crate::commands::{self, Manner};
+use crate::model::Model;
+use crate::model::console::line::LineContent;
+use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::model::script_runner::{ScriptPosition, ScriptProgress, ScriptRunner};
+use crate::model::time::playback::Pause;
+use crate::recording::{Moment, Player, Timed};
+use crate::script::session::LineProgress;
+use crate::script::{self, Error, Line, LineResult, Session};
+use crate::time::seek::sync_with_player;
+use crate::tools::console::command::{self, expects_refusal, print_line};
+use crate::tools::console::script_runner::MAX_EVENTS_PER_FRAME;
+use crate::words::language::phrase;
+
+/// Runs the next line, or the next part of a long one. Returns false if there is none.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn run_next(model: &mut Model) -> bool {
+    let Some(script) = model.stepping.clone() else { return false };
+    if !model.script.lines.as_ref().is_some_and(|lines| Rc::ptr_eq(lines, &script.lines)) {
+        model.script = Rc::new(ScriptProgress { opens_story: model.script.opens_story, ..restore(&script) });
+    }
+    let index = script.said.saturating_sub(usize::from(model.script.unfinished.is_some()));
+    let Some((number, text)) = script.lines.get(index) else { return false };
+    // Until the line has run, the run is the script's, even if this is its last line.
+    model.stepping = Some(Rc::new(ScriptRunner { said: index, ..(*script).clone() }));
+    model.playback.pause(Pause::Waiting);
+    let is_refusal_expected = || script.lines.get(index + 1).is_some_and(|(_, next)| expects_refusal(next));
+    let failure = match script::parse_line(text) {
+        Ok(Some(line)) if !line.is_set_up() && !matches!(line, Line::Help(_) | Line::Case(_)) => {
+            run(model, text, Ok(line), is_refusal_expected())
+        }
+        Err(error) if is_refusal_expected() => run(model, text, Err(error), true),
+        // No file has such a line, but a program may give the runner anything that can be typed.
+        Ok(_) | Err(_) => {
+            Rc::make_mut(&mut model.script).position = None;
+            let has_failed = !command::run_command_line(model, text);
+            has_failed.then(|| model.talk.latest_error().unwrap_or_default().to_string())
+        }
+    };
+    model.stepping.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
+    if let (Some(why), Some(script)) = (failure, &mut model.stepping) {
+        Rc::make_mut(script).failed.get_or_insert_with(|| (*number, why.clone()));
+        Rc::make_mut(&mut model.script).failures.push((*number, why));
+    }
+    true
+}
+
+/// Repeats the lines that have run, because the next `expect` may ask what the last of them did.
+fn restore(script: &ScriptRunner) -> ScriptProgress {
+    let mut session = Session { setup: script.setup.clone(), ..Session::default() };
+    let mut budget = MAX_STATEMENT_EVENTS;
+    for (_, text) in script.lines.iter().take(script.said) {
+        session.begin();
+        let Some(line) = script::parse_line(text).transpose().filter(|_| budget > 0) else { continue };
+        match check_names(&session, text, line) {
+            Ok(line) => session.record_within(&line, &mut Vec::new(), &mut |_, _| {}, &mut budget),
+            Err(error) => session.refuse(error.message),
+        };
+    }
+    let failures = Vec::from_iter(script.failed.clone());
+    ScriptProgress { lines: Some(script.lines.clone()), session, failures, ..ScriptProgress::default() }
+}
+
+fn check_names(session: &Session, text: &str, line: Result<Line, Error>) -> Result<Line, Error> {
+    line.and_then(|line| session.names().check(&line, text).map(|()| line))
+}
+
+/// Runs a line, and returns why it fails; `None` if it doesn't, or hasn't ended yet.
+fn run(
+    model: &mut Model,
+    text: &str,
+    line: Result<Line, Error>,
+    is_refusal_expected: bool,
+) -> Option<String> {
+    let progress = Rc::make_mut(&mut model.script);
+    return_to_script(&mut model.player, progress);
+    let mut statements = model.player.executed_statement_count();
+    model.heard = LastStatement { asker: progress.session.asker, ..LastStatement::since(&model.player) };
+    let mut acts = Vec::new();
+    let result = advance_session(progress, text, line, &mut acts);
+    let end = position_of(&progress.session);
+    let new_act = acts.pop();
+    let mut failure =
+        result.clone().and_then(|it| progress.session.find_failure(text, it, is_refusal_expected));
+
+    go_to(model, new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }));
+    if let Some(result) = result {
+        statements = if new_act.is_some() { model.player.executed_statement_count() + 1 } else { statements };
+        print_and_record(model, text, result, new_act);
+        // An assignment's locks may refuse what the session has done.
+        failure = failure.or(model.heard.refused.clone());
+    }
+
+    let player = &model.player;
+    let progress = Rc::make_mut(&mut model.script);
+    let (at, after) = player.time_and_event_count();
+    let moment = Moment { at, after: Some(after) };
+    progress.position = Some(ScriptPosition { edition: player.edition(), moment });
+    // A `run` may have passed statements that the visitor recorded earlier. The session lacks those, so it must copy the
+    // player's cluster before the next line.
+    if moment != position_of(&progress.session) || player.executed_statement_count() > statements {
+        progress.session.watched = None;
+    }
+    failure
+}
+
+/// Brings the player and the session to where the next line runs: after the previous line, or at the playhead if the
+/// visitor has changed the run since.
+fn return_to_script(player: &mut Player, progress: &mut ScriptProgress) {
+    let position = progress.position.filter(|position| position.edition == player.edition());
+    position.iter().for_each(|position| player.go_to(position.moment));
+    if position.is_none() || !progress.session.has_begun() {
+        progress.session.watched = Some(player.checked().clone());
+    }
+}
+
+/// Runs a line in the session for one frame. Returns `None` if the line needs more.
+fn advance_session(
+    progress: &mut ScriptProgress,
+    text: &str,
+    line: Result<Line, Error>,
+    acts: &mut Vec<Timed>,
+) -> Option<LineResult> {
+    let session = &mut progress.session;
+    let outcome = match (progress.unfinished.take(), check_names(session, text, line)) {
+        (Some(rest), _) => session.continue_line(*rest, acts, MAX_EVENTS_PER_FRAME),
+        (None, Ok(line)) => session.begin_line(&line, acts, MAX_EVENTS_PER_FRAME),
+        (None, Err(error)) => LineProgress::Finished(session.refuse(error.message)),
+    };
+    match outcome {
+        LineProgress::Finished(result) => Some(result),
+        LineProgress::Unfinished(rest) => {
+            progress.unfinished = Some(rest);
+            None
+        }
+    }
+}
+
+fn position_of(session: &Session) -> Moment {
+    Moment { at: session.now(), after: Some(session.scene().cluster.events_now()) }
+}
+
+fn go_to(model: &mut Model, moment: Moment) {
+    model.player.go_to(moment);
+    // Only this extends the timeline beyond the latest event.
+    if model.player.moment().after.is_none() {
+        model.player.run_to(moment.at);
+    }
+    model.telling.allow_replacement();
+    sync_with_player(model);
+}
+
+/// Prints a line with its result, and adds its statement to the recording.
+fn print_and_record(model: &mut Model, text: &str, result: LineResult, act: Option<Timed>) {
+    let number = model.talk.total_lines();
+    print_line(model, LineContent::Typed { text: text.into(), fault: None });
+    let statement = act.map(|act| act.statement);
+    let has_answer = statement.is_some() || result != LineResult::Done;
+    statement.iter().for_each(|it| commands::submit(model, it.clone(), Manner::Scripted));
+    match result {
+        LineResult::Done => {}
+        LineResult::Held => print_line(model, LineContent::Remark(phrase!("console.holds").to_string())),
+        LineResult::Refused(why) => print_line(model, LineContent::Refused(why)),
+        LineResult::Failed(found) => {
+            print_line(model, LineContent::Refused(phrase!("console.fails", found = found).to_string()))
+        }
+    }
+    script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
+    if has_answer {
+        Rc::make_mut(&mut model.talk).record_command(number, statement);
+    }
+}

@@ -1,0 +1,118 @@
+//! The command palette, which finds any action by a few letters.
+
+pub mod files;
+pub mod fuzzy;
+mod glossary;
+pub mod items;
+pub mod links;
+pub mod starting_points;
+
+use std::rc::Rc;
+
+pub use crate::model::palette::items::Item;
+
+use crate::activities::lesson;
+use crate::base::direction::Direction;
+use crate::model::Model;
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::screen::Dialog;
+use crate::model::screen::Screen;
+use crate::model::stage::StageMsg;
+use crate::time::places;
+use crate::tools::screen;
+
+use crate::model::palette::PaletteMsg;
+
+use crate::model::palette::items::Palette;
+
+const MAX_RESULTS: usize = 60;
+
+impl Palette {
+    /// Creates a palette with the actions available in `model`.
+    pub fn of(model: &Model) -> Palette {
+        let mut palette = Palette { all: items::all(model), ..Palette::default() };
+        palette.set_query(String::new());
+        palette
+    }
+
+    fn set_query(&mut self, query: String) {
+        let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
+        if fitting.is_empty() && places::items(&query).is_empty() {
+            fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
+            // A query that matches only in part is probably a question, so list the glossary's entries first.
+            fitting.sort_by_key(|item| !matches!(item.does, Msg::Stage(StageMsg::Define(_))));
+        }
+        let places = places::items(&query).into_iter();
+        self.shown = places.chain(fitting.into_iter().cloned()).take(MAX_RESULTS).collect();
+        self.chosen = 0;
+        self.query = query;
+    }
+
+    fn choose(&mut self, direction: Direction) {
+        let count = self.shown.len().max(1);
+        self.chosen = match direction {
+            Direction::Onward => (self.chosen + 1) % count,
+            Direction::Back => (self.chosen + count - 1) % count,
+        };
+    }
+}
+
+/// Opens the palette with the actions that are available now.
+pub fn open(model: &mut Model) {
+    screen::open_dialog(model, Dialog::Palette);
+    lesson::request_index(model);
+    lesson::loading::request_definitions(model, "glossary");
+    model.palette = Rc::new(Palette::of(model));
+}
+
+/// Returns the name of the best match for `typed`, ignoring hints.
+pub fn best_match(model: &Model, typed: &str) -> Option<String> {
+    let all = items::all(model);
+    let found = fuzzy::matching(typed, &all, |item| (&item.name, ""));
+    found.first().map(|item| item.name.clone())
+}
+
+/// Rebuilds the open palette's items, keeping its query.
+pub fn rebuild(model: &mut Model) {
+    if model.screen.dialog == Some(Dialog::Palette) {
+        let mut palette = Palette { all: items::all(model), ..Palette::default() };
+        palette.set_query(model.palette.query.clone());
+        model.palette = Rc::new(palette);
+    }
+}
+
+/// The chosen action, which runs after the palette closes.
+pub struct ChosenAction {
+    pub msg: Msg,
+    /// Where to move the focus, or `None` to restore it.
+    pub focus: Option<SideEffect>,
+}
+
+/// Applies input to the palette. Returns the chosen action, if there is one.
+pub fn apply_input(
+    palette: &mut Rc<Palette>,
+    screen: &mut Screen,
+    change: PaletteMsg,
+) -> Option<ChosenAction> {
+    match change {
+        PaletteMsg::Query(query) => Rc::make_mut(palette).set_query(query),
+        PaletteMsg::Choose(direction) => Rc::make_mut(palette).choose(direction),
+        PaletteMsg::Take(index) => {
+            let index = index.unwrap_or(palette.chosen);
+            let item = palette.shown.get(index).cloned()?;
+            if !matches!(item.does, Msg::Palette(_)) {
+                screen.dialog = None;
+            }
+            // Move the focus into a panel that was opened from the keyboard.
+            let focus = match item.does {
+                Msg::Stage(StageMsg::OpenSection(_))
+                | Msg::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => {
+                    Some(SideEffect::FocusRail)
+                }
+                _ => None,
+            };
+            return Some(ChosenAction { msg: item.does, focus });
+        }
+    }
+    None
+}

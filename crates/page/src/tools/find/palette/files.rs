@@ -1,0 +1,57 @@
+//! Palette items for exports, pictures and share links.
+
+use crate::export::Form;
+use crate::model::msg::Msg;
+use crate::model::palette::items::Item;
+use crate::model::picture::Format;
+use crate::model::runs::RunsMsg;
+use crate::model::sharing::{LinkOption, ShareMsg};
+use crate::tools::picture::VIEWS;
+use crate::words::language::{phrase, translate};
+
+/// Returns the items that are not already in the table of actions.
+pub fn all() -> Vec<Item> {
+    let exports = [
+        (Form::JsonLines, phrase!("palette.export.events").text()),
+        (Form::ShiViz, phrase!("palette.export.shiviz").text()),
+        (Form::Tla, phrase!("palette.export.tla").text()),
+    ];
+    let exports =
+        exports.map(|(form, name)| Item::new("Files", name, form.file(), Msg::Runs(RunsMsg::Tell(form))));
+    let formats = [(Format::Svg, "SVG"), (Format::Png, "PNG")];
+    let pictures = VIEWS.iter().flat_map(|(view, name)| {
+        formats.map(|(format, word)| {
+            let name = phrase!("palette.picture", format = word, name = translate(name)).to_string();
+            Item::new("Files", name, "", Msg::SavePicture(*view, format))
+        })
+    });
+    let stories = [
+        Item::new(
+            "Files",
+            phrase!("palette.film").text(),
+            phrase!("palette.film.hint").text(),
+            Msg::Share(ShareMsg::Show),
+        ),
+        Item::new("Files", phrase!("palette.handout").text(), "PDF", Msg::Share(ShareMsg::Show)),
+    ];
+    exports.into_iter().chain(pictures).chain(stories).chain(share_link_items()).collect()
+}
+
+/// Returns the variants of the share link. The default link is in the table of actions.
+fn share_link_items() -> [Item; 4] {
+    let ways = [
+        (LinkOption::Here, phrase!("palette.share.end").text()),
+        (LinkOption::Play, phrase!("palette.share.play").text()),
+        (LinkOption::Present, phrase!("palette.share.present").text()),
+        (LinkOption::Bare, phrase!("palette.share.bare").text()),
+    ];
+    let share = |(choice, how): (LinkOption, &str)| {
+        Item::new(
+            "Files",
+            phrase!("palette.share", how = how).to_string(),
+            "",
+            Msg::Share(ShareMsg::ShowWith(choice)),
+        )
+    };
+    ways.map(share)
+}

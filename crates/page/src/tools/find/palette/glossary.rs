@@ -1,0 +1,31 @@
+//! Palette items that explain a word of the course's glossary.
+
+use crate::model::Model;
+use crate::model::lesson::LoadState;
+use crate::model::msg::Msg;
+use crate::model::palette::items::Item;
+use crate::model::stage::StageMsg;
+use crate::words::language::phrase;
+
+/// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has
+/// loaded.
+pub(super) fn all(model: &Model) -> Vec<Item> {
+    let LoadState::Here(glossary) = &model.learning.glossary else { return Vec::new() };
+    let item = |(title, html): &(String, String)| {
+        let (name, text) = (phrase!("palette.glossary", word = title.clone()).to_string(), plain_text(html));
+        let define = StageMsg::Define(
+            phrase!("palette.definition", word = title.clone(), text = text.clone()).to_string(),
+        );
+        Item::new("Help", name, text, Msg::Stage(define))
+    };
+    glossary.values().map(item).collect()
+}
+
+/// Removes the tags from a lesson's HTML. Every `<` there begins a tag, because a literal `<` is escaped.
+fn plain_text(html: &str) -> String {
+    let text: String =
+        html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect();
+    let entities = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")];
+    let text = entities.into_iter().fold(text, |text, (entity, sign)| text.replace(entity, sign));
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,170 @@
+//! Palette items that open something: scenarios, lessons, new clusters, presets and branches.
+
+use crate::base::paper_rules::VARIABLES;
+use crate::examples::EXAMPLES;
+use crate::examples::scenarios::SCENARIOS;
+use crate::model::Model;
+use crate::model::branches::BranchMsg;
+use crate::model::compare_runs::CompareMsg;
+use crate::model::decide::PracticeMsg;
+use crate::model::figure_2::find_shelf;
+use crate::model::layout::Shelf;
+use crate::model::lesson::LessonMsg;
+use crate::model::lesson::LoadState;
+use crate::model::lesson::data::IndexEntry;
+use crate::model::lesson::link::Link;
+use crate::model::msg::Msg;
+use crate::model::palette::items::Item;
+use crate::model::puzzles::PuzzleMsg;
+use crate::model::runs::RunsMsg;
+use crate::model::stage::StageMsg;
+use crate::run::plan::{CLUSTER_SIZES, Plan};
+use crate::run::presets::PRESETS;
+use crate::sim::statement::Statement;
+use crate::tools::scenario::is_figure_8;
+use crate::words::language::{Phrase, phrase, scenario_text, translate};
+
+/// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in
+/// every language.
+const TECHNICAL_NAMES: [(&str, &str); 8] = [
+    ("02-leader-election", "RequestVote"),
+    ("05-replication", "AppendEntries"),
+    ("13-reads", "ReadIndex"),
+    ("14-snapshots", "InstallSnapshot"),
+    ("16-pre-vote", "PreVote, CheckQuorum"),
+    ("six-hour-outage", "PreVote"),
+    ("stale-read", "ReadIndex"),
+    ("set reads=index", "ReadIndex"),
+];
+
+/// Returns an item's hint, with the technical names that belong to this id in front.
+pub(super) fn with_technical_names(id: &str, hint: &str) -> String {
+    match TECHNICAL_NAMES.iter().find(|(known, _)| *known == id) {
+        Some((_, names)) if hint.is_empty() => (*names).into(),
+        Some((_, names)) => format!("{names} · {hint}"),
+        None => hint.into(),
+    }
+}
+
+/// Returns the items. Lessons are included once their index has loaded.
+pub fn all(model: &Model) -> Vec<Item> {
+    scenarios()
+        .chain(situations())
+        .chain(lessons(model))
+        .chain([Item::new(
+            "Lessons",
+            phrase!("figure_2.title").text(),
+            phrase!("figure_2.hint").text(),
+            Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))),
+        )])
+        .chain(VARIABLES.map(|(name, row, _)| {
+            let open = Msg::Stage(StageMsg::OpenLibrary(find_shelf(row)));
+            Item::new("Lessons", phrase!("figure_2.variable", name = name).to_string(), "", open)
+        }))
+        .chain([Item::new(
+            "Lessons",
+            phrase!("palette.decide").text(),
+            phrase!("palette.decide.hint").text(),
+            Msg::Stage(StageMsg::Practice(PracticeMsg::Start(None))),
+        )])
+        .chain([Item::new(
+            "Lessons",
+            phrase!("palette.puzzles").text(),
+            phrase!("palette.puzzles.hint").text(),
+            Msg::Puzzle(PuzzleMsg::Show),
+        )])
+        .chain(teaching())
+        .chain(sizes())
+        .chain(presets())
+        .chain(branches(model))
+        .collect()
+}
+
+fn lessons(model: &Model) -> Vec<Item> {
+    let LoadState::Here(index) = &model.learning.index else { return Vec::new() };
+    let item = |name: Phrase, link: Link| {
+        Item::new("Lessons", name.to_string(), "", Msg::Learn(LessonMsg::Open(link)))
+    };
+    let lesson = |it: &IndexEntry| {
+        let name = phrase!("palette.lesson", title = it.title.clone());
+        Item { hint: with_technical_names(&it.id, ""), ..item(name, Link::lesson(&it.id, None)) }
+    };
+    let challenge = |it: &IndexEntry| {
+        item(phrase!("palette.challenge", title = it.title.clone()), Link::challenge(&it.id))
+    };
+    index.lessons.iter().map(lesson).chain(index.challenges.iter().map(challenge)).collect()
+}
+
+fn teaching() -> [Item; 2] {
+    let item = |name: Phrase, hint, msg| Item::new("Lessons", name.text(), hint, Msg::Stage(msg));
+    [
+        item(
+            phrase!("palette.lecture"),
+            phrase!("palette.lecture.hint").text(),
+            StageMsg::OpenLibrary(Shelf::Runs),
+        ),
+        item(phrase!("homework.set"), "", StageMsg::SetHomework),
+    ]
+}
+
+fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
+    Msg::Runs(RunsMsg::Begin { name: name.map(String::from), script, play })
+}
+
+fn scenarios() -> impl Iterator<Item = Item> {
+    SCENARIOS.iter().map(|scenario| {
+        let msg = Msg::Runs(RunsMsg::Scenario(scenario.id));
+        let name = phrase!("palette.scenario", title = scenario_text(scenario.title).to_string());
+        Item::new(
+            "Runs",
+            name.to_string(),
+            with_technical_names(scenario.id, scenario_text(scenario.text)),
+            msg,
+        )
+    })
+}
+
+fn situations() -> impl Iterator<Item = Item> {
+    EXAMPLES.iter().filter(|example| !is_figure_8(example)).map(|example| {
+        let msg = start_run_message(Some(example.title), example.script.into(), false);
+        let name = phrase!("palette.situation", title = translate(example.title));
+        Item::new("Runs", name.to_string(), translate(example.text), msg)
+    })
+}
+
+fn sizes() -> impl Iterator<Item = Item> {
+    CLUSTER_SIZES.iter().map(|servers| {
+        let plan = Plan { servers: *servers, ..Plan::default() };
+        let name = phrase!("palette.size", n = u64::from(*servers)).to_string();
+        Item::new("Runs", name, "", start_run_message(None, plan.script(), true))
+    })
+}
+
+fn presets() -> impl Iterator<Item = Item> {
+    PRESETS.iter().map(|preset| {
+        let name = phrase!("palette.preset", name = translate(preset.name)).to_string();
+        Item::new("Settings", name, preset.describe(), Msg::Say(Statement::Set(preset.settings())))
+    })
+}
+
+fn branches(model: &Model) -> Vec<Item> {
+    let others = model.branches.all.iter().filter(|branch| branch.id != model.branches.open);
+    let both = |(id, name): (u32, &String)| {
+        let name = &translate(name);
+        [
+            Item::new(
+                "Runs",
+                phrase!("palette.branch", name = name).to_string(),
+                "",
+                Msg::Fork(BranchMsg::Open(id)),
+            ),
+            Item::new(
+                "Runs",
+                phrase!("palette.branch.compare", name = name).to_string(),
+                "",
+                Msg::Beside(CompareMsg::Branch(id)),
+            ),
+        ]
+    };
+    others.map(|branch| (branch.id, &branch.name)).flat_map(both).collect()
+}

@@ -1,0 +1,108 @@
+//! Controls the search for a run that fails without a rule: its settings, progress and result.
+//!
+//! The result opens as a new run, whose captions tell how the harm comes about.
+
+use std::rc::Rc;
+
+use crate::activities::story::failure::write_story;
+use crate::model::Model;
+use crate::model::layout::Tool;
+use crate::model::msg::SideEffect;
+use crate::model::runs::RunsMsg;
+use crate::model::search::worker::{SearchRequest, WorkerReport};
+use crate::raft::rules::Rule;
+use crate::recording::Recording;
+use crate::time::notes;
+use crate::tools::runs;
+use crate::words::language::{name_rule, phrase};
+
+use crate::model::search::{SearchMsg, SearchStatus};
+
+/// Applies a user action or a worker's report to the search.
+pub fn update(model: &mut Model, step: SearchMsg) {
+    let searching = Rc::make_mut(&mut model.searching);
+    match step {
+        SearchMsg::Filter(text) => searching.filter = text,
+        SearchMsg::Servers(servers) => searching.servers = servers,
+        SearchMsg::Events(events) => searching.events = events,
+        SearchMsg::Runs(runs) => searching.runs = runs,
+        SearchMsg::Begin(rule) => start_search(model, rule),
+        SearchMsg::Cancel => {
+            if let Some((_, status @ SearchStatus::Tries { .. })) = &mut searching.latest {
+                let runs = if let SearchStatus::Tries { runs, .. } = status { *runs } else { 0 };
+                *status = SearchStatus::Cancelled(runs);
+            }
+            model.errands.push(SideEffect::EndSearch);
+        }
+        SearchMsg::Take => open_result(model),
+        SearchMsg::Told(message) => on_worker_message(model, message),
+    }
+}
+
+fn start_search(model: &mut Model, rule: Rule) {
+    let searching = Rc::make_mut(&mut model.searching);
+    searching.searches += 1;
+    searching.latest = Some((rule, SearchStatus::Tries { runs: 0, best: None }));
+    let order = SearchRequest {
+        rule,
+        servers: u16::try_from(searching.servers).ok().filter(|servers| *servers > 0),
+        actions: searching.events as usize,
+        budget: searching.runs,
+        seed: searching.searches,
+    };
+    model.errands.push(SideEffect::Search(order));
+    model.screen.open_tool(Tool::Rules);
+    model.guide.awaits_search = model.learning.task().is_none();
+}
+
+fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
+    let Some((_, status)) = &mut Rc::make_mut(&mut model.searching).latest else { return };
+    let SearchStatus::Tries { runs, best } = status else { return };
+    match message {
+        Some(WorkerReport::Ready) => {}
+        Some(WorkerReport::Tried(tried)) => *runs = tried,
+        Some(WorkerReport::Found(found)) => *best = Some(found),
+        Some(WorkerReport::Over(tried)) => {
+            *runs = tried;
+            match best {
+                Some(_) if model.guide.awaits_search => return open_result(model),
+                // The visitor is in a task or has gone elsewhere, so the result waits in the tool *Rules*.
+                Some(best) => *status = SearchStatus::Waits { runs: tried, best: best.clone() },
+                None => *status = SearchStatus::Nothing(tried),
+            }
+            model.errands.push(SideEffect::EndSearch);
+        }
+        None => {
+            *status = SearchStatus::Failed;
+            model.errands.push(SideEffect::EndSearch);
+        }
+    }
+}
+
+/// Opens the best run found and stops the worker.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn open_result(model: &mut Model) {
+    let Some((rule, status)) = model.searching.latest.clone() else { return };
+    let (runs, best) = match status {
+        SearchStatus::Tries { runs, best: Some(best) } | SearchStatus::Waits { runs, best } => (runs, best),
+        _ => return,
+    };
+    let name = phrase!("found.name", rule = name_rule(rule)).to_string();
+    let story = Recording::of_text(&best.text).ok().and_then(|(found, _)| write_story(&found, rule));
+    let text = story.as_ref().unwrap_or(&best.text).clone();
+    runs::change(model, RunsMsg::Opened { name: model.runs.unique_name(&name), text: Ok(text) });
+    let opened = model.runs.trouble.is_none();
+    match story {
+        _ if !opened => {}
+        Some(_) => {
+            notes::open_at_first(model);
+        }
+        None => model.playhead().go_before_violation(),
+    }
+    let status = match opened {
+        true => SearchStatus::Opened { runs, events: best.events },
+        false => SearchStatus::Waits { runs, best },
+    };
+    Rc::make_mut(&mut model.searching).latest = Some((rule, status));
+    model.errands.push(SideEffect::EndSearch);
+}

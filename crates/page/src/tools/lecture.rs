@@ -1,0 +1,177 @@
+//! Edits the visitor's lecture, and keeps one that has arrived.
+
+pub mod items;
+pub mod link;
+pub mod playing;
+mod speaker_notes;
+
+use std::mem::take;
+
+use crate::base::direction::Direction;
+use crate::model::layout::Shelf;
+use crate::model::lecture::item::{Item, LectureEdit};
+use crate::model::lecture::{LectureMsg, Parcel, Removal};
+use crate::model::msg::SideEffect;
+use crate::model::storage::Request;
+use crate::model::{Model, plan};
+use crate::run::autosave;
+use crate::tools::screen;
+use crate::words::language::phrase;
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn update(model: &mut Model, msg: LectureMsg) {
+    let lecture = &mut model.lecture;
+    lecture.status.clear();
+    match msg {
+        LectureMsg::Add(item) => add(model, item),
+        LectureMsg::AddOpenRun => add(model, Item::of_run(&model.runs.name)),
+        LectureMsg::Remove(item) => remove(model, |listed| listed.key() == item.key()),
+        LectureMsg::Move(item, direction) => {
+            let neighbour = item.find_in(&lecture.items).and_then(|position| match direction {
+                Direction::Back => lecture.items[..position].last(),
+                Direction::Onward => lecture.items.get(position + 1),
+            });
+            if let Some(neighbour) = neighbour.cloned() {
+                edit(model, LectureEdit::Swap(item, neighbour));
+            }
+        }
+        LectureMsg::Annotate(item) => edit(model, LectureEdit::Annotate(item)),
+        LectureMsg::Tick(item) => match item.find_in(&lecture.ticked) {
+            Some(position) => _ = lecture.ticked.remove(position),
+            None => lecture.ticked.push(item),
+        },
+        LectureMsg::RemoveUnticked => {
+            let ticked = take(&mut lecture.ticked);
+            remove(model, |item| item.find_in(&ticked).is_none());
+        }
+        LectureMsg::UndoRemoval => undo_removal(model),
+        LectureMsg::CopyPlan(minutes) => {
+            lecture.replacement = Some(minutes);
+            if lecture.items.is_empty() {
+                replace_by_plan(model);
+            }
+            screen::open_library(model, Shelf::Runs);
+        }
+        LectureMsg::Replace if lecture.replacement.is_some() => replace_by_plan(model),
+        LectureMsg::Replace => {
+            lecture.is_replacing = true;
+            store_received_runs(model, false);
+        }
+        LectureMsg::Present(position) => playing::present(model, position),
+        LectureMsg::Resume => playing::resume(model),
+        LectureMsg::Jump(position, direction) => playing::jump(model, position, direction),
+        LectureMsg::GoToComparedStop(number) => playing::go_to_compared_stop(model, number),
+        LectureMsg::Finish => playing::finish(model),
+        LectureMsg::Keep { presents } => {
+            lecture.is_replacing = false;
+            store_received_runs(model, presents);
+        }
+        LectureMsg::Kept { names, presents } => keep_received(model, &names, presents),
+        LectureMsg::Decline => {
+            lecture.received = None;
+            lecture.replacement = None;
+        }
+        LectureMsg::Report(status) => lecture.status = status,
+    }
+}
+
+/// Changes the list that is shown, and the one that the storage reports from now on.
+fn edit(model: &mut Model, edit: LectureEdit) {
+    edit.apply(&mut model.lecture.items);
+    model.pending.borrow_mut().edits.push(edit);
+    model.request_storage(Request::Refresh);
+}
+
+fn add(model: &mut Model, item: Item) {
+    // A run that came in a link isn't saved yet.
+    if item.run_name().is_some_and(|name| name == model.runs.name && !model.runs.has(name)) {
+        autosave::schedule_save(model);
+    }
+    edit(model, LectureEdit::Include(vec![item]));
+}
+
+/// Removes items, and remembers them for *Undo*.
+fn remove(model: &mut Model, is_unwanted: impl Fn(&Item) -> bool) {
+    let listed = model.lecture.items.iter().cloned().enumerate();
+    let removed: Vec<(usize, Item)> = listed.filter(|(_, item)| is_unwanted(item)).collect();
+    if !removed.is_empty() {
+        edit(model, LectureEdit::Remove(removed.iter().map(|(_, item)| item.clone()).collect()));
+        model.lecture.removals.push(Removal { removed, ..Removal::default() });
+    }
+}
+
+/// Replaces the whole list, and remembers it for *Undo* together with the earlier wording.
+fn replace(model: &mut Model, items: Vec<Item>, had_paper_words: Option<bool>) {
+    let old = model.lecture.items.clone();
+    model.lecture.ticked.clear();
+    edit(model, LectureEdit::Remove(old.clone()));
+    edit(model, LectureEdit::Append(items.clone()));
+    if !old.is_empty() {
+        let removed = old.into_iter().enumerate().collect();
+        model.lecture.removals.push(Removal { removed, added: items, had_paper_words });
+    }
+}
+
+fn undo_removal(model: &mut Model) {
+    let Some(Removal { mut removed, added, had_paper_words }) = model.lecture.removals.pop() else {
+        return;
+    };
+    let is_gone = |(_, item): &mut (usize, Item)| item.run_name().is_some_and(|name| !model.runs.has(name));
+    // The item of a deleted run comes back with that run.
+    for (position, item) in removed.extract_if(.., is_gone) {
+        let deleted = &mut model.pending.borrow_mut().deleted;
+        if let Some(run) = deleted.iter_mut().rfind(|run| item.run_name() == Some(&run.name)) {
+            run.items.insert(run.items.partition_point(|(other, _)| *other < position), (position, item));
+        }
+    }
+    edit(model, LectureEdit::Withdraw(added));
+    edit(model, LectureEdit::Restore(removed));
+    set_wording(model, had_paper_words);
+}
+
+/// Chooses the paper's words or everyday words. With `None`, the wording stays.
+fn set_wording(model: &mut Model, has_paper_words: Option<bool>) {
+    if has_paper_words.is_some() {
+        model.screen.wants_paper_words = has_paper_words;
+        model.errands.push(SideEffect::KeepLook);
+    }
+}
+
+fn replace_by_plan(model: &mut Model) {
+    let Some(minutes) = model.lecture.replacement.take() else { return };
+    let mut items = plan::list_items(minutes);
+    for (position, item) in items.iter_mut().enumerate() {
+        item.note = plan::cue(position).into();
+    }
+    replace(model, items, None);
+}
+
+fn store_received_runs(model: &mut Model, presents: bool) {
+    if let Some(Parcel { runs, .. }) = model.lecture.received.clone() {
+        model.request_storage(Request::KeepLecture { runs, presents });
+    }
+}
+
+/// Lists the received items, whose runs have been stored under these names, and takes over the lecture's wording.
+fn keep_received(model: &mut Model, names: &[String], presents: bool) {
+    let Some(Parcel { mut items, runs, has_paper_words }) = model.lecture.received.take() else { return };
+    let new_names = runs.iter().map(|run| &run.name).zip(names).collect();
+    items.iter_mut().for_each(|item| item.rename_run(&new_names));
+    let had_paper_words = has_paper_words.map(|_| model.screen.wants_paper_words == Some(true));
+    set_wording(model, has_paper_words);
+    let outcome = if model.lecture.is_replacing {
+        replace(model, items.clone(), had_paper_words);
+        phrase!("playlist.replaced", n = model.lecture.items.len())
+    } else {
+        let count_before = model.lecture.items.len();
+        edit(model, LectureEdit::Append(items.clone()));
+        match model.lecture.items.len().saturating_sub(count_before) {
+            0 => phrase!("playlist.kept.none"),
+            added => phrase!("playlist.kept", n = added),
+        }
+    };
+    model.lecture.status = outcome.to_string();
+    if presents && let Some(first) = items.first().and_then(|item| item.find_in(&model.lecture.items)) {
+        playing::present(model, first);
+    }
+}

@@ -1,0 +1,125 @@
+//! Says what an item opens and what it is called, and which item is on the screen.
+
+use crate::activities::story::find_way_back;
+use crate::examples::scenarios::Scenario;
+use crate::model::Model;
+use crate::model::activity::{Activity, Story};
+use crate::model::compare_runs::OtherRun;
+use crate::model::decide::Source;
+use crate::model::lecture::item::{Item, Subject};
+use crate::model::lesson::LoadState;
+use crate::run::{autosave, compare_runs};
+use crate::script::{Line, parse_line};
+use crate::sim::statement::Statement;
+use crate::store::text::cut;
+use crate::tools::route::{Route, Target};
+use crate::tools::scenario;
+use crate::words::language::{Slot, phrase, scenario_text, translate};
+
+/// How the addresses begin that an item can have. A lecture from a stranger must not, say, connect to real servers.
+const ADDRESS_PREFIXES: [&str; 7] =
+    ["#scenario=", "#situation=", "#lesson=", "#challenge=", "#case=", "#puzzle=", "#logs="];
+/// An unknown item or a table of logs is shortened to this length in the list.
+const MAX_SHOWN_LETTERS: usize = 60;
+
+/// Returns what an item's address opens; `None` if it has no address that an item can have.
+pub(super) fn find_target(item: &Item) -> Option<Target> {
+    let Subject::Address(address) = &item.subject else { return None };
+    let rest = ADDRESS_PREFIXES.iter().find_map(|prefix| address.strip_prefix(prefix))?;
+    (!rest.contains('#')).then(|| Route::parse(address).target)
+}
+
+/// Returns an item's title; `None` if this release can't open the item.
+pub fn find_title(model: &Model, item: &Item) -> Option<String> {
+    let title = match item.run_name() {
+        Some(name) => translate(name),
+        None => name_target(model, find_target(item)?)?,
+    };
+    if item.change.is_empty() {
+        return Some(title);
+    }
+    if item.run_name().is_some() && matches!(OtherRun::from_change(&item.change), OtherRun::Branches(..)) {
+        return Some(phrase!("compare.branches", title = title).to_string());
+    }
+    if let Ok(Some(Line::Act(Statement::Break(rules) | Statement::Mend(rules)))) = parse_line(&item.change) {
+        return Some(format!("{title} · {}", phrase!("fault.rule", rule = Slot::rule_names(&rules))));
+    }
+    compare_runs::is_change(&item.change)
+        .then(|| phrase!("lecture.compared", title = title, change = &item.change).to_string())
+}
+
+/// Returns an item's title, or else a text that marks the item as unknown.
+pub fn describe(model: &Model, item: &Item) -> String {
+    find_title(model, item).unwrap_or_else(|| {
+        let (Subject::Run(text) | Subject::Address(text) | Subject::Unknown(text)) = &item.subject;
+        let text = format!("{text} {}", item.change);
+        phrase!("lecture.unknown", item = cut(text.trim(), MAX_SHOWN_LETTERS)).to_string()
+    })
+}
+
+/// Returns the title of something built in. A step or a case counts as known until its list has loaded.
+fn name_target(model: &Model, target: Target) -> Option<String> {
+    let titles = &model.lecture.titles;
+    match target {
+        Target::Scenario(id) => Some(scenario_text(Scenario::find_by_id(&id)?.title).into()),
+        Target::Situation(example) => Some(translate(example.title)),
+        Target::Lesson { link, .. } if titles.is_empty() => Some(link.step.unwrap_or(link.file)),
+        Target::Lesson { link, .. } => titles.get(&link.fragment()).cloned(),
+        Target::Round(Source::Single(number)) => {
+            let is_unknown =
+                matches!(&model.learning.bank, LoadState::Here(bank) if bank.get(number).is_none());
+            (!is_unknown).then(|| phrase!("lecture.case", n = number).to_string())
+        }
+        Target::Puzzle(number) => number.map(|number| phrase!("puzzle.number", n = number).to_string()),
+        Target::Logs(table) => Some(format!("{} {}", phrase!("puzzle.own"), cut(&table, MAX_SHOWN_LETTERS))),
+        // No item has any other target.
+        _ => None,
+    }
+}
+
+/// Returns the item that would open what is on the screen; `None` if there can be no such item.
+pub fn find_shown(model: &Model) -> Option<Item> {
+    let Some(both) = model.comparison_shown() else { return find_open(model) };
+    let change = both.other.to_change(model.branches.open);
+    let item = match both.other {
+        // Only a saved run keeps its branches.
+        OtherRun::Branch(_) | OtherRun::Branches(..) => {
+            let is_saved = autosave::needs_saving(model) || model.runs.seen.get().is_some();
+            is_saved.then(|| Item::of_run(&model.runs.name))?
+        }
+        // The item would open another run than the one that is compared here.
+        OtherRun::Changed(_)
+            if find_way_back(model).is_some() || model.activity().is_mistake() || model.puzzles.is_some() =>
+        {
+            return None;
+        }
+        OtherRun::Changed(_) => find_open(model)?,
+    };
+    Some(Item { change, ..item })
+}
+
+/// Returns the item that would open the activity, without a comparison that covers it.
+fn find_open(model: &Model) -> Option<Item> {
+    let item = match model.activity() {
+        _ if let Some(puzzles) = &model.puzzles => Item::of_address(&puzzles.fragment()),
+        Activity::FreePlay | Activity::Story(Story::Demo) => {
+            autosave::needs_saving(model).then(|| Item::of_run(&model.runs.name))?
+        }
+        Activity::Story(Story::Scenario(scenario)) => Item::of_address(&scenario.fragment()),
+        Activity::Story(Story::Situation(example)) => {
+            Item::of_address(&format!("#situation={}", scenario::situation_id(example)))
+        }
+        Activity::Story(Story::Mistake(number)) => Item::of_address(&Source::Single(number).fragment()),
+        Activity::Decide => {
+            Item::of_address(&Source::Single(model.round.as_ref()?.shown.as_ref()?.case.number).fragment())
+        }
+        // The steps of a draft are only in this browser.
+        Activity::Course if model.drafts.is_none() => {
+            Item::of_address(&model.learning.link.as_ref()?.fragment())
+        }
+        Activity::Story(Story::Solution) | Activity::Course | Activity::Puzzles | Activity::Live => {
+            return None;
+        }
+    };
+    Some(item)
+}

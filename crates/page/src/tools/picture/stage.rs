@@ -1,0 +1,120 @@
+//! Draws the picture for slides: the ring at the left, the logs and the data at the right.
+
+use std::fmt::Write;
+
+use crate::model::Model;
+use crate::recording::Frame;
+use crate::store::shown;
+use crate::story::data::{Data, Sight};
+use crate::story::harm::write_red_line;
+use crate::tools::picture::logs::FONT_SIZE;
+use crate::tools::picture::palette::Palette;
+use crate::tools::picture::{Drawing, escape_xml, logs, slide};
+use crate::words::language::phrase;
+
+const MAX_DATA_LINES: usize = 8;
+const MAX_LETTERS: usize = 36;
+/// The greatest width of the logs, in characters, with which a slide needn't shrink.
+const MAX_PROJECTED_LETTERS: usize = 53;
+const ROW_HEIGHT: f64 = 30.0;
+/// The width of a key with its value, and of a server's column.
+const TEXT_WIDTH: f64 = 436.0;
+const COLUMN_WIDTH: f64 = 36.0;
+const MARGIN: f64 = 16.0;
+
+/// Puts a ring that was copied from the page beside the logs and the data of a frame.
+pub fn drawing(ring: &Drawing, model: &Model, palette: &Palette) -> Drawing {
+    draw(ring, model, palette, logs::MAX_LETTERS)
+}
+
+/// Draws the same for a slide. As in the presenter view, long logs are shortened, so that the type stays large.
+pub fn for_projector(ring: &Drawing, model: &Model, palette: &Palette) -> Drawing {
+    draw(ring, model, palette, MAX_PROJECTED_LETTERS)
+}
+
+fn draw(ring: &Drawing, model: &Model, palette: &Palette, log_letters: usize) -> Drawing {
+    let logs = logs::draw_within(log_letters, &model.frame.cluster, palette, model.has_paper_words());
+    let data = data_table(&model.frame, palette);
+    let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
+    let height = ring.height.max(data_top + data.height);
+    let place = |part: &Drawing, x: f64, y: f64| {
+        format!(
+            r#"<svg x="{x}" y="{y}" width="{}" height="{}">{}</svg>"#,
+            part.width, part.height, part.marks
+        )
+    };
+    let heading = |words: &str, y: f64| {
+        let (x, ink) = (ring.width + MARGIN, palette.ink);
+        format!(
+            r#"<text x="{x}" y="{}" font-size="20" font-weight="600" fill="{ink}">{}</text>"#,
+            y - 8.0,
+            escape_xml(words)
+        )
+    };
+    let marks = [
+        place(ring, 0.0, (height - ring.height) / 2.0),
+        heading(phrase!("log.title").text(), ROW_HEIGHT),
+        place(&logs, ring.width, ROW_HEIGHT),
+        heading(phrase!("data.title").text(), data_top),
+        place(&data, ring.width, data_top),
+    ];
+    let stage = Drawing { marks: marks.concat(), width: ring.width + logs.width.max(data.width), height };
+    match write_red_line(&model.frame.cluster, &model.frame.violations, model.player.events()) {
+        Some(line) => slide::with_red_line(&stage, &line, palette),
+        None => stage,
+    }
+}
+
+/// Draws the verdict, and a line for each value with a dot for each server that holds it.
+fn data_table(frame: &Frame, Palette { ink, ink_2, .. }: &Palette) -> Drawing {
+    let sight = Sight { lines: MAX_DATA_LINES, ..Sight::default() };
+    let data = Data::of(&frame.cluster, !frame.violations.is_empty(), &sight);
+    let servers = data.groups.concat();
+    let x = |column: usize| TEXT_WIDTH + COLUMN_WIDTH * (column as f64 + 0.5);
+    let y = |row: usize| ROW_HEIGHT * (row as f64 + 0.5);
+    let label = |x: f64, row: usize, style: &str, words: &str| {
+        format!(
+            r#"<text x="{x}" y="{}" font-size="{FONT_SIZE}" fill="{ink}" {style}>{}</text>"#,
+            y(row) + 5.0,
+            escape_xml(words)
+        )
+    };
+    let mut marks = label(MARGIN, 0, r#"font-weight="600""#, &data.verdict);
+    marks.extend(
+        servers
+            .iter()
+            .enumerate()
+            .map(|(column, id)| label(x(column), 0, r#"text-anchor="middle""#, &id.to_string())),
+    );
+    for (line, row) in data.lines.iter().zip(1..) {
+        let words = match &line.value {
+            Some(value) => shown::assignment(&line.key, value, MAX_LETTERS, &data.keys()),
+            None => format!("{} ({})", shown::key(&line.key, MAX_LETTERS / 2, &data.keys()), line.remark),
+        };
+        marks += &label(
+            MARGIN,
+            row,
+            r#"font-family="JetBrains Mono, monospace""#,
+            &shown::cut(&words, MAX_LETTERS),
+        );
+        for (column, id) in servers.iter().enumerate() {
+            let (x, y, fill) = (x(column), y(row), if line.holders.contains(id) { ink } else { "none" });
+            let _ = match data.down.contains(id) {
+                true => write!(marks, r#"<path d="M{} {y}h10" stroke="{ink_2}" stroke-width="2"/>"#, x - 5.0),
+                false => write!(
+                    marks,
+                    r#"<circle cx="{x}" cy="{y}" r="6" fill="{fill}" stroke="{ink_2}" stroke-width="1.5"/>"#
+                ),
+            };
+        }
+    }
+    let last = if data.has_more {
+        "…"
+    } else if data.key_count == 0 {
+        phrase!("data.empty").text()
+    } else {
+        ""
+    };
+    marks += &label(MARGIN, data.lines.len() + 1, "", last);
+    Drawing { marks, width: x(servers.len()), height: ROW_HEIGHT * (data.lines.len() + 2) as f64 }
+}

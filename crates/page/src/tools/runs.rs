@@ -1,0 +1,157 @@
+//! Manages named runs. The open run is saved after every change, and cannot be closed while it has unsaved
+//! changes.
+
+mod deleting;
+pub mod file_kind;
+pub mod opening;
+pub mod storage_reports;
+
+use crate::run::autosave::may_leave;
+use crate::run::autosave::{needs_saving, schedule_save};
+pub use crate::tools::runs::opening::resume;
+
+use crate::export::{self, Form};
+use crate::model::Model;
+use crate::model::activity::{Activity, Move};
+use crate::model::branches::Branches;
+use crate::model::console::line::LineContent;
+use crate::model::lecture::Lecture;
+use crate::model::lecture::item::LectureEdit;
+use crate::model::msg::SideEffect;
+use crate::model::storage::Request;
+use crate::model::time::playback::Pause;
+use crate::recording::Player;
+use crate::sim::statement::Setup;
+use crate::time::playhead::Playhead;
+use crate::tools::runs::opening::{on_text_loaded, start_from_script};
+use crate::tools::scenario;
+use crate::words::language::{phrase, translate};
+
+use crate::model::runs::{Runs, RunsMsg};
+
+/// Applies a user action or a storage result to the runs.
+pub fn change(model: &mut Model, change: RunsMsg) {
+    match change {
+        RunsMsg::Moved(name) => {
+            let old = std::mem::replace(&mut model.runs.name, name);
+            let name = &model.runs.name;
+            model.branches.renamed(&old, name);
+            if model.visit.is_claimed(&old) {
+                model.visit.claim_run(name);
+            }
+            let status =
+                phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
+            model.playhead().print(LineContent::Remark(status.clone()));
+            model.runs.said = status;
+        }
+        RunsMsg::New => _ = start_new_run(model, Model::first_setup(), NewPace::AsBefore),
+        RunsMsg::Begin { name, script, play } => {
+            start_from_script(model, name, &script, play);
+        }
+        RunsMsg::Scenario(id) => _ = scenario::open(model, id),
+        RunsMsg::Name(name) => {
+            let old = rename(&mut model.runs, &mut model.branches, &mut model.lecture, name.trim());
+            if old.is_some() {
+                model.visit.claim_run(&model.runs.name);
+            }
+            if let Some(old) = old.filter(|_| needs_saving(model)) {
+                model.visit.rename_run(&old, &model.runs.name);
+                model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+                model.errands.push(SideEffect::RenameRun(old));
+            }
+        }
+        RunsMsg::Open(name) => {
+            if may_leave(&mut model.runs) {
+                schedule_save(model);
+                model.errands.push(SideEffect::FetchRun(name));
+            }
+        }
+        RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
+        RunsMsg::Forget(name) => deleting::delete(model, name),
+        RunsMsg::UndoDeletion => model.request_storage(Request::RestoreRun),
+        RunsMsg::Import => model.errands.push(SideEffect::Import),
+        RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),
+        RunsMsg::Saved(status) => model.runs.said = status,
+        RunsMsg::Export => model.errands.push(SideEffect::Export),
+        RunsMsg::Tell(form) => match export_trace(model, form) {
+            Ok(download) => model.errands.push(download),
+            Err(why) => model.runs.said = why,
+        },
+        RunsMsg::ExportHistory => model.errands.push(SideEffect::ExportHistory),
+    }
+}
+
+/// Returns the download of the whole run in another program's format, or says why there is none.
+fn export_trace(model: &Model, form: Form) -> Result<SideEffect, String> {
+    match export::export(model.player.recording(), model.latest, form) {
+        Ok(text) => Ok(SideEffect::HandOver { name: format!("{} {}", model.runs.name, form.file()), text }),
+        Err(refused) => Err(phrase!("open.export.failed", why = refused.to_string()).to_string()),
+    }
+}
+
+/// Records why the open run isn't saved, and says so when the trouble begins.
+pub fn set_trouble(playhead: &mut Playhead, runs: &mut Runs, trouble: Option<String>) {
+    if let Some(why) = trouble.as_ref().filter(|_| runs.trouble.is_none()) {
+        playhead.telling.refuse(*playhead.now, why);
+        playhead.print(LineContent::Refused(why.clone()));
+    }
+    runs.trouble = trouble;
+}
+
+/// How a new cluster begins to play.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NewPace {
+    /// It plays at the usual speed, as on a first visit.
+    Usual,
+    /// It keeps the speed of the visitor's own run, and a pause that they have chosen there.
+    AsBefore,
+}
+
+/// Opens free play with a fresh cluster, under a new name. Returns `false` if the open run can't be left.
+pub fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
+    let before = model.playback.clone();
+    let keeps_pace =
+        pace == NewPace::AsBefore && model.activity().is_own() && !model.player.recording().is_real();
+    let has_opened = model.go(Move::Open(Activity::FreePlay));
+    if has_opened && keeps_pace {
+        model.playback.choose_speed(before.stop);
+        if before.is_pause_chosen() {
+            model.playback.pause(Pause::Chosen);
+        }
+    }
+    has_opened
+}
+
+/// Starts a run under a new name. Returns `false` if the set-up is invalid, or if the open run would be lost.
+pub fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> bool {
+    let Ok(player) = Player::new(setup) else { return false };
+    let has_opened = open_free_play(model, pace);
+    if has_opened {
+        model.load_run(player);
+        model.runs.said = format!("{} has begun. It is saved as soon as you do something.", model.runs.name);
+    }
+    has_opened
+}
+
+/// Renames the open run, and returns its earlier name; `None` if the name is empty or the same.
+fn rename(runs: &mut Runs, branches: &mut Branches, lecture: &mut Lecture, name: &str) -> Option<String> {
+    if name.is_empty() || name == runs.name {
+        return None;
+    }
+    let name = runs.unique_name(name);
+    let old = std::mem::replace(&mut runs.name, name);
+    branches.renamed(&old, &runs.name);
+    LectureEdit::RenameRun(old.clone(), runs.name.clone()).apply(&mut lecture.items);
+    let removed = lecture.removals.iter_mut().flat_map(|removal| removal.items_mut());
+    for item in removed.chain(lecture.cursor.as_mut().map(|cursor| &mut cursor.item)) {
+        item.rename_run(&[(&old, &runs.name)].into());
+    }
+    Some(old)
+}
+
+impl Model {
+    /// Returns the setup of a new run: five servers with default settings.
+    pub fn first_setup() -> Setup {
+        Setup { servers: 5, ..Setup::default() }
+    }
+}

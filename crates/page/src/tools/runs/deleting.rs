@@ -1,0 +1,77 @@
+//! Deletes runs in a way that can be undone. `run/storage/deleted.rs` keeps them meanwhile.
+
+use super::{NewPace, start_new_run};
+use crate::model::Model;
+use crate::model::activity::Move;
+use crate::model::lecture::item::LectureEdit;
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::notice::Notice;
+use crate::model::runs::RunsMsg;
+use crate::model::storage::{DeletedRun, Reopening, Request};
+use crate::run::autosave::schedule_save;
+use crate::run::branches::undo::find_position;
+use crate::run::saved_run;
+use crate::words::language::{phrase, translate};
+
+pub(super) fn delete(model: &mut Model, name: String) {
+    let is_listed = model.lecture.items.iter().any(|item| item.run_name() == Some(&name));
+    let was_open = name == model.runs.name;
+    LectureEdit::RemoveRun(name.clone()).apply(&mut model.lecture.items);
+    close_without_saving(model, &name);
+    model.runs.said = match is_listed {
+        true => phrase!("runs.deleted.listed", name = translate(&name)).to_string(),
+        false => phrase!("runs.deleted", name = translate(&name)).to_string(),
+    };
+    let had_no_room = model.runs.trouble.is_some();
+    model.errands.push(SideEffect::DeleteRun { name, was_open });
+    // Try saving the open run again, because there may be space now.
+    if had_no_room {
+        schedule_save(model);
+    }
+}
+
+/// Closes the open run without the changes that couldn't be saved. A version that was stored earlier stays.
+pub(super) fn discard_changes(model: &mut Model) {
+    let name = model.runs.name.clone();
+    let text = saved_run::write(model);
+    close_without_saving(model, &name);
+    let news = phrase!("runs.discarded", name = translate(&name)).to_string();
+    model.notice = Some(Notice::new(news, phrase!("branches.undo").text(), Msg::Runs(RunsMsg::UndoDeletion)));
+    let undo_position = find_position(model);
+    model.request_storage(Request::Refresh);
+    let mut pending = model.pending.borrow_mut();
+    pending.runs.remove(&name);
+    pending.deleted.push(DeletedRun { name, text, items: Vec::new(), was_open: true, undo_position });
+}
+
+/// Shows a run that has come back. Returns the message that opens it, if one is needed.
+pub(super) fn show_restored(model: &mut Model, name: String, reopening: Reopening) -> Option<Msg> {
+    model.notice.take_if(|notice| matches!(notice.offer, Some((_, Msg::Runs(RunsMsg::UndoDeletion)))));
+    let shelf = model.screen.shelf();
+    let has_returned = reopening == Reopening::Return && model.go(Move::Undo);
+    if let Some(shelf) = shelf {
+        model.screen.open_library(shelf);
+    }
+    model.runs.said = phrase!("runs.restored", name = translate(&name)).to_string();
+    if shelf.is_none() && model.notice.is_none() {
+        model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
+    }
+    (reopening != Reopening::Stay && !has_returned).then_some(Msg::Runs(RunsMsg::Open(name)))
+}
+
+/// Closes a run if it is open, and removes it from what Back and Undo return to until the storage lists it again.
+fn close_without_saving(model: &mut Model, name: &str) {
+    if name == model.runs.name {
+        let dialog = model.screen.dialog;
+        model.runs.trouble = None;
+        start_new_run(model, Model::first_setup(), NewPace::AsBefore);
+        model
+            .errands
+            .retain(|effect| !matches!(effect, SideEffect::KeepText { name: saved, .. } if *saved == name));
+        model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
+        model.screen.dialog = dialog;
+    }
+    model.pending.borrow_mut().texts.remove(name);
+    model.branches.undo_stack.retain(|step| step.run_name != name);
+    model.branches.redo_stack.retain(|step| step.run_name != name);
+}

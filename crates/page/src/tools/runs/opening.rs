@@ -1,0 +1,250 @@
+//! Opens a text as a saved run or as a script. On an error the current run stays open.
+
+use std::rc::Rc;
+
+use crate::activities::lesson::{progress_file, subject};
+use crate::examples::EXAMPLES;
+use crate::model::Model;
+use crate::model::console::line::LineContent;
+use crate::model::layout::Shelf;
+use crate::model::lecture::Arrival;
+use crate::model::msg::Msg;
+use crate::model::notice::Notice;
+use crate::model::runs::{RunsMsg, SavedRunInfo};
+use crate::model::screen::Dialog;
+use crate::model::script_runner::ScriptDraft;
+use crate::model::script_runner::ScriptRunner;
+use crate::model::stage::StageMsg;
+use crate::model::storage::StorageMsg;
+use crate::recording::ReadError;
+use crate::run::autosave::{may_leave, schedule_save};
+use crate::run::loading;
+use crate::run::notes::open_story;
+use crate::run::saved_run::{self, LoadError, SavedRun};
+use crate::script::{self, Script};
+use crate::time::notes;
+use crate::tools::console::script_runner;
+use crate::tools::lecture::playing;
+use crate::tools::runs::file_kind::FileKind;
+use crate::tools::runs::{NewPace, open_free_play};
+use crate::tools::{scenario, script_link, sharing};
+use crate::words::language::{phrase, translate};
+
+/// Reopens the run from the last visit, if there is one.
+pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, String)>) {
+    model.runs.kept = kept;
+    model.runs.name = model.runs.new_name();
+    let Some((name, text)) = left else { return };
+    match read(&text).and_then(|content| open(model, content, &text)) {
+        Ok(()) => {
+            model.runs.name = name;
+            model.runs.seen.set(Some(saved_run::hash_content(&text)));
+            notes::open_at_first(model);
+        }
+        Err(why) => {
+            let why = phrase!("open.unreadable", name = name, why = why).to_string();
+            model.telling.refuse(model.now, &why);
+            model.playhead().print(LineContent::Refused(why.clone()));
+            model.runs.said = why;
+        }
+    }
+}
+
+/// Leaves the "what if" in which the last visit has ended, for the run's story.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn leave_abandoned_what_if(model: &mut Model) {
+    if notes::find_story(model).is_some() {
+        open_story(model);
+        model.branches.clear_undo_stack();
+        notes::open_at_first(model);
+    }
+}
+
+/// Starts a new run from a script, such as an example's. Without a name, the script comes from the form for a new run.
+pub fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
+    let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
+        Some(example) => scenario::open_situation(model, example, name.as_deref().unwrap_or(example.title)),
+        None => open_script(model, name, script).unwrap_or_else(|why| {
+            model.runs.said = phrase!("open.cannot_begin", why = why).to_string();
+            false
+        }),
+    };
+    if has_opened {
+        model.runs.said = format!("{} has begun.", model.runs.name);
+        if play {
+            model.playback.resume();
+        }
+        schedule_save(model);
+    }
+}
+
+/// Opens a script as a new run. Returns `false` if the open run can't be left.
+fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<bool, String> {
+    let script = script_runner::read_case(script, 0)?;
+    if let Some((_, why)) = script.failed {
+        return Err(why);
+    }
+    if !open_free_play(model, if name.is_none() { NewPace::AsBefore } else { NewPace::Usual }) {
+        return Ok(false);
+    }
+    script_runner::open_case(model, script)?;
+    match name {
+        Some(name) => model.runs.name = model.runs.unique_name(&name),
+        // The user chose the settings in a form, and has never seen the script that was made from them.
+        None => drop(model.stepping.take_if(|script| script.next().is_none())),
+    }
+    Ok(true)
+}
+
+/// Opens a text that was read from storage or a file: a run, a link, a lesson or a backup.
+pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
+    let arrival = model.lecture.fetching.take();
+    match text.as_deref().map(|text| FileKind::parse(name, text)) {
+        Ok(FileKind::Backup) => return progress_file::import(model, &text),
+        Ok(FileKind::Lesson(files)) => return sharing::open_own_lesson(model, files),
+        Ok(FileKind::Link(link)) => return sharing::open(model, link),
+        Ok(FileKind::Run) | Err(_) => {}
+    }
+    let kept = model.runs.has(name);
+    if !may_leave(&mut model.runs) {
+        // Use a notice, because no dialog is open when a file is dropped.
+        model.notice = Some(Notice::new(
+            model.runs.said.clone(),
+            phrase!("open.export").text(),
+            Msg::Runs(RunsMsg::Export),
+        ));
+        return;
+    }
+    let editable = text.as_ref().ok().filter(|text| text.len() <= script_link::MAX_SCRIPT_BYTES).cloned();
+    if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept, arrival.clone())) {
+        // The next press of the clicker goes on after the run that can't be opened.
+        if let Some(arrival) = arrival.filter(|arrival| !arrival.is_start) {
+            model.lecture.cursor = Some(arrival.cursor);
+        }
+        let (why, wrong_lines) = why.split_at(why.find('\n').unwrap_or(why.len()));
+        let why = why.trim_end_matches(['.', '?']);
+        let summary = format!("{name} cannot be opened: {why}. Your run is unchanged.");
+        // The view can translate the summary only if nothing follows it.
+        model.runs.said = if wrong_lines.is_empty() { summary } else { translate(&summary) + wrong_lines };
+        let draft =
+            editable.filter(|_| !wrong_lines.is_empty()).map(|text| ScriptDraft { name: name.into(), text });
+        let offer = draft.is_some().then(|| (phrase!("open.correct").text(), Msg::Show(Dialog::Runs)));
+        if draft.is_some() {
+            Rc::make_mut(&mut model.script).draft = draft;
+        }
+        let text = model.runs.said.clone();
+        model.notice = Some(Notice { text: text.clone(), offer });
+        model.playhead().print(LineContent::Refused(text));
+    }
+}
+
+/// Replaces the text of the script that is being corrected, or with `None` closes it.
+pub(super) fn edit_draft(model: &mut Model, text: Option<String>) {
+    let draft = &mut Rc::make_mut(&mut model.script).draft;
+    match (draft.take(), text) {
+        (Some(old), Some(text)) => *draft = Some(ScriptDraft { text, ..old }),
+        (Some(ScriptDraft { name, text }), None) => {
+            let news = phrase!("open.discarded", name = &name).to_string();
+            let undo = Msg::Stage(StageMsg::Storage(StorageMsg::DraftRestored { name, text }));
+            model.notice = Some(Notice::new(news, phrase!("branches.undo").text(), undo));
+            // The library would cover the notice.
+            model.screen.close_library();
+        }
+        (None, _) => {}
+    }
+    model.runs.said.clear();
+}
+
+/// Goes on with the correction of a script that was closed.
+pub(super) fn restore_draft(model: &mut Model, name: String, text: String) {
+    Rc::make_mut(&mut model.script).draft = Some(ScriptDraft { name, text });
+    model.notice = None;
+    model.screen.open_library(Shelf::Runs);
+}
+
+/// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.
+fn open_text(
+    model: &mut Model,
+    name: &str,
+    text: &str,
+    is_saved: bool,
+    arrival: Option<Arrival>,
+) -> Result<(), String> {
+    let previous = model.visit.place();
+    let content = read(text)?;
+    if !open_free_play(model, NewPace::Usual) {
+        return Ok(());
+    }
+    open(model, content, text)?;
+    model.runs.seen.set(is_saved.then(|| saved_run::hash_content(text)));
+    if is_saved {
+        model.runs.name = name.into();
+    } else {
+        model.runs.name =
+            model.runs.unique_name(name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name));
+    }
+    model.runs.said = format!("{} is open.", model.runs.name);
+    if model.stepping.is_none() {
+        open_story(model);
+        notes::open_at_first(model);
+    } else {
+        script_runner::open_story_at_end(model);
+    }
+    arrival.into_iter().for_each(|arrival| playing::arrive(model, arrival, previous));
+    schedule_save(model);
+    Ok(())
+}
+
+/// What a text has turned out to be.
+enum Content {
+    Run(Box<SavedRun>),
+    Script(Box<ScriptRunner>),
+}
+
+/// Reads a text as a run or as a script, and checks that its cluster can be set up.
+fn read(text: &str) -> Result<Content, String> {
+    match saved_run::read(text) {
+        Ok(run) => {
+            run.recording.check_setup()?;
+            Ok(Content::Run(Box::new(run)))
+        }
+        Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),
+        Err(LoadError::NoText) => Err(phrase!("open.no_text").text().into()),
+        Err(LoadError::Newer(why)) => Err(phrase!("open.newer", why = why.to_string()).to_string()),
+        Err(LoadError::Unread(ReadError::NoScript(_))) => Err(describe_unreadable(text)),
+        Err(LoadError::Unread(ReadError::OnlyScript(_))) => {
+            Ok(Content::Script(Box::new(script_runner::read_case(text, 0)?)))
+        }
+    }
+}
+
+/// Says why a text is no valid script, and names all its wrong lines.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_unreadable(text: &str) -> String {
+    let has_statement = text.lines().any(|line| script::parse_lines(line).is_ok_and(|it| !it.is_empty()));
+    match Script::parse(text) {
+        Err(all) if has_statement || all.errors.len() > 1 => {
+            format!(
+                "{}\n{}",
+                phrase!("open.wrong_lines", n = all.errors.len()),
+                script_link::describe_errors(&all)
+            )
+        }
+        Err(all) => {
+            let (error, line) = &all.errors[0];
+            let why = phrase!("open.line", n = error.line, why = error.translate(line));
+            phrase!("open.unknown", why = why).to_string()
+        }
+        Ok(_) => phrase!("open.unknown", why = phrase!("open.empty")).to_string(),
+    }
+}
+
+/// Replaces the run with what [`read`] has found in `text`.
+fn open(model: &mut Model, content: Content, text: &str) -> Result<(), String> {
+    match content {
+        Content::Run(run) => loading::open_saved_run(model, *run, text)?,
+        Content::Script(script) => script_runner::open_case(model, *script)?,
+    }
+    subject::keep_comments(model, text);
+    Ok(())
+}

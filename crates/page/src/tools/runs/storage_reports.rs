@@ -1,0 +1,128 @@
+//! Shows what the storage reports: its lists, what isn't saved, and where a run went.
+
+use std::rc::Rc;
+
+use crate::activities::lesson::progress_file;
+use crate::model::Model;
+use crate::model::lesson::LessonState;
+use crate::model::lesson::progress::Progress;
+use crate::model::msg::{Msg, SideEffect};
+use crate::model::notice::Notice;
+use crate::model::runs::RunsMsg;
+use crate::model::storage::{Request, StorageMsg};
+use crate::run::autosave;
+use crate::run::storage::{backup, is_seen};
+use crate::time::playhead::playhead;
+use crate::tools::lecture::playing;
+use crate::tools::runs::{deleting, set_trouble};
+use crate::words::language::{phrase, translate};
+
+/// Handles a report, and returns the message that continues it, if there is one.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
+    match msg {
+        StorageMsg::Changed => model.request_storage(Request::Refresh),
+        StorageMsg::Listed { runs, lecture, progress, is_available } => {
+            model.runs.kept = runs;
+            model.lecture.replace_items(lecture);
+            model.lecture.is_requested = true;
+            autosave::claim_if_listed(model);
+            playing::sync(model);
+            adopt_progress(&mut model.learning, &progress);
+            autosave::give_up_taken_name(model);
+            let trouble = describe_trouble(model, is_available);
+            set_trouble(&mut playhead!(model), &mut model.runs, trouble);
+        }
+        StorageMsg::Closed(name) => model.notice = announce_closed(model, &name).or(model.notice.take()),
+        // An outdated run is no loss, so the warning about an unsaved run stays.
+        StorageMsg::Outdated(_) if model.notice.as_ref().is_some_and(autosave::is_about_unsaved_run) => {}
+        StorageMsg::Outdated(name) => model.notice = announce_outdated(model, name).or(model.notice.take()),
+        StorageMsg::Reused(name) => continue_as_saved_run(model, name),
+        StorageMsg::FileRead { name, text } => {
+            model.pending.borrow_mut().opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
+            return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
+        }
+        StorageMsg::DraftEdited(text) => super::opening::edit_draft(model, text),
+        StorageMsg::DraftRestored { name, text } => super::opening::restore_draft(model, name, text),
+        StorageMsg::Discard => deleting::discard_changes(model),
+        StorageMsg::Restored { name, reopening } => return deleting::show_restored(model, name, reopening),
+        StorageMsg::SaveBackup => model.request_storage(Request::SaveBackup),
+        StorageMsg::BackupWritten(Ok(text)) => {
+            model.errands.push(SideEffect::HandOver { name: backup::FILE_NAME.into(), text });
+            progress_file::report(model, phrase!("backup.saved").to_string());
+        }
+        StorageMsg::BackupWritten(Err(why)) => {
+            progress_file::report(model, phrase!("storage.failed", why = why).to_string());
+        }
+        StorageMsg::BackupMerged(added) => {
+            let outcome = added.map_or(phrase!("playlist.no_room"), |n| phrase!("backup.merged", n = n));
+            progress_file::report(model, outcome.to_string());
+        }
+    }
+    None
+}
+
+fn continue_as_saved_run(model: &mut Model, name: String) {
+    // Undoing the file's lines would take them out of a run that was there before.
+    model.branches.clear_undo_stack();
+    model.notice.take_if(|notice| *notice == autosave::announce_set_aside(&name));
+    model.runs.said = format!("{name} is open.");
+    model.runs.name = name;
+}
+
+/// Adds what other tabs have stored to the course's progress.
+fn adopt_progress(learning: &mut Rc<LessonState>, stored: &str) {
+    let own = learning.course_progress.as_ref().unwrap_or(&learning.progress);
+    let mut all = Progress::read(stored);
+    // An open lesson saves its step whenever the progress names another, so two tabs would take turns forever.
+    let left_at = all.left_at().filter(|_| learning.lesson.is_none());
+    let left_at = left_at.map(|(lesson, step)| (lesson.to_owned(), step.to_owned()));
+    all.merge_later(&own.write());
+    left_at.iter().for_each(|(lesson, step)| all.leave_at(lesson, step));
+    if all != *own {
+        let learning = Rc::make_mut(learning);
+        *learning.course_progress.as_mut().unwrap_or(&mut learning.progress) = all;
+    }
+}
+
+/// Says why the open run isn't saved; `None` if it is, or needn't be.
+fn describe_trouble(model: &Model, is_available: bool) -> Option<String> {
+    let pending = model.pending.borrow();
+    let run = pending.runs.get(&model.runs.name).filter(|_| autosave::needs_saving(model))?;
+    let name = translate(&model.runs.name);
+    let size = run.text.len() / 1_000 + 1;
+    let sentence = match model.runs.kept.len() {
+        _ if !is_available => phrase!("storage.none"),
+        0 | 1 => phrase!("storage.shared", name = name, size = size),
+        all => phrase!("storage.full", name = name, size = size, n = all),
+    };
+    Some(sentence.to_string())
+}
+
+/// Warns that a run was left unsaved, or says where it went if another run has taken its place.
+fn announce_closed(model: &Model, name: &str) -> Option<Notice> {
+    // An earlier place can have another run of the same name, if that run was deleted meanwhile.
+    let is_other_run =
+        model.pending.borrow().runs.get(name).is_some_and(|run| !is_seen(model.runs.seen.get(), &run.text));
+    if name == model.runs.name && !is_other_run {
+        return None;
+    }
+    if let Some(warning) = autosave::warn_if_unsaved(model, name) {
+        return Some(warning);
+    }
+    let is_shown_to_class = model.screen.present || model.lecture.is_on();
+    let is_news = model.visit.has_replaced(name) && model.runs.has(name) && !is_shown_to_class;
+    (is_news && model.notice.is_none()).then(|| autosave::announce_set_aside(name))
+}
+
+fn announce_outdated(model: &Model, name: String) -> Option<Notice> {
+    if name != model.runs.name || model.screen.present || !autosave::needs_saving(model) {
+        return None;
+    }
+    if !model.runs.has(&name) {
+        let text = phrase!("storage.deleted_elsewhere", name = translate(&name)).to_string();
+        return Some(Notice { text, offer: None });
+    }
+    let text = phrase!("storage.changed_elsewhere", name = translate(&name)).to_string();
+    Some(Notice::new(text, phrase!("storage.open_newer").text(), Msg::Runs(RunsMsg::Open(name))))
+}

@@ -1,0 +1,126 @@
+//! Opens scenarios and situations: the stories that are built into the page.
+
+use crate::examples::scenarios::Scenario;
+use crate::examples::{EXAMPLES, Example};
+use crate::model::Model;
+use crate::model::activity::{Activity, Move, Story};
+use crate::model::msg::Msg;
+use crate::model::notice::Notice;
+use crate::model::runs::RunsMsg;
+use crate::model::screen::Dialog;
+use crate::model::time::playback::Pause;
+use crate::recording::{Player, Recording};
+use crate::run::assignment;
+use crate::store::text;
+use crate::time::notes;
+use crate::time::seek::{BEGINNING, sync_with_player};
+use crate::words::language::{phrase, scenario_text};
+
+/// The number of notes up to the picture (c) of Figure 8.
+const SHARED_FIGURE_8_NOTES: usize = 5;
+/// A longer unknown id is shortened in the notice.
+const MAX_SHOWN_ID_LENGTH: usize = 32;
+
+/// Opens a scenario at its beginning, playing once there has been time to read its summary. Returns `false`, with a notice, if it can't be opened.
+pub fn open(model: &mut Model, id: &str) -> bool {
+    let Some(scenario) = Scenario::find_by_id(id) else {
+        let text = match id {
+            "" => phrase!("scenarios.unnamed").text().into(),
+            id => phrase!("scenarios.unknown", id = text::cut(id, MAX_SHOWN_ID_LENGTH)).to_string(),
+        };
+        model.notice = Some(Notice::new(text, phrase!("scenarios.all").text(), Msg::Show(Dialog::Scenarios)));
+        return false;
+    };
+    let has_opened = !assignment::forbids(model, &Msg::Runs(RunsMsg::Scenario(scenario.id)))
+        && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
+    if has_opened {
+        model.playback.choose_slowdown(scenario.slowdown);
+        if !model.screen.embedded {
+            model.playback.leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
+        }
+        model.guide.tried.scenarios.insert(id.into());
+        sync_with_player(model);
+    }
+    has_opened
+}
+
+/// Opens a situation at its beginning, paused. Returns `false`, with a notice, if the open run can't be left.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn open_situation(model: &mut Model, example: &'static Example, name: &str) -> bool {
+    let has_opened = open_story(model, Story::Situation(example), example.script, name);
+    if has_opened {
+        model.playback.pause(Pause::Chosen);
+        sync_with_player(model);
+    }
+    has_opened
+}
+
+/// Returns a situation's name in an address: its English title in lower case, with hyphens between the words.
+pub fn situation_id(example: &Example) -> String {
+    let words = example.title.split(|letter: char| !letter.is_ascii_alphanumeric());
+    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-").to_ascii_lowercase()
+}
+
+/// Finds a situation by a stored name: its id in an address, or its English title in a bookmark.
+pub fn find_situation(name: &str) -> Option<&'static Example> {
+    EXAMPLES.iter().find(|example| example.title == name || situation_id(example) == name)
+}
+
+/// Returns whether a situation is a moment of the scenario of Figure 8. Only links and lectures lead to that situation.
+pub fn is_figure_8(example: &Example) -> bool {
+    situation_id(example) == "figure-8"
+}
+
+fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool {
+    if !model.go(Move::Open(Activity::Story(story))) {
+        return false;
+    }
+    let (recording, end) = Recording::of_text(script).expect("a test opens every story");
+    model.load_run(Player::open(recording).expect("a test opens every story"));
+    model.playhead().restore(BEGINNING, end);
+    model.runs.name = model.runs.unique_name(name);
+    true
+}
+
+/// Opens an ending of Figure 8 at the last note that both endings share.
+pub fn open_ending(model: &mut Model, id: &str) {
+    if open(model, id) {
+        notes::go_to_number(&mut model.playhead(), SHARED_FIGURE_8_NOTES);
+    }
+}
+
+/// Returns from a scenario or a situation to the place before. Of a demo, only the captions go.
+pub fn leave(model: &mut Model) {
+    if model.activity().is_built_in_story() || model.is_run_of_figure_2() {
+        model.go(Move::Leave);
+    } else {
+        model.end_story();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// If you reword a title, `find_situation` must still know the names in this list.
+    #[test]
+    fn the_names_in_stored_bookmarks_and_links_find_their_situations() {
+        let stored = [
+            ("Split vote", "split-vote"),
+            ("Figure 7", "figure-7"),
+            ("Figure 8", "figure-8"),
+            ("Stale leader read", "stale-leader-read"),
+            ("Exactly once", "exactly-once"),
+            ("Joint consensus", "joint-consensus"),
+            ("Snapshot catch-up", "snapshot-catch-up"),
+            ("Six-hour outage", "six-hour-outage"),
+            ("Lost messages", "lost-messages"),
+            ("A crowd", "a-crowd"),
+        ];
+        assert_eq!(stored.len(), EXAMPLES.len());
+        for (title, id) in stored {
+            assert_eq!(find_situation(title).map(situation_id).as_deref(), Some(id));
+            assert_eq!(find_situation(id).map(is_figure_8), Some(title == "Figure 8"));
+        }
+    }
+}

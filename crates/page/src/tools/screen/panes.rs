@@ -1,0 +1,20 @@
+//! Opens and closes the History, and the tools that have a button in the time bar.
+
+use crate::base::selection::Selection;
+use crate::model::layout::Tool;
+use crate::model::panes::Pane;
+use crate::model::screen::Screen;
+use crate::tools::screen;
+
+pub fn toggle(screen: &mut Screen, selection: &mut Option<Selection>, pane: Pane) {
+    match pane.tool() {
+        // A small screen shows the list of events in the History's place, so the list must close for the History to appear.
+        None if pane == Pane::History && screen.is_small && screen.tool() == Some(Tool::Events) => {
+            screen.close_tool();
+            screen.open.set(pane, true);
+        }
+        None => screen.open.set(pane, !screen.open.has(pane)),
+        Some(tool) if screen.tool() == Some(tool) => screen::close_tool(screen, selection),
+        Some(tool) => screen.open_tool(tool),
+    }
+}

@@ -1,0 +1,298 @@
+//! Creates and opens links that contain a whole run.
+
+use std::rc::Rc;
+
+use crate::activities::decide;
+use crate::activities::lesson::preview;
+use crate::activities::lesson::subject;
+use crate::activities::{lesson, live, puzzles};
+use crate::lesson::course::Files;
+use crate::model::Model;
+use crate::model::activity::Move;
+use crate::model::figure_2;
+use crate::model::layout::Shelf;
+use crate::model::lesson::LessonMsg;
+use crate::model::lesson::link::Link as Goal;
+use crate::model::msg::SideEffect;
+use crate::model::notice::Notice;
+use crate::model::runs::Runs;
+use crate::model::screen::Dialog;
+use crate::model::time::playback::{Pause, SPEEDS};
+use crate::recording::link::locks::{Lock, Locks};
+use crate::recording::link::{Link, Options, View, check_size};
+use crate::recording::{Digest, Moment, Origin};
+use crate::run::embed::SIZES;
+use crate::run::saved_run::SavedRun;
+use crate::run::{assignment, loading};
+use crate::sim::event::EventId;
+use crate::time::notes;
+use crate::time::playhead::playhead;
+use crate::tools::find::highlight;
+use crate::tools::find::selection::select;
+use crate::tools::lecture::playing;
+use crate::tools::route::{Route, SharedRun, Target};
+use crate::tools::runs::{self, NewPace};
+use crate::tools::scenario;
+use crate::tools::screen;
+use crate::tools::script_link::{self, ScriptLink};
+use crate::words::language::{phrase, translate};
+
+use crate::model::sharing::{ShareMsg, Sharing};
+
+/// Applies a user action to the Share dialog.
+pub fn update(model: &mut Model, share: ShareMsg) {
+    match share {
+        ShareMsg::Show => show_dialog(model, Locks::default()),
+        ShareMsg::ShowWith(choice) => {
+            show_dialog(model, Locks::default());
+            model.sharing.switch(choice);
+            update_link(model);
+        }
+        ShareMsg::Switch(choice) => {
+            model.sharing.switch(choice);
+            update_link(model);
+        }
+        ShareMsg::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
+        ShareMsg::OfLesson(of_lesson) => {
+            model.sharing.of_lesson = of_lesson;
+            update_link(model);
+        }
+        ShareMsg::Lock(lock) => {
+            model.sharing.options.locks.toggle(lock);
+            update_link(model);
+        }
+        ShareMsg::Copy => model.errands.push(copy(&model.sharing, None)),
+        ShareMsg::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
+        ShareMsg::CopySnippet => model.errands.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
+        ShareMsg::SaveLesson => {
+            let name = format!("{}.txt", model.learning.link.as_ref().map_or("lesson", |link| &link.file));
+            model.errands.push(SideEffect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
+        }
+        ShareMsg::Copied(done) if model.learning.at.copy_status == Some("") => {
+            Rc::make_mut(&mut model.learning).at.copy_status = Some(describe_copy(done))
+        }
+        ShareMsg::Copied(done) => model.sharing.said = describe_copy(done).into(),
+    }
+}
+
+/// Says whether a text was copied, or else what to do.
+pub fn describe_copy(done: bool) -> &'static str {
+    if done { phrase!("share.copied").text() } else { phrase!("share.browser_blocked").text() }
+}
+
+fn show_dialog(model: &mut Model, locks: Locks) {
+    model.playback.pause(Pause::Share);
+    let options = Options { locks, ..Options::default() };
+    let of_lesson =
+        model.learning.is_staged() || model.shows_puzzles() || model.unmodified_scenario().is_some();
+    let size = model.sharing.size;
+    model.sharing = Sharing {
+        here: notes::slide(model).count == 0 || model.learning.is_staged(),
+        is_assignment: !locks.is_empty(),
+        of_lesson,
+        size,
+        options,
+        ..Sharing::default()
+    };
+    model.screen.dialog = Some(Dialog::Share);
+    model.runs.said.clear();
+    update_link(model);
+}
+
+/// Returns the effect that copies the link, or with `frame` the HTML of an embed of that size.
+fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> SideEffect {
+    SideEffect::CopyAddress { fragment: sharing.fragment.clone(), frame }
+}
+
+fn update_link(model: &mut Model) {
+    let own = preview::link_to_share(model).filter(|_| model.sharing.of_lesson);
+    let lesson =
+        own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
+    let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
+    let lesson = model.round.as_ref().map(|round| round.fragment_to_share()).or(lesson);
+    let lesson = lesson::homework::fragment(&model.learning).or(lesson);
+    let named = lesson.or_else(|| model.unmodified_scenario().map(|scenario| scenario.fragment()));
+    model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
+        Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
+        None => run_fragment(model),
+    };
+    model.sharing.refusal = own.map_or_else(|| check_size(&model.sharing.fragment).err(), Result::err);
+    model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
+    model.sharing.said.clear();
+}
+
+/// Returns the digest at the position where the link opens.
+fn digest(model: &Model) -> (Digest, Moment) {
+    let start = opening_moment(model);
+    if model.sharing.here || model.now == model.latest && start == Moment::end_of(model.latest) {
+        return (model.player.digest(), model.player.moment());
+    }
+    let mut player = model.player.clone();
+    player.go_to(start);
+    (player.digest(), player.moment())
+}
+
+/// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
+fn opening_moment(model: &Model) -> Moment {
+    model.player.recording().first_note().unwrap_or(Moment::end_of(model.latest))
+}
+
+fn run_fragment(model: &Model) -> String {
+    let (now, view) = match model.sharing.here {
+        true => (model.moment(), capture_view(model)),
+        false => (opening_moment(model), View::default()),
+    };
+    let (recording, options) = (model.player.recording().clone(), model.sharing.options);
+    let name = notes::exist(model).then_some(model.runs.name.as_str());
+    Link { recording, end: model.latest, now, options, view }.encode_named(&model.player.origin(), name)
+}
+
+/// Captures the current speed, caption and selection.
+fn capture_view(model: &Model) -> View {
+    View {
+        seen: None,
+        slowed: Some(SPEEDS[model.playback.stop]),
+        told: model.telling.told.event.filter(|_| model.guide.shows_events).map(|event| event.0),
+        selected: model.selection.and_then(highlight::format_attribute),
+    }
+}
+
+/// Restores the view stored in a link, ignoring items that do not exist.
+fn restore_view(model: &mut Model, view: &View) {
+    view.slowed.into_iter().for_each(|slowdown| model.playback.choose_slowdown(slowdown));
+    if let Some(event) = view.told {
+        model.telling.show_event(EventId(event), model.player.events(), &model.frame);
+    }
+    let selected = view.selected.as_deref().and_then(|name| name.split_once('='));
+    let selected =
+        selected.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, value));
+    if let Some(thing) = selected.filter(|thing| thing.exists(model)) {
+        select(&mut playhead!(model), &mut model.screen, Some(thing));
+    }
+}
+
+/// Opens the run, script, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
+pub fn open(model: &mut Model, fragment: &str) {
+    open_route(model, Route::parse(fragment));
+}
+
+/// Opens a route's target, and adds its locks.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn open_route(model: &mut Model, route: Route) {
+    let earlier_notice = model.notice.clone();
+    if let Err(why) = open_target(model, route.target) {
+        show_error(&mut model.runs, &mut model.notice, why);
+    }
+    // `lock` itself keeps the notice about a run from another version.
+    let warning = model.notice.clone().filter(|_| model.notice != earlier_notice && !model.told_of_origin);
+    model.unknown_lock = route.unknown_lock;
+    assignment::lock(model, route.locks);
+    if warning.is_some() {
+        model.notice = warning;
+    }
+}
+
+pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
+    match target {
+        Target::Elsewhere | Target::Unknown => {}
+        Target::Live => live::open(model),
+        Target::LessonList => {
+            model.go(Move::Home);
+            lesson::update(model, LessonMsg::Show);
+        }
+        Target::DailyChallenge => lesson::update(model, LessonMsg::OpenDaily),
+        Target::Verify(code) => lesson::update(model, LessonMsg::ShowResults(code)),
+        Target::Logs(table) => puzzles::open_table(model, &table),
+        Target::Puzzle(number) => puzzles::open_puzzle(model, number),
+        Target::Figure2(id) => screen::open_library(model, figure_2::find_shelf(&id)),
+        Target::Round(source) => decide::open(model, source),
+        Target::Scenario(id) => _ = scenario::open(model, &id),
+        Target::Situation(_) if model.locks.has(Lock::Settings) => assignment::show_locks(model),
+        Target::Situation(example) => _ = scenario::open_situation(model, example, &translate(example.title)),
+        Target::Lesson { link, homework } => lesson::homework::open_link(model, link, homework),
+        Target::Plan { plan, step } => playing::present_plan(model, plan?, step),
+        Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,
+        Target::Lecture(parcel) => {
+            model.lecture.received = Some(parcel?);
+            model.lecture.replacement = None;
+            model.lecture.status.clear();
+            screen::open_library(model, Shelf::Runs);
+        }
+        Target::Script { text, slowdown } => {
+            open_script(model, script_link::record(&text, slowdown)?)?;
+            subject::keep_comments(model, &text);
+        }
+        Target::Run(run) => open_link(model, *run.map_err(|why| why.to_string())?)?,
+    }
+    Ok(())
+}
+
+/// Opens a lesson that was handed out as a file.
+pub fn open_own_lesson(model: &mut Model, files: Files) {
+    if let Err(why) = preview::receive(model, files, None) {
+        show_error(&mut model.runs, &mut model.notice, why.into());
+    }
+}
+
+fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
+    let ScriptLink { recording, end, slowdown, warning } = script;
+    let kept = SavedRun { recording, end, now: Moment::default(), branches: Default::default(), stop: None };
+    open_run(model, kept, Origin::current(), phrase!("share.script").text())?;
+    // In a script, `remove` does only what it says.
+    model.stage.reopened_at = None;
+    model.playback.slow_down_by_at_most(slowdown);
+    model.playback.play();
+    warning.into_iter().for_each(|why| show_error(&mut model.runs, &mut model.notice, why));
+    Ok(())
+}
+
+fn open_link(model: &mut Model, SharedRun { link, origin, name }: SharedRun) -> Result<(), String> {
+    let Link { recording, end, now, options, view } = link;
+    let kept = SavedRun { recording, end, now, branches: Default::default(), stop: None };
+    open_run(model, kept, origin, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))?;
+    let has_notes = notes::exist(model);
+    if has_notes {
+        notes::show_as_story(model);
+    }
+    restore_view(model, &view);
+    if options.playing {
+        model.playback.play();
+    }
+    model.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+    apply_options(model, options);
+    Ok(())
+}
+
+/// Opens the run of a link, paused. On an error, the open run stays.
+fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Result<(), String> {
+    let describe = |why: String| phrase!("share.unplayable", why = why).to_string();
+    run.recording.check_setup().map_err(describe)?;
+    if !runs::open_free_play(model, NewPace::Usual) {
+        return Err(model.runs.said.clone());
+    }
+    loading::open_recording(model, run, origin).map_err(describe)?;
+    model.runs.name = model.runs.unique_name(name);
+    Ok(())
+}
+
+/// Works like [`reopen_after_reload`], for an address that has been parsed.
+pub fn reopen_route(model: &mut Model, route: Route) {
+    let Target::Run(Ok(run)) = &route.target else { return open_route(model, route) };
+    apply_options(model, run.link.options);
+    assignment::lock(model, route.locks);
+}
+
+fn apply_options(model: &mut Model, options: Options) {
+    let screen = &mut model.screen;
+    screen.embedded |= options.embedded;
+    screen.set_presenting(screen.present || options.presenting);
+    screen.has_strip |= options.embedded;
+    screen.folded |= options.without_console;
+    model.errands.push(SideEffect::Paint);
+}
+
+fn show_error(runs: &mut Runs, notice: &mut Option<Notice>, text: String) {
+    // Also set the dialog's status, because a dialog may cover the notice.
+    runs.said.clone_from(&text);
+    *notice = Some(Notice { text, offer: None });
+}

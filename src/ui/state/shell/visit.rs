@@ -1,9 +1,0 @@
-//! Changes the activity, and handles the address, the browser's Back button and a reload.
-
-pub(crate) mod address;
-mod bookmark;
-mod first_bookmark;
-mod moves;
-mod named_run;
-pub(crate) mod reload;
-mod visitor;

@@ -1,0 +1,127 @@
+//! Opens lessons and cases in a model of the page, for the tests of `crates/page` and of the views.
+
+// Each of the two crates uses only some of these.
+#![allow(dead_code)]
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::rc::Rc;
+use std::sync::LazyLock;
+
+use raftarium_analysis::decide::{Bank, Topic};
+use raftarium_course::lesson::course::{Course, Files};
+use raftarium_course::lesson::json;
+use raftarium_page::base::direction::Direction;
+use raftarium_page::model::activity::PlaceId;
+use raftarium_page::model::decide::{PracticeMsg, Replayed, Round};
+use raftarium_page::model::lesson::LessonMsg;
+use raftarium_page::model::lesson::effects::LessonEffect;
+use raftarium_page::model::lesson::link::Link;
+use raftarium_page::model::msg::{Msg, SideEffect};
+use raftarium_page::model::stage::StageMsg;
+use raftarium_page::model::{Model, StartupInput};
+use raftarium_page::shell::update::apply as update;
+use raftarium_page::time::notes;
+
+/// The file with the cases of *Be a server*.
+pub const CASES: &str = include_str!("../../public/cases.txt");
+pub static BANK: LazyLock<Bank> = LazyLock::new(|| Bank::parse(CASES).unwrap());
+
+/// Starts the page in a tab that remembers nothing.
+pub fn in_new_tab(input: StartupInput) -> Model {
+    Model::start(input, PlaceId::default(), None)
+}
+
+pub fn at_address(fragment: &str) -> Model {
+    in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
+}
+
+/// Returns the course's files as the page loads them.
+pub fn files() -> &'static BTreeMap<String, String> {
+    static FILES: LazyLock<BTreeMap<String, String>> =
+        LazyLock::new(|| json::files(&course()).into_iter().collect());
+    &FILES
+}
+
+pub fn course() -> Course {
+    let folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
+    let lessons = folders.map(|folder| folder.join("lessons")).find(|folder| folder.is_dir()).unwrap();
+    Course::read(&raftarium_renderer::folder::read(&lessons).unwrap(), &Files::new()).0
+}
+
+pub fn learn(model: &mut Model, learn: LessonMsg) {
+    update(model, Msg::Learn(learn));
+    serve_requested_files(model);
+}
+
+/// Loads the files that the model requests.
+pub fn serve_requested_files(model: &mut Model) {
+    for effect in std::mem::take(&mut model.errands) {
+        if let SideEffect::Learn(LessonEffect::Fetch(file)) = effect {
+            let text =
+                files().get(&format!("{file}.json")).cloned().ok_or("the server answers 404".to_string());
+            learn(model, LessonMsg::Loaded { file, text });
+        }
+    }
+}
+
+pub fn open_lesson(link: Link) -> Model {
+    let mut model = at_address("");
+    learn(&mut model, LessonMsg::Open(link));
+    assert_eq!(model.learning.trouble, None);
+    model
+}
+
+pub fn deliver_bank() -> Msg {
+    Msg::Stage(StageMsg::Practice(PracticeMsg::Loaded(Ok(CASES.into()))))
+}
+
+/// Opens an address of *Be a server*, and delivers the cases.
+pub fn open_practice(fragment: &str) -> Model {
+    let mut model = at_address(fragment);
+    update(&mut model, deliver_bank());
+    model
+}
+
+pub fn practise(model: &mut Model, msg: PracticeMsg) {
+    update(model, Msg::Stage(StageMsg::Practice(msg)));
+}
+
+pub fn round(model: &Model) -> &Round {
+    model.round.as_ref().unwrap()
+}
+
+/// Gives a yes or no, and then the right value if one is asked for.
+pub fn answer(model: &mut Model, answer: bool) {
+    practise(model, PracticeMsg::Answer(answer));
+    if let Some(question) = round(model).shown.as_ref().unwrap().value {
+        practise(model, PracticeMsg::Value(question.after));
+    }
+}
+
+/// Opens one case for each topic and answer.
+pub fn show_each_kind_of_case() -> Vec<Rc<Replayed>> {
+    let mut model = open_practice("#decide");
+    let firsts = Topic::ALL.map(|topic| BANK.cases().iter().find(|case| case.topic == topic).unwrap());
+    let show = |number| {
+        update(&mut model, Msg::Stage(StageMsg::Arrive(format!("#case={number}"), None)));
+        round(&model).shown.clone().unwrap()
+    };
+    firsts.into_iter().flat_map(|case| [case.number, case.twin_number()]).map(show).collect()
+}
+
+pub fn show_case(number: u32) -> Rc<Replayed> {
+    round(&open_practice(&format!("#case={number}"))).shown.clone().unwrap()
+}
+
+/// Answers a case wrongly, and goes to the stop of its story that tells of the mistake.
+pub fn open_at_mistake(number: u32) -> Model {
+    let mut model = open_practice(&format!("#case={number}"));
+    let wrong = !round(&model).shown.as_ref().unwrap().right_answer();
+    answer(&mut model, wrong);
+    update(&mut model, Msg::Still(true));
+    practise(&mut model, PracticeMsg::Watch);
+    let position = notes::texts(&model).iter().position(|it| it.contains("is the mistake")).unwrap();
+    (0..position).for_each(|_| _ = update(&mut model, Msg::Page(Direction::Onward)));
+    model
+}
