@@ -45,7 +45,7 @@ use crate::ui::state::model::keys::{self, PhysicalKey};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::lesson_preview::PreviewMsg;
-use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::panes::{Pane, Panes};
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::screen::TextSize;
@@ -176,8 +176,8 @@ fn matches_media(query: &str) -> bool {
 }
 
 /// Runs a side effect that the model requested.
-pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
-    use SideEffect::{Export, ExportHistory, HandOver, SaveAs, SavePicture};
+pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
+    use Effect::{Export, ExportHistory, HandOver, SaveAs, SavePicture};
     // A browser blocks such a download without a word.
     if matches!(effect, HandOver { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
         && window().origin() == "null"
@@ -185,62 +185,60 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         send.emit(Msg::NoNotes("If no file arrives, this frame's sandbox lacks allow-downloads.".into()));
     }
     match effect {
-        SideEffect::FillLine => {
+        Effect::FillLine => {
             with_element(COMMAND_LINE_ID, |line| {
-                line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.talk.input);
+                line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.run.console.input);
                 Ok(())
             });
         }
-        SideEffect::FocusCommand => focus_command(model, send),
-        SideEffect::FocusNote => with_element(NOTE_FIELD_ID, HtmlElement::focus),
+        Effect::FocusCommand => focus_command(model, send),
+        Effect::FocusNote => with_element(NOTE_FIELD_ID, HtmlElement::focus),
         // The list of tools keeps the focus while the arrow keys go through it.
-        SideEffect::FocusRail if matches!(document().query_selector(".tool-head :focus"), Ok(Some(_))) => {}
-        SideEffect::FocusRail => with_element(OPEN_TAB_ID, HtmlElement::focus),
-        SideEffect::Paint => apply_preferences(&model.screen),
+        Effect::FocusRail if matches!(document().query_selector(".tool-head :focus"), Ok(Some(_))) => {}
+        Effect::FocusRail => with_element(OPEN_TAB_ID, HtmlElement::focus),
+        Effect::Paint => apply_preferences(&model.screen),
         // If copying is forbidden, the user can still select the text.
-        SideEffect::Copy(text) => copy_text(&text, send),
-        SideEffect::KeepLook => {
+        Effect::Copy(text) => copy_text(&text, send),
+        Effect::KeepLook => {
             save_setting(THEME_KEY, model.screen.look.theme.name());
             save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(&model.screen));
             save_setting(TEXT_SIZE_KEY, model.screen.text_size.name());
             save_words(&model.screen);
         }
-        SideEffect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
-        SideEffect::KeepHistory => save_setting(INPUT_HISTORY_KEY, &model.talk.history.join("\n")),
-        SideEffect::HandOver { name, text } => files::download_text(&name, &text),
-        SideEffect::SavePicture(view, format) => files::save_picture(model, view, format, send),
-        SideEffect::KeepRun
-        | SideEffect::RenameRun(_)
-        | SideEffect::KeepText { .. }
-        | SideEffect::OpenNoRun
-        | SideEffect::FetchRun(_)
-        | SideEffect::ForgetRun(_)
-        | SideEffect::DeleteRun { .. }
-        | SideEffect::Learn(LessonEffect::Keep(_)) => {
-            send_all(effects::run_effect(&Local, model, &effect), send)
-        }
-        SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
-        SideEffect::CloseDrafts => {
+        Effect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
+        Effect::KeepHistory => save_setting(INPUT_HISTORY_KEY, &model.run.console.history.join("\n")),
+        Effect::HandOver { name, text } => files::download_text(&name, &text),
+        Effect::SavePicture(view, format) => files::save_picture(model, view, format, send),
+        Effect::KeepRun
+        | Effect::RenameRun(_)
+        | Effect::KeepText { .. }
+        | Effect::OpenNoRun
+        | Effect::FetchRun(_)
+        | Effect::ForgetRun(_)
+        | Effect::DeleteRun { .. }
+        | Effect::Learn(LessonEffect::Keep(_)) => send_all(effects::run_effect(&Local, model, &effect), send),
+        Effect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
+        Effect::CloseDrafts => {
             // Dispatching our own event cannot fail.
             let closed = Event::new("close-folder").map(|event| window().dispatch_event(&event));
             drop(closed);
         }
-        SideEffect::Learn(chore) => lessons::run(chore, send),
-        SideEffect::FindRelease { name, fragment } => releases::find(name, fragment, send.clone()),
-        SideEffect::Import => run_files::choose_and_open(send.clone()),
-        SideEffect::SaveAs => run_files::save_as(model, send.clone()),
-        SideEffect::Export => {
+        Effect::Learn(chore) => lessons::run(chore, send),
+        Effect::FindRelease { name, fragment } => releases::find(name, fragment, send.clone()),
+        Effect::Import => run_files::choose_and_open(send.clone()),
+        Effect::SaveAs => run_files::save_as(model, send.clone()),
+        Effect::Export => {
             files::download_text(&format!("{}.raft", model.runs.name), &saved_run::write(model))
         }
-        SideEffect::ExportHistory => run_files::export_history(model),
-        SideEffect::Order(statement) => live::send_statement(statement, send.clone()),
+        Effect::ExportHistory => run_files::export_history(model),
+        Effect::Order(statement) => live::send_statement(statement, send.clone()),
         // `App` runs these itself, because it owns the workers and connections.
-        SideEffect::Search(_)
-        | SideEffect::EndSearch
-        | SideEffect::Connect { .. }
-        | SideEffect::Judge(_)
-        | SideEffect::OpenNotes
-        | SideEffect::LeaveLine => {}
+        Effect::Search(_)
+        | Effect::EndSearch
+        | Effect::Connect { .. }
+        | Effect::Judge(_)
+        | Effect::OpenNotes
+        | Effect::LeaveLine => {}
     }
 }
 

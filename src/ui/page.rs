@@ -47,8 +47,9 @@ use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::live::{LiveMsg, Tracking};
-use crate::ui::state::model::msg::{Msg, SideEffect, UserAction};
+use crate::ui::state::model::msg::{Effect, Msg, UserAction};
 use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::model::run::Run;
 use crate::ui::state::model::search::SearchMsg;
 use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
@@ -165,11 +166,11 @@ impl Component for App {
         model.screen.text_size = browser::load_text_size();
         select_paper_words(model.screen.wants_paper_words == Some(true));
         if let Some(server) = browser::requested_close_up() {
-            inside::open(&mut model, server);
+            inside::open(&mut model.run, &mut model.screen, server);
             inside::sync(&mut model, None);
         }
         model.stopwatch = browser::live::page_time_ms;
-        model.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
+        model.run.player.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
         browser::apply_preferences(&model.screen);
         let mut listeners = browser::listen(&send, left);
         browser::message_log::open_from_address(&send);
@@ -213,7 +214,7 @@ impl Component for App {
         let mut changed = false;
         let msg = match call {
             // Yew postpones effects after a long update. If every frame were long, they would never run.
-            AppMsg::Frame(_) if self.is_rendering && self.model.tracks_real_time() => {
+            AppMsg::Frame(_) if self.is_rendering && self.model.run.tracks_real_time() => {
                 self.frames.wake(ctx);
                 return false;
             }
@@ -231,7 +232,7 @@ impl Component for App {
             }
             AppMsg::Loaded => {
                 self.model.screen.has_strip = true;
-                self.model.reading.edition += 1;
+                self.model.run.throttled_frame.edition += 1;
                 return self.draw_outer_regions(false);
             }
             AppMsg::Send(msg) => {
@@ -252,9 +253,9 @@ impl Component for App {
         let is_asked = matches!(msg, Msg::Notes(PresenterMsg::Tell));
         changed |= apply(&mut self.model, msg);
         // While a lesson loads, its words aren't known yet.
-        if self.model.learning.link.is_none()
-            || self.model.learning.lesson.is_some()
-            || self.model.learning.sheet.is_some()
+        if self.model.lesson.link.is_none()
+            || self.model.lesson.lesson.is_some()
+            || self.model.lesson.sheet.is_some()
         {
             let had_paper_words = has_paper_words();
             self.model.select_words();
@@ -262,7 +263,7 @@ impl Component for App {
                 transcript::sync(&mut self.model, false);
             }
         }
-        self.model.transcript.unspoken.drain(..).for_each(browser::announcer::add_answer);
+        self.model.run.transcript.unspoken.drain(..).for_each(browser::announcer::add_answer);
         let is_moving = passes
             && self.model.needs_frames()
             && self.frames.clock.is_none()
@@ -296,9 +297,7 @@ impl Component for App {
     fn view(&self, _ctx: &Context<App>) -> Html {
         let mut class = self.layout_classes();
 
-        class.push(
-            self.model.live.as_ref().filter(|live| live.tracking == Tracking::Soon).map(|_| "awaits-live"),
-        );
+        class.push((self.model.run.tracking == Tracking::Soon).then_some("awaits-live"));
         let view = if self.model.shows_history() { "history" } else { "ring" };
         let words = if has_paper_words() { "paper" } else { "everyday" };
         html! {
@@ -317,28 +316,29 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<App>, _first_render: bool) {
         self.is_rendering = false;
-        for effect in std::mem::take(&mut self.model.errands) {
+        for effect in std::mem::take(&mut self.model.effects) {
             match effect {
-                SideEffect::Search(order) => {
+                Effect::Search(order) => {
                     let report = self.send.reform(|message| Msg::Search(SearchMsg::Told(message)));
                     self.worker_handle = WorkerHandle::start(order, &report);
                     if self.worker_handle.is_none() {
                         report.emit(None);
                     }
                 }
-                SideEffect::Connect { after_millis } => {
+                Effect::Connect { after_millis } => {
                     self.subscription = Some(Subscription::start(after_millis, &self.send))
                 }
-                SideEffect::EndSearch => self.worker_handle = None,
-                SideEffect::Judge(texts) => {
+                Effect::EndSearch => self.worker_handle = None,
+                Effect::Judge(texts) => {
                     self.draft_worker = browser::worker::check_drafts_anywhere(texts, &self.send);
                 }
-                SideEffect::OpenNotes => match NotesSender::start(&self.send) {
+                Effect::OpenNotes => match NotesSender::start(&self.send) {
                     Ok(notes_sender) => self.notes_sender = Some(notes_sender),
                     Err(why) => self.send.emit(Msg::NoNotes(why)),
                 },
-                SideEffect::LeaveLine if self.model.talk.input.is_empty() && browser::has_typed_text() => {}
-                SideEffect::LeaveLine => self.focus.leave_text_input(),
+                Effect::LeaveLine if self.model.run.console.input.is_empty() && browser::has_typed_text() => {
+                }
+                Effect::LeaveLine => self.focus.leave_text_input(),
                 effect => browser::run(effect, &self.model, &self.send),
             }
         }
@@ -355,7 +355,7 @@ impl App {
     /// handled.
     fn leave(&self) {
         if needs_saving(&self.model) {
-            browser::run(SideEffect::KeepRun, &self.model, &self.send);
+            browser::run(Effect::KeepRun, &self.model, &self.send);
         }
         presentation::save_tab_memory(&self.model);
         self.notes_sender.iter().for_each(NotesSender::leave);
@@ -365,9 +365,9 @@ impl App {
     fn tick(&self, passed: f64) -> Msg {
         match self.second_part_listener {
             // Approach the next event without reaching it, until the rest of the code has loaded.
-            Some(_) => {
-                Msg::Tick(passed.min((self.model.playback.until_next(&self.model.player) / 2.0).floor()))
-            }
+            Some(_) => Msg::Tick(
+                passed.min((self.model.run.playback.until_next(&self.model.run.player) / 2.0).floor()),
+            ),
             None => Msg::Tick(passed),
         }
     }
@@ -375,7 +375,7 @@ impl App {
     /// Gives the current moment to the ring, or only to its canvas. Returns whether the page must be rendered.
     fn update_ring(&mut self, is_moving: bool, has_changed: bool) -> bool {
         let stays = is_moving && self.ring.may_stay(&self.model);
-        self.motion.set_newer_moment(stays.then(|| (self.model.frame.clone(), self.model.now)));
+        self.motion.set_newer_moment(stays.then(|| (self.model.run.frame.clone(), self.model.run.now)));
         if stays {
             return false;
         }
@@ -385,7 +385,7 @@ impl App {
     }
 
     fn request_frame(&mut self, ctx: &Context<App>) {
-        let edition = Some(self.model.reading.edition);
+        let edition = Some(self.model.run.throttled_frame.edition);
         let is_drawn = self.outer_regions.revisions.iter().all(|drawn| *drawn == edition);
         let glides = self.model.steady_rate().filter(|_| self.second_part_listener.is_none());
         self.frames.schedule(ctx, &self.model, glides, is_drawn);
@@ -396,12 +396,12 @@ impl App {
         if let Some(comparison) = self.model.comparison_shown() {
             return DisplayTime { now: comparison.at, ..DisplayTime::default() };
         }
-        let Model { now, viewport, stretch, player, .. } = &self.model;
+        let Run { now, viewport, segment, player, .. } = &self.model.run;
         DisplayTime {
             now: if self.motion.newer_moment().is_some() { self.ring.now } else { *now },
             seen: viewport.offsets(),
             course: self.frames.clock,
-            travelling: stretch.as_ref().and_then(|stretch| stretch.travelling(player)),
+            travelling: segment.as_ref().and_then(|segment| segment.travelling(player)),
         }
     }
 
@@ -423,7 +423,7 @@ impl App {
     /// Not inlined, because it would be a tenth of the first part of the WebAssembly, which never calls it.
     #[inline(never)]
     fn draw_due_regions(&mut self, in_parts: bool) -> bool {
-        let edition = Some(self.model.reading.edition);
+        let edition = Some(self.model.run.throttled_frame.edition);
         if self.outer_regions.story.line.is_due(&self.model) {
             self.outer_regions.revisions[RegionGroup::Panels as usize] = None;
         }
@@ -438,7 +438,7 @@ impl App {
         due.sort_by_key(|part| self.outer_regions.revisions[*part as usize]);
         // During a long seek, all three parts are out of date in every frame. Render two parts per frame then, or the
         // last part would never get its turn.
-        let is_on_its_way = self.model.goal.is_some();
+        let is_on_its_way = self.model.run.goal.is_some();
         due.truncate(match (in_parts, is_on_its_way) {
             (false, _) => 3,
             (true, true) => 2,
@@ -475,13 +475,13 @@ impl App {
     fn min_interval(&self, part: RegionGroup) -> f64 {
         let is_real_time = self.model.min_visible_flight().0 > 0;
         match part {
-            RegionGroup::Logs if !cells::are_logs_long(&self.model.frame.cluster) => 0.0,
-            RegionGroup::Logs if self.model.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
-            RegionGroup::Logs if is_real_time && !self.model.frame.cluster.loads.is_empty() => {
+            RegionGroup::Logs if !cells::are_logs_long(&self.model.run.frame.cluster) => 0.0,
+            RegionGroup::Logs if self.model.run.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
+            RegionGroup::Logs if is_real_time && !self.model.run.frame.cluster.loads.is_empty() => {
                 LOGS_RENDER_INTERVAL
             }
             RegionGroup::Logs | RegionGroup::Panels if is_real_time => {
-                REAL_TIME_RENDER_INTERVAL_MS + 2.0 * self.model.reading.last_delay() / 1_000.0
+                REAL_TIME_RENDER_INTERVAL_MS + 2.0 * self.model.run.throttled_frame.last_delay() / 1_000.0
             }
             RegionGroup::Logs | RegionGroup::Panels | RegionGroup::Timeline => 0.0,
         }

@@ -17,7 +17,7 @@ use raftarium_page::model::decide::{PracticeMsg, Replayed, Round};
 use raftarium_page::model::lesson::LessonMsg;
 use raftarium_page::model::lesson::effects::LessonEffect;
 use raftarium_page::model::lesson::link::Link;
-use raftarium_page::model::msg::{Msg, SideEffect};
+use raftarium_page::model::msg::{Effect, Msg};
 use raftarium_page::model::stage::StageMsg;
 use raftarium_page::model::{Model, StartupInput};
 use raftarium_page::shell::update::apply as update;
@@ -56,8 +56,8 @@ pub fn learn(model: &mut Model, learn: LessonMsg) {
 
 /// Loads the files that the model requests.
 pub fn serve_requested_files(model: &mut Model) {
-    for effect in std::mem::take(&mut model.errands) {
-        if let SideEffect::Learn(LessonEffect::Fetch(file)) = effect {
+    for effect in std::mem::take(&mut model.effects) {
+        if let Effect::Learn(LessonEffect::Fetch(file)) = effect {
             let text =
                 files().get(&format!("{file}.json")).cloned().ok_or("the server answers 404".to_string());
             learn(model, LessonMsg::Loaded { file, text });
@@ -68,7 +68,7 @@ pub fn serve_requested_files(model: &mut Model) {
 pub fn open_lesson(link: Link) -> Model {
     let mut model = at_address("");
     learn(&mut model, LessonMsg::Open(link));
-    assert_eq!(model.learning.trouble, None);
+    assert_eq!(model.lesson.trouble, None);
     model
 }
 
@@ -88,7 +88,7 @@ pub fn practise(model: &mut Model, msg: PracticeMsg) {
 }
 
 pub fn round(model: &Model) -> &Round {
-    model.round.as_ref().unwrap()
+    model.practice.as_ref().unwrap()
 }
 
 /// Gives a yes or no, and then the right value if one is asked for.

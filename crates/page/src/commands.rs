@@ -14,6 +14,7 @@ use crate::model::branches::StepScope;
 use crate::model::console::line::LineContent;
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::model::queue::{Waiting, WaitingId};
+use crate::model::run::Run;
 use crate::model::stage::Stage;
 use crate::raft::{ServerId, Time};
 use crate::recording::Moment;
@@ -21,8 +22,7 @@ use crate::run::{apply, autosave, branches};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
 use crate::story;
-use crate::time::playhead::Playhead;
-use crate::time::seek::{is_present, sync_with_player};
+use crate::time::seek::is_present;
 use crate::words::language::phrase;
 
 /// The number of commands at the end of the queue that get a frame each during a jump in time.
@@ -50,8 +50,8 @@ pub fn submit_typed(model: &mut Model, statement: Statement, manner: Manner, typ
     match manner {
         Manner::Managed if can_manage(model) => send_or_queue(model, statement, typed),
         Manner::Managed | Manner::Exact => {
-            let cluster = &model.player.checked().cluster;
-            order::record_request(&mut model.stage, cluster, &statement, Manner::Exact);
+            let cluster = &model.run.player.checked().cluster;
+            order::record_request(&mut model.run.stage, cluster, &statement, Manner::Exact);
             apply_and_echo(model, statement, typed);
         }
         Manner::Scripted => apply_statement(model, statement),
@@ -61,14 +61,14 @@ pub fn submit_typed(model: &mut Model, statement: Statement, manner: Manner, typ
 /// Returns false in a lesson, which counts every statement as an action, and for real servers, which choose the client
 /// and find the leader themselves.
 pub fn can_manage(model: &Model) -> bool {
-    model.learning.link.is_none() && !model.player.checked().cluster.is_replay()
+    model.lesson.link.is_none() && !model.run.player.checked().cluster.is_replay()
 }
 
 fn send_or_queue(model: &mut Model, statement: Statement, typed: Option<String>) {
-    model.playhead().finish_seek();
+    model.run.finish_seek();
     // A new branch begins without waiting commands.
     let has_company = !apply::begins_branch(model);
-    if queue::is_due(&model.stage, &model.player.checked().cluster, &statement, has_company) {
+    if queue::is_due(&model.run.stage, &model.run.player.checked().cluster, &statement, has_company) {
         send(model, statement.clone(), typed);
         // The cluster hasn't settled as long as that lets another command go.
         while matches!(statement, Statement::Settle(_)) && release_due(model) {
@@ -77,20 +77,20 @@ fn send_or_queue(model: &mut Model, statement: Statement, typed: Option<String>)
         return;
     }
     // `expect reply` must not take an earlier request's reply for that of a waiting one.
-    let asker = model.heard.asker.filter(|_| queue::is_change(&statement));
-    model.heard = LastStatement { asker, ..LastStatement::since(&model.player) };
+    let asker = model.run.last_statement.asker.filter(|_| queue::is_change(&statement));
+    model.run.last_statement = LastStatement { asker, ..LastStatement::since(&model.run.player) };
     statements::enqueue(model, &statement, typed);
 }
 
 /// Runs a waiting command before its turn, at the end of its branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn send_now(model: &mut Model, id: WaitingId) {
-    if !is_present(model) {
-        let end = Moment::end_of(model.latest);
-        model.playhead().seek_towards(end);
-        sync_with_player(model);
+    if !is_present(&model.run) {
+        let end = Moment::end_of(model.run.latest);
+        model.run.seek_towards(end);
+        model.run.sync();
     }
-    if is_present(model) && model.stage.queue.get(id).is_some() {
+    if is_present(&model.run) && model.run.stage.queue.get(id).is_some() {
         branches::push_step(model);
         release(model, id);
         branches::record_playhead(model);
@@ -100,19 +100,19 @@ pub fn send_now(model: &mut Model, id: WaitingId) {
 /// Takes a waiting command out of the queue, as a step that can be undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn cancel(model: &mut Model, id: WaitingId) {
-    if model.stage.queue.get(id).is_none() {
+    if model.run.stage.queue.get(id).is_none() {
         return;
     }
     branches::push_step(model);
-    queue::withdraw_warning(&model.stage, &mut model.notice);
-    model.stage.queue.remove(id, false);
+    queue::withdraw_warning(&model.run.stage, &mut model.notice);
+    model.run.stage.queue.remove(id, false);
     report_finished_paste(model);
     autosave::schedule_save(model);
 }
 
 /// Runs a waiting command.
 fn release(model: &mut Model, id: WaitingId) {
-    if let Some(Waiting { statement, typed, .. }) = model.stage.queue.remove(id, true) {
+    if let Some(Waiting { statement, typed, .. }) = model.run.stage.queue.remove(id, true) {
         continue_branch(model, statement, typed);
         report_finished_paste(model);
     }
@@ -120,32 +120,32 @@ fn release(model: &mut Model, id: WaitingId) {
 
 /// Runs a statement that the queue had. It belongs to the undo step and the branch in which it joined the queue.
 fn continue_branch(model: &mut Model, statement: Statement, typed: Option<String>) {
-    sync_with_player(model);
-    let scope = std::mem::replace(&mut model.step_scope, StepScope::Releasing);
+    model.run.sync();
+    let scope = std::mem::replace(&mut model.run.step_scope, StepScope::Releasing);
     send(model, statement, typed);
-    model.step_scope = scope;
+    model.run.step_scope = scope;
 }
 
 /// Prints the summary of a paste, if its last waiting line has just left the queue.
 fn report_finished_paste(model: &mut Model) {
-    if let Some(ran) = model.stage.queue.take_finished_paste().filter(|ran| *ran > 1) {
-        model.playhead().print(LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
+    if let Some(ran) = model.run.stage.queue.take_finished_paste().filter(|ran| *ran > 1) {
+        model.run.print(LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
     }
 }
 
 /// Runs a managed statement whose turn has come.
 fn send(model: &mut Model, mut statement: Statement, typed: Option<String>) {
-    let cluster = &model.player.checked().cluster;
-    address_request(&mut statement, &model.stage, cluster);
-    order::record_request(&mut model.stage, cluster, &statement, Manner::Managed);
+    let cluster = &model.run.player.checked().cluster;
+    address_request(&mut statement, &model.run.stage, cluster);
+    order::record_request(&mut model.run.stage, cluster, &statement, Manner::Managed);
     let mut leaving = None;
     if let Statement::Remove { server, .. } = &mut statement {
         *server = cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
         leaving = Some(*server);
     }
     apply_and_echo(model, statement, typed);
-    if model.heard.refused.is_none() {
-        model.stage.queue.leaving.extend(leaving);
+    if model.run.last_statement.refused.is_none() {
+        model.run.stage.queue.leaving.extend(leaving);
     }
 }
 
@@ -162,12 +162,12 @@ pub fn address_request(statement: &mut Statement, stage: &Stage, cluster: &Clust
 
 /// Runs all waiting commands that are due, and switches off removed servers. Returns whether it ran a statement.
 pub fn release_due(model: &mut Model) -> bool {
-    if model.stage.is_idle() || model.goal.is_some() || !is_present(model) {
+    if model.run.stage.is_idle() || model.run.goal.is_some() || !is_present(&model.run) {
         return false;
     }
-    let LastStatement { after, refused, .. } = model.heard.clone();
+    let LastStatement { after, refused, .. } = model.run.last_statement.clone();
     let mut has_run = false;
-    while let Some(due) = queue::find_due(&mut model.stage, &model.player.checked().cluster) {
+    while let Some(due) = queue::find_due(&mut model.run.stage, &model.run.player.checked().cluster) {
         match due {
             queue::Due::Command(id) => release(model, id),
             queue::Due::SwitchOff(server) => continue_branch(model, Statement::Kill(server), None),
@@ -176,8 +176,8 @@ pub fn release_due(model: &mut Model) -> bool {
     }
     if has_run {
         // `expect` and `run until` still ask about the line that the user entered last.
-        model.heard = LastStatement { after, refused, asker: model.heard.asker };
-        keep_watching(&mut model.playhead());
+        model.run.last_statement = LastStatement { after, refused, asker: model.run.last_statement.asker };
+        keep_watching(&mut model.run);
     }
     has_run
 }
@@ -187,21 +187,21 @@ pub fn release_due(model: &mut Model) -> bool {
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
 pub fn release_during_jump(model: &mut Model) {
-    let is_batched = model.stage.queue.len() > UNBATCHED_COMMANDS;
-    let hurried = model.hurries;
-    model.hurries |= is_batched;
+    let is_batched = model.run.stage.queue.len() > UNBATCHED_COMMANDS;
+    let hurried = model.run.is_batching;
+    model.run.is_batching |= is_batched;
     release_due(model);
-    model.hurries = hurried;
+    model.run.is_batching = hurried;
 }
 
 /// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due. The
 /// caller must then sync the model with the player.
 pub fn release_until(model: &mut Model, end: Time) {
-    if model.stage.is_idle() || model.goal.is_some() {
+    if model.run.stage.is_idle() || model.run.goal.is_some() {
         return;
     }
     for _ in 0..MAX_STATEMENT_EVENTS {
-        if model.stage.is_idle() || !advance_towards(model, end) {
+        if model.run.stage.is_idle() || !advance_towards(model, end) {
             break;
         }
         release_during_jump(model);
@@ -211,19 +211,19 @@ pub fn release_until(model: &mut Model, end: Time) {
 /// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes
 /// by `end`.
 pub fn advance_towards(model: &mut Model, end: Time) -> bool {
-    let event = model.player.next_at().filter(|at| *at <= end);
-    let limit = order::find_next_limit(&model.stage, &model.player.checked().cluster);
+    let event = model.run.player.next_at().filter(|at| *at <= end);
+    let limit = order::find_next_limit(&model.run.stage, &model.run.player.checked().cluster);
     match limit.filter(|limit| *limit < event.unwrap_or(end)) {
         Some(limit) => {
-            model.player.run_to(limit);
+            model.run.player.run_to(limit);
             true
         }
-        None => event.is_some() && model.player.step(),
+        None => event.is_some() && model.run.player.step(),
     }
 }
 
 /// Keeps the headline and the short waits, which a statement from elsewhere ends.
-pub fn keep_watching(playhead: &mut Playhead) {
-    playhead.guide.statement_event = None;
-    playhead.guide.shortens_waits = !playhead.is_in_lesson;
+pub fn keep_watching(run: &mut Run) {
+    run.guide.statement_event = None;
+    run.guide.shortens_waits = !run.is_in_lesson;
 }

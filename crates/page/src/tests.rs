@@ -60,7 +60,7 @@ use crate::model::console::line::LineContent;
 use crate::model::explain::ExplainMsg;
 use crate::model::layout::{Section, Tool};
 use crate::model::lesson::LessonMsg;
-use crate::model::msg::{Msg, SelectableKind, SideEffect, UserAction};
+use crate::model::msg::{Effect, Msg, SelectableKind, UserAction};
 use crate::model::screen::{Dialog, Theme};
 use crate::model::stage::StageMsg;
 use crate::model::time::playback;
@@ -94,11 +94,11 @@ fn watch(model: &mut Model, seconds: u32) {
 
 /// Returns the statements of the run.
 fn statements(model: &Model) -> Vec<String> {
-    model.player.recording().acts.iter().map(|act| act.statement.to_string()).collect()
+    model.run.player.recording().acts.iter().map(|act| act.statement.to_string()).collect()
 }
 
 fn has_leader(model: &Model) -> bool {
-    model.frame.cluster.leader().is_some()
+    model.run.frame.cluster.leader().is_some()
 }
 
 fn new_model() -> Model {
@@ -116,14 +116,14 @@ fn open_address(fragment: &str) -> Model {
 fn with_a_leader() -> (Model, ServerId) {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    let leader = model.frame.cluster.leader().unwrap();
+    let leader = model.run.frame.cluster.leader().unwrap();
     update(&mut model, Msg::Select(Some(Selection::Server(leader))));
     update(&mut model, Msg::PlayOrPause);
     (model, leader)
 }
 
 fn console_lines(model: &Model) -> Vec<String> {
-    let words = model.talk.lines.iter().map(|line| match &line.words {
+    let words = model.run.console.lines.iter().map(|line| match &line.words {
         LineContent::Typed { text, .. }
         | LineContent::Clicked(text)
         | LineContent::Refused(text)
@@ -137,7 +137,11 @@ fn console_lines(model: &Model) -> Vec<String> {
 #[test]
 fn pausing_shows_the_latest_caption() {
     let (model, _) = with_a_leader();
-    assert!(model.reading.told.text.contains("it leads term"), "{:?}", model.reading.told);
+    assert!(
+        model.run.throttled_frame.told.text.contains("it leads term"),
+        "{:?}",
+        model.run.throttled_frame.told
+    );
 }
 
 #[test]
@@ -148,11 +152,11 @@ fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
     assert!(wall < 2_000_000.0, "{wall} µs");
     assert_ne!(model.pace(), playback::Pace::UntilLeader);
 
-    let before = model.now;
+    let before = model.run.now;
     for _ in 0..60 {
         update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
     }
-    let passed = model.now - before;
+    let passed = model.run.now - before;
     assert!((8_000..80_000).contains(&passed.0), "{passed:?} in a second at 1/100");
 }
 
@@ -173,26 +177,29 @@ fn playback_speeds_through_quiet_periods() {
 fn a_tab_that_was_hidden_does_not_jump() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    let before = model.now;
+    let before = model.run.now;
     update(&mut model, Msg::Tick(3_600_000_000.0));
-    assert!((model.now - before).0 < 20_000);
+    assert!((model.run.now - before).0 < 20_000);
 }
 
 #[test]
 fn healing_without_a_cut_keeps_the_future() {
     let (mut model, _) = with_a_leader();
-    let latest = model.latest;
+    let latest = model.run.latest;
     update(&mut model, Msg::Start);
     update(&mut model, Msg::Do(UserAction::Heal));
-    assert_eq!((model.latest, model.telling.told.text.as_str()), (latest, "Refused: No link is cut."));
+    assert_eq!(
+        (model.run.latest, model.run.caption.told.text.as_str()),
+        (latest, "Refused: No link is cut.")
+    );
 }
 
 #[test]
 fn tick_does_nothing_while_paused() {
     let (mut model, _) = with_a_leader();
-    let before = model.now;
+    let before = model.run.now;
     update(&mut model, Msg::Tick(16_000.0));
-    assert_eq!(model.now, before);
+    assert_eq!(model.run.now, before);
 }
 
 #[test]
@@ -201,10 +208,10 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
     play_until(&mut model, has_leader);
     let mut drawn = 0;
     for _ in 0..600 {
-        let (frame, now) = (model.frame.clone(), model.now);
+        let (frame, now) = (model.run.frame.clone(), model.run.now);
         let draws = update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
-        assert!(model.now > now);
-        assert!(draws || std::rc::Rc::ptr_eq(&frame, &model.frame), "what happened is drawn");
+        assert!(model.run.now > now);
+        assert!(draws || std::rc::Rc::ptr_eq(&frame, &model.run.frame), "what happened is drawn");
         drawn += u32::from(draws);
     }
     assert!((1..300).contains(&drawn), "{drawn} of 600");
@@ -215,28 +222,28 @@ fn stepping_pauses_and_works_in_both_directions() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Step(Direction::Onward));
-    assert!(!model.playback.playing);
-    let (event, at) = (model.frame.event.clone(), model.now);
+    assert!(!model.run.playback.playing);
+    let (event, at) = (model.run.frame.event.clone(), model.run.now);
     update(&mut model, Msg::Step(Direction::Onward));
     update(&mut model, Msg::Step(Direction::Back));
-    assert_eq!(model.frame.event, event);
-    assert!(model.now >= at);
+    assert_eq!(model.run.frame.event, event);
+    assert!(model.run.now >= at);
     update(&mut model, Msg::Start);
-    assert_eq!(model.now, Time(0));
+    assert_eq!(model.run.now, Time(0));
     update(&mut model, Msg::Latest);
-    assert!(model.now > at);
+    assert!(model.run.now > at);
 }
 
 #[test]
 fn a_turning_point_is_found_in_both_directions() {
     let mut model = new_model();
-    model.playback.still = true;
+    model.run.playback.still = true;
     update(&mut model, Msg::Turn(Direction::Onward));
-    let first = model.frame.event.clone().expect("an election is won");
+    let first = model.run.frame.event.clone().expect("an election is won");
     assert_eq!(crate::words::weight(&first), crate::words::Weight::Turning);
     update(&mut model, Msg::Turn(Direction::Onward));
     update(&mut model, Msg::Turn(Direction::Back));
-    assert_eq!(model.frame.event, Some(first));
+    assert_eq!(model.run.frame.event, Some(first));
 }
 
 #[test]
@@ -246,11 +253,11 @@ fn seeks_to_just_before_a_violation() {
     for line in ["break majority-elects one-vote-a-term", "timeout S3", "timeout S2", "run 50ms"] {
         command::run_command_line(&mut model, line);
     }
-    assert!(!model.frame.violations.is_empty() && model.telling.told.broken);
+    assert!(!model.run.frame.violations.is_empty() && model.run.caption.told.broken);
     update(&mut model, Msg::BeforeViolation);
-    assert!(model.frame.violations.is_empty());
+    assert!(model.run.frame.violations.is_empty());
     update(&mut model, Msg::Step(Direction::Onward));
-    assert!(!model.frame.violations.is_empty());
+    assert!(!model.run.frame.violations.is_empty());
 }
 
 #[test]
@@ -258,20 +265,20 @@ fn invalid_setting_is_reported_in_the_caption() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
     update(&mut model, Msg::Try("set loss=20%".into()));
-    assert!(!model.telling.told.text.starts_with("Refused"), "{:?}", model.telling.told);
+    assert!(!model.run.caption.told.text.starts_with("Refused"), "{:?}", model.run.caption.told);
     update(&mut model, Msg::Try("set loss=much".into()));
-    assert!(model.telling.told.text.starts_with("Refused: loss takes"), "{:?}", model.telling.told);
-    assert_eq!(model.frame.cluster.settings.link.loss.0, 200_000);
+    assert!(model.run.caption.told.text.starts_with("Refused: loss takes"), "{:?}", model.run.caption.told);
+    assert_eq!(model.run.frame.cluster.settings.link.loss.0, 200_000);
 }
 
 #[test]
 fn click_echoes_its_statement() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    assert!(model.frame.cluster.machines[&leader].host.is_none());
+    assert!(model.run.frame.cluster.machines[&leader].host.is_none());
     assert_eq!(console_lines(&model), [format!("kill {leader}")]);
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    assert!(model.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -279,7 +286,7 @@ fn a_refused_statement_says_why_and_changes_nothing() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Say(Statement::Start(leader)));
     assert_eq!(console_lines(&model).len(), 2);
-    assert!(model.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -293,7 +300,7 @@ fn crash_without_a_selection_asks_for_one() {
 fn the_cut_shortcut_cycles_through_a_links_directions() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::SelectNext(SelectableKind::Link));
-    let Some(Selection::Link(ends)) = model.selection else { panic!("no link is selected") };
+    let Some(Selection::Link(ends)) = model.run.selection else { panic!("no link is selected") };
     assert_eq!(ends.from, leader.into());
     for _ in 0..4 {
         update(&mut model, Msg::Do(UserAction::CutOrCopy));
@@ -307,16 +314,16 @@ fn the_cut_shortcut_cycles_through_a_links_directions() {
     for _ in 0..4 {
         update(&mut model, Msg::SelectNext(SelectableKind::Link));
     }
-    assert_eq!(model.selection, Some(Selection::Link(ends)), "after its last link comes its first");
+    assert_eq!(model.run.selection, Some(Selection::Link(ends)), "after its last link comes its first");
 }
 
 #[test]
 fn selecting_a_message_pauses() {
     let mut model = new_model();
-    play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
+    play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
     update(&mut model, Msg::SelectNext(SelectableKind::Message));
-    assert!(!model.playback.playing);
-    let Some(Selection::Message(id)) = model.selection else { panic!("no message is selected") };
+    assert!(!model.run.playback.playing);
+    let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
     for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
         update(&mut model, Msg::Do(action));
     }
@@ -324,16 +331,16 @@ fn selecting_a_message_pauses() {
         console_lines(&model),
         ["hold", "release", "duplicate", "drop"].map(|word| format!("{word} {id}"))
     );
-    assert_eq!(model.selection, None, "what is gone cannot be looked at");
+    assert_eq!(model.run.selection, None, "what is gone cannot be looked at");
 }
 
 #[test]
 fn a_message_can_be_delayed_and_delivered_by_key() {
     let mut model = new_model();
-    play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
+    play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
     update(&mut model, Msg::SelectNext(SelectableKind::Message));
-    let Some(Selection::Message(id)) = model.selection else { panic!("no message is selected") };
-    let arrives = |model: &Model| model.frame.cluster.network.in_flight[&id].packet.arrives_at;
+    let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
+    let arrives = |model: &Model| model.run.frame.cluster.network.in_flight[&id].packet.arrives_at;
     let before = arrives(&model);
     update(&mut model, Msg::Do(UserAction::Delay));
     assert!(arrives(&model) > before);
@@ -343,7 +350,7 @@ fn a_message_can_be_delayed_and_delivered_by_key() {
         output[0].starts_with(&format!("delay {id} ")) && output[1] == format!("deliver {id}"),
         "{output:?}"
     );
-    assert_eq!(model.selection, None, "it has arrived");
+    assert_eq!(model.run.selection, None, "it has arrived");
 }
 
 #[test]
@@ -351,15 +358,15 @@ fn selection_is_kept_if_no_message_is_in_flight() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Start);
     update(&mut model, Msg::SelectNext(SelectableKind::Message));
-    assert_eq!(model.selection, Some(Selection::Server(leader)));
-    assert!(model.telling.told.text.contains("no message"), "{:?}", model.telling.told);
+    assert_eq!(model.run.selection, Some(Selection::Server(leader)));
+    assert!(model.run.caption.told.text.contains("no message"), "{:?}", model.run.caption.told);
 }
 
 #[test]
 fn crashing_the_leader_shows_the_consequence() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    let shown = model.telling.told.text.clone();
+    let shown = model.run.caption.told.text.clone();
     assert!(shown.contains(&leader.to_string()) && shown.contains("No leader: "), "{shown}");
 }
 
@@ -368,19 +375,19 @@ fn time_waits_while_a_message_is_dragged() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Grasp(true));
-    let before = model.now;
+    let before = model.run.now;
     update(&mut model, Msg::Tick(16_000.0));
-    assert_eq!(model.now, before);
+    assert_eq!(model.run.now, before);
     update(&mut model, Msg::Grasp(false));
     update(&mut model, Msg::Tick(16_000.0));
-    assert!(model.now > before);
+    assert!(model.run.now > before);
 }
 
 #[test]
 fn refusal_is_shown_in_the_caption() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::Promote));
-    assert!(model.telling.told.text.starts_with("Refused: "), "{:?}", model.telling.told);
+    assert!(model.run.caption.told.text.starts_with("Refused: "), "{:?}", model.run.caption.told);
 }
 
 #[test]
@@ -410,9 +417,9 @@ fn slow_steady_playback_uses_browser_animations() {
     play_until(&mut model, |model| model.steady_rate().is_some());
     assert_eq!(model.steady_rate(), Some(0.01));
     let next = model.until_next();
-    let events = model.player.events().len();
+    let events = model.run.player.events().len();
     update(&mut model, Msg::Tick((next - 1_000.0).min(99_000.0)));
-    assert_eq!(model.player.events().len(), events, "nothing happens before");
+    assert_eq!(model.run.player.events().len(), events, "nothing happens before");
     for (msg, glides) in [
         (Msg::Speed(playback::SPEEDS.len() - 1), false),
         (Msg::Speed(playback::DEFAULT_SPEED), true),
@@ -429,16 +436,19 @@ fn slow_steady_playback_uses_browser_animations() {
 fn the_past_can_be_changed_and_what_came_later_is_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    let crashed_at = model.now;
+    let crashed_at = model.run.now;
     for _ in 0..3 {
         update(&mut model, Msg::Step(Direction::Onward));
     }
     update(&mut model, Msg::Seek(Time(crashed_at.0 - 1_000)));
-    assert!(model.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
     update(&mut model, Msg::Do(UserAction::Isolate));
-    assert_eq!(model.talk.lines.iter().map(|line| line.undone).collect::<Vec<_>>(), [true, false, false]);
+    assert_eq!(
+        model.run.console.lines.iter().map(|line| line.undone).collect::<Vec<_>>(),
+        [true, false, false]
+    );
     update(&mut model, Msg::Latest);
-    assert!(model.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -458,9 +468,9 @@ fn escape_closes_what_is_open_first() {
     update(&mut model, Msg::Show(Dialog::Keys));
     update(&mut model, Msg::Escape);
     assert_eq!(model.screen.dialog, None);
-    assert!(model.selection.is_some());
+    assert!(model.run.selection.is_some());
     update(&mut model, Msg::Escape);
-    assert_eq!(model.selection, None);
+    assert_eq!(model.run.selection, None);
 }
 
 #[test]
@@ -468,5 +478,5 @@ fn the_theme_is_changed_and_remembered() {
     let mut model = new_model();
     update(&mut model, Msg::ChangeTheme);
     assert_eq!(model.screen.look.theme, Theme::Dark);
-    assert_eq!(model.errands, [SideEffect::Paint, SideEffect::KeepLook]);
+    assert_eq!(model.effects, [Effect::Paint, Effect::KeepLook]);
 }

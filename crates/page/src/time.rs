@@ -5,7 +5,6 @@ pub mod notes;
 pub mod origins;
 pub mod overview;
 pub mod places;
-pub mod playhead;
 pub mod ring_frame;
 pub mod scrubbing;
 pub mod seek;

@@ -10,20 +10,20 @@ const DAILY_KEY: &str = "daily";
 
 /// Loads what earlier visits have stored.
 pub(crate) fn load(model: &mut Model) {
-    model.guide.writes_example &= storage::get(EXAMPLE_KEY).is_none();
-    Rc::make_mut(&mut model.learning).review_state.daily = storage::get(DAILY_KEY);
+    model.run.guide.writes_example &= storage::get(EXAMPLE_KEY).is_none();
+    Rc::make_mut(&mut model.lesson).review_state.daily = storage::get(DAILY_KEY);
 }
 
 /// Stores what is new. If the storage is full, the next visit merely chooses again.
 pub(crate) fn save(model: &mut Model) {
-    if model.guide.has_only_auto_write
-        && std::mem::take(&mut model.guide.writes_example)
+    if model.run.guide.has_only_auto_write
+        && std::mem::take(&mut model.run.guide.writes_example)
         && !model.screen.embedded
     {
         storage::set(EXAMPLE_KEY, "true");
     }
-    if model.learning.review_state.is_daily_unsaved {
-        let review_state = &mut Rc::make_mut(&mut model.learning).review_state;
+    if model.lesson.review_state.is_daily_unsaved {
+        let review_state = &mut Rc::make_mut(&mut model.lesson).review_state;
         review_state.is_daily_unsaved = false;
         storage::set(DAILY_KEY, review_state.daily.as_deref().unwrap_or_default());
     }

@@ -42,7 +42,7 @@ pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
 
 /// Downloads the open run's client history as JSON.
 pub(crate) fn export_history(model: &Model) {
-    let history = model.player.checked().witness.history();
+    let history = model.run.player.checked().witness.history();
     let text = history::write([(Some(model.runs.name.as_str()), history)]);
     files::download_text(&format!("{} history.json", model.runs.name), &text);
 }

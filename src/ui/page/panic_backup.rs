@@ -46,14 +46,16 @@ pub fn install_hook() {
 /// Updates the backup from the model.
 pub fn refresh(model: &Model) {
     BACKUP.with_borrow_mut(|last| {
-        (last.end, last.now, last.speed) = (model.latest, model.moment(), model.playback.stop);
-        let recording = model.player.recording();
+        (last.end, last.now, last.speed) = (model.run.latest, model.run.moment(), model.run.playback.stop);
+        let recording = model.run.player.recording();
         if last.name != model.runs.name || !is_same(&last.recording, recording) {
             last.name.clone_from(&model.runs.name);
             last.recording.clone_from(recording);
         }
-        if last.branches.open != model.branches.open || !Rc::ptr_eq(&last.branches.all, &model.branches.all) {
-            last.branches = model.branches.without_undo();
+        if last.branches.open != model.run.branches.open
+            || !Rc::ptr_eq(&last.branches.all, &model.run.branches.all)
+        {
+            last.branches = model.run.branches.without_undo();
         }
     });
 }
@@ -134,6 +136,9 @@ mod tests {
         update(&mut model, Msg::Do(UserAction::AddServer));
         kept(&model);
         let (_, text) = last_run();
-        assert_eq!(saved_run::read(&text).expect("it can be opened").recording, *model.player.recording());
+        assert_eq!(
+            saved_run::read(&text).expect("it can be opened").recording,
+            *model.run.player.recording()
+        );
     }
 }

@@ -47,12 +47,12 @@ pub(super) struct Story {
 
 impl App {
     fn moment(&self) -> Moment {
-        Moment(self.model.frame.clone())
+        Moment(self.model.run.frame.clone())
     }
 
     /// Returns whether a screen reader is about to hear an answer. It hears nothing about the way there.
     fn awaits_answer(&self) -> bool {
-        self.model.playback.playing && self.model.transcript.awaits_answer()
+        self.model.run.playback.playing && self.model.run.transcript.awaits_answer()
     }
 
     /// Returns the classes that `styles/frame.css` and `styles/grid.css` read, and those that only paint. `:has()` would restyle the page for
@@ -60,7 +60,7 @@ impl App {
     pub(super) fn layout_classes(&self) -> Classes {
         let model = &self.model;
         let layout = model.layout();
-        let cluster = &model.frame.cluster;
+        let cluster = &model.run.frame.cluster;
         let narrator = match layout.narrator {
             None => "tells-nothing",
             Some(Narrator::Card) => "tells-card",
@@ -72,13 +72,13 @@ impl App {
         };
         let servers = seated_servers(cluster).count();
         let is_lesson = layout.narrator == Some(Narrator::Lesson);
-        let told = &model.reading.told;
+        let told = &model.run.throttled_frame.told;
         let is_refusal = told.at.is_some() && told.event.is_none();
         let is_broken = matches!(Alarm::of(model), Alarm::Since(_));
-        let awaits_play = !model.learning.is_asking() && guide::awaits_play(model);
+        let awaits_play = !model.lesson.is_asking() && guide::awaits_play(model);
         let is_story = layout.narrator == Some(Narrator::Notes);
         let is_slide = is_lesson && model.screen.present;
-        let slide = if is_slide { lesson::slide::frame_classes(&model.learning) } else { "" };
+        let slide = if is_slide { lesson::slide::frame_classes(&model.lesson) } else { "" };
         let subject = lesson::subject::of(model);
         let classes = [
             ("app", true),
@@ -94,11 +94,11 @@ impl App {
             ("has-inside", layout.tool == Some(Tool::Inside)),
             ("has-commands", layout.tool == Some(Tool::Commands)),
             ("has-events", layout.tool == Some(Tool::Events)),
-            ("has-feedback", matches!(model.learning.at.answer, AnswerState::Told(..))),
+            ("has-feedback", matches!(model.lesson.at.answer, AnswerState::Told(..))),
             ("has-transcript", field::shows_transcript(model)),
-            ("has-mistake", model.stage.mistake.is_some()),
-            ("is-challenge", is_lesson && model.learning.lesson.is_none() && model.learning.sheet.is_some()),
-            ("folds-logs", lesson::subject::folds_logs(&model.learning)),
+            ("has-mistake", model.run.stage.mistake.is_some()),
+            ("is-challenge", is_lesson && model.lesson.lesson.is_none() && model.lesson.sheet.is_some()),
+            ("folds-logs", lesson::subject::folds_logs(&model.lesson)),
             ("is-bare", layout.host != Host::Page),
             ("embedded", layout.host == Host::Embedded),
             ("about-data", is_lesson && subject.has_data),
@@ -106,7 +106,7 @@ impl App {
             ("has-row-letters", subject.has_letters),
             ("hides-data", !subject.has_data && lesson::subject::is_data_empty(cluster)),
             ("tells-harm", guide::is_about_harm(model)),
-            ("needs-headline", is_refusal || is_broken || awaits_play || model.learning.at.away),
+            ("needs-headline", is_refusal || is_broken || awaits_play || model.lesson.at.away),
             (
                 "has-remark",
                 is_story
@@ -120,10 +120,10 @@ impl App {
             ("awaits-play", awaits_play),
             ("has-notice", model.notice.is_some()),
             ("is-modified", is_modified(cluster)),
-            ("quiz", model.learning.is_asking()),
-            ("answers-in-ring", model.learning.asks_for_servers()),
+            ("quiz", model.lesson.is_asking()),
+            ("answers-in-ring", model.lesson.asks_for_servers()),
             ("hectic", model.min_visible_flight().0 > 0 && !cluster.loads.is_empty()),
-            ("paused", !model.playback.playing),
+            ("paused", !model.run.playback.playing),
         ];
         classes.into_iter().filter(|(_, applies)| *applies).map(|(class, _)| class).collect()
     }
@@ -150,7 +150,7 @@ impl App {
             <>
                 if model.has_menu() && !model.shows_puzzles() { { menu::view(model, &self.send) } }
                 if model.shows_history() {
-                    <div class="picture-controls">{ view::diagram::tools::view(model.viewport.level, &self.send) }</div>
+                    <div class="picture-controls">{ view::diagram::tools::view(model.run.viewport.level, &self.send) }</div>
                 }
             </>
         }
@@ -158,7 +158,7 @@ impl App {
 
     /// Draws the line under the headline, the action buttons and the guide.
     pub(super) fn story(&self) -> Story {
-        let (model, send, frame) = (&self.model, &self.send, &self.model.frame);
+        let (model, send, frame) = (&self.model, &self.send, &self.model.run.frame);
         let telling = alarm::narrate(model);
         let narrator = model.layout().narrator;
         let (next, mut card) = guide::advise(model).map_or((None, None), |(next, card)| (Some(next), card));
@@ -166,7 +166,7 @@ impl App {
         line.update(model, &telling, card.as_ref());
         card.iter_mut().for_each(|card| card.is_your_turn &= line.invitation.is_new());
         // The tour goes on only when the line about this moment is there to be read.
-        let is_reading = line.is_overtaken && model.playback.playing;
+        let is_reading = line.is_overtaken && model.run.playback.playing;
         let next =
             next.filter(|_| !is_reading && !card.as_ref().is_some_and(|card| card.has_primary_button()));
         let mut offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
@@ -190,7 +190,7 @@ impl App {
         let regions = &self.outer_regions;
         html! {
             <main class="stage">
-                if let Some(round) = &self.model.round { { view::decide::view(round, &self.model, &self.send) } }
+                if let Some(round) = &self.model.practice { { view::decide::view(round, &self.model, &self.send) } }
                 if let Some(puzzles) = &self.model.puzzles { { view::puzzles::view(puzzles, &self.model, &self.send) } }
                 if !self.model.shows_puzzles() && self.model.comparison_shown().is_none() { { self.headline_and_picture() } }
                 { regions.picture_controls.clone() }
@@ -206,43 +206,43 @@ impl App {
 
     fn headline_and_picture(&self) -> Html {
         let (model, send, story) = (&self.model, &self.send, &self.outer_regions.story);
-        let quiet = model.learning.is_asking()
+        let quiet = model.lesson.is_asking()
             || self.awaits_answer()
-            || model.playback.is_scenario && model.playback.playing;
+            || model.run.playback.is_scenario && model.run.playback.playing;
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
         let play = FreePlay {
             // The page's own write has no answer under the field, so its client stays and says what it did.
             omits_idle_clients: stage::is_free_play(model)
-                && !model.guide.has_only_auto_write
-                && !model.playback.is_scenario,
+                && !model.run.guide.has_only_auto_write
+                && !model.run.playback.is_scenario,
             omits_waiting_clients: false,
             text_size: model.screen.text_size,
             has_hints: story.line.invitation.has_hints()
                 && !model.has_menu()
                 && self.ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(model),
-            readings: model.learning.link.as_ref().map(|_| view::lesson::readings::list(model).into()),
+            readings: model.lesson.link.as_ref().map(|_| view::lesson::readings::list(model).into()),
         };
         let (options, options_class) =
-            model.learning.link.as_ref().and_then(|_| view::lesson::options::view(model)).unzip();
+            model.lesson.link.as_ref().and_then(|_| view::lesson::options::view(model)).unzip();
         html! {
                     <>
                         <section class="now" aria-label={phrase!("stage.now").text()}>
                             if self.second_part_listener.is_none() {
-                                <Caption told={model.reading.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
-                                    troubled={story.is_troubled} {quiet} playing={model.playback.playing} send={send.clone()} />
+                                <Caption told={model.run.throttled_frame.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
+                                    troubled={story.is_troubled} {quiet} playing={model.run.playback.playing} send={send.clone()} />
                             }
                             { story.status.clone() }
                         </section>
                         <div class={classes!("cluster", options_class)} oncontextmenu={menu::expand_on_right_click(send)}>
-                            if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
+                            if model.run.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
-                            <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
-                                say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
+                            <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.run.selection} select={self.select.clone()}
+                                say={self.on_statement.clone()} still={model.run.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
                                 lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
-                                plain={!has_paper_words()} quiz={model.learning.is_asking()} {suggestion}
-                                playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
+                                plain={!has_paper_words()} quiz={model.lesson.is_asking()} {suggestion}
+                                playing={model.run.playback.playing} upcoming={requests::upcoming(&model.lesson, &model.run.frame.cluster)}
                                 picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
                                 next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} tallies={self.ring.tallies.clone()} />
                             </ContextProvider<FreePlay>>
@@ -256,20 +256,19 @@ impl App {
     /// Draws the logs. The History has its own, and gets only their text for screen readers here.
     pub(super) fn logs(&self) -> Html {
         let model = &self.model;
-        let quiz = model.learning.is_asking();
+        let quiz = model.lesson.is_asking();
         let logs = logs::Props {
             moment: self.moment(),
-            selection: model.selection,
+            selection: model.run.selection,
             plain: !has_paper_words(),
             quiz,
             send: self.send.clone(),
         };
         let has_terms = lesson::subject::of(model).has_terms
             || model.activity().is_mistake()
-            || notes::are_told(model) && is_modified(&model.frame.cluster);
+            || notes::are_told(model) && is_modified(&model.run.frame.cluster);
         let purpose =
-            if has_terms || model.learning.step().is_some() || notes::are_told(model) || model.screen.present
-            {
+            if has_terms || model.lesson.step().is_some() || notes::are_told(model) || model.screen.present {
                 Purpose::Explanation
             } else {
                 Purpose::Play
@@ -277,10 +276,10 @@ impl App {
         match model.layout().picture {
             _ if model.comparison_shown().is_some() => Html::default(),
             Picture::Puzzle => Html::default(),
-            Picture::History => view::diagram::holdings::view(&model.frame, quiz),
+            Picture::History => view::diagram::holdings::view(&model.run.frame, quiz),
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-                    if lesson::subject::folds_logs(&model.learning) { { view::lesson::folded_logs::view(&model.frame.cluster, &self.send) } }
+                    if lesson::subject::folds_logs(&model.lesson) { { view::lesson::folded_logs::view(&model.run.frame.cluster, &self.send) } }
                     <LogsForPurpose {logs} {purpose} {has_terms} run={model.runs.name.clone()} />
                 </div>
             },
@@ -309,7 +308,7 @@ impl App {
 /// Returns whether the action buttons are under the ring. A lesson that isn't presented has them in its text.
 fn has_action_row(model: &Model) -> bool {
     match model.layout().narrator {
-        Some(Narrator::Lesson) => model.screen.present && lesson::slide::has_actions(&model.learning),
+        Some(Narrator::Lesson) => model.screen.present && lesson::slide::has_actions(&model.lesson),
         Some(Narrator::Puzzle | Narrator::Case) => false,
         Some(Narrator::Card | Narrator::Notes | Narrator::Script) | None => true,
     }

@@ -50,7 +50,7 @@ pub(crate) struct Seat {
 impl Seat {
     pub fn of(model: &Model) -> Option<Seat> {
         network::is_offered(model).then(|| Seat {
-            waiting: model.stage.waiting_servers().collect(),
+            waiting: model.run.stage.waiting_servers().collect(),
             is_full: stage::next_server(model).is_none(),
         })
     }

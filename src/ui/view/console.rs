@@ -34,7 +34,7 @@ pub(crate) fn draw_cell(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <section class="transcript" aria-label={name}>
             <h2>{ name }</h2>
-            if !model.transcript.items.is_empty() {
+            if !model.run.transcript.items.is_empty() {
                 { options(model, send) }
                 { view(model, send) }
             } else if field::explains_examples(model) {
@@ -47,8 +47,8 @@ pub(crate) fn draw_cell(model: &Model, send: &Callback<Msg>) -> Html {
 /// Draws the transcript, and under it the usage of the command that is being typed.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let transcript = &model.transcript;
-    let talk = &model.talk;
+    let transcript = &model.run.transcript;
+    let talk = &model.run.console;
     let draw_news = |line: &usize| {
         let command = shown::cut(&transcript.find_answer(*line)?.command, MAX_NEWS_LETTERS);
         let id = item::element_id(ItemKey::Line(*line));
@@ -58,7 +58,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="console">
-            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={model.stage.submissions}
+            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={model.run.stage.submissions}
                 has_examples={field::explains_examples(model)} send={send.clone()} />
             if !transcript.news.is_empty() {
                 <p class="console-news">{ phrase!("console.news.show").text() }{ for transcript.news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_news) }</p>
@@ -123,7 +123,7 @@ pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
         <details class="console-options">
             <summary>{ phrase!("console.options").text() }</summary>
             <div>
-                { toolbar(&model.talk, send) }
+                { toolbar(&model.run.console, send) }
                 if network::is_offered(model) {
                     <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
                 }

@@ -31,7 +31,7 @@ const BANK_ADDRESS: &str = "./cases.txt";
 /// Draws the whole stage.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(round: &Rc<Round>, model: &Model, send: &Callback<Msg>) -> Html {
-    let learning = &model.learning;
+    let learning = &model.lesson;
     let content = match (&learning.bank, round.asked().zip(round.shown.as_ref())) {
         (LoadState::Not | LoadState::Coming, _) => {
             html! { <div class="case-side"><p class="loading">{ phrase!("decide.loading").text() }</p></div> }
@@ -131,7 +131,7 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, model: &Model, send: &Cal
             } else if let Some((missed, said)) = shown.value.zip(asked.given.filter(|it| it.is_right).and_then(|it| it.wrong_value)) {
                 { value_verdict(round, model, shown, (missed, said), send) }
             } else {
-                { verdict(round, model, asked, shown, !model.learning.is_own_course, send) }
+                { verdict(round, model, asked, shown, !model.lesson.is_own_course, send) }
             }
         </>
     }

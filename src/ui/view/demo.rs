@@ -38,9 +38,9 @@ impl DemoLines {
     pub fn of(model: &Model, stops: &Stops<Msg>, send: &Callback<Msg>) -> Option<DemoLines> {
         editor::is_offered(model).then(|| DemoLines {
             rows: editor::list_rows(model),
-            ending: stops.list.get(notes::in_run(&model.player).count()).cloned(),
-            draft: model.demo.draft.clone(),
-            can_undo_and_redo: model.branches.can_undo_and_redo(),
+            ending: stops.list.get(notes::in_run(&model.run.player).count()).cloned(),
+            draft: model.run.demo.draft.clone(),
+            can_undo_and_redo: model.run.branches.can_undo_and_redo(),
             send: send.clone(),
         })
     }

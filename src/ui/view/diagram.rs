@@ -65,14 +65,15 @@ impl PartialEq for SharedScene {
 /// Draws the History, if the model shows it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let viewport = &model.viewport;
+    let viewport = &model.run.viewport;
     let Some(scene) = viewport.scene.clone().map(SharedScene) else { return Html::default() };
-    let away =
-        viewport.offscreen_side().map(|side| (side, model.now.0 as f64 / model.latest.0.max(1) as f64));
+    let away = viewport
+        .offscreen_side()
+        .map(|side| (side, model.run.now.0 as f64 / model.run.latest.0.max(1) as f64));
     html! {
-        <Diagram {scene} reading={Moment(model.reading.frame.clone())} visible={(!model.playback.playing).then(|| viewport.visible())}
-            {away} highlights={history_highlights::collect(model)} selection={model.selection} picked={answers::picked_servers(model)}
-            is_quiz={model.learning.is_asking()} is_embedded={model.screen.embedded} send={send.clone()} />
+        <Diagram {scene} reading={Moment(model.run.throttled_frame.frame.clone())} visible={(!model.run.playback.playing).then(|| viewport.visible())}
+            {away} highlights={history_highlights::collect(model)} selection={model.run.selection} picked={answers::picked_servers(model)}
+            is_quiz={model.lesson.is_asking()} is_embedded={model.screen.embedded} send={send.clone()} />
     }
 }
 

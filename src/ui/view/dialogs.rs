@@ -116,12 +116,12 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
             ),
         ),
         Sheet::Comparison => {
-            return html! { <>{ header::over_comparison(model, send) }{ compare_runs::view(model.beside.as_deref(), send) }</> };
+            return html! { <>{ header::over_comparison(model, send) }{ compare_runs::view(model.run.run_comparison.as_deref(), send) }</> };
         }
         Sheet::Share => {
-            let has_own_link = model.learning.link.is_some() || model.unmodified_scenario().is_some();
+            let has_own_link = model.lesson.link.is_some() || model.unmodified_scenario().is_some();
             let exports = share::exports(dialog == Dialog::Picture, send);
-            let waiting = queue::describe_unrecorded(&model.stage)
+            let waiting = queue::describe_unrecorded(&model.run.stage)
                 .filter(|_| !model.sharing.of_lesson)
                 .map(|text| html! { <div class="share"><p><b>{ text }</b></p></div> });
             (

@@ -18,7 +18,7 @@ pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -
     let content = match model.layout().narrator {
         None | Some(Narrator::Card | Narrator::Case) => return Html::default(),
         Some(Narrator::Notes) => notes(model, send),
-        Some(Narrator::Script) => script_runner::view(model.stepping.as_deref(), send),
+        Some(Narrator::Script) => script_runner::view(model.run.script.as_deref(), send),
         Some(Narrator::Lesson) => lesson::view(model, action_buttons, send),
         Some(Narrator::Puzzle) => puzzles::narration(model, send),
     };
@@ -30,8 +30,8 @@ fn notes(model: &Model, send: &Callback<Msg>) -> Html {
     let (stops, sentence) = stops::of_notes(model);
     // A caption describes its own moment, so it fades while a scenario plays on to the next one.
     let is_past = model.unmodified_scenario().is_some()
-        && model.playback.playing
-        && model.playback.reading_time_left <= 0.0;
+        && model.run.playback.playing
+        && model.run.playback.reading_time_left <= 0.0;
     narrate(
         stops,
         html! { <p class={classes!("note", is_past.then_some("is-past"))}>{ keep_equations_whole(&sentence) }</p> },

@@ -36,7 +36,7 @@ use crate::words::language::{phrase, translate};
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let heading = heading::of(model);
     let faults = faults::list(model);
-    let is_modified = is_modified(&model.frame.cluster);
+    let is_modified = is_modified(&model.run.frame.cluster);
     let unsaved = model.has_unsaved_work().then(|| model.name_unsaved_work());
     let can_be_item = heading.is_some() || notes::exist(model);
     let title = heading.as_ref().map(|heading| heading.stops.title.clone());
@@ -47,7 +47,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             { name() }
             if model.layout().tool == Some(Tool::Commands) { { commands_heading(send) } }
             if let Some(heading) = heading { { activity(heading, model, send) } }
-            if !faults.is_empty() { { conditions::view(faults, model.frame.cluster.settings.link.loss, send) } } else if is_modified { { modified_tag() } }
+            if !faults.is_empty() { { conditions::view(faults, model.run.frame.cluster.settings.link.loss, send) } } else if is_modified { { modified_tag() } }
             if can_be_item { { add_to_lecture("btn plain add-to-lecture", model, send) } }
             if offers_lectures { { lectures_button(send) } }
             <Links {title} {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
@@ -81,7 +81,7 @@ fn activity(
     let own_list = DemoLines::of(model, &stops, send)
         .filter(|_| items.is_empty() || !model.screen.present)
         .map(|lines| Callback::from(move |close| lines.view(&close)));
-    let opening = model.demo.is_list_requested.then_some(Msg::Stage(StageMsg::Demo(DemoMsg::Opened)));
+    let opening = model.run.demo.is_list_requested.then_some(Msg::Stage(StageMsg::Demo(DemoMsg::Opened)));
     html! { <><Place<Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ demo::keep_button(model, send) }</> }
 }
 

@@ -80,11 +80,11 @@ impl PartialEq for Props {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -> Html {
     let lesson = Props {
-        learning: model.learning.clone(),
+        learning: model.lesson.clone(),
         drafts: model.drafts.clone(),
         showing: show::is_under_way(model),
         locks: model.locks,
-        talk: model.talk.clone(),
+        talk: model.run.console.clone(),
         send: send.clone(),
     };
     html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={model.screen.present} /> }

@@ -25,7 +25,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
     ];
     let shelves =
         shelves.map(|(it, label)| (label.text(), it == shelf, Msg::Stage(StageMsg::OpenLibrary(it))));
-    let learning = &model.learning;
+    let learning = &model.lesson;
     let content = match (shelf, &learning.results) {
         (Shelf::Scenarios, _) => scenarios::all(send),
         (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
@@ -38,7 +38,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Runs, _) => html! {
             <>
                 { lecture::offer(model, send) }
-                if let Some(script) = &model.script.draft { { draft::view(script, send) } }
+                if let Some(script) = &model.run.script_progress.draft { { draft::view(script, send) } }
                 <div class="saved-runs">{ runs::draw(model, send) }{ lecture::view(phrase!("playlist.title"), model, send) }</div>
                 <div class="runs">{ backup::view(&learning.said, send) }</div>
             </>

@@ -19,8 +19,8 @@ pub(crate) struct OpenTask(Option<Rc<LessonState>>);
 impl OpenTask {
     /// On a slide, an action that the task forbids begins a "what if".
     pub fn of(model: &Model) -> OpenTask {
-        let is_open = model.learning.is_staged() && model.learning.task().is_some() && !model.screen.present;
-        OpenTask(is_open.then(|| model.learning.clone()))
+        let is_open = model.lesson.is_staged() && model.lesson.task().is_some() && !model.screen.present;
+        OpenTask(is_open.then(|| model.lesson.clone()))
     }
 
     /// Returns whether the task forbids any statement.

@@ -20,11 +20,14 @@ const WIDTH: f64 = 1_000.0;
 /// to time.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let overview = Overview::draw(model.player.timeline(), (0.0, WIDTH), model.latest);
+    let overview = Overview::draw(model.run.player.timeline(), (0.0, WIDTH), model.run.latest);
     let (left, right) = overview.ends;
     let place = |at: f64| (left + at * overview.scale).min(right);
-    let seen =
-        model.viewport.visible_events(&model.player).map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
+    let seen = model
+        .run
+        .viewport
+        .visible_events(&model.run.player)
+        .map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
     let released = send.reform(|_| Msg::Grasp(false));
     let reign = |(place, (from, to, term)): (usize, &(f64, f64, Term))| {
         html! { <rect key={place} class={classes!("reign", hue(*term))} x={from.to_string()} y="4" width={(to - from).max(1.0).to_string()} height="8" /> }
@@ -33,7 +36,8 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
         let d: String = marks.iter().map(|x| format!("M{x} 1v14")).collect();
         html! { <path {class} {d} /> }
     };
-    let (pressed, dragged) = (on_pointer(model.latest, send, false), on_pointer(model.latest, send, true));
+    let (pressed, dragged) =
+        (on_pointer(model.run.latest, send, false), on_pointer(model.run.latest, send, true));
     html! {
         <div class="overview">
             { slider(model, send) }
@@ -42,7 +46,7 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { marks("overview-fault", &overview.faults) }
                 { marks("overview-broken", &overview.violations) }
                 if let Some([from, to]) = seen { <rect class="overview-seen" x={from.to_string()} y="0.75" width={(to - from).max(4.0).to_string()} height="14.5" rx="3" /> }
-                <path class="overview-now" d={format!("M{:.1} 0v16", place(model.now.0 as f64))} />
+                <path class="overview-now" d={format!("M{:.1} 0v16", place(model.run.now.0 as f64))} />
             </svg>
         </div>
     }
@@ -53,10 +57,10 @@ fn slider(model: &Model, send: &Callback<Msg>) -> Html {
     let oninput = send.reform(|event: InputEvent| {
         Msg::Seek(Time(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64 * 1_000))
     });
-    let description = format!("{}, {}", clock::seconds(model.now), model.reading.told.text);
+    let description = format!("{}, {}", clock::seconds(model.run.now), model.run.throttled_frame.told.text);
     html! {
-        <input type="range" aria-label={phrase!("history.moment").text()} min="0" max={(model.latest.0 / 1_000).to_string()} step="1"
-            value={(model.now.0 / 1_000).to_string()} aria-valuetext={description} {oninput} />
+        <input type="range" aria-label={phrase!("history.moment").text()} min="0" max={(model.run.latest.0 / 1_000).to_string()} step="1"
+            value={(model.run.now.0 / 1_000).to_string()} aria-valuetext={description} {oninput} />
     }
 }
 

@@ -87,7 +87,7 @@ pub(crate) fn narration(model: &Model, send: &Callback<Msg>) -> Html {
         if let Mode::Practice { feedback, .. } = &puzzles.mode { feedback.as_deref() } else { None };
     let learning = LessonState {
         aside: feedback.and_then(|it| it.misconception).map(|name| ("misconceptions", name.into())),
-        misconceptions: model.learning.misconceptions.clone(),
+        misconceptions: model.lesson.misconceptions.clone(),
         ..LessonState::default()
     };
     let cards = match (props.error(), props.all_answers()) {

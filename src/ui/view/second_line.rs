@@ -40,11 +40,11 @@ pub(crate) fn view(
     send: &Callback<Msg>,
 ) -> Html {
     let SecondLine { topic, text, .. } = &shown.line;
-    let broken = model.frame.violations.first().map(|violation| violation.invariant);
+    let broken = model.run.frame.violations.first().map(|violation| violation.invariant);
     let is_alarm = *topic == Topic::BrokenGuarantee;
     let is_opening = card.is_none()
         && *topic == Topic::Health
-        && model.guide.is_untouched()
+        && model.run.guide.is_untouched()
         && model.activity() == Activity::FreePlay
         && model.layout().narrator == Some(Narrator::Card);
     // A card's button would seem to belong to the red line.
@@ -54,11 +54,11 @@ pub(crate) fn view(
         is_opening.then_some("is-opening"),
         (text.len() > MAX_LARGE_LENGTH || !offers.is_empty()).then_some("long")
     );
-    let has_verdict = !model.learning.is_asking() && !is_alarm && !text.starts_with(&narration.verdict);
+    let has_verdict = !model.lesson.is_asking() && !is_alarm && !text.starts_with(&narration.verdict);
     html! {
         <div {class} data-announce={(*topic == Topic::Pause).then_some("")} data-spoken={describe_picture(model)}>
             <span class="out-of-sight">
-                if !model.learning.is_for_beginners() { { rules_off(&model.frame.cluster) }{ " " } }
+                if !model.lesson.is_for_beginners() { { rules_off(&model.run.frame.cluster) }{ " " } }
                 if has_verdict { { &narration.verdict } }
             </span>
             <p class="second-line">
@@ -81,13 +81,13 @@ pub(crate) fn view(
 /// Returns what only the picture shows, as lines to announce: the sides of a split network, and the leader's term.
 /// `None` where a question or a story's captions decide what is shown.
 fn describe_picture(model: &Model) -> Option<String> {
-    if model.learning.is_asking()
-        || model.learning.is_for_beginners()
+    if model.lesson.is_asking()
+        || model.lesson.is_for_beginners()
         || model.layout().narrator == Some(Narrator::Notes)
     {
         return None;
     }
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let mut lines = if cluster.network.any_cut() { describe_sides(cluster) + "\n" } else { String::new() };
     if let Some(host) = cluster.leader().and_then(|id| cluster.machines[&id].host.as_ref()) {
         lines += &phrase!("summary.leads", s = host.server.id, term = host.server.current_term).to_string();
@@ -129,7 +129,7 @@ fn offers(model: &Model, card: Option<&Card>, invitation: Invitation, send: &Cal
     }
     match card {
         // A card's buttons act on the cluster, which would replace the rest of the run.
-        _ if model.now < model.latest => {}
+        _ if model.run.now < model.run.latest => {}
         Some(card) if invitation.is_shown() && offers.is_empty() => offers.extend([
             button(
                 if card.is_your_turn { "btn primary" } else { "btn" },

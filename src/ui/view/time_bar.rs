@@ -23,9 +23,9 @@ use crate::words::language::phrase;
 
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let layout = model.layout();
-    let playback = &model.playback;
+    let playback = &model.run.playback;
     let has_run = layout.picture != Picture::Puzzle;
-    let is_own_run = model.learning.link.is_none() && !model.is_prepared() && model.live.is_none();
+    let is_own_run = model.lesson.link.is_none() && !model.is_prepared() && model.live.is_none();
     let keep = demo_editor::offer_to_keep_what_if(model);
     let offers_caption = !playback.playing
         && keep.is_none()
@@ -40,7 +40,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="transport">
                 if has_run {
                     <PlaybackButtons playing={playback.playing} send={send.clone()} />
-                    { clock_and_slowdown(model.now, model.pace(), (playback.stop, playback.slowdown()), send) }
+                    { clock_and_slowdown(model.run.now, model.pace(), (playback.stop, playback.slowdown()), send) }
                 }
                 if has_run && shows_whole_run { { overview::view(model, send) } }
                 if offers_caption { { caption_button(send) }{ demo::edit_button(model, send) } }

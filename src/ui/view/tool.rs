@@ -53,9 +53,9 @@ pub(crate) fn name(tool: Tool) -> &'static str {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
     // A new element begins at its top, so the long answer to *Why?* doesn't inherit the short one's scroll position.
-    let key = if tool == Tool::Why && model.asked.is_some() { "long-answer" } else { tool.id() };
-    let offers_statements =
-        matches!(tool, Tool::Settings | Tool::Rules) || tool == Tool::Commands && model.stage.help.is_some();
+    let key = if tool == Tool::Why && model.run.explanation.is_some() { "long-answer" } else { tool.id() };
+    let offers_statements = matches!(tool, Tool::Settings | Tool::Rules)
+        || tool == Tool::Commands && model.run.stage.help.is_some();
     html! {
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
@@ -104,7 +104,7 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
 }
 
 fn content(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
-    let moment = Moment(model.frame.clone());
+    let moment = Moment(model.run.frame.clone());
     match tool {
         Tool::Commands => unless_locked(Lock::Console, model.locks, commands(model, send)),
         Tool::Inside => inside::view(model, send),
@@ -112,12 +112,12 @@ fn content(tool: Tool, model: &Model, explanations: &[String], send: &Callback<M
         Tool::Events => events(model, send),
         Tool::Settings => settings::view(model, send),
         Tool::Rules => {
-            let rules = html! { <Rules rules={moment.cluster.rules} searching={model.searching.clone()} send={send.clone()} /> };
+            let rules = html! { <Rules rules={moment.cluster.rules} searching={model.search.clone()} send={send.clone()} /> };
             unless_locked(Lock::Settings, model.locks, rules)
         }
         Tool::Figures => html! { <Figures {moment} send={send.clone()} /> },
         Tool::Branches => html! {
-            <div class="panel">{ branches::draw(&model.branches, model.visit.can_undo_and_redo(), model.player.recording().ever_broken(), send) }<p role="status">{ sentence(&model.said_beside) }</p></div>
+            <div class="panel">{ branches::draw(&model.run.branches, model.visit.can_undo_and_redo(), model.run.player.recording().ever_broken(), send) }<p role="status">{ sentence(&model.run.comparison_error) }</p></div>
         },
         Tool::Editor => editor::view(model, send),
         Tool::Data => data::view(model, send),
@@ -127,7 +127,7 @@ fn content(tool: Tool, model: &Model, explanations: &[String], send: &Callback<M
 }
 
 fn commands(model: &Model, send: &Callback<Msg>) -> Html {
-    if let Some(help) = &model.stage.help {
+    if let Some(help) = &model.run.stage.help {
         return field::help(help, model, send);
     }
     console::view(model, send)
@@ -135,10 +135,10 @@ fn commands(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// Draws the answer to *Why?*, and under it the cluster's health.
 fn explanation(model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
-    let frame = &model.frame;
-    let answer = match model.asked.as_deref() {
+    let frame = &model.run.frame;
+    let answer = match model.run.explanation.as_deref() {
         Some(asked) => why::draw_long_answer(asked, model, send),
-        None if model.learning.is_asking() => {
+        None if model.lesson.is_asking() => {
             return html! { <p class="panel">{ phrase!("story.question.means").text() }</p> };
         }
         None => why::draw_short_answer(&ShortAnswer::of(model, explanations), model, send),
@@ -159,12 +159,12 @@ fn events(model: &Model, send: &Callback<Msg>) -> Html {
     )];
     filters.extend(model.shows_history().then(|| tab(phrase!("tool.in_sight").text(), Section::InSight)));
     filters.push(tab(phrase!("rail.clients").text(), Section::Clients));
-    let moment = Moment(model.frame.clone());
+    let moment = Moment(model.run.frame.clone());
     html! {
         <>
             { tabs(filters, send) }
             if section == Some(Section::Clients) {
-                <Clients comparison={model.comparison.clone()} {moment} trails={model.trails.clone()} send={send.clone()} />
+                <Clients comparison={model.run.read_comparison.clone()} {moment} trails={model.run.operation_log.clone()} send={send.clone()} />
             } else if section == Some(Section::InSight) {
                 { diagram::tools::events_in_sight(model, send) }
             } else {

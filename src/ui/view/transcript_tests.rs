@@ -56,12 +56,12 @@ fn parse_server(name: &str) -> ServerId {
 }
 
 fn play(model: &mut Model, span: Micros) {
-    let end = model.now + span;
-    if !model.playback.playing {
+    let end = model.run.now + span;
+    if !model.run.playback.playing {
         update(model, Msg::PlayOrPause);
     }
     for _ in 0..MAX_FRAMES {
-        if model.now >= end {
+        if model.run.now >= end {
             update(model, Msg::PlayOrPause);
             return;
         }
@@ -76,7 +76,8 @@ fn press(model: &mut Model, button: &str) {
         "Split" => Msg::Act(Action::Split),
         "Heal" => Msg::Act(Action::Heal),
         "Do it" => Msg::Remedy(
-            story::reason(&model.frame.cluster, &model.frame.violations, model.player.events()).remedy,
+            story::reason(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events())
+                .remedy,
         ),
         "Why?" => Msg::Explain,
         _ => panic!("there is no button {button}"),
@@ -87,7 +88,7 @@ fn press(model: &mut Model, button: &str) {
 /// Presses an item of a server's menu or, if no item is named, returns the menu as a view.
 fn use_menu(model: &mut Model, words: &str) -> Option<String> {
     let (server, label) = words.split_once(' ').unwrap_or((words, ""));
-    let mut items = action_list::of_server(&model.frame.cluster, parse_server(server)).into_iter();
+    let mut items = action_list::of_server(&model.run.frame.cluster, parse_server(server)).into_iter();
     if label.is_empty() {
         return Some(views::section("menu", [Vec::from_iter(items.map(|item| item.label)).join(", ")]));
     }
@@ -102,7 +103,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("paste", text) => _ = update(model, Msg::Edit(Edit::Paste(text.replace(" ⏎ ", "\n")))),
         ("press", button) => press(model, button),
         ("play", span) => play(model, parse_span(span)),
-        ("back", span) => _ = update(model, Msg::Seek(Time(model.now.0 - parse_span(span).0))),
+        ("back", span) => _ = update(model, Msg::Seek(Time(model.run.now.0 - parse_span(span).0))),
         ("reload", _) => {
             let left_open = Some(("Run".into(), saved_run::write(model)));
             *model = page_fixture::in_new_tab(StartupInput {
@@ -121,7 +122,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("menu", words) => return use_menu(model, words),
         ("why", party) => return Some(views::explain_party(model, party)),
         ("inside", server) => {
-            inside::open(model, parse_server(server));
+            inside::open(&mut model.run, &mut model.screen, parse_server(server));
             inside::sync(model, None);
             return Some(views::close_up(model));
         }
@@ -131,13 +132,13 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         }
         ("guess", "first") => inside::update(model, InsideMsg::SwitchGuessing),
         ("select", "message") => {
-            model.selection =
-                model.frame.cluster.network.in_flight.keys().next().copied().map(Selection::Message);
+            model.run.selection =
+                model.run.frame.cluster.network.in_flight.keys().next().copied().map(Selection::Message);
             inside::sync(model, None);
             return Some(views::close_up(model));
         }
         ("roles", _) => return Some(views::roles_in_paper_words(model)),
-        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.talk.latest_error()),
+        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.run.console.latest_error()),
     }
     transcript::sync(model, false);
     None

@@ -46,7 +46,7 @@ pub fn view(
 
 /// Draws the answer about one subject, with the repairs that the open activity allows.
 pub(crate) fn draw_long_answer(asked: &OpenExplanation, model: &Model, send: &Callback<Msg>) -> Html {
-    answer(asked, &model.frame.cluster, &|diagnosis| repairs::view(model, diagnosis, send), send)
+    answer(asked, &model.run.frame.cluster, &|diagnosis| repairs::view(model, diagnosis, send), send)
 }
 
 fn on_click(send: &Callback<Msg>, msg: ExplainMsg) -> Callback<MouseEvent> {

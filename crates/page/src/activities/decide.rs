@@ -20,7 +20,7 @@ use crate::words::language::phrase;
 /// Opens a round or a case, unless it is open already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open(model: &mut Model, source: Source) {
-    if model.round.as_ref().is_some_and(|open| open.source == source && !open.is_over()) {
+    if model.practice.as_ref().is_some_and(|open| open.source == source && !open.is_over()) {
         model.screen.dialog = None;
     } else {
         start(model, source);
@@ -37,9 +37,9 @@ fn start(model: &mut Model, source: Source) {
             shown: None,
             compared: None,
         };
-        round.sync(&model.learning);
-        model.round = Some(Rc::new(round));
-        model.playback.pause(Pause::Waiting);
+        round.sync(&model.lesson);
+        model.practice = Some(Rc::new(round));
+        model.run.playback.pause(Pause::Waiting);
     }
 }
 

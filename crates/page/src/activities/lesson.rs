@@ -1,8 +1,8 @@
 //! The state of lessons and challenges in the page.
 //!
 //! Lessons are rendered at build time and loaded on demand ([`data`]). Opening a step [stages](stage) it: its run
-//! becomes an ordinary recording, of which one stretch is [shown](show). After every message, [`sync`] checks whether
-//! the stretch has ended, which answer came true and whether the goal is reached. After each of the learner's actions,
+//! becomes an ordinary recording, of which one segment is [shown](show). After every message, [`sync`] checks whether
+//! the segment has ended, which answer came true and whether the goal is reached. After each of the learner's actions,
 //! time runs until its effect is visible (`consequence`). Acting in a step without a task makes the run the learner's
 //! own; the step waits for their return.
 
@@ -46,5 +46,5 @@ use crate::model::lesson::LessonState;
 
 /// Returns the lessons' state for modification.
 fn state_mut(model: &mut Model) -> &mut LessonState {
-    Rc::make_mut(&mut model.learning)
+    Rc::make_mut(&mut model.lesson)
 }

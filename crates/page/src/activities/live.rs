@@ -16,13 +16,13 @@ use crate::model::activity::{Activity, Move};
 use crate::model::branches::BranchMsg;
 use crate::model::console::line::LineContent;
 use crate::model::live::{Connection, Live, LiveMsg, Tracking};
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
+use crate::model::run::Run;
 use crate::recording::Feed;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::{Step, Suggestion};
-use crate::time::playhead::{Playhead, playhead};
 use crate::words::language::phrase;
 
 pub const FRAGMENT: &str = "#live";
@@ -32,7 +32,7 @@ const RECONNECT_MILLIS: u32 = 1_000;
 #[inline(never)]
 pub fn open(model: &mut Model) {
     if model.screen.embedded {
-        return warn(&mut model.playhead(), phrase!("live.embedded_page").text().into());
+        return warn(&mut model.run, &mut model.notice, phrase!("live.embedded_page").text().into());
     }
     preview::close(model);
     if model.activity() != Activity::Live && !model.go(Move::Open(Activity::Live)) {
@@ -40,7 +40,7 @@ pub fn open(model: &mut Model) {
     }
     if model.live.is_none() {
         model.live = Some(Box::default());
-        model.errands.push(SideEffect::Connect { after_millis: 0 });
+        model.effects.push(Effect::Connect { after_millis: 0 });
     }
     tracking::start(model);
 }
@@ -57,33 +57,33 @@ pub enum Handover {
 #[inline(never)]
 pub fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
     let is_live = model.is_live();
-    let mut playhead = playhead!(model);
+    let run = &mut model.run;
     let live = model.live.as_mut()?;
     match msg {
         LiveMsg::Run(text) => live.begin(&text),
         LiveMsg::More(text) => drop(live.receive(&text)),
         LiveMsg::Waiting(why) => live.connection = Connection::Waiting(why),
-        LiveMsg::Differs(why) if live.tracking == Tracking::Soon => live.early_difference = Some(why),
-        LiveMsg::Differs(why) => report_difference(&mut playhead, &why),
+        LiveMsg::Differs(why) if run.tracking == Tracking::Soon => live.early_difference = Some(why),
+        LiveMsg::Differs(why) => report_difference(run, &mut model.notice, &why),
         LiveMsg::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
             model.live = None;
             if model.activity() == Activity::Live {
                 model.go(Move::Abandon);
             }
             let text = phrase!("link.no_servers").text();
-            warn(&mut model.playhead(), text.into());
+            warn(&mut model.run, &mut model.notice, text.into());
         }
         LiveMsg::Disconnected { is_busy } => {
             let busy = Connection::Waiting(phrase!("live.too_many").text().into());
             live.connection = if is_busy { busy } else { Connection::Lost };
-            model.errands.push(SideEffect::Connect { after_millis: RECONNECT_MILLIS });
+            model.effects.push(Effect::Connect { after_millis: RECONNECT_MILLIS });
         }
         LiveMsg::Answered(statement, reply) => {
-            return orders::on_reply(&mut playhead, live, is_live, statement, reply).map(Handover::Simulate);
+            return orders::on_reply(run, live, is_live, statement, reply).map(Handover::Simulate);
         }
         LiveMsg::Return => tracking::start(model),
-        LiveMsg::ReplayHighlight => highlight::replay(&mut playhead, live),
-        LiveMsg::ExplainHighlight => return highlight::explain(&mut playhead, live).map(Handover::Explain),
+        LiveMsg::ReplayHighlight => highlight::replay(run, live),
+        LiveMsg::ExplainHighlight => return highlight::explain(run, live).map(Handover::Explain),
     }
     None
 }
@@ -93,11 +93,11 @@ pub fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
 pub fn intercept(model: &mut Model, msg: &Msg) -> bool {
     let has_ordered = model.live.as_ref().is_some_and(|live| !live.answer.is_empty());
     let wants_present = matches!(msg, Msg::Latest)
-        || matches!(msg, Msg::PlayOrPause) && !model.playback.playing && was_at_present(model);
+        || matches!(msg, Msg::PlayOrPause) && !model.run.playback.playing && was_at_present(model);
     if wants_present && tracking::shows_real_run(model) {
         tracking::start(model);
     } else if matches!(msg, Msg::Fork(BranchMsg::Undo)) && has_ordered && model.is_live() {
-        warn(&mut model.playhead(), phrase!("live.what_real_servers_did").text().into());
+        warn(&mut model.run, &mut model.notice, phrase!("live.what_real_servers_did").text().into());
     } else {
         return false;
     }
@@ -106,7 +106,7 @@ pub fn intercept(model: &mut Model, msg: &Msg) -> bool {
 
 /// Returns whether the playhead is where a pause of the live view has left it.
 fn was_at_present(model: &Model) -> bool {
-    model.now == model.latest && model.playback.slowdown() == 1
+    model.run.now == model.run.latest && model.run.playback.slowdown() == 1
 }
 
 /// Goes to the cluster's present if a dialog that has paused the live view is closed.
@@ -120,7 +120,7 @@ pub fn catch_up(model: &mut Model) {
 /// Replaces a suggestion that would leave the real servers for a simulation.
 pub fn adapt_suggestion(model: &Model, usual: Suggestion) -> Suggestion {
     let text = match usual.step {
-        _ if model.live.is_none() || !model.frame.cluster.is_replay() => return usual,
+        _ if model.live.is_none() || !model.run.frame.cluster.is_replay() => return usual,
         _ if !model.is_live() => phrase!("live.press_back").text(),
         Step::Watch(_) | Step::Learn => phrase!("live.press_server").text(),
         Step::Act(_) | Step::Wait => return usual,
@@ -154,11 +154,11 @@ impl Live {
     }
 }
 
-fn report_difference(playhead: &mut Playhead, why: &str) {
-    warn(playhead, phrase!("live.restarted", why = why.to_string()).to_string());
+fn report_difference(run: &mut Run, notice: &mut Option<Notice>, why: &str) {
+    warn(run, notice, phrase!("live.restarted", why = why.to_string()).to_string());
 }
 
-fn warn(playhead: &mut Playhead, text: String) {
-    playhead.print(LineContent::Refused(text.clone()));
-    *playhead.notice = Some(Notice { text, offer: None });
+fn warn(run: &mut Run, notice: &mut Option<Notice>, text: String) {
+    run.print(LineContent::Refused(text.clone()));
+    *notice = Some(Notice { text, offer: None });
 }

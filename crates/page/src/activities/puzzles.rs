@@ -33,7 +33,7 @@ const SWAPPED_PUZZLES: [[u32; 2]; 9] =
 impl Model {
     /// Returns whether a log puzzle or a case of *Be a server* covers the stage, so that no run is in sight.
     pub fn shows_puzzles(&self) -> bool {
-        self.round.is_some() || self.puzzles.is_some() && !self.learning.is_generated()
+        self.practice.is_some() || self.puzzles.is_some() && !self.lesson.is_generated()
     }
 }
 
@@ -90,7 +90,7 @@ fn show(model: &mut Model, mode: Mode) {
         model.screen.dialog = None;
     } else if model.go(Move::Open(Activity::Puzzles)) {
         model.puzzles = Some(Rc::new(new));
-        model.playback.pause(Pause::Waiting);
+        model.run.playback.pause(Pause::Waiting);
     }
 }
 
@@ -201,8 +201,8 @@ pub fn update(model: &mut Model, msg: PuzzleMsg) {
                 (*number, feedback.insert(Rc::new(puzzle.judge(guess.as_ref()))).clone());
             // In the presenter view, the answers are the class's.
             if let Some((is_right, _)) = feedback.judgement.as_ref().filter(|_| !model.screen.present) {
-                Rc::make_mut(&mut model.learning).practice_mut().puzzles.entry(number).or_insert(*is_right);
-                progress_file::save(&mut model.errands, &model.learning);
+                Rc::make_mut(&mut model.lesson).practice_mut().puzzles.entry(number).or_insert(*is_right);
+                progress_file::save(&mut model.effects, &model.lesson);
             }
             if let Some(name) = feedback.misconception {
                 lesson::update(model, LessonMsg::Explain("misconceptions", name.into()));
@@ -253,7 +253,7 @@ fn watch(model: &mut Model, run: Run) {
     };
     if model.go(Move::Open(Activity::Course)) {
         model.puzzles = Some(Rc::new(watched));
-        Rc::make_mut(&mut model.learning).lesson = Some(Rc::new(lesson));
+        Rc::make_mut(&mut model.lesson).lesson = Some(Rc::new(lesson));
         steps::open_step(model, 1);
     }
 }

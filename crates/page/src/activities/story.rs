@@ -1,7 +1,7 @@
 //! *Next* and *Back*: plays any run from stop to stop.
 //!
-//! The stops are the run's captions, or automatic ones if it has none. *Next* plays a [`Stretch`] to the next stop and
-//! waits there, and a second press arrives at once. A lesson plays its steps with the same kind of stretch.
+//! The stops are the run's captions, or automatic ones if it has none. *Next* plays a [`Segment`] to the next stop and
+//! waits there, and a second press arrives at once. A lesson plays its steps with the same kind of segment.
 //!
 //! An action during a story, or in a lesson's step without a task, begins a *"what if"*. Its stops are the automatic ones,
 //! and after the last of them *Next* returns to the stop at which the visitor acted. While presenting, one press says so first.
@@ -13,9 +13,9 @@ use crate::activities::lesson::{self, LessonMsg};
 use crate::base::direction::Direction;
 use crate::model::Model;
 use crate::model::activity::{Activity, Move, Story};
-use crate::model::inside::Inside;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
-use crate::model::stretch::{Stretch, StretchKind, is_note};
+use crate::model::segment::{Segment, SegmentKind, is_note};
 use crate::model::time::playback::Pause;
 use crate::model::time::stop_search::{PressKind, find_end_of_repeats};
 use crate::raft::Time;
@@ -23,7 +23,6 @@ use crate::run::demo;
 use crate::run::notes::open_story;
 use crate::story::turning::stops::{self, Outcome, Position};
 use crate::time::notes;
-use crate::time::playhead::{Playhead, playhead};
 use crate::words::language::phrase;
 
 /// Plays to the next stop, or returns to the previous one. At either end, it goes on with the lecture.
@@ -32,13 +31,13 @@ pub fn go(model: &mut Model, direction: Direction) {
     if direction == Direction::Onward && model.navigator().arrive_at_once() {
         return;
     }
-    model.playhead().finish_seek();
-    model.guide.extends_demo &= direction == Direction::Onward;
+    model.run.finish_seek();
+    model.run.guide.extends_demo &= direction == Direction::Onward;
     if notes::exist(model) && notes::find_story(model).is_none() && find_way_back(model).is_none() {
         go_to_caption(model, direction);
         return;
     }
-    let outcome = model.playhead().search_stop(direction, PressKind::Story);
+    let outcome = model.run.search_stop(direction, PressKind::Story);
     let found = match &outcome {
         Outcome::Unfinished => return,
         Outcome::Settled => None,
@@ -55,7 +54,7 @@ pub fn go(model: &mut Model, direction: Direction) {
         return if returns { resume(model) } else { model.navigator().go_to_outcome(direction, outcome) };
     }
     let is_at_end = match direction {
-        Direction::Back => model.player.events().is_empty(),
+        Direction::Back => model.run.player.events().is_empty(),
         // A cluster that never settles must not keep the clicker for ever.
         Direction::Onward => {
             model
@@ -63,8 +62,8 @@ pub fn go(model: &mut Model, direction: Direction) {
                 .cursor
                 .as_ref()
                 .and_then(|cursor| cursor.recorded_until)
-                .is_some_and(|end| model.now >= end)
-                && stops::last(&model.player).is_none()
+                .is_some_and(|end| model.run.now >= end)
+                && stops::last(&model.run.player).is_none()
                 || found.is_none()
         }
     };
@@ -75,27 +74,27 @@ pub fn go(model: &mut Model, direction: Direction) {
 
 /// Says that the next press leaves the "what if". Returns false if that has been said at this moment.
 fn announce_return(model: &mut Model) -> bool {
-    let here = Some((model.player.edition(), model.player.time_and_event_count()));
-    if std::mem::replace(&mut model.guide.announced_return, here) == here {
+    let here = Some((model.run.player.edition(), model.run.player.time_and_event_count()));
+    if std::mem::replace(&mut model.run.guide.announced_return, here) == here {
         return false;
     }
     // A pause that counts as chosen would show its own hint in place of the remark.
-    model.playback.pause(Pause::Waiting);
-    model.playback.forget_choice();
+    model.run.playback.pause(Pause::Waiting);
+    model.run.playback.forget_choice();
     let sentence =
         if model.lecture.is_on() { phrase!("stops.returns.lecture") } else { phrase!("stops.returns") };
-    model.telling.remark(model.now, sentence.to_string());
+    model.run.caption.remark(model.run.now, sentence.to_string());
     true
 }
 
 /// Returns whether the cluster never settles, as without a majority, and has shown that for long enough.
 fn only_repeats(model: &Model) -> bool {
-    model.now >= find_end_of_repeats(&model.player) && stops::last(&model.player).is_none()
+    model.run.now >= find_end_of_repeats(&model.run.player) && stops::last(&model.run.player).is_none()
 }
 
 /// Returns the time at which the visitor left a story or a lesson's step; `None` unless they are in a "what if".
 pub fn find_way_back(model: &Model) -> Option<Time> {
-    let at = &model.learning.at;
+    let at = &model.lesson.at;
     match model.activity() {
         Activity::Course => at.away.then(|| at.left_at.map_or(Time(0), |(time, _)| time)),
         Activity::FreePlay | Activity::Story(_) | Activity::Puzzles | Activity::Decide | Activity::Live => {
@@ -128,7 +127,7 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
         notes::tell(model);
     }
     notes::update_ending(model);
-    let leaves_item = model.lecture.is_on() && model.now == Time(0) && notes::slide(model).number == 0;
+    let leaves_item = model.lecture.is_on() && model.run.now == Time(0) && notes::slide(model).number == 0;
     match (notes::find(model, direction), direction) {
         (Some(position), Direction::Onward) => model.navigator().play_to(position, None),
         (Some(position), Direction::Back) => model.navigator().arrive(position, None),
@@ -140,29 +139,28 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
 
 /// Goes to the latest moment. Outside the presenter view, the author of a demo goes on recording there.
 pub fn go_to_end(model: &mut Model) {
-    model.playhead().go_to_latest();
-    model.guide.extends_demo |= model.activity().is_own() && !model.screen.present;
+    model.run.go_to_latest();
+    model.run.guide.extends_demo |= model.activity().is_own() && !model.screen.present;
 }
 
 /// Jumps to the caption of this number, counted from 1, or to the beginning for 0.
 pub fn go_to_stop(model: &mut Model, number: usize) {
     model.screen.dialog = None;
-    model.guide.extends_demo = false;
+    model.run.guide.extends_demo = false;
     if !model.screen.embedded {
         notes::tell(model);
     }
-    notes::go_to_number(&mut model.playhead(), number);
+    notes::go_to_number(&mut model.run, number);
     model.navigator().on_caption();
 }
 
 /// What is needed to go to a stop of the open run. It can't leave the run.
 pub struct Navigator<'a> {
-    playhead: Playhead<'a>,
+    run: &'a mut Run,
     /// A stop of a counterexample opens or closes *Inside*.
     screen: &'a mut Screen,
-    inside: &'a mut Inside,
     are_captions_told: bool,
-    /// Whether a lesson's stretch or the real servers move time, so that *Next* can only jump.
+    /// Whether a lesson's segment or the real servers move time, so that *Next* can only jump.
     has_other_clock: bool,
 }
 
@@ -171,10 +169,9 @@ impl Model {
     pub fn navigator(&mut self) -> Navigator<'_> {
         Navigator {
             are_captions_told: notes::are_told(self),
-            has_other_clock: self.learning.is_staged() || self.live.is_some(),
-            playhead: playhead!(self),
+            has_other_clock: self.lesson.is_staged() || self.live.is_some(),
+            run: &mut self.run,
             screen: &mut self.screen,
-            inside: &mut self.inside,
         }
     }
 }
@@ -183,102 +180,101 @@ impl Navigator<'_> {
     /// Goes to the next or previous automatic stop, even if the run has captions.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn go_to_automatic_stop(&mut self, direction: Direction) {
-        self.playhead.finish_seek();
+        self.run.finish_seek();
         if direction == Direction::Onward && self.arrive_at_once() {
             return;
         }
-        let outcome = self.playhead.search_stop(direction, PressKind::TurningPoint);
+        let outcome = self.run.search_stop(direction, PressKind::TurningPoint);
         self.go_to_outcome(direction, outcome);
     }
 
     fn go_to_outcome(&mut self, direction: Direction, outcome: Outcome) {
         match (outcome, direction) {
             (Outcome::Found(stop), Direction::Onward) => self.play_to(stop.position, stop.sentence),
-            (outcome, _) => self.playhead.jump_to_outcome(outcome),
+            (outcome, _) => self.run.jump_to_outcome(outcome),
         }
     }
 
     fn play_to(&mut self, position: Position, sentence: Option<String>) {
-        let jumps = self.playhead.playback.still || self.has_other_clock;
-        let stretch = if jumps {
+        let jumps = self.run.playback.still || self.has_other_clock;
+        let segment = if jumps {
             None
         } else {
-            Stretch::to_stop(self.playhead.player, position, self.playhead.playback.slowdown())
+            Segment::to_stop(&self.run.player, position, self.run.playback.slowdown())
         };
-        if stretch.is_none() {
+        if segment.is_none() {
             return self.arrive(position, sentence);
         }
-        *self.playhead.stretch = stretch;
-        self.playhead.guide.upcoming_sentence = sentence;
+        self.run.segment = segment;
+        self.run.guide.upcoming_sentence = sentence;
         // Shortening a wait adds a statement, which would move the stop.
-        self.playhead.guide.shortens_waits = false;
-        self.playhead.playback.reading_time_left = 0.0;
-        self.playhead.playback.play();
-        self.playhead.viewport.is_panned = false;
-        self.playhead.telling.allow_replacement();
+        self.run.guide.shortens_waits = false;
+        self.run.playback.reading_time_left = 0.0;
+        self.run.playback.play();
+        self.run.viewport.is_panned = false;
+        self.run.caption.allow_replacement();
     }
 
     /// Skips to the stop that *Next* is playing to. Returns `false` if there is none.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn arrive_at_once(&mut self) -> bool {
-        let Some(stretch) = self.playhead.stretch.take_if(|stretch| stretch.kind == StretchKind::Story)
-        else {
+        let Some(segment) = self.run.segment.take_if(|segment| segment.kind == SegmentKind::Story) else {
             return false;
         };
-        let sentence = self.playhead.guide.upcoming_sentence.take();
-        self.arrive(stretch.end, sentence);
+        let sentence = self.run.guide.upcoming_sentence.take();
+        self.arrive(segment.end, sentence);
         true
     }
 
     /// Jumps to a stop, and shows what belongs to its caption.
     pub fn arrive(&mut self, position: Position, sentence: Option<String>) {
-        self.playhead.go_to_stop(position, sentence);
-        if self.playhead.player.events().last().is_some_and(is_note) {
+        self.run.go_to_stop(position, sentence);
+        if self.run.player.events().last().is_some_and(is_note) {
             // Without a guide, the headline has the caption.
-            self.playhead.guide.shows_events |= !self.are_captions_told;
+            self.run.guide.shows_events |= !self.are_captions_told;
             self.on_caption();
         }
     }
 
     fn on_caption(&mut self) {
-        let number = notes::count_passed(self.playhead.player, self.playhead.guide);
-        failure::on_arrival(&mut self.playhead, self.screen, self.inside, number);
+        let number = notes::count_passed(&self.run.player, &self.run.guide);
+        failure::on_arrival(self.run, self.screen, number);
     }
 }
 
 /// Returns whether *Next* is playing to a stop.
 pub fn is_under_way(model: &Model) -> bool {
-    model.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Story)
+    model.run.segment.as_ref().is_some_and(|segment| segment.kind == SegmentKind::Story)
 }
 
 /// Ends the way to a stop once playback has paused, and makes *Play* wait at captions. A scenario or a presentation
 /// waits until the next press. An embed or any other story waits long enough to read them.
 pub fn sync(model: &mut Model) {
-    if is_under_way(model) && !model.playback.is_advancing() {
-        model.stretch = None;
+    if is_under_way(model) && !model.run.playback.is_advancing() {
+        model.run.segment = None;
     }
     // The visitor has captioned a "what if", or has deleted the story's own branch.
     if model.activity().is_built_in_story() && !model.is_prepared() && notes::are_told(model) {
         model.go(Move::Become(Activity::Story(Story::Demo)));
     }
-    model.playback.is_scenario = notes::are_told(model);
-    if model.playback.is_scenario {
+    model.run.playback.is_scenario = notes::are_told(model);
+    if model.run.playback.is_scenario {
         sync_captions(model);
     }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn sync_captions(model: &mut Model) {
-    demo::update_marks(&mut model.demo, &model.player);
+    demo::update_marks(&mut model.run.demo, &model.run.player);
     notes::update_ending(model);
-    if std::mem::take(&mut model.playback.has_reached_note) {
+    if std::mem::take(&mut model.run.playback.has_reached_note) {
         model.navigator().on_caption();
         let is_last =
             model.activity().scenario().is_none() && notes::find(model, Direction::Onward).is_none();
         if model.screen.present || is_last {
-            model.playback.pause(Pause::Chosen);
+            model.run.playback.pause(Pause::Chosen);
         } else if model.activity().scenario().is_some() && !model.screen.embedded {
-            model.playback.pause(Pause::Waiting);
+            model.run.playback.pause(Pause::Waiting);
         }
     }
 }

@@ -15,7 +15,6 @@ use crate::run::{branches, rewiring};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::story::sides::{Side, is_gone, sides};
-use crate::time::seek::sync_with_player;
 
 /// The servers that a statement brings into a split ring, and the side on which they belong.
 pub(super) struct Newcomers {
@@ -59,19 +58,19 @@ impl Newcomers {
     /// Changes the newcomers' links, after their statement has run. *Undo* takes both back in one step.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn place(self, model: &mut Model) {
-        let statements = rewiring::join_side(&model.player.checked().cluster, &self.servers, &self.side);
+        let statements = rewiring::join_side(&model.run.player.checked().cluster, &self.servers, &self.side);
         if !are_allowed(model, &statements) {
             return;
         }
         for statement in statements {
             let line = LineContent::Clicked(statement.to_string());
-            if model.player.act(statement).is_ok() {
-                let console = Rc::make_mut(&mut model.talk);
-                console.append(model.now, line);
-                console.link_to_event(last_event_id(&model.player));
+            if model.run.player.act(statement).is_ok() {
+                let console = Rc::make_mut(&mut model.run.console);
+                console.append(model.run.now, line);
+                console.link_to_event(last_event_id(&model.run.player));
             }
         }
         branches::record_playhead(model);
-        sync_with_player(model);
+        model.run.sync();
     }
 }

@@ -19,9 +19,10 @@ use crate::model::last_statement::{LastStatement, last_event_id};
 use crate::model::layout::Tool;
 use crate::model::msg::{Msg, UserAction};
 use crate::model::notice::Notice;
+use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::screen::Screen;
-use crate::model::stretch::StretchKind;
+use crate::model::segment::SegmentKind;
 use crate::run::apply::{self, Fork, RunChange, refuse};
 use crate::run::autosave;
 use crate::run::demo;
@@ -29,20 +30,18 @@ use crate::run::{actions, assignment, branches};
 use crate::sim::statement::{Party, Statement};
 use crate::time::inside;
 use crate::time::notes;
-use crate::time::playhead::{Playhead, playhead};
-use crate::time::seek::sync_with_player;
 use crate::words::language::{name_rule, phrase};
 
 /// Applies the statements that a button or shortcut stands for, or says why there are none.
 pub fn perform(model: &mut Model, action: UserAction) {
     model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
     // A shortcut does only what it says, but it doesn't overtake waiting commands.
-    let manner = if model.stage.queue.is_empty() { Manner::Exact } else { Manner::Managed };
+    let manner = if model.run.stage.queue.is_empty() { Manner::Exact } else { Manner::Managed };
     match actions::statements(model, action) {
         Ok(statements) => statements.into_iter().for_each(|it| commands::submit(model, it, manner)),
         Err(why) => {
-            Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(why.into()));
-            model.telling.refuse(model.now, why);
+            Rc::make_mut(&mut model.run.console).append(model.run.now, LineContent::Remark(why.into()));
+            model.run.caption.refuse(model.run.now, why);
         }
     }
 }
@@ -56,38 +55,39 @@ pub fn apply_from_ui(model: &mut Model, statement: Statement) {
 /// Like [`apply_from_ui`]. `typed` is the text that the statement was typed as, or `None` for a press.
 pub fn apply_and_echo(model: &mut Model, statement: Statement, typed: Option<String>) {
     let text = statement.to_string();
-    let line = model.talk.total_lines();
-    model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
-    Rc::make_mut(&mut model.talk).append(model.now, LineContent::Clicked(text));
-    let cluster = &model.player.checked().cluster;
+    let line = model.run.console.total_lines();
+    model.run.last_statement =
+        LastStatement { asker: model.run.last_statement.asker, ..LastStatement::since(&model.run.player) };
+    Rc::make_mut(&mut model.run.console).append(model.run.now, LineContent::Clicked(text));
+    let cluster = &model.run.player.checked().cluster;
     let may_be_split = cluster.network.any_cut() && commands::can_manage(model);
     let newcomers = may_be_split.then(|| Newcomers::of(cluster, &statement)).flatten();
     apply_statement(model, statement.clone());
     let details = CommandDetails { typed, ..CommandDetails::default() };
-    Rc::make_mut(&mut model.talk).record_with_details(line, Some(statement), details);
-    if let Some(newcomers) = newcomers.filter(|_| model.heard.refused.is_none()) {
+    Rc::make_mut(&mut model.run.console).record_with_details(line, Some(statement), details);
+    if let Some(newcomers) = newcomers.filter(|_| model.run.last_statement.refused.is_none()) {
         newcomers.place(model);
     }
 }
 
 /// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.
 pub fn apply_statement(model: &mut Model, statement: Statement) {
-    let interrupted = lesson::consequence::find_end_of_effect(&playhead!(model));
+    let interrupted = lesson::consequence::find_end_of_effect(&model.run);
     let allowed = assignment::allows(model, &statement);
     if let Err(why) = allowed.and_then(|()| lesson::sync::before_action(model, &statement)) {
-        return refuse(&mut playhead!(model), &mut model.heard, &why);
+        return refuse(&mut model.run, &why);
     }
     let is_live = model.is_live();
-    match model.live.as_mut().and_then(|live| orders::take(live, is_live, &statement)) {
+    match model.live.as_mut().and_then(|live| orders::take(live, &model.run, is_live, &statement)) {
         Some(Ok(())) => model.notice = None,
-        Some(Err(why)) => refuse(&mut playhead!(model), &mut model.heard, why),
+        Some(Err(why)) => refuse(&mut model.run, why),
         None => {
             // Inside holds a refusal still, so that it can be read.
             if !simulate(model, statement)
                 && model.screen.tool() != Some(Tool::Inside)
                 && let Some(end) = interrupted
             {
-                lesson::consequence::resume(&mut playhead!(model), StretchKind::ActionEffect, end);
+                lesson::consequence::resume(&mut model.run, SegmentKind::ActionEffect, end);
             }
         }
     }
@@ -108,8 +108,8 @@ pub fn simulate(model: &mut Model, statement: Statement) -> bool {
     let RunChange { before, fork } = match apply::simulate(model, &statement) {
         Ok(change) => change,
         Err(why) => {
-            refuse(&mut playhead!(model), &mut model.heard, &why);
-            inside::show_refusal(&mut playhead!(model), &mut model.screen, &mut model.inside, &statement);
+            refuse(&mut model.run, &why);
+            inside::show_refusal(&mut model.run, &mut model.screen, &statement);
             if let Some(offer) = offer_to_break_rule(model, statement) {
                 model.notice = Some(offer);
             }
@@ -118,25 +118,25 @@ pub fn simulate(model: &mut Model, statement: Statement) -> bool {
     };
     // An election that the user has started is there to be watched, even if it is the run's first.
     if matches!(statement, Statement::Timeout(Party::Server(_))) {
-        model.playback.end_fast_forward();
+        model.run.playback.end_fast_forward();
     }
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
     record_statement(model, &statement, was_told && fork.is_some());
     autosave::schedule_save(model);
     // A "what if" needs no notice about its branch. The user hasn't gone back in time, and the story offers its way back.
     if let Some(fork) = fork.filter(|_| !was_told) {
-        announce_fork(&mut playhead!(model), &model.screen, &statement, &fork);
+        announce_fork(&mut model.run, &mut model.notice, &model.screen, &statement, &fork);
     }
     if matches!(statement, Statement::Note(_)) {
-        model.notice = queue::warn_of_unrecorded(&model.stage);
+        model.notice = queue::warn_of_unrecorded(&model.run.stage);
     }
-    update_transcript(&mut playhead!(model), &mut model.heard, &statement);
-    sync_with_player(model);
+    update_transcript(&mut model.run, &statement);
+    model.run.sync();
     lesson::sync::after_action(model, &statement, before);
     if let Some((story, left_at)) = captioned_what_if {
         demo::adopt_what_if(model, story, left_at);
         // What the demo still lacks matters more than what it has gained.
-        model.notice = queue::warn_of_unrecorded(&model.stage).or(model.notice.take());
+        model.notice = queue::warn_of_unrecorded(&model.run.stage).or(model.notice.take());
     }
     true
 }
@@ -144,15 +144,15 @@ pub fn simulate(model: &mut Model, statement: Statement) -> bool {
 /// Lets a statement wait for its turn, and brings the other features up to date.
 pub(super) fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) {
     if let Err(why) = assignment::allows(model, statement) {
-        return refuse(&mut playhead!(model), &mut model.heard, &why);
+        return refuse(&mut model.run, &why);
     }
     let was_told = notes::are_told(model) || notes::is_item_without_captions(model);
     if let Some(fork) = apply::enqueue(model, statement, typed) {
         record_statement(model, statement, was_told);
         if !was_told {
-            announce_fork(&mut playhead!(model), &model.screen, statement, &fork);
+            announce_fork(&mut model.run, &mut model.notice, &model.screen, statement, &fork);
         }
-        sync_with_player(model);
+        model.run.sync();
     }
     autosave::schedule_save(model);
 }
@@ -160,10 +160,10 @@ pub(super) fn enqueue(model: &mut Model, statement: &Statement, typed: Option<St
 /// Returns an offer to run a refused statement without the rule that refused it, if that rule may be switched off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn offer_to_break_rule(model: &Model, statement: Statement) -> Option<Notice> {
-    let rule = model.player.checked().cluster.find_refusing_rule(&statement);
+    let rule = model.run.player.checked().cluster.find_refusing_rule(&statement);
     let rule = rule.filter(|rule| rule.info().breaks.is_some())?;
     let statements = vec![Statement::Break(vec![rule]), statement];
-    if !are_allowed(model, &statements) || model.runs_script() || model.screen.embedded {
+    if !are_allowed(model, &statements) || model.run.runs_script() || model.screen.embedded {
         return None;
     }
     let text = phrase!("notice.refused_by_rule", rule = name_rule(rule)).to_string();
@@ -172,10 +172,10 @@ fn offer_to_break_rule(model: &Model, statement: Statement) -> Option<Notice> {
 
 /// Updates the guide after a statement from the user. `is_what_if` says whether the statement has left a story.
 fn record_statement(model: &mut Model, statement: &Statement, is_what_if: bool) {
-    model.guide.tried.record(statement);
+    model.run.guide.tried.record(statement);
     if matches!(statement, Statement::Note(_)) {
-        model.guide.extends_demo =
-            model.player.executed_statement_count() == model.player.recording().acts.len();
+        model.run.guide.extends_demo =
+            model.run.player.executed_statement_count() == model.run.player.recording().acts.len();
         if model.activity().is_built_in_story() {
             model.go(Move::Become(Activity::Story(Story::Demo)));
         }
@@ -185,38 +185,44 @@ fn record_statement(model: &mut Model, statement: &Statement, is_what_if: bool) 
         // The visitor is recording, and needs the card rather than the latest caption.
         model.end_story();
     }
-    model.stretch.take_if(|stretch| stretch.kind == StretchKind::Story);
-    model.guide.shortens_waits &= matches!(statement, Statement::Note(_));
-    model.guide.has_only_auto_write = false;
-    model.guide.shows_events &= statement.handles().is_some() || matches!(statement, Statement::Note(_));
-    model.guide.statement_event = model.player.events().last().map(|event| event.id);
+    model.run.segment.take_if(|segment| segment.kind == SegmentKind::Story);
+    model.run.guide.shortens_waits &= matches!(statement, Statement::Note(_));
+    model.run.guide.has_only_auto_write = false;
+    model.run.guide.shows_events &= statement.handles().is_some() || matches!(statement, Statement::Note(_));
+    model.run.guide.statement_event = model.run.player.events().last().map(|event| event.id);
 }
 
 /// Says that a statement has opened a branch, and offers to undo it.
-fn announce_fork(playhead: &mut Playhead, screen: &Screen, statement: &Statement, fork: &Fork) {
+fn announce_fork(
+    run: &mut Run,
+    notice: &mut Option<Notice>,
+    screen: &Screen,
+    statement: &Statement,
+    fork: &Fork,
+) {
     let description = match fork.was_real {
-        true => orders::describe_fork(playhead, statement),
-        false => branches::describe_fork(*playhead.now, &fork.name),
+        true => orders::describe_fork(run, statement),
+        false => branches::describe_fork(run.now, &fork.name),
     };
-    let console = Rc::make_mut(playhead.talk);
-    console.undo_after(*playhead.now);
-    console.append(*playhead.now, LineContent::Remark(description.clone()));
-    *playhead.asked = None;
+    let console = Rc::make_mut(&mut run.console);
+    console.undo_after(run.now);
+    console.append(run.now, LineContent::Remark(description.clone()));
+    run.explanation = None;
     // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.
     if !screen.embedded {
-        *playhead.notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
+        *notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
     }
 }
 
 /// Links the statement's line to its event, and adds a line for the answer to a client's request.
-fn update_transcript(playhead: &mut Playhead, heard: &mut LastStatement, statement: &Statement) {
-    let console = Rc::make_mut(playhead.talk);
-    console.link_to_event(last_event_id(playhead.player));
+fn update_transcript(run: &mut Run, statement: &Statement) {
+    let console = Rc::make_mut(&mut run.console);
+    console.link_to_event(last_event_id(&run.player));
     if let Statement::Ask { client, .. } = statement {
-        heard.asker = Some(*client);
-        console.await_answer(*playhead.now, &playhead.player.checked().cluster, *client);
+        run.last_statement.asker = Some(*client);
+        console.await_answer(run.now, &run.player.checked().cluster, *client);
     } else if ChangeGoal::of(statement).is_some() {
-        let said = RequestStatus::of_change(last_event_id(playhead.player));
-        console.append(*playhead.now, LineContent::Answer { whose: None, said });
+        let said = RequestStatus::of_change(last_event_id(&run.player));
+        console.append(run.now, LineContent::Answer { whose: None, said });
     }
 }

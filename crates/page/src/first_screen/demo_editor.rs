@@ -6,7 +6,7 @@ use crate::model::branches::BranchMsg;
 use crate::model::demo::{Backdrop, DemoMsg, Draft, Mark, hash_last_line};
 use crate::model::event_list::EventListMsg;
 use crate::model::lesson::requests::names_client;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::stage::Mistake;
 use crate::model::stops::Control;
@@ -48,14 +48,14 @@ pub fn can_open(model: &Model) -> bool {
 
 /// Returns whether the list of stops is the list of a demo's lines.
 pub fn is_offered(model: &Model) -> bool {
-    demo::is_own(model) && notes::are_told(model) && demo::is_short(&model.player)
+    demo::is_own(model) && notes::are_told(model) && demo::is_short(&model.run.player)
 }
 
 /// Returns whether the open demo came from a link, and isn't among the saved runs yet.
 pub fn can_keep(model: &Model) -> bool {
     let is_kept = model.runs.kept.iter().any(|run| run.name == model.runs.name);
     !is_kept
-        && !model.errands.contains(&SideEffect::KeepRun)
+        && !model.effects.contains(&Effect::KeepRun)
         && model.runs.trouble.is_none()
         && demo::is_own(model)
         && notes::are_told(model)
@@ -71,23 +71,23 @@ pub fn offer_to_keep_what_if(model: &Model) -> Option<Control<Msg>> {
 
 /// Returns the position of each stop that plays a marked line, from 0.
 pub fn list_marked_stops(model: &Model) -> impl Iterator<Item = usize> {
-    model.demo.marks.keys().map(move |line| {
-        let earlier = model.player.recording().acts.iter().take(*line);
+    model.run.demo.marks.keys().map(move |line| {
+        let earlier = model.run.player.recording().acts.iter().take(*line);
         earlier.filter(|act| matches!(act.statement, Statement::Note(_))).count()
     })
 }
 
 pub fn list_rows(model: &Model) -> Vec<Row> {
-    let played = model.player.executed_statement_count();
+    let played = model.run.player.executed_statement_count();
     let mut rows = Vec::new();
-    for (position, act) in model.player.recording().acts.iter().enumerate() {
+    for (position, act) in model.run.player.recording().acts.iter().enumerate() {
         let caption = if let Statement::Note(text) = &act.statement { Some(text.clone()) } else { None };
         rows.push(Row {
             is_caption: caption.is_some(),
             text: caption.unwrap_or_else(|| act.statement.to_string()),
             time: clock::seconds(act.at),
             is_current: position + 1 == played,
-            mark: model.demo.marks.get(&position).map(describe_mark),
+            mark: model.run.demo.marks.get(&position).map(describe_mark),
             earlier_leader: find_earlier_leader(model, position),
         });
     }
@@ -95,7 +95,7 @@ pub fn list_rows(model: &Model) -> Vec<Row> {
 }
 
 fn find_earlier_leader(model: &Model, position: usize) -> Option<ServerId> {
-    let Mark::Changed { before, now, .. } = model.demo.marks.get(&position)? else { return None };
+    let Mark::Changed { before, now, .. } = model.run.demo.marks.get(&position)? else { return None };
     before.leader.filter(|_| before.leader != now.leader)
 }
 
@@ -130,25 +130,25 @@ pub fn update(model: &mut Model, msg: DemoMsg) {
         return;
     }
     match msg {
-        DemoMsg::Open if !demo::is_short(&model.player) => {
+        DemoMsg::Open if !demo::is_short(&model.run.player) => {
             model.notice = Some(Notice { text: describe_limits(), offer: None });
         }
         DemoMsg::Open => {
             // While a lecture is presented, the list has its items instead of the demo's lines.
             if model.lecture.is_on() {
                 model.screen.set_presenting(false);
-                model.errands.push(SideEffect::Paint);
+                model.effects.push(Effect::Paint);
             }
-            model.guide.extends_demo = false;
+            model.run.guide.extends_demo = false;
             notes::show_as_story(model);
-            model.demo.is_list_requested = is_offered(model);
+            model.run.demo.is_list_requested = is_offered(model);
         }
-        DemoMsg::Opened => model.demo.is_list_requested = false,
+        DemoMsg::Opened => model.run.demo.is_list_requested = false,
         DemoMsg::KeepWinner(position) => keep_winner(model, position),
-        DemoMsg::Write(draft) => model.demo.draft = draft,
+        DemoMsg::Write(draft) => model.run.demo.draft = draft,
         DemoMsg::Submit(text) => submit(model, text.trim()),
         DemoMsg::Delete(position) => {
-            model.demo.draft = None;
+            model.run.demo.draft = None;
             if let Err(text) = edit(model, position, &|before, _| Ok(delete_line(before, position))) {
                 model.notice = Some(Notice { text, offer: None });
             }
@@ -156,21 +156,21 @@ pub fn update(model: &mut Model, msg: DemoMsg) {
         DemoMsg::DeleteEnding => {
             branches::push_step(model);
             omit_ending(model);
-            let last_caption = notes::in_run(&model.player).count();
-            notes::go_to_number(&mut model.playhead(), last_caption);
+            let last_caption = notes::in_run(&model.run.player).count();
+            notes::go_to_number(&mut model.run, last_caption);
             branches::record_playhead(model);
         }
         DemoMsg::Confirm(position) => {
-            if let Some(Mark::Changed { caption, now, .. }) = model.demo.marks.remove(&position) {
-                model.demo.backdrops.insert(caption, now);
+            if let Some(Mark::Changed { caption, now, .. }) = model.run.demo.marks.remove(&position) {
+                model.run.demo.backdrops.insert(caption, now);
                 autosave::schedule_save(model);
             }
         }
         DemoMsg::Show(position) => {
-            if let Some(moment) = model.player.recording().acts.get(position).map(moment_after) {
-                model.playhead().go_to_event(moment);
-                model.guide.extends_demo = false;
-                model.guide.shows_events = false;
+            if let Some(moment) = model.run.player.recording().acts.get(position).map(moment_after) {
+                model.run.go_to_event(moment);
+                model.run.guide.extends_demo = false;
+                model.run.guide.shows_events = false;
             }
         }
         DemoMsg::Keep => {
@@ -181,27 +181,27 @@ pub fn update(model: &mut Model, msg: DemoMsg) {
 }
 
 fn submit(model: &mut Model, text: &str) {
-    let Some(draft) = model.demo.draft.take() else { return };
+    let Some(draft) = model.run.demo.draft.take() else { return };
     let action = Draft { is_caption: false, ..draft.clone() };
     let may_be_action = draft.is_caption && !draft.replaces && !draft.is_kind_chosen;
     if may_be_action && can_insert(model, &action, text) {
-        model.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
+        model.run.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
     } else if may_be_action
         && let Some(line) = correct_typo(model, text).filter(|line| can_insert(model, &action, line))
     {
-        model.demo.draft =
+        model.run.demo.draft =
             Some(Draft { mistake: phrase!("demo.is_mistyped", line = line).to_string(), ..action });
     } else if let Err(mistake) =
         edit(model, draft.position, &|before, latest| write_line(before, &draft, text, latest))
     {
-        model.demo.draft = Some(Draft { mistake, ..draft });
+        model.run.demo.draft = Some(Draft { mistake, ..draft });
     }
 }
 
 /// Returns the command that differs from a text only in its first word, as `kill S2` does from `kil S2`; `None` if the
 /// parser suggests no such command.
 fn correct_typo(model: &Model, text: &str) -> Option<String> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let error = command::parse(cluster, text).err()?;
     let offer = mistakes::of_syntax_without_help(cluster, text, &error).offer?;
     (offer.split_once(' ')?.1 == text.split_once(' ')?.1).then_some(offer)
@@ -209,15 +209,15 @@ fn correct_typo(model: &Model, text: &str) -> Option<String> {
 
 /// Returns whether a text is valid at the draft's place, and adds a line or a wait. A script's comment adds neither.
 fn can_insert(model: &Model, draft: &Draft, text: &str) -> bool {
-    let Some(before) = Take::of_recording(model.player.recording()) else { return false };
-    write_line(&before, draft, text, model.latest)
+    let Some(before) = Take::of_recording(model.run.player.recording()) else { return false };
+    write_line(&before, draft, text, model.run.latest)
         .is_ok_and(|(lines, added)| lines.len() > before.lines.len() || added > Micros(0))
 }
 
 /// Lets the demo end at its last caption.
 fn omit_ending(model: &mut Model) {
-    model.demo.no_ending_after = hash_last_line(model.player.recording());
-    model.guide.ending = None;
+    model.run.demo.no_ending_after = hash_last_line(model.run.player.recording());
+    model.run.guide.ending = None;
     autosave::schedule_save(model);
 }
 
@@ -227,7 +227,7 @@ fn keep_winner(model: &mut Model, position: usize) {
         Some(lines) => Ok((lines, Micros(0))),
         None => Err(phrase!("demo.keep_winner.failed", s = id).to_string()),
     };
-    model.demo.draft = None;
+    model.run.demo.draft = None;
     if let Err(text) = edit(model, position + 1, &change) {
         model.notice = Some(Notice { text, offer: None });
     }
@@ -247,27 +247,27 @@ fn edit(
     position: usize,
     change: &dyn Fn(&Take, Time) -> Result<Edited, String>,
 ) -> Result<(), String> {
-    let before = Take::of_recording(model.player.recording()).ok_or_else(describe_limits)?;
-    let (lines, added) = change(&before, model.latest)?;
-    let take =
-        Take::of_lines(&model.player.recording().setup, &lines).filter(|_| lines.len() <= MAX_EDITED_LINES);
+    let before = Take::of_recording(model.run.player.recording()).ok_or_else(describe_limits)?;
+    let (lines, added) = change(&before, model.run.latest)?;
+    let take = Take::of_lines(&model.run.player.recording().setup, &lines)
+        .filter(|_| lines.len() <= MAX_EDITED_LINES);
     let take = take.ok_or_else(describe_limits)?;
     let is_from_link = can_keep(model);
-    let had_ending = model.guide.ending.is_some();
+    let had_ending = model.run.guide.ending.is_some();
     let last_statement = |take: &Take| take.lines.last().map(|line| line.statement.clone());
     let ends_with_new_action = last_statement(&take) != last_statement(&before)
         && !matches!(last_statement(&take), Some(Statement::Note(_)));
     branches::push_step(model);
-    remember_backdrops(&mut model.demo, &before);
+    remember_backdrops(&mut model.run.demo, &before);
     let caption = take.captions.range(..=position).next_back().or(take.captions.first_key_value());
     replace_run(
         model,
         &take,
-        model.latest + added,
+        model.run.latest + added,
         caption.map(|(position, _)| *position).or(lines.len().checked_sub(1)),
     );
     // An edit adds no stop that the author didn't ask for, unless only that stop would play the new action.
-    if model.guide.ending.is_some() && !had_ending && !ends_with_new_action {
+    if model.run.guide.ending.is_some() && !had_ending && !ends_with_new_action {
         omit_ending(model);
     }
     if take.captions.is_empty() {

@@ -19,9 +19,10 @@ use crate::model::explain::ExplainMsg;
 use crate::model::guide::Guide;
 use crate::model::layout::{Narrator, Tool};
 use crate::model::lesson::requests::fit_to_task;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
-use crate::model::stretch::is_note;
+use crate::model::segment::is_note;
 use crate::model::time::playback::{Pause, Playback};
 use crate::raft::{ServerId, Time};
 use crate::recording::Player;
@@ -31,7 +32,6 @@ use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
 use crate::time::notes;
-use crate::time::playhead::Playhead;
 use crate::tools::find::explain;
 use crate::tools::runs::{self, NewPace};
 use crate::tools::screen;
@@ -46,9 +46,11 @@ const MAX_FRAME_DURATION: f64 = 120_000.0;
 
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
 pub fn adapt_offer(model: &Model, offer: Offer) -> Offer {
-    let offer = story::write_after(model.stage.queue.statements(), offer);
-    let mut offer =
-        fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target));
+    let offer = story::write_after(model.run.stage.queue.statements(), offer);
+    let mut offer = fit_to_task(
+        &model.lesson,
+        story::redirect_write(&model.run.frame.cluster, offer, model.run.stage.target),
+    );
     if refuses_any(model, &offer.statements) {
         offer.statements.clear();
     }
@@ -57,13 +59,13 @@ pub fn adapt_offer(model: &Model, offer: Offer) -> Offer {
 
 /// Resumes playback after an action on the stage, so that the user can watch the result. If the user chose to pause,
 /// playback stays paused.
-pub fn resume(playhead: &mut Playhead, screen: &mut Screen) {
-    keep_watching(playhead);
+pub fn resume(run: &mut Run, screen: &mut Screen) {
+    keep_watching(run);
     // A lesson controls playback itself, and counts every statement as an action.
-    if !playhead.is_in_lesson {
-        playhead.playback.resume();
+    if !run.is_in_lesson {
+        run.playback.resume();
         screen.close_if_open(Tool::Why);
-        screen::close_menu(screen, playhead.selection);
+        screen::close_menu(screen, &mut run.selection);
     }
 }
 
@@ -72,14 +74,14 @@ pub fn resume(playhead: &mut Playhead, screen: &mut Screen) {
 /// If `servers` is `None`, the cluster has as many servers as the open run began with. Outside free play, and after a
 /// run of real servers, it has the default number.
 pub fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
-    let run = model.player.recording();
+    let run = model.run.player.recording();
     let usual = Model::first_setup();
     let is_own = model.activity() == Activity::FreePlay && !run.is_real();
     let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
     if runs::start_new_run(model, Setup { servers, ..usual }, pace) {
-        model.guide.idle_time = Some(0.0);
-        model.guide.writes_example = false;
-        model.errands.push(SideEffect::OpenNoRun);
+        model.run.guide.idle_time = Some(0.0);
+        model.run.guide.writes_example = false;
+        model.effects.push(Effect::OpenNoRun);
     } else {
         // The dialog would hide the notice that says why.
         model.screen.dialog = None;
@@ -93,10 +95,10 @@ pub fn explain(model: &mut Model) {
     if let Some(message) = explain::selected_message(model) {
         return explain::update(model, ExplainMsg::Of(message));
     }
-    model.asked = None;
+    model.run.explanation = None;
     model.screen.open_tool(Tool::Why);
     if !model.is_live() {
-        model.playback.pause(Pause::Why);
+        model.run.playback.pause(Pause::Why);
     }
 }
 
@@ -105,97 +107,96 @@ pub fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
     model.screen.dialog = None;
     model.screen.close_if_open(Tool::Why);
     statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
-    model.playback.resume();
+    model.run.playback.resume();
 }
 
 /// Returns whether the user has paused and then done something that has no result until playback resumes.
 pub fn awaits_play(model: &Model) -> bool {
     let is_action =
         |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
-    let has_acted = model.now >= model.latest
-        && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
-        && model.player.next_at().is_some();
-    model.playback.is_pause_chosen() && (has_acted || !model.stage.queue.is_empty())
+    let has_acted = model.run.now >= model.run.latest
+        && model.run.player.events().last().is_none_or(|event| is_action(&event.trigger))
+        && model.run.player.next_at().is_some();
+    model.run.playback.is_pause_chosen() && (has_acted || !model.run.stage.queue.is_empty())
 }
 
 /// Returns the tour's next step and the card about the user's last action; `None` where the page doesn't guide.
 pub fn advise(model: &Model) -> Option<(Step, Option<Card>)> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     if model.layout().narrator != Some(Narrator::Card) || cluster.rules.are_modified() {
         return None;
     }
-    let next = live::adapt_suggestion(model, story::next(cluster, &model.guide.tried));
+    let next = live::adapt_suggestion(model, story::next(cluster, &model.run.guide.tried));
     let card = card(model, &next);
     Some((if card.as_ref().is_some_and(|card| card.is_under_way) { Step::Wait } else { next.step }, card))
 }
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.
 pub fn card(model: &Model, next: &Suggestion) -> Option<Card> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     // A lesson's set-up isn't the learner's doing, and the card might answer its question.
-    if model.learning.link.is_some() && (model.guide.is_untouched() || model.learning.is_asking()) {
+    if model.lesson.link.is_some() && (model.run.guide.is_untouched() || model.lesson.is_asking()) {
         return None;
     }
     if cluster.is_replay() {
-        return Some(Card::of(cluster, &LastAction::of_button(cluster, model.guide.tried.latest?), next));
+        return Some(Card::of(cluster, &LastAction::of_button(cluster, model.run.guide.tried.latest?), next));
     }
-    let acts = &model.player.recording().acts;
+    let acts = &model.run.player.recording().acts;
     // Neither the page's first write nor a story's script is the user's doing.
-    let story = notes::find_what_if(model).and_then(|(branch, _)| model.branches.get(branch));
+    let story = notes::find_what_if(model).and_then(|(branch, _)| model.run.branches.get(branch));
     let scripted =
         story.map(|story| story.run.acts.iter().zip(acts.iter()).take_while(|(a, b)| a == b).count());
     let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(model)));
-    let executed = first..model.player.executed_statement_count();
+    let executed = first..model.run.player.executed_statement_count();
     let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
     let statements: Vec<_> = latest.map(|act| (act.at, &act.statement)).collect();
-    Some(Card::of(cluster, &LastAction::find(cluster, &statements, model.player.events())?, next))
+    Some(Card::of(cluster, &LastAction::find(cluster, &statements, model.run.player.events())?, next))
 }
 
 /// Returns whether the page made the run's first statement by itself. A recording doesn't say so, but the user is
 /// unlikely to begin with the same write.
 pub fn begins_with_idle_write(model: &Model) -> bool {
-    let acts = &model.player.recording().acts;
+    let acts = &model.run.player.recording().acts;
     let Some(first @ Statement::Ask { operation, .. }) = acts.get(0).map(|act| &act.statement) else {
         return false;
     };
-    (model.guide.has_only_auto_write || acts.len() > 1)
+    (model.run.guide.has_only_auto_write || acts.len() > 1)
         && operation.at.is_some_and(|leader| *first == story::first_write(leader))
 }
 
 /// Returns the leader beside which a suggestion is shown; `None` unless the visitor has only watched for a while.
 pub fn suggestion(model: &Model) -> Option<ServerId> {
     model
+        .run
         .guide
         .idle_time
         .filter(|idle| *idle >= IDLE_TIME_BEFORE_SUGGESTION)
-        .and_then(|_| model.frame.cluster.leader())
+        .and_then(|_| model.run.frame.cluster.leader())
 }
 
 /// Advances the guide by `wall` real microseconds. Returns whether it has added a statement that must be saved.
-pub fn tick(playhead: &mut Playhead, wall: f64) -> bool {
-    playhead.guide.idle_time = playhead.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
-    if playhead.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
-        && playhead.guide.writes_example
-        && !playhead.guide.has_only_auto_write
-        && let Some(leader) = playhead.player.checked().cluster.leader()
+pub fn tick(run: &mut Run, wall: f64) -> bool {
+    run.guide.idle_time = run.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
+    if run.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
+        && run.guide.writes_example
+        && !run.guide.has_only_auto_write
+        && let Some(leader) = run.player.checked().cluster.leader()
     {
-        playhead.guide.has_only_auto_write = playhead.player.act(story::first_write(leader)).is_ok();
+        run.guide.has_only_auto_write = run.player.act(story::first_write(leader)).is_ok();
     }
-    playhead.guide.shortens_waits
-        && !Rc::ptr_eq(&playhead.player.frame(), playhead.frame)
-        && shorten_waits(playhead)
+    run.guide.shortens_waits && !Rc::ptr_eq(&run.player.frame(), &run.frame) && shorten_waits(run)
 }
 
 /// Fast-forwards to an election, and lets a client give up on a dead server. Returns whether a client has given up.
-fn shorten_waits(playhead: &mut Playhead) -> bool {
-    let cluster = &playhead.player.checked().cluster;
+fn shorten_waits(run: &mut Run) -> bool {
+    let cluster = &run.player.checked().cluster;
     let scene = Scene::of(cluster);
     let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
-    playhead.playback.fast_forwards =
+    run.playback.fast_forwards =
         scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
     // A statement at an earlier playhead position would replace the rest of the run.
-    let is_present = playhead.player.now() > *playhead.latest;
-    story::prompt_retry(cluster).is_some_and(|timeout| is_present && playhead.player.act(timeout).is_ok())
+    let is_present = run.player.now() > run.latest;
+    story::prompt_retry(cluster).is_some_and(|timeout| is_present && run.player.act(timeout).is_ok())
 }
 
 /// Updates what depends on the rest of the model, after each message.
@@ -213,9 +214,9 @@ pub fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, is_conn
 
 /// Returns the sentence that describes the whole cluster.
 pub fn write_headline(model: &Model, narration: &Narration) -> String {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let alarm = Alarm::of(model);
-    if model.learning.is_asking() {
+    if model.lesson.is_asking() {
         phrase!("story.question").to_string()
     } else if is_about_harm(model) && !alarm.reports_loss(model) {
         describe_harm(model).unwrap_or_default()
@@ -230,9 +231,9 @@ pub fn write_headline(model: &Model, narration: &Narration) -> String {
 /// visitor has chosen the paper's words.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn describe_harm(model: &Model) -> Option<String> {
-    let frame = &model.frame;
-    let events = model.player.events();
-    if model.learning.is_lesson_for_beginners() {
+    let frame = &model.run.frame;
+    let events = model.run.player.events();
+    if model.lesson.is_lesson_for_beginners() {
         return harm::describe_for_beginners(&frame.cluster, &frame.violations, events);
     }
     harm::list_sentences(&frame.cluster, &frame.violations, events, Time(0)).into_iter().next()
@@ -240,16 +241,16 @@ fn describe_harm(model: &Model) -> Option<String> {
 
 /// Returns whether a lesson's headline has to report harm. A lesson may hide the red line, which reports harm elsewhere.
 pub fn is_about_harm(model: &Model) -> bool {
-    model.learning.link.is_some() && !model.learning.is_asking() && Alarm::of(model) != Alarm::None
+    model.lesson.link.is_some() && !model.lesson.is_asking() && Alarm::of(model) != Alarm::None
 }
 
 /// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
 pub fn shows_headline(model: &Model) -> bool {
-    let shown = &model.reading.told;
+    let shown = &model.run.throttled_frame.told;
     let is_remark = shown.at.is_some() && shown.event.is_none();
     // The guide has the captions, so the headline doesn't repeat them.
-    if model.learning.link.is_none() && !is_remark && notes::are_told(model) {
-        return !model.guide.shows_events || model.player.events().last().is_some_and(is_note);
+    if model.lesson.link.is_none() && !is_remark && notes::are_told(model) {
+        return !model.run.guide.shows_events || model.run.player.events().last().is_some_and(is_note);
     }
     if model.screen.present && !is_remark && slide::has_caption_as_text(model) {
         return true;
@@ -258,23 +259,24 @@ pub fn shows_headline(model: &Model) -> bool {
     let alarm = Alarm::of(model);
     let has_loss = alarm.reports_loss(model) && !shown.broken;
     let is_old_harm = shown.broken && alarm == Alarm::Shrunk;
-    let keeps_harm = is_about_harm(model) && !shown.broken && !model.playback.playing;
-    if (model.learning.is_for_beginners() || has_loss || is_old_harm || keeps_harm)
-        && !model.guide.shows_events
+    let keeps_harm = is_about_harm(model) && !shown.broken && !model.run.playback.playing;
+    if (model.lesson.is_for_beginners() || has_loss || is_old_harm || keeps_harm)
+        && !model.run.guide.shows_events
     {
         return !is_remark;
     }
     // Before a task's first action, the latest event is only a leftover of its set-up.
-    let at = &model.learning.at;
+    let at = &model.lesson.at;
     let is_untouched =
-        model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
+        model.lesson.is_staged() && model.lesson.task().is_some() && at.shown && at.actions == 0;
     // With a rule off, the headline can say little, so it describes the events while the run plays.
-    let is_expert = (model.learning.link.is_some() && !is_untouched)
-        || model.frame.cluster.rules.are_modified() && model.playback.playing;
-    let is_latest = model.playback.playing || shown.event == model.frame.event.as_ref().map(|event| event.id);
-    let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event && is_latest;
+    let is_expert = (model.lesson.link.is_some() && !is_untouched)
+        || model.run.frame.cluster.rules.are_modified() && model.run.playback.playing;
+    let is_latest =
+        model.run.playback.playing || shown.event == model.run.frame.event.as_ref().map(|event| event.id);
+    let is_echo = shown.event.is_some() && shown.event == model.run.guide.statement_event && is_latest;
     let is_alarm = shown.broken && model.unmodified_scenario().is_none();
     // The sentence about an event might answer a lesson's question.
-    (model.learning.is_asking() && !is_remark)
-        || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)
+    (model.lesson.is_asking() && !is_remark)
+        || !(is_expert || model.run.guide.shows_events || is_remark || is_echo || is_alarm)
 }

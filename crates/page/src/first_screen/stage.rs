@@ -29,7 +29,7 @@ use crate::model::activity::{HistoryEntry, Move};
 use crate::model::editing::Edit;
 use crate::model::layout::{Section, Tool};
 use crate::model::lesson::requests::names_client;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::screen::Screen;
 use crate::model::stage::{Help, Mistake, SkipTarget, Stage, StageMsg};
@@ -43,7 +43,6 @@ use crate::sim::statement::Statement;
 use crate::story::{self, Action, Scene};
 use crate::time::inside;
 use crate::time::notes;
-use crate::time::playhead::playhead;
 use crate::tools::console::command::{self, page_commands};
 use crate::tools::console::editing;
 use crate::tools::console::{mistakes, pasting};
@@ -63,14 +62,14 @@ const MAX_SEATED_SERVERS: usize = 9;
 
 /// Returns the server that the seat adds; `None` if there is no room for one.
 pub fn next_server(model: &Model) -> Option<ServerId> {
-    let next = model.stage.unused_server(&model.frame.cluster);
-    let drawn = seated_servers(&model.frame.cluster).count() + model.stage.waiting_servers().count();
+    let next = model.run.stage.unused_server(&model.run.frame.cluster);
+    let drawn = seated_servers(&model.run.frame.cluster).count() + model.run.stage.waiting_servers().count();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
 }
 
 /// Returns the learners that lack a part of the log, each with the percentage that it has.
 pub fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let percent = |id: &ServerId| {
         let held = cluster.machines.get(id)?.host.as_ref()?.server.log.last_index();
         Some((*id, 100 * held.0 / highest_index(cluster).0.max(1))).filter(|(_, percent)| *percent < 100)
@@ -85,18 +84,18 @@ pub fn is_free_play(model: &Model) -> bool {
 
 /// Returns whether the page shows the past of the user's own run, and so offers the way back to now.
 pub fn is_in_own_past(model: &Model) -> bool {
-    model.now < model.latest && way_on(model).is_some_and(|(_, msg)| msg == Msg::Latest)
+    model.run.now < model.run.latest && way_on(model).is_some_and(|(_, msg)| msg == Msg::Latest)
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
 /// `None` otherwise, and where a lesson, a scenario or a script leads the way.
 pub fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
-    let (learning, cluster) = (&model.learning, &model.frame.cluster);
-    let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
+    let (learning, cluster) = (&model.lesson, &model.run.frame.cluster);
+    let has_lines_left = model.run.script.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = notes::are_told(model) || has_lines_left;
     if is_led || model.screen.embedded || model.live.is_some() {
         None
-    } else if model.now < model.latest && learning.link.is_none() {
+    } else if model.run.now < model.run.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))
     } else {
         let lacks_timers = !cluster.settings.timers && needs_timers(cluster);
@@ -126,19 +125,19 @@ pub enum Handover {
 pub fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
     match msg {
         StageMsg::SkipToAnswers => skip::start(model, SkipTarget::Answers),
-        StageMsg::Submit if model.talk.input.trim().is_empty() && skip::is_offered(model) => {
+        StageMsg::Submit if model.run.console.input.trim().is_empty() && skip::is_offered(model) => {
             skip::start(model, SkipTarget::Answers)
         }
         StageMsg::Submit => {
-            if !model.talk.input.trim().is_empty() {
+            if !model.run.console.input.trim().is_empty() {
                 hide_transcript(&mut model.screen);
             }
             submit(model);
             // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
             // command does. A mistake stays there to be corrected.
             let covers_ring = model.screen.is_small && model.screen.tool() != Some(Tool::Commands);
-            let releases_field = (model.screen.present || covers_ring) && model.talk.input.is_empty();
-            model.errands.extend(releases_field.then_some(SideEffect::LeaveLine));
+            let releases_field = (model.screen.present || covers_ring) && model.run.console.input.is_empty();
+            model.effects.extend(releases_field.then_some(Effect::LeaveLine));
         }
         StageMsg::Run(lines) => run_button(model, &lines),
         StageMsg::AddServer => {
@@ -149,34 +148,34 @@ pub fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
         StageMsg::CancelWaiting(id) => commands::cancel(model, id),
         StageMsg::SendNow(id) => {
             commands::send_now(model, id);
-            guide::resume(&mut playhead!(model), &mut model.screen);
+            guide::resume(&mut model.run, &mut model.screen);
         }
         StageMsg::RunRest => pasting::run_rest(model, run_line),
         StageMsg::AskName => {
             editing::edit(model, Edit::Draft(NAME_COMMAND.into()));
-            model.stage.asks_name = true;
+            model.run.stage.asks_name = true;
         }
-        StageMsg::Target(leader) => model.stage.target = Some(leader),
+        StageMsg::Target(leader) => model.run.stage.target = Some(leader),
         StageMsg::SkipToDeadline(deadline) => skip::start(model, SkipTarget::Deadline(deadline)),
-        StageMsg::StopSkip => model.stage.skip = None,
+        StageMsg::StopSkip => model.run.stage.skip = None,
         StageMsg::ReopenAlarm => {
-            model.guide.alarm_reopened_at = Some(model.player.executed_statement_count())
+            model.run.guide.alarm_reopened_at = Some(model.run.player.executed_statement_count())
         }
         StageMsg::SwitchWords => screen::toggle_paper_words(model),
-        StageMsg::ExpandMenu(expands) => model.screen.expanded_menu = model.selection.filter(|_| expands),
+        StageMsg::ExpandMenu(expands) => model.screen.expanded_menu = model.run.selection.filter(|_| expands),
         StageMsg::ShowNetwork => open_tool(model, Tool::Settings),
         StageMsg::OpenTool(tool) => open_tool(model, tool),
         StageMsg::OpenSection(section) => {
             model.runs.said.clear();
             model.screen.open_section(section);
         }
-        StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.selection),
+        StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.run.selection),
         StageMsg::RunWithout(rule, script) => missing_rule::open(model, rule, script),
         StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
         StageMsg::Inside(msg) => inside::update(model, msg),
         StageMsg::Practice(msg) => decide::controls::update(model, msg),
         StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
-        StageMsg::UnfoldLogs => Rc::make_mut(&mut model.learning).at.shows_logs = true,
+        StageMsg::UnfoldLogs => Rc::make_mut(&mut model.lesson).at.shows_logs = true,
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) => go_to_stop(model, number),
         StageMsg::Marks(msg) => lesson::results::update(model, msg),
@@ -184,7 +183,7 @@ pub fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
         StageMsg::Lecture(msg) => lecture::update(model, *msg),
         StageMsg::WhatIf(msg) => comparison::update(model, *msg),
         StageMsg::ResumeStory => resume(model),
-        StageMsg::SwitchProse => Rc::make_mut(&mut model.learning).at.is_prose_switched ^= true,
+        StageMsg::SwitchProse => Rc::make_mut(&mut model.lesson).at.is_prose_switched ^= true,
         StageMsg::SetHomework => screen::open_homework_form(model),
         StageMsg::Blank => model.is_blank ^= true,
         StageMsg::SetTextSize(size) => screen::set_text_size(model, size),
@@ -214,26 +213,27 @@ pub fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
 
 /// Runs the action of one of the three buttons, and resumes playback.
 pub fn press_button(model: &mut Model, action: Action) {
-    model.guide.pressed_at = Some(model.now);
-    model.stage.target.take_if(|_| action == Action::Split);
+    model.run.guide.pressed_at = Some(model.run.now);
+    model.run.stage.target.take_if(|_| action == Action::Split);
     // The leader may change while a write waits. In a split, the button has chosen a side.
-    let keeps_server = !commands::can_manage(model) || Scene::of(&model.frame.cluster).is_split();
-    for mut statement in guide::adapt_offer(model, story::offer(&model.frame.cluster, action)).statements {
+    let keeps_server = !commands::can_manage(model) || Scene::of(&model.run.frame.cluster).is_split();
+    for mut statement in guide::adapt_offer(model, story::offer(&model.run.frame.cluster, action)).statements
+    {
         if let Statement::Ask { operation, .. } = &mut statement {
             operation.at.take_if(|_| !keeps_server);
         }
         commands::submit(model, statement, Manner::Managed);
     }
-    guide::resume(&mut playhead!(model), &mut model.screen);
+    guide::resume(&mut model.run, &mut model.screen);
 }
 
 fn open_tool(model: &mut Model, tool: Tool) {
     if tool == Tool::Commands {
-        screen::go_to_console(&mut model.screen, &mut model.errands, &model.learning);
+        screen::go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
         return;
     }
     if model.screen.tool() != Some(tool) {
-        model.errands.push(SideEffect::FocusRail);
+        model.effects.push(Effect::FocusRail);
     }
     if tool == Tool::Editor {
         log_editor::open(model);
@@ -246,10 +246,10 @@ fn open_tool(model: &mut Model, tool: Tool) {
 
 /// Runs the commands of a button, one on each line.
 fn run_button(model: &mut Model, lines: &str) {
-    if model.stage.mistake.take().is_some() {
-        Rc::make_mut(&mut model.talk).take_input();
+    if model.run.stage.mistake.take().is_some() {
+        Rc::make_mut(&mut model.run.console).take_input();
     }
-    screen::close_menu(&mut model.screen, &mut model.selection);
+    screen::close_menu(&mut model.screen, &mut model.run.selection);
     for line in lines.lines() {
         let parsed = script::parse_line(line);
         // A wall needs the ring's full size, and the next press is usually *Write*.
@@ -257,7 +257,7 @@ fn run_button(model: &mut Model, lines: &str) {
             model.screen.close_if_open(Tool::Settings);
         }
         match parsed {
-            Ok(Some(Line::Act(statement))) if model.learning.link.is_some() => {
+            Ok(Some(Line::Act(statement))) if model.lesson.link.is_some() => {
                 commands::submit(model, statement, Manner::Exact)
             }
             _ => _ = run_pressed_line(model, line),
@@ -295,12 +295,12 @@ pub fn paste(model: &mut Model, text: String) {
         return editing::edit(model, Edit::Paste(text));
     }
     pasting::run(model, &text, run_line);
-    model.errands.push(SideEffect::KeepHistory);
+    model.effects.push(Effect::KeepHistory);
 }
 
 /// Runs the line of a button in a tool. It does only what it says, but it doesn't overtake waiting commands.
 pub fn try_line(model: &mut Model, line: &str) {
-    if model.stage.queue.is_empty() {
+    if model.run.stage.queue.is_empty() {
         command::run_command_line(model, line);
     } else {
         run_pressed_line(model, line);
@@ -317,35 +317,35 @@ fn hide_transcript(screen: &mut Screen) {
 /// Runs the line in the field. A mistake stays there, so that it can be corrected.
 fn submit(model: &mut Model) {
     if prints_transcript(&model.screen) {
-        model.stage.help = None;
+        model.run.stage.help = None;
         return editing::edit(model, Edit::Enter);
     }
-    if model.talk.input.trim().contains('\n') {
-        return paste(model, model.talk.input.trim().into());
+    if model.run.console.input.trim().contains('\n') {
+        return paste(model, model.run.console.input.trim().into());
     }
-    let console = Rc::make_mut(&mut model.talk);
+    let console = Rc::make_mut(&mut model.run.console);
     let line = console.take_input();
     console.add_to_history(&line);
     // A semicolon may separate several commands, and each of them gets a line of its own.
-    model.stage.submitted = (!line.contains(';')).then(|| line.clone());
+    model.run.stage.submitted = (!line.contains(';')).then(|| line.clone());
     pasting::run(model, &line, run_line);
-    model.stage.submitted = None;
-    let is_name = std::mem::take(&mut model.stage.asks_name) && line.starts_with(NAME_COMMAND);
+    model.run.stage.submitted = None;
+    let is_name = std::mem::take(&mut model.run.stage.asks_name) && line.starts_with(NAME_COMMAND);
     if let Some(quoted) =
-        model.stage.mistake.clone().filter(|_| is_name).and_then(|it| it.alternative.or(it.offer))
+        model.run.stage.mistake.clone().filter(|_| is_name).and_then(|it| it.alternative.or(it.offer))
     {
-        Rc::make_mut(&mut model.talk).take_input();
+        Rc::make_mut(&mut model.run.console).take_input();
         run_line(model, &quoted);
     }
-    if model.stage.mistake.is_some() && model.talk.input.is_empty() {
-        Rc::make_mut(&mut model.talk).type_in(line);
+    if model.run.stage.mistake.is_some() && model.run.console.input.is_empty() {
+        Rc::make_mut(&mut model.run.console).type_in(line);
     }
-    model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+    model.effects.extend([Effect::FillLine, Effect::KeepHistory]);
 }
 
 /// Runs a line that was typed or pasted. Returns whether it succeeded or waits for its turn.
 fn run_line(model: &mut Model, text: &str) -> bool {
-    let submitted = model.stage.submitted.clone();
+    let submitted = model.run.stage.submitted.clone();
     run_any_line(model, text, Some(command::without_slash(submitted.as_deref().unwrap_or(text))))
 }
 
@@ -355,7 +355,7 @@ fn run_pressed_line(model: &mut Model, text: &str) -> bool {
 }
 
 fn run_any_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
-    (model.stage.help, model.stage.mistake) = (None, None);
+    (model.run.stage.help, model.run.stage.mistake) = (None, None);
     let text = command::without_slash(text);
     let succeeded = page_commands::run(model, text).unwrap_or_else(|| run_script_line(model, text, typed));
     // The next line of a paste must find the queue as it would after a message of its own.
@@ -366,32 +366,33 @@ fn run_any_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
 }
 
 fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let lines = match pasting::parse_after_queue(model, text) {
         Ok(lines) => lines,
         Err(error) => {
-            model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error));
+            model.run.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error));
             return false;
         }
     };
     if let [Line::Help(topic)] = &lines[..] {
-        open_help(&mut model.stage, &mut model.screen, topic.as_deref());
-        return model.stage.mistake.is_none();
+        open_help(&mut model.run.stage, &mut model.screen, topic.as_deref());
+        return model.run.stage.mistake.is_none();
     }
     if let Some(mistake) = mistakes::of_restart(cluster, text) {
-        model.heard.refused = Some(mistake.reason.clone());
-        model.stage.mistake = Some(mistake);
+        model.run.last_statement.refused = Some(mistake.reason.clone());
+        model.run.stage.mistake = Some(mistake);
         return false;
     }
-    let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
+    let is_exact = model.screen.runs_lines_exactly || model.lesson.link.is_some();
     let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {
         return command::run_command_line(model, text);
     };
     // A request that is under way may still change the type of a key.
-    if !queue::has_open_request(&model.stage, cluster) {
-        model.stage.mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
+    if !queue::has_open_request(&model.run.stage, cluster) {
+        model.run.stage.mistake =
+            statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
     }
-    if model.stage.mistake.is_some() {
+    if model.run.stage.mistake.is_some() {
         return false;
     }
     let mut succeeded = true;
@@ -399,9 +400,9 @@ fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
     for statement in statements {
         let manner = if names_client(text, &statement) { Manner::Exact } else { Manner::Managed };
         commands::submit_typed(model, statement, manner, typed.map(String::from));
-        succeeded &= model.heard.refused.is_none();
+        succeeded &= model.run.last_statement.refused.is_none();
     }
-    guide::resume(&mut playhead!(model), &mut model.screen);
+    guide::resume(&mut model.run, &mut model.screen);
     succeeded
 }
 

@@ -20,9 +20,9 @@ use crate::model::msg::Msg;
 use crate::model::puzzles::{Disclosure, Mode, Puzzles};
 use crate::model::runs::RunsMsg;
 use crate::model::script_runner::{ScriptMsg, ScriptRunner};
+use crate::model::segment::is_note;
 use crate::model::stage::StageMsg;
 use crate::model::stops::{Control, Stop, Stops};
-use crate::model::stretch::is_note;
 use crate::raft::rules::Rule;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::run::demo;
@@ -37,11 +37,9 @@ pub fn current(model: &Model) -> Option<Stops<Msg>> {
     match model.layout().narrator? {
         Narrator::Card => None,
         Narrator::Notes => Some(of_notes(model).0),
-        Narrator::Script => model.stepping.as_deref().map(of_script),
-        Narrator::Lesson => {
-            Some(lesson::of(&model.learning, show::is_under_way(model), model.screen.present))
-        }
-        Narrator::Case => model.round.as_deref().map(of_round),
+        Narrator::Script => model.run.script.as_deref().map(of_script),
+        Narrator::Lesson => Some(lesson::of(&model.lesson, show::is_under_way(model), model.screen.present)),
+        Narrator::Case => model.practice.as_deref().map(of_round),
         Narrator::Puzzle => model.puzzles.as_ref().map(|puzzles| {
             of_puzzles(puzzles, shows_all_answers(puzzles, model.screen.present, model.locks))
         }),
@@ -164,7 +162,9 @@ fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
     if demo::is_own(model) {
         stops.summary = with_gap(&stops.summary) + &editor::describe_limits();
     }
-    if let Some(note) = model.player.events().last().filter(|event| is_note(event) && event.at == model.now) {
+    if let Some(note) =
+        model.run.player.events().last().filter(|event| is_note(event) && event.at == model.run.now)
+    {
         stops.extras.push(Control::new(phrase!("captions.replace").text(), Msg::List(EventListMsg::Write)));
         stops
             .extras

@@ -8,8 +8,8 @@ use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::compare::Comparison;
 use crate::model::msg::Msg;
+use crate::model::segment::Segment;
 use crate::model::stage::StageMsg;
-use crate::model::stretch::Stretch;
 use crate::model::time::stop_search::StopSearch;
 use crate::raft::Time;
 use crate::recording::Player;
@@ -150,9 +150,9 @@ pub enum ComparedView {
 /// The way of both runs to the next stop of either.
 #[derive(Clone, Debug)]
 pub struct Leg {
-    /// The index of the run that has the stop. It plays the stretch, and the other run keeps to its clock.
+    /// The index of the run that has the stop. It plays the segment, and the other run keeps to its clock.
     pub side: usize,
-    pub stretch: Stretch,
+    pub segment: Segment,
     pub stop: ComparedStop,
 }
 

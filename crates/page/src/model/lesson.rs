@@ -29,7 +29,7 @@ use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, StepState};
 use crate::model::lesson::progress::{Practice, Progress};
 use crate::model::lesson::stage::Moment;
-use crate::model::stretch::StretchKind;
+use crate::model::segment::SegmentKind;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
@@ -92,7 +92,7 @@ pub struct StepBookmark {
     pub picked: Option<Vec<ServerId>>,
     pub hints: usize,
     pub has_played_solution: bool,
-    /// The position in the step's stretch; `None` for its end.
+    /// The position in the step's segment; `None` for its end.
     pub position: Option<Moment>,
     pub is_playing: bool,
     /// Whether the learner had taken over the step's run.
@@ -103,7 +103,7 @@ pub struct StepBookmark {
     pub left_at: Option<Moment>,
     /// What was being played after an action or a wait, and where that ends; `None` if nothing was.
     #[serde(default)]
-    pub effect: Option<(StretchKind, Moment)>,
+    pub effect: Option<(SegmentKind, Moment)>,
 }
 
 /// What a returning learner is offered.

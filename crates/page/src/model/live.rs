@@ -49,7 +49,6 @@ pub struct Live {
     pub feed: Option<Feed>,
     /// The player that is catching up with a new recording; `None` once it has replaced the model's player.
     pub loading: Option<Loading>,
-    pub tracking: Tracking,
     pub outbox: Outbox,
     /// The latest statement's answer; empty if nothing was sent since the page went live.
     pub answer: String,

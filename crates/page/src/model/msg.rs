@@ -249,7 +249,7 @@ pub enum Msg {
 
 /// A side effect that the model asks the browser layer to run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SideEffect {
+pub enum Effect {
     /// Copies the model's input into the command line's element, which was cleared on Enter.
     FillLine,
     /// Focus the command line.

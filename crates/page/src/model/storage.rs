@@ -12,9 +12,9 @@ use crate::model::runs::{SavedRunInfo, TextHash};
 /// A tab's side of the storage, above all the work that isn't stored yet. All places of a visit share it, so no move can drop it.
 #[derive(Clone, Debug, Default)]
 pub struct Pending {
-    /// What the page carries out after its next render. These aren't side effects, because `SideEffect` can't grow.
+    /// What the page carries out after its next render. These aren't side effects, because `Effect` can't grow.
     pub requests: Vec<Request>,
-    /// The name and the `Runs::seen` of each run whose `SideEffect::KeepText` is still to come.
+    /// The name and the `Runs::seen` of each run whose `Effect::KeepText` is still to come.
     pub closing: Vec<(String, Option<TextHash>)>,
     /// The text of each saved run, as the tab last listed or closed it. A place that was left finds its run here.
     /// Nothing is ever stored from here.

@@ -197,7 +197,7 @@ impl Model {
 
     /// Returns whether the run is a scenario or a situation as we wrote it. A "what if" is always on another branch.
     pub fn is_prepared(&self) -> bool {
-        self.activity().is_built_in_story() && self.branches.open == 0
+        self.activity().is_built_in_story() && self.run.branches.open == 0
     }
 
     /// Returns whether the run shows what goes wrong without a rule of *Figure 2*.

@@ -10,13 +10,13 @@ use crate::words::language::phrase;
 
 /// Returns the statements for a user action, or a message that explains why there are none.
 pub fn statements(model: &Model, action: UserAction) -> Result<Vec<Statement>, &'static str> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let missing = match action {
         // In the past, a heal that changes nothing would still create a branch.
         UserAction::Heal if !cluster.network.any_cut() => return Err(phrase!("keys.no_cut").text()),
         UserAction::Heal => return Ok(vec![Statement::Heal(None)]),
         UserAction::AddServer => {
-            let server = model.stage.unused_server(cluster);
+            let server = model.run.stage.unused_server(cluster);
             return Ok(vec![Statement::Add { server, learner: false, at: None }]);
         }
         UserAction::SetX => return Ok(vec![NextSetCommand::of(model).statement()]),
@@ -35,32 +35,32 @@ pub fn statements(model: &Model, action: UserAction) -> Result<Vec<Statement>, &
         | UserAction::Remove => phrase!("keys.no_server"),
     };
     // Return the statements even if the action is disabled: when they are refused, the refusal tells the user why.
-    let mut listed = model.selection.into_iter().flat_map(|it| action_list::of_selection(cluster, it));
+    let mut listed = model.run.selection.into_iter().flat_map(|it| action_list::of_selection(cluster, it));
     listed.find(|it| it.key == Some(action)).map(|it| it.statements).ok_or(missing.text())
 }
 
 /// Returns the link or message after the selected one, wrapping around.
 pub fn next_selection(model: &Model, kind: SelectableKind) -> Option<Selection> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let all: Vec<Selection> = match kind {
         SelectableKind::Message => {
             cluster.network.in_flight.keys().copied().map(Selection::Message).collect()
         }
         SelectableKind::Link => links(model),
     };
-    let index = all.iter().position(|one| model.selection == Some(*one));
+    let index = all.iter().position(|one| model.run.selection == Some(*one));
     let next = index.map_or(0, |index| index + 1);
     all.get(next).or(all.first()).copied()
 }
 
 /// Returns the links of the selected server, of the selected link's first end, or else of the first server.
 fn links(model: &Model) -> Vec<Selection> {
-    let machines = &model.frame.cluster.machines;
-    let of_link = match model.selection {
+    let machines = &model.run.frame.cluster.machines;
+    let of_link = match model.run.selection {
         Some(Selection::Link(Ends { from: Party::Server(id), .. })) => Some(id),
         _ => None,
     };
-    let Some(one) = model.selected_server().or(of_link).or(machines.keys().next().copied()) else {
+    let Some(one) = model.run.selected_server().or(of_link).or(machines.keys().next().copied()) else {
         return vec![];
     };
     let others = machines.keys().filter(|other| **other != one);

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use crate::model::Model;
 use crate::model::branches::{StepScope, UndoStep};
 use crate::model::console::line::LineContent;
-use crate::model::last_statement::{LastStatement, last_event_id};
+use crate::model::last_statement::last_event_id;
+use crate::model::run::Run;
 use crate::run::autosave;
 use crate::run::{branches, notes};
 use crate::sim::event::{EventId, Trigger};
 use crate::sim::real::RealEvent;
 use crate::sim::statement::Statement;
 use crate::time::notes::{are_told, find_story_to_keep, is_item_without_captions};
-use crate::time::playhead::Playhead;
 
 /// What a statement changed in the run.
 pub struct RunChange {
@@ -37,20 +37,20 @@ pub struct Fork {
 ///
 /// Why the statement was refused.
 pub fn simulate(model: &mut Model, statement: &Statement) -> Result<RunChange, String> {
-    model.playhead().finish_seek();
-    let was_real = model.player.checked().cluster.is_replay();
+    model.run.finish_seek();
+    let was_real = model.run.player.checked().cluster.is_replay();
     if was_real
-        && model.stepping.is_none()
+        && model.run.script.is_none()
         && matches!(statement, Statement::Real(event) if **event != RealEvent::Off)
     {
         return Err("only real servers write `real` lines".into());
     }
     let departure = Departure::of(model, statement);
     branches::push_step(model);
-    let before = last_event_id(&model.player);
+    let before = last_event_id(&model.run.player);
     let done = match statement {
-        Statement::Note(text) => notes::insert(&mut model.playhead(), text),
-        _ => model.player.act(statement.clone()),
+        Statement::Note(text) => notes::insert(&mut model.run, text),
+        _ => model.run.player.act(statement.clone()),
     };
     model.notice = None;
     if let Err(why) = done {
@@ -69,11 +69,11 @@ pub fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) 
     let departure = Departure::of(model, statement);
     branches::push_step(model);
     let fork = departure.map(|departure| {
-        model.player.end_here();
+        model.run.player.end_here();
         model.notice = None;
         departure.fork(model, statement)
     });
-    model.stage.queue.push(statement.clone(), typed);
+    model.run.stage.queue.push(statement.clone(), typed);
     branches::record_playhead(model);
     fork
 }
@@ -82,12 +82,12 @@ pub fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) 
 pub fn begins_branch(model: &Model) -> bool {
     // A story stays as it was prepared, even at its end, unless the visitor is recording it.
     let leaves_story = || {
-        are_told(model) && !model.guide.extends_demo
+        are_told(model) && !model.run.guide.extends_demo
             || model.screen.present && is_item_without_captions(model)
     };
-    model.step_scope != StepScope::Releasing
-        && (model.stepping.is_none() && (model.player.checked().cluster.is_replay() || leaves_story())
-            || model.now < model.latest
+    model.run.step_scope != StepScope::Releasing
+        && (model.run.script.is_none() && (model.run.player.checked().cluster.is_replay() || leaves_story())
+            || model.run.now < model.run.latest
             || has_simultaneous_statement_ahead(model))
 }
 
@@ -104,7 +104,7 @@ impl Departure {
     fn of(model: &Model, statement: &Statement) -> Option<Departure> {
         (!matches!(statement, Statement::Note(_)) && begins_branch(model)).then(|| Departure {
             state: UndoStep::of(model),
-            was_real: model.player.checked().cluster.is_replay(),
+            was_real: model.run.player.checked().cluster.is_replay(),
             story: find_story_to_keep(model),
         })
     }
@@ -112,23 +112,23 @@ impl Departure {
     fn fork(self, model: &mut Model, statement: &Statement) -> Fork {
         let name = branches::fork_from(model, &self.state, statement);
         if let Some(story) = self.story {
-            model.branches.mark_what_if(story);
+            model.run.branches.mark_what_if(story);
         }
-        model.latest = model.now;
+        model.run.latest = model.run.now;
         Fork { name, was_real: self.was_real }
     }
 }
 
 /// Returns whether the next event is a statement with the same timestamp as the playhead.
 fn has_simultaneous_statement_ahead(model: &Model) -> bool {
-    let next = model.player.kept_events().get(model.player.events().len());
-    next.is_some_and(|next| next.at == model.now && matches!(next.trigger, Trigger::Act(_)))
+    let next = model.run.player.kept_events().get(model.run.player.events().len());
+    next.is_some_and(|next| next.at == model.run.now && matches!(next.trigger, Trigger::Act(_)))
 }
 
 /// Shows why a statement was refused, in the console and the caption.
-pub fn refuse(playhead: &mut Playhead, heard: &mut LastStatement, why: &str) {
-    heard.refused = Some(why.into());
-    Rc::make_mut(playhead.talk).append(*playhead.now, LineContent::Refused(why.into()));
-    playhead.telling.refuse(*playhead.now, why);
-    playhead.sync();
+pub fn refuse(run: &mut Run, why: &str) {
+    run.last_statement.refused = Some(why.into());
+    Rc::make_mut(&mut run.console).append(run.now, LineContent::Refused(why.into()));
+    run.caption.refuse(run.now, why);
+    run.sync();
 }

@@ -34,7 +34,7 @@ pub fn append_locks(fragment: &str, locks: Locks) -> String {
 pub fn lock(model: &mut Model, locks: Locks) {
     model.locks = Lock::ALL.into_iter().filter(|lock| locks.has(*lock)).fold(model.locks, Locks::with);
     if !locks.is_empty() {
-        let origin = model.notice.take().filter(|_| model.told_of_origin);
+        let origin = model.notice.take().filter(|_| model.run.told_of_origin);
         show_locks(model);
         if let (Some(notice), Some(origin)) = (&mut model.notice, origin) {
             notice.text = with_gap(&origin.text) + &notice.text;

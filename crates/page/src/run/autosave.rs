@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::model::Model;
 use crate::model::activity::Activity;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::runs::{Runs, RunsMsg, SavedRunInfo};
 use crate::model::stage::StageMsg;
@@ -23,8 +23,8 @@ pub fn schedule_save(model: &mut Model) {
     claim_if_listed(model);
     if is_disposable(model) {
         withdraw_what_if(model);
-    } else if !model.runs_script() && !model.errands.contains(&SideEffect::KeepRun) && needs_saving(model) {
-        model.errands.push(SideEffect::KeepRun);
+    } else if !model.run.runs_script() && !model.effects.contains(&Effect::KeepRun) && needs_saving(model) {
+        model.effects.push(Effect::KeepRun);
     }
 }
 
@@ -39,7 +39,7 @@ pub fn claim_if_listed(model: &mut Model) {
 /// Deletes the saved run of a story or a step whose only "what if" has been undone or deleted.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn withdraw_what_if(model: &mut Model) {
-    model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+    model.effects.retain(|effect| *effect != Effect::KeepRun);
     if let Some(seen) = model.runs.seen.take() {
         model.request_storage(Request::Withdraw { name: model.runs.name.clone(), seen });
     }
@@ -48,16 +48,16 @@ fn withdraw_what_if(model: &mut Model) {
 /// Returns whether the run is a built-in story with no other branch, or a step whose "what if" has been undone. A run
 /// that the visitor has named or put into the lecture doesn't count.
 fn is_disposable(model: &Model) -> bool {
-    model.branches.all.len() <= 1
-        && (model.is_prepared() || model.branches.is_step_again)
+    model.run.branches.all.len() <= 1
+        && (model.is_prepared() || model.run.branches.is_step_again)
         && !model.visit.is_claimed(&model.runs.name)
 }
 
 /// Returns whether the run has changes worth saving. A lesson's run is not saved until the user takes it
 /// over.
 pub fn needs_saving(model: &Model) -> bool {
-    let is_loading_lesson = model.learning.link.is_some() && !model.learning.at.away;
-    !model.learning.is_staged() && !is_loading_lesson && is_touched(model)
+    let is_loading_lesson = model.lesson.link.is_some() && !model.lesson.at.away;
+    !model.lesson.is_staged() && !is_loading_lesson && is_touched(model)
 }
 
 fn is_touched(model: &Model) -> bool {
@@ -67,13 +67,13 @@ fn is_touched(model: &Model) -> bool {
 
 /// Returns whether the run differs from that of the opening screen.
 pub fn has_changes(model: &Model) -> bool {
-    has_own_statements(model) || model.player.recording().setup != Model::first_setup()
+    has_own_statements(model) || model.run.player.recording().setup != Model::first_setup()
 }
 
 pub fn has_own_statements(model: &Model) -> bool {
     // Until real servers have answered, the open run is only a placeholder, and so isn't worth saving.
-    let has_waiting = !model.stage.queue.is_empty() && model.activity() != Activity::Live;
-    has_waiting || model.player.recording().acts.len() > usize::from(model.guide.has_only_auto_write)
+    let has_waiting = !model.run.stage.queue.is_empty() && model.activity() != Activity::Live;
+    has_waiting || model.run.player.recording().acts.len() > usize::from(model.run.guide.has_only_auto_write)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.
@@ -82,11 +82,11 @@ pub fn is_storable(model: &Model) -> bool {
         let saved: usize = run.setup.saved.iter().map(|saved| saved.bytes.len()).sum();
         saved + run.acts.len() * REAL_LINE_BYTES <= MAX_REAL_RUN_BYTES
     };
-    let run = model.player.recording();
+    let run = model.run.player.recording();
     !run.is_real()
         || model.live.is_none()
             && is_small(run)
-            && model.branches.all.iter().all(|branch| is_small(&branch.run))
+            && model.run.branches.all.iter().all(|branch| is_small(&branch.run))
 }
 
 /// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
@@ -101,7 +101,7 @@ pub fn may_leave(runs: &mut Runs) -> bool {
 /// closed.
 pub fn branch_off(model: &mut Model, how: &str) -> bool {
     if !may_leave(&mut model.runs) {
-        model.telling.refuse(model.now, &model.runs.said.clone());
+        model.run.caption.refuse(model.run.now, &model.runs.said.clone());
         return false;
     }
     let name = model.runs.name.clone();
@@ -113,11 +113,11 @@ pub fn branch_off(model: &mut Model, how: &str) -> bool {
 
 /// Saves the open run's text, because another run is about to take its place.
 pub fn save_closed_run(model: &mut Model, text: &str) {
-    let Model { runs, errands, pending, .. } = model;
+    let Model { runs, effects, pending, .. } = model;
     // A renaming that is still to come would rename the next run. This run is saved as a copy instead.
-    let is_renaming = |effect: &SideEffect| matches!(effect, SideEffect::RenameRun(_));
-    if errands.iter().any(is_renaming) {
-        errands.retain(|effect| !is_renaming(effect));
+    let is_renaming = |effect: &Effect| matches!(effect, Effect::RenameRun(_));
+    if effects.iter().any(is_renaming) {
+        effects.retain(|effect| !is_renaming(effect));
         runs.seen.set(None);
     }
     let name = runs.name.clone();
@@ -132,7 +132,7 @@ pub fn save_closed_run(model: &mut Model, text: &str) {
         modified: saved_run::is_modified(text),
     });
     runs.kept.sort();
-    errands.push(SideEffect::KeepText { name, text: text.into() });
+    effects.push(Effect::KeepText { name, text: text.into() });
 }
 
 /// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
@@ -160,7 +160,7 @@ pub fn give_up_taken_name(model: &mut Model) {
     let is_fresh = model.activity().is_own() && runs.seen.get().is_none() && !has_changes(model);
     if is_fresh && (runs.name.is_empty() || runs.has(&runs.name)) {
         let name = runs.new_name();
-        model.branches.renamed(&model.runs.name, &name);
+        model.run.branches.renamed(&model.runs.name, &name);
         model.runs.name = name;
     }
 }

@@ -31,41 +31,41 @@ pub fn change(model: &mut Model, fork: BranchMsg) {
         BranchMsg::Undo => undo(model),
         BranchMsg::Redo => redo(model),
         BranchMsg::Open(id) => open(model, id),
-        BranchMsg::Name(id, name) => replace_all(model, with_name(&model.branches, id, name.trim())),
-        BranchMsg::Delete(id) => replace_all(model, without(&model.branches, id)),
+        BranchMsg::Name(id, name) => replace_all(model, with_name(&model.run.branches, id, name.trim())),
+        BranchMsg::Delete(id) => replace_all(model, without(&model.run.branches, id)),
     }
 }
 
 /// Like [`fork`], with the state that the old branch keeps. The waiting commands stay with that branch.
 pub fn fork_from(model: &mut Model, before: &UndoStep, statement: &Statement) -> String {
-    model.stage.queue = Queue::default();
-    model.stage.queue.leaving = list_leaving(model, before);
-    if model.branches.all.is_empty() {
+    model.run.stage.queue = Queue::default();
+    model.run.stage.queue.leaving = list_leaving(model, before);
+    if model.run.branches.all.is_empty() {
         let trunk = branch(before, 0, "Main".into(), None);
-        model.branches.all = Rc::new(vec![trunk]);
-        model.branches.open = 0;
+        model.run.branches.all = Rc::new(vec![trunk]);
+        model.run.branches.open = 0;
     }
-    let open = model.branches.open;
-    save_branch(&mut model.branches, before, open);
-    if let Some(left) = model.branches.get_mut(open) {
-        Rc::make_mut(&mut left.console).remove_last_statement(model.now);
+    let open = model.run.branches.open;
+    save_branch(&mut model.run.branches, before, open);
+    if let Some(left) = model.run.branches.get_mut(open) {
+        Rc::make_mut(&mut left.console).remove_last_statement(model.run.now);
     }
-    let from = model.branches.parent_for(open, model.player.recording(), model.now);
-    let old = model.branches.name().to_string();
+    let from = model.run.branches.parent_for(open, model.run.player.recording(), model.run.now);
+    let old = model.run.branches.name().to_string();
     let id = find_free_id(model);
-    let name = unique_name(model.branches.all.iter(), &statement.to_string());
-    let new = branch(before, id, name, Some((from, model.now)));
-    Rc::make_mut(&mut model.branches.all).push(new);
-    model.branches.open = id;
+    let name = unique_name(model.run.branches.all.iter(), &statement.to_string());
+    let new = branch(before, id, name, Some((from, model.run.now)));
+    Rc::make_mut(&mut model.run.branches.all).push(new);
+    model.run.branches.open = id;
     old
 }
 
 /// Returns the servers whose removal is under way at the playhead, and that the branch `before` switches off afterwards.
 fn list_leaving(model: &Model, before: &UndoStep) -> Vec<ServerId> {
-    let cluster = &model.player.checked().cluster;
+    let cluster = &model.run.player.checked().cluster;
     let is_under_way = |id: ServerId| facts::latest_removal(cluster, id).is_some_and(|it| it.state.is_open());
     let is_switched_off = |id: ServerId| {
-        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= model.now);
+        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= model.run.now);
         before.queue.leaving.contains(&id) || later.any(|act| act.statement == Statement::Kill(id))
     };
     cluster.machines.keys().copied().filter(|id| is_under_way(*id) && is_switched_off(*id)).collect()
@@ -74,7 +74,7 @@ fn list_leaving(model: &Model, before: &UndoStep) -> Vec<ServerId> {
 /// Returns the id for a new branch. A deleted branch's id stays taken while an item of the lecture names it.
 fn find_free_id(model: &Model) -> u32 {
     let items = model.lecture.items.iter().filter(|item| item.run_name() == Some(&model.runs.name));
-    let mut taken: Vec<u32> = model.branches.all.iter().map(|branch| branch.id).collect();
+    let mut taken: Vec<u32> = model.run.branches.all.iter().map(|branch| branch.id).collect();
     let mut id = taken.iter().copied().max().unwrap_or(0);
     for item in items {
         if let OtherRun::Branches(one, other) = OtherRun::from_change(&item.change) {
@@ -98,26 +98,28 @@ fn save_branch(branches: &mut Branches, state: &UndoStep, open: u32) {
 }
 
 fn open(model: &mut Model, id: u32) {
-    let Some(wanted) = model.branches.get(id).cloned().filter(|_| id != model.branches.open) else { return };
+    let Some(wanted) = model.run.branches.get(id).cloned().filter(|_| id != model.run.branches.open) else {
+        return;
+    };
     push_step(model);
     let before = UndoStep::of(model);
-    let old = model.branches.open;
-    save_branch(&mut model.branches, &before, old);
-    model.branches.open = id;
+    let old = model.run.branches.open;
+    save_branch(&mut model.run.branches, &before, old);
+    model.run.branches.open = id;
     let Branch { run, now, latest, origin, console: talk, queue, name, .. } = wanted;
-    let all = model.branches.all.clone();
+    let all = model.run.branches.all.clone();
     load_state(
         model,
         &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, queue, ..before },
     );
-    model.playhead().print(LineContent::Remark(format!("{name} is open.")));
+    model.run.print(LineContent::Remark(format!("{name} is open.")));
 }
 
 /// Replaces the list of branches, as a step that can be undone. `None` changes nothing.
 fn replace_all(model: &mut Model, all: Option<Vec<Branch>>) {
     let Some(all) = all else { return };
     push_step(model);
-    model.branches.all = Rc::new(all);
+    model.run.branches.all = Rc::new(all);
     autosave::schedule_save(model);
 }
 

@@ -35,20 +35,24 @@ pub fn update(model: &mut Model, msg: CompareMsg) {
         CompareMsg::Branch(id) => OtherRun::Branch(id),
         CompareMsg::With(line) => OtherRun::Changed(line.trim().into()),
         CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => {
-            return model.beside.iter_mut().for_each(|both| Rc::make_mut(both).move_playhead(&msg));
+            return model
+                .run
+                .run_comparison
+                .iter_mut()
+                .for_each(|both| Rc::make_mut(both).move_playhead(&msg));
         }
     };
     match compare(model, other) {
         Ok(Some(both)) => show(model, both),
         Ok(None) => {}
-        Err(why) => model.said_beside = why,
+        Err(why) => model.run.comparison_error = why,
     }
 }
 
 fn show(model: &mut Model, both: RunComparison) {
-    model.playback.pause(Pause::Waiting);
-    model.beside = Some(Rc::new(both));
-    model.said_beside.clear();
+    model.run.playback.pause(Pause::Waiting);
+    model.run.run_comparison = Some(Rc::new(both));
+    model.run.comparison_error.clear();
     model.screen.dialog = Some(Dialog::Beside);
 }
 
@@ -148,11 +152,15 @@ struct ComparedRun {
 }
 
 fn find_branch(model: &Model, id: u32) -> Option<ComparedRun> {
-    if id == model.branches.open {
-        let recording = model.player.recording().clone();
-        return Some(ComparedRun { name: model.branches.name().into(), recording, latest: model.latest });
+    if id == model.run.branches.open {
+        let recording = model.run.player.recording().clone();
+        return Some(ComparedRun {
+            name: model.run.branches.name().into(),
+            recording,
+            latest: model.run.latest,
+        });
     }
-    let branch = model.branches.get(id)?;
+    let branch = model.run.branches.get(id)?;
     Some(ComparedRun { name: branch.name.clone(), recording: (*branch.run).clone(), latest: branch.latest })
 }
 
@@ -160,15 +168,17 @@ fn find_branch(model: &Model, id: u32) -> Option<ComparedRun> {
 fn find_runs(model: &Model, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, String> {
     let find_pair = |one, other| Some([find_branch(model, one)?, find_branch(model, other)?]);
     match other {
-        OtherRun::Branch(id) => Ok(model.branches.get(*id).and_then(|_| find_pair(model.branches.open, *id))),
+        OtherRun::Branch(id) => {
+            Ok(model.run.branches.get(*id).and_then(|_| find_pair(model.run.branches.open, *id)))
+        }
         OtherRun::Branches(one, other) => Ok(find_pair(*one, *other)),
         OtherRun::Changed(line) => {
-            let own = model.player.recording();
+            let own = model.run.player.recording();
             let (changed, [own_title, title]) = with_change(own, line)?;
             let titled = |title: Phrase, recording| ComparedRun {
                 name: title.to_string(),
                 recording,
-                latest: model.latest,
+                latest: model.run.latest,
             };
             Ok(Some([titled(own_title, own.clone()), titled(title, changed)]))
         }
@@ -188,13 +198,13 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
     let comparison = compare::recordings((&own, until), (&run, until), MAX_COMPARED_EVENTS)
         .map_err(|why| why.to_string())?;
     let modified = [&own, &run].map(broken_rules_label);
-    let mut players = [model.player.clone(), model.player.clone()];
+    let mut players = [model.run.player.clone(), model.run.player.clone()];
     for (player, run) in players.iter_mut().zip([own, run]) {
         if *player.recording() != run {
             player.switch_recording(run).map_err(|why| why.to_string())?;
         }
     }
-    let at = comparison.first.as_ref().map_or(model.now, |first| first.at);
+    let at = comparison.first.as_ref().map_or(model.run.now, |first| first.at);
     let mut both = RunComparison {
         names: [own_name, name],
         players,

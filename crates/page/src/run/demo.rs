@@ -32,7 +32,7 @@ pub fn is_own(model: &Model) -> bool {
         && !model.is_run_of_figure_2()
         && !model.screen.embedded
         && model.locks.is_empty()
-        && !model.player.recording().is_real()
+        && !model.run.player.recording().is_real()
 }
 
 /// Returns whether the run is short enough to be edited.
@@ -86,10 +86,10 @@ pub fn replace_run(model: &mut Model, take: &Take, latest: Time, position: Optio
         ..UndoStep::of(model)
     };
     // The marks come first, because loading the run also saves it.
-    model.demo.marks = find_marks(&model.demo, take);
+    model.run.demo.marks = find_marks(&model.run.demo, take);
     undo::load_state(model, &state);
-    model.demo.marks_edition = Some(model.player.edition());
-    model.guide.extends_demo = false;
+    model.run.demo.marks_edition = Some(model.run.player.edition());
+    model.run.guide.extends_demo = false;
     notes::show_as_story(model);
     branches::record_playhead(model);
 }
@@ -102,14 +102,14 @@ pub fn moment_after(act: &Timed) -> Moment {
 /// branch at `left_at`. The demo's later lines follow the new ones, delayed by the time that those take.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn adopt_what_if(model: &mut Model, story: u32, left_at: Time) {
-    let Some(branch) = model.branches.get(story).cloned() else { return };
-    let own = model.player.recording();
+    let Some(branch) = model.run.branches.get(story).cloned() else { return };
+    let own = model.run.player.recording();
     let shared = own.acts.iter().zip(branch.run.acts.iter()).take_while(|(own, other)| own == other).count();
     let later_count = branch.run.acts.len() - shared;
     if later_count == 0 {
-        return close_what_if(&mut model.branches, story);
+        return close_what_if(&mut model.run.branches, story);
     }
-    let caption = model.player.executed_statement_count().checked_sub(1);
+    let caption = model.run.player.executed_statement_count().checked_sub(1);
     let before = Take::of_recording(&branch.run).filter(|_| branch.run.acts.len() <= MAX_EDITED_LINES);
     let joined = before.as_ref().zip(Take::of_recording(own)).and_then(|(before, mut take)| {
         let delay = take.player.now().max(left_at) - left_at;
@@ -124,10 +124,10 @@ pub fn adopt_what_if(model: &mut Model, story: u32, left_at: Time) {
         model.notice = Some(Notice::new(text, phrase!("branches.undo").text(), Msg::Fork(BranchMsg::Undo)));
         return;
     };
-    close_what_if(&mut model.branches, story);
-    remember_backdrops(&mut model.demo, &before);
+    close_what_if(&mut model.run.branches, story);
+    remember_backdrops(&mut model.run.demo, &before);
     replace_run(model, &take, branch.latest + delay, caption);
-    let text = match model.demo.marks.len() {
+    let text = match model.run.demo.marks.len() {
         0 => phrase!("demo.inserted", n = later_count),
         marked => phrase!("demo.inserted.marked", n = marked),
     };

@@ -16,7 +16,6 @@ use crate::run::demo::update_marks;
 use crate::run::saved_run::{SavedRun, unsent};
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::Statement;
-use crate::time::seek::sync_with_player;
 use crate::words::language::{phrase, translate};
 
 /// Number of a run's last statements that are shown in the console when it opens. Two lines are left for remarks.
@@ -36,13 +35,13 @@ pub fn reopen_saved_run(
 ) -> Result<(), String> {
     open_recording(model, kept, Origin::of_script(text).unwrap_or_else(Origin::current))?;
     if let Some(text) = unsent::describe(text, restored) {
-        model.playhead().print(LineContent::Remark(text.clone()));
+        model.run.print(LineContent::Remark(text.clone()));
         model.notice.get_or_insert(Notice { text, offer: None });
     }
-    model.demo = Demo::read(text, model.player.recording());
-    model.guide.ending_edition = None;
+    model.run.demo = Demo::read(text, model.run.player.recording());
+    model.run.guide.ending_edition = None;
     // The run may be saved before the next message, and only the marks that were found are saved.
-    update_marks(&mut model.demo, &model.player);
+    update_marks(&mut model.run.demo, &model.run.player);
     Ok(())
 }
 
@@ -51,20 +50,20 @@ pub fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) -> Resu
     let mut player = Player::open(kept.recording).map_err(|refused| refused.to_string())?;
     player.set_origin(origin);
     model.load_run(player);
-    Rc::make_mut(&mut model.talk).clear();
-    model.playback.pause(Pause::Waiting);
-    kept.stop.into_iter().for_each(|stop| model.playback.choose_speed(stop));
-    model.playhead().restore(kept.now, kept.end);
-    sync_with_player(model);
-    model.stage.reopened_at = Some(kept.end);
-    model.branches = kept.branches;
-    echo_statements(Rc::make_mut(&mut model.talk), &model.player);
+    Rc::make_mut(&mut model.run.console).clear();
+    model.run.playback.pause(Pause::Waiting);
+    kept.stop.into_iter().for_each(|stop| model.run.playback.choose_speed(stop));
+    model.run.restore(kept.now, kept.end);
+    model.run.sync();
+    model.run.stage.reopened_at = Some(kept.end);
+    model.run.branches = kept.branches;
+    echo_statements(Rc::make_mut(&mut model.run.console), &model.run.player);
     // The statements after the playhead are marked as still to come.
-    line::sync(&mut model.talk, &model.frame, model.now);
-    let talk = phrase!("open.continues", n = model.player.recording().acts.len()).to_string();
-    Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(talk));
-    if let Some((at, statement, why)) = &model.player.timeline().refused
-        && !model.player.is_foreign()
+    line::sync(&mut model.run.console, &model.run.frame, model.run.now);
+    let talk = phrase!("open.continues", n = model.run.player.recording().acts.len()).to_string();
+    Rc::make_mut(&mut model.run.console).append(model.run.now, LineContent::Remark(talk));
+    if let Some((at, statement, why)) = &model.run.player.timeline().refused
+        && !model.run.player.is_foreign()
     {
         let when = clock::seconds(*at);
         let text = phrase!(
@@ -75,7 +74,7 @@ pub fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) -> Resu
         )
         .to_string();
         model.notice = Some(Notice { text: text.clone(), offer: None });
-        Rc::make_mut(&mut model.talk).append(model.now, LineContent::Refused(text));
+        Rc::make_mut(&mut model.run.console).append(model.run.now, LineContent::Refused(text));
     }
     Ok(())
 }

@@ -46,17 +46,17 @@ pub enum LoadError {
 
 /// Serializes the model's run.
 pub fn write(model: &Model) -> String {
-    let (recording, branches) = (model.player.recording(), &model.branches);
+    let (recording, branches) = (model.run.player.recording(), &model.run.branches);
     let text = serialize_with_origin(
-        &model.player.origin(),
+        &model.run.player.origin(),
         recording,
         branches,
-        model.latest,
-        model.moment(),
-        model.playback.stop,
+        model.run.latest,
+        model.run.moment(),
+        model.run.playback.stop,
     );
     // The header stays the first line.
-    text.replacen('\n', &format!("\n{}{}", model.demo.write(), unsent::write(model)), 1)
+    text.replacen('\n', &format!("\n{}{}", model.run.demo.write(), unsent::write(model)), 1)
 }
 
 /// Serializes a recording up to `end`, with its branches, playhead and speed.

@@ -29,14 +29,14 @@ impl NextSetCommand {
 
     /// Returns the next request at the playhead.
     pub fn of(model: &Model) -> NextSetCommand {
-        let clients = &model.frame.cluster.clients;
-        let client = match model.selection {
+        let clients = &model.run.frame.cluster.clients;
+        let client = match model.run.selection {
             Some(Selection::Client(id)) => id,
             _ => NextSetCommand::FIRST.client,
         };
         let latest = clients.values().filter_map(largest_recent_value).max().unwrap_or(0);
         let waits = clients.get(&client).is_some_and(|client| client.open.is_some());
-        let wanted = task_write(&model.learning).and_then(|(_, command)| number_for_x(&command));
+        let wanted = task_write(&model.lesson).and_then(|(_, command)| number_for_x(&command));
         NextSetCommand { client, value: wanted.unwrap_or(latest.saturating_add(1)), waits }
     }
 

@@ -17,7 +17,6 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
 use crate::store::decode_command;
 use crate::story::sides::is_gone;
-use crate::time::seek::sync_with_player;
 use crate::words::language::{phrase, translate};
 
 /// Reads the logs of all servers from S1 to the last server that hasn't left the cluster. Configuration entries become
@@ -87,7 +86,7 @@ pub fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Given {
 /// Returns the set-up of a run with these logs and the present settings. `given` replaces one server's state.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn setup(model: &Model, logs: &StartingLogs, mut given: Option<Given>) -> Setup {
-    let (cluster, Table { logs: rows, .. }) = (&model.frame.cluster, &logs.table);
+    let (cluster, Table { logs: rows, .. }) = (&model.run.frame.cluster, &logs.table);
     // The servers start in the highest term that occurs anywhere. If they started in a lower term, one of them could be
     // elected for a term that already has entries, which can't happen in Raft. Some logs need an even later term, whose
     // leader only copied old entries.
@@ -118,9 +117,9 @@ pub fn setup(model: &Model, logs: &StartingLogs, mut given: Option<Given>) -> Se
     all.extend(given);
     let mut setup = Setup { servers: rows.len() as u16, given: all, ..Setup::default() };
     // Keep the seed, settings and rules, unless they come from real servers, whose settings don't suit a simulated run.
-    if !model.player.recording().is_real() {
+    if !model.run.player.recording().is_real() {
         (setup.seed, setup.settings, setup.rules) =
-            (model.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
+            (model.run.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
     }
     setup
 }
@@ -145,8 +144,8 @@ pub fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), Stri
         return Err(model.runs.said.clone());
     }
     model.load_run(player);
-    model.playback.pause(Pause::Chosen);
-    sync_with_player(model);
+    model.run.playback.pause(Pause::Chosen);
+    model.run.sync();
     model.notice = Some(Notice::new(text.to_string(), "Undo", Msg::Fork(BranchMsg::Undo)));
     autosave::schedule_save(model);
     Ok(())

@@ -10,7 +10,7 @@ use crate::base::direction::Direction;
 use crate::commands;
 use crate::model::Model;
 use crate::model::article::{Article, ArticleMsg};
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::screen::Theme;
 use crate::model::time::playback::Pause;
@@ -31,25 +31,27 @@ pub fn update(model: &mut Model, request: ArticleMsg) {
             let error = lines.lines().try_for_each(|line| run_line(model, line)).err();
             post(&mut model.article, "done", json!({ "id": id, "error": error }));
         }
-        ArticleMsg::Play | ArticleMsg::Pause if model.playback.playing != (request == ArticleMsg::Play) => {
-            model.playhead().play_or_pause();
+        ArticleMsg::Play | ArticleMsg::Pause
+            if model.run.playback.playing != (request == ArticleMsg::Play) =>
+        {
+            model.run.play_or_pause();
         }
-        ArticleMsg::Pause => model.playback.pause(Pause::Chosen),
+        ArticleMsg::Pause => model.run.playback.pause(Pause::Chosen),
         ArticleMsg::Play => {}
         ArticleMsg::Theme(name) => {
             model.screen.look.theme = Theme::named(&name);
-            model.errands.push(SideEffect::Paint);
+            model.effects.push(Effect::Paint);
         }
     }
 }
 
 /// Returns the page key to pass on to the article; `None` while a note or a step is left in that direction.
 pub fn find_unused_page_key(model: &Model, direction: Direction) -> Option<&'static str> {
-    let (is_used, key) = match (direction, model.learning.link.is_some()) {
+    let (is_used, key) = match (direction, model.lesson.link.is_some()) {
         _ if !model.screen.embedded || story::find_way_back(model).is_some() => return None,
         (Direction::Onward, true) => (steps::has_more(model), "PageDown"),
         (Direction::Back, true) => (
-            model.learning.at.step > 0 || model.lecture.position().is_some_and(|position| position > 0),
+            model.lesson.at.step > 0 || model.lecture.position().is_some_and(|position| position > 0),
             "PageUp",
         ),
         (Direction::Onward, false) => (notes::find(model, direction).is_some(), "PageDown"),
@@ -60,7 +62,7 @@ pub fn find_unused_page_key(model: &Model, direction: Direction) -> Option<&'sta
 
 /// Returns whether Escape is for the article, because the embed has nothing to close.
 pub fn takes_escape(model: &Model) -> bool {
-    let has_selection = model.selection.is_some() || model.asked.is_some();
+    let has_selection = model.run.selection.is_some() || model.run.explanation.is_some();
     model.screen.embedded && !has_selection && model.screen.sheet().is_none()
 }
 
@@ -74,11 +76,11 @@ fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
         return Err("The link's locks forbid it.".into());
     }
     // Commands of the page, such as those that save files, don't parse as a script.
-    command::parse(&model.frame.cluster, line).map_err(|error| error.message)?;
+    command::parse(&model.run.frame.cluster, line).map_err(|error| error.message)?;
     if !command::run_command_line(model, line) {
-        return Err(model.talk.latest_error().unwrap_or_default().into());
+        return Err(model.run.console.latest_error().unwrap_or_default().into());
     }
-    commands::keep_watching(&mut model.playhead());
+    commands::keep_watching(&mut model.run);
     Ok(())
 }
 

@@ -10,7 +10,7 @@ use crate::base::direction::Direction;
 use crate::first_screen::stops;
 use crate::model::Model;
 use crate::model::msg::Msg;
-use crate::model::stretch::Stretch;
+use crate::model::segment::Segment;
 use crate::raft::Time;
 use crate::shell::update::apply;
 use crate::time::notes;
@@ -69,7 +69,7 @@ pub struct Film {
 
 /// Returns the number of stops of the open story; zero if the run is no story.
 pub fn count_stops(model: &Model) -> usize {
-    let is_story = notes::exist(model) && !model.learning.is_staged() && notes::find_story(model).is_none();
+    let is_story = notes::exist(model) && !model.lesson.is_staged() && notes::find_story(model).is_none();
     if is_story { stops::of_notes(model).0.list.len() } else { 0 }
 }
 
@@ -82,13 +82,13 @@ pub fn find_caption(model: &Model) -> Option<String> {
 /// Returns a copy of the model that plays its story and nothing else.
 pub fn copy_story(model: &Model) -> Model {
     let mut copy = model.clone();
-    copy.trails = Default::default();
+    copy.run.operation_log = Default::default();
     copy.lecture = Default::default();
-    copy.stage = Default::default();
-    copy.stepping = None;
-    copy.goal = None;
+    copy.run.stage = Default::default();
+    copy.run.script = None;
+    copy.run.goal = None;
     copy.live = None;
-    copy.beside = None;
+    copy.run.run_comparison = None;
     copy.is_blank = false;
     copy.screen.dialog = None;
     copy.screen.close_tool();
@@ -100,7 +100,7 @@ impl Film {
     /// Begins a film of a story from [`copy_story`]. The stops are positions in its list of stops, from 1.
     pub fn new(story: &Model, stops: RangeInclusive<usize>, medium: Medium) -> Film {
         let mut model = story.clone();
-        model.playback.still = false;
+        model.run.playback.still = false;
         Film { model, stops, medium, is_playing: false, frames_moved: 0 }
     }
 
@@ -113,7 +113,7 @@ impl Film {
     pub fn next_shot(&mut self) -> Option<Poll<Shot>> {
         let stop = self.stops.clone().next()?;
         let number = stop - 1 + notes::first_stop(&self.model);
-        let time = notes::moment_of_number(&self.model.player, &self.model.guide, number).at;
+        let time = notes::moment_of_number(&self.model.run.player, &self.model.run.guide, number).at;
         self.is_playing = self.is_playing && self.move_one_frame(time);
         if self.is_playing {
             let caption = self.caption();
@@ -125,7 +125,7 @@ impl Film {
             }));
         }
         self.model.navigator().arrive_at_once();
-        if !self.model.player.seek_towards(time, MAX_EVENTS_AT_ONCE) {
+        if !self.model.run.player.seek_towards(time, MAX_EVENTS_AT_ONCE) {
             return Some(Poll::Pending);
         }
         story::go_to_stop(&mut self.model, number);
@@ -141,7 +141,9 @@ impl Film {
     fn move_one_frame(&mut self, end: Time) -> bool {
         if self.frames_moved == 0 {
             // *Next* would jump too, but without giving the browser a turn.
-            if Stretch::to_stop(&self.model.player, (end, 0), self.model.playback.slowdown()).is_none() {
+            if Segment::to_stop(&self.model.run.player, (end, 0), self.model.run.playback.slowdown())
+                .is_none()
+            {
                 return false;
             }
             story::go(&mut self.model, Direction::Onward);

@@ -54,7 +54,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
 fn find_final_message(model: &Model, narrator: Option<Narrator>) -> Option<Msg> {
     let Stops { next, .. } = match narrator? {
         Narrator::Lesson => {
-            stops::lesson::of(&model.learning, lesson::show::is_under_way(model), model.screen.present)
+            stops::lesson::of(&model.lesson, lesson::show::is_under_way(model), model.screen.present)
         }
         Narrator::Notes => stops::of_notes(model).0,
         Narrator::Card | Narrator::Script | Narrator::Puzzle | Narrator::Case => return None,
@@ -63,7 +63,7 @@ fn find_final_message(model: &Model, narrator: Option<Narrator>) -> Option<Msg> 
 }
 
 fn turn_in_activity(model: &mut Model, narrator: Option<Narrator>, direction: Direction) {
-    let has_line = model.stepping.as_ref().is_some_and(|script| script.next().is_some() && !script.goes);
+    let has_line = model.run.script.as_ref().is_some_and(|script| script.next().is_some() && !script.goes);
     match (narrator == Some(Narrator::Lesson), direction) {
         (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
         (true, Direction::Back) => lesson::update(model, LessonMsg::Back),
@@ -83,7 +83,7 @@ fn turn_in_comparison(model: &mut Model, direction: Direction) {
         Some((both.players.each_ref().map(|player| player.time_and_event_count()), both.told.clone()))
     };
     let before = describe_stop(model);
-    compare_runs::intercept(&mut model.beside, &model.playback, &Msg::Page(direction));
+    compare_runs::intercept(&mut model.run.run_comparison, &model.run.playback, &Msg::Page(direction));
     if before.is_some() && before == describe_stop(model) {
         model.lecture.pass_on(direction);
     }

@@ -5,7 +5,7 @@
 use crate::activities::live::orders;
 use crate::model::editing::Edit;
 use crate::model::keys;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::press::KeyPress;
 use crate::model::stage::StageMsg;
 use crate::model::{LastKey, Model};
@@ -78,7 +78,7 @@ pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mu
 
 /// Returns whether a line of the console can begin with these letters.
 fn is_command_prefix(model: &Model, letters: &str) -> bool {
-    let (cluster, letters) = (&model.frame.cluster, letters.to_lowercase());
+    let (cluster, letters) = (&model.run.frame.cluster, letters.to_lowercase());
     let begins = |word: &str| word.to_lowercase().starts_with(&letters);
     let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
     is_client
@@ -89,8 +89,8 @@ fn is_command_prefix(model: &Model, letters: &str) -> bool {
 
 /// Appends text to the command line, and opens it.
 fn type_text(model: &mut Model, text: &str, now: f64) {
-    editing::edit(model, Edit::Draft(format!("{}{text}", model.talk.input)));
-    model.errands.push(SideEffect::FillLine);
+    editing::edit(model, Edit::Draft(format!("{}{text}", model.run.console.input)));
+    model.effects.push(Effect::FillLine);
     model.last_key = Some(LastKey::Typed { at: now });
 }
 
@@ -105,19 +105,19 @@ fn undo_shortcut(model: &mut Model, before: Model) {
         model.runs.seen.set(None);
     }
     if let Some(mut live) = after.live.take() {
-        orders::take_back_shortcut(&mut live, model.live.take(), &model.player);
+        orders::take_back_shortcut(&mut live, model.live.take(), &model.run);
         model.live = Some(live);
     }
-    model.reading.edition = after.reading.edition;
+    model.run.throttled_frame.edition = after.run.throttled_frame.edition;
     model.runs.kept.clone_from(&after.runs.kept);
     // Both models share the operation log, so it still contains the undone events. Rebuild it.
-    model.trails = Default::default();
-    model.trails.0.borrow_mut().sync(model.player.events());
-    model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+    model.run.operation_log = Default::default();
+    model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
+    model.effects.extend([Effect::Paint, Effect::KeepLook]);
     model.visit.keep_browser_of(after.visit);
     schedule_save(model);
     if is_saved_by_mistake {
-        model.errands.push(SideEffect::ForgetRun(after.runs.name));
+        model.effects.push(Effect::ForgetRun(after.runs.name));
     }
 }
 

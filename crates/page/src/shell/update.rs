@@ -29,7 +29,7 @@ use crate::model::layout::{Sheet, Tool};
 use crate::model::lesson::LessonMsg;
 use crate::model::lesson::LessonState;
 use crate::model::live::LiveMsg;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::palette::PaletteMsg;
 use crate::model::panes::Pane;
@@ -47,9 +47,7 @@ use crate::shell::{article, next, typing};
 use crate::sim::event::EventId;
 use crate::time::inside;
 use crate::time::origins;
-use crate::time::playhead::playhead;
 use crate::time::scrubbing;
-use crate::time::seek::sync_with_player;
 use crate::tools::console::{editing, script_runner};
 use crate::tools::find::event_list;
 use crate::tools::find::palette::ChosenAction;
@@ -67,50 +65,55 @@ use crate::why::Subject;
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
 /// render.
 pub fn apply(model: &mut Model, msg: Msg) -> bool {
-    let (frame, told) = (model.frame.clone(), model.reading.told.clone());
-    let (saved_panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
-    let effects = model.errands.len();
+    let (frame, told) = (model.run.frame.clone(), model.run.throttled_frame.told.clone());
+    let (saved_panes, scene) = (model.screen.panes_to_save(), model.run.viewport.scene.clone());
+    let effects = model.effects.len();
     let countdown = countdown_step(model);
-    let may_change_address = !is_passive(&msg) || model.guide.waiting_press.is_some();
+    let may_change_address = !is_passive(&msg) || model.run.guide.waiting_press.is_some();
     let had_commands = model.screen.tool() == Some(Tool::Commands);
-    model.step_scope = StepScope::Empty;
+    model.run.step_scope = StepScope::Empty;
     let mut needs_full_render = change(model, msg, Source::Browser);
-    model.step_scope = StepScope::Off;
+    model.run.step_scope = StepScope::Off;
     // On a small screen, a field that kept the focus would lie over the ring.
     if had_commands && model.screen.tool().is_none() && model.screen.is_small {
-        model.errands.push(SideEffect::LeaveLine);
+        model.effects.push(Effect::LeaveLine);
     }
     if may_change_address || model.visit.has_moved() {
         address::sync(model);
     }
     let is_live = model.is_live();
     if let Some(live) = &mut model.live {
-        model.errands.extend(orders::take_due(live, &mut model.last_key, is_live).map(SideEffect::Order));
+        model.effects.extend(orders::take_due(live, &mut model.last_key, is_live).map(Effect::Order));
         // Side effects run after a render.
-        needs_full_render |= model.errands.len() > effects;
+        needs_full_render |= model.effects.len() > effects;
     }
     if model.screen.panes_to_save() != saved_panes && !model.screen.embedded {
-        model.errands.push(SideEffect::KeepPanes);
+        model.effects.push(Effect::KeepPanes);
     }
 
     if model.screen.embedded {
-        article::report_changes(&mut model.article, &model.frame, &model.player, model.notice.as_ref());
+        article::report_changes(
+            &mut model.article,
+            &model.run.frame,
+            &model.run.player,
+            model.notice.as_ref(),
+        );
     }
-    model.reading.edition += u32::from(needs_full_render);
-    let has_new_scene = model.viewport.scene.as_ref().map(Rc::as_ptr) != scene.as_ref().map(Rc::as_ptr);
+    model.run.throttled_frame.edition += u32::from(needs_full_render);
+    let has_new_scene = model.run.viewport.scene.as_ref().map(Rc::as_ptr) != scene.as_ref().map(Rc::as_ptr);
     needs_full_render
         || has_new_scene
         || countdown != countdown_step(model)
-        || !Rc::ptr_eq(&frame, &model.frame)
-        || !Rc::ptr_eq(&told, &model.reading.told)
+        || !Rc::ptr_eq(&frame, &model.run.frame)
+        || !Rc::ptr_eq(&told, &model.run.throttled_frame.told)
 }
 
 /// Returns a number that changes whenever the ring must redraw the time that is left of leases and stickiness.
 fn countdown_step(model: &Model) -> u64 {
     const STEP_MICROS: u64 = 5_000;
-    let options = &model.frame.cluster.settings.server;
+    let options = &model.run.frame.cluster.settings.server;
     if (options.lease || options.stickiness) && model.min_visible_flight().0 == 0 {
-        model.now.0 / STEP_MICROS
+        model.run.now.0 / STEP_MICROS
     } else {
         0
     }
@@ -165,7 +168,7 @@ fn intercept(model: &mut Model, mut msg: Msg, source: Source) -> ControlFlow<boo
         let is_clicker = (model.lecture.is_on() || model.screen.present) && matches!(msg, Msg::Page(_));
         if model.comparison_shown().is_some()
             && !is_clicker
-            && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
+            && compare_runs::intercept(&mut model.run.run_comparison, &model.run.playback, &msg)
         {
             return Break(true);
         }
@@ -175,7 +178,7 @@ fn intercept(model: &mut Model, mut msg: Msg, source: Source) -> ControlFlow<boo
         return Break(true);
     }
     // 6. A round of practice uses keys that the next step would drop.
-    if let Some(round) = &model.round {
+    if let Some(round) = &model.practice {
         msg = decide::controls::translate_key(msg, round);
     }
     // 7. A puzzle has no run. It drops a message about one, or returns to the run that the later steps need.
@@ -184,7 +187,9 @@ fn intercept(model: &mut Model, mut msg: Msg, source: Source) -> ControlFlow<boo
         return Break(true);
     }
     // 8. A script or a skip stops before anything else moves its run. For *Pause*, that is all.
-    if changes_time_or_run(&msg) && (script_runner::is_running(model) || model.stage.skip.take().is_some()) {
+    if changes_time_or_run(&msg)
+        && (script_runner::is_running(model) || model.run.stage.skip.take().is_some())
+    {
         script_runner::stop(model);
         if matches!(msg, Msg::PlayOrPause) {
             return Break(true);
@@ -217,7 +222,7 @@ fn deliver_report(model: &mut Model, msg: Msg) -> ControlFlow<bool, Msg> {
         }
         _ => return Continue(msg),
     };
-    Break(changes_highlights(std::mem::replace(&mut model.pointed, pointed), pointed))
+    Break(changes_highlights(std::mem::replace(&mut model.run.hovered, pointed), pointed))
 }
 
 /// What the guide's text must have shown before a message counts. Until then, the message only turns the text's page.
@@ -232,12 +237,13 @@ pub fn find_page_turn(model: &Model, msg: &Msg) -> Option<PageTurn> {
     match msg {
         Msg::Page(Direction::Onward) | Msg::Notes(PresenterMsg::Next) => {
             let is_covered = model.is_blank || model.comparison_shown().is_some();
-            let is_reading = model.inside.uncovered.is_none() && !is_covered && !story::is_under_way(model);
+            let is_reading =
+                model.run.inside.uncovered.is_none() && !is_covered && !story::is_under_way(model);
             is_reading.then_some(PageTurn::ToEnd)
         }
-        Msg::Select(Some(Selection::Server(_))) => (model.learning.link.is_some()
-            && model.learning.asks_for_servers())
-        .then_some(PageTurn::ToQuestion),
+        Msg::Select(Some(Selection::Server(_))) => {
+            (model.lesson.link.is_some() && model.lesson.asks_for_servers()).then_some(PageTurn::ToQuestion)
+        }
         _ => None,
     }
 }
@@ -245,9 +251,9 @@ pub fn find_page_turn(model: &Model, msg: &Msg) -> Option<PageTurn> {
 /// Returns the real time to count towards the next text update while time is moving, or `None` to update text
 /// at once.
 fn throttle_elapsed(model: &Model, wall: Option<f64>) -> Option<f64> {
-    match model.viewport.is_scrubbing() {
+    match model.run.viewport.is_scrubbing() {
         true => Some(wall.unwrap_or(0.0)),
-        false => wall.filter(|_| model.playback.playing || model.goal.is_some()),
+        false => wall.filter(|_| model.run.playback.playing || model.run.goal.is_some()),
     }
 }
 
@@ -272,21 +278,21 @@ struct RenderKey {
 impl RenderKey {
     fn of(model: &Model) -> RenderKey {
         RenderKey {
-            frame: model.reading.frame.clone(),
-            playing: model.playback.playing,
-            script_progress: model.stepping.as_ref().map(|script| (script.said, script.goes)),
-            digits: clock::digits(model.now).len(),
-            countdown: match facts::has_deadlines(&model.frame.cluster) {
-                true => (model.now - model.frame.cluster.now).0 / 100_000,
+            frame: model.run.throttled_frame.frame.clone(),
+            playing: model.run.playback.playing,
+            script_progress: model.run.script.as_ref().map(|script| (script.said, script.goes)),
+            digits: clock::digits(model.run.now).len(),
+            countdown: match facts::has_deadlines(&model.run.frame.cluster) {
+                true => (model.run.now - model.run.frame.cluster.now).0 / 100_000,
                 false => 0,
             },
-            skip: model.stage.skip,
+            skip: model.run.stage.skip,
             shows_suggestion: guide::suggestion(model).is_some(),
             banner: Banner::of(model),
-            lesson: model.learning.clone(),
-            event_list: model.listing.clone(),
-            comparison: model.beside.as_ref().map(|it| it.edition),
-            decision: model.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
+            lesson: model.lesson.clone(),
+            event_list: model.run.event_list.clone(),
+            comparison: model.run.run_comparison.as_ref().map(|it| it.edition),
+            decision: model.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
 }
@@ -310,24 +316,26 @@ impl PartialEq for RenderKey {
 /// Updates what depends only on the kind of a message, before its handler runs.
 fn prepare(model: &mut Model, msg: &Msg) {
     if is_from_visitor(msg) {
-        model.guide.idle_time = None;
+        model.run.guide.idle_time = None;
         model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
     }
     if is_seek(msg) {
         // A jump in time chooses no event, so the headline goes on describing the situation.
-        model.guide.shows_events = !matches!(msg, Msg::Start | Msg::Latest | Msg::Seek(_));
+        model.run.guide.shows_events = !matches!(msg, Msg::Start | Msg::Latest | Msg::Seek(_));
     }
-    model.viewport.is_panned &= !is_seek(msg);
+    model.run.viewport.is_panned &= !is_seek(msg);
     if needs_history(msg) && !model.shows_history() {
         model.screen.open.set(Pane::History, true);
         history::sync(model, None);
     }
-    stage::before_message(&mut model.stage, &model.screen, msg);
+    stage::before_message(&mut model.run.stage, &model.screen, msg);
 }
 
 /// Brings all features up to date after a handler. `wall` is the real time that has passed, if the message was a tick.
 fn finish(model: &mut Model, wall: Option<f64>) {
-    if model.screen.sheet() != Some(Sheet::Share) && model.playback.lift(Pause::Share) && model.live.is_some()
+    if model.screen.sheet() != Some(Sheet::Share)
+        && model.run.playback.lift(Pause::Share)
+        && model.live.is_some()
     {
         live::catch_up(model);
     }
@@ -344,39 +352,39 @@ fn finish(model: &mut Model, wall: Option<f64>) {
 fn dispatch(model: &mut Model, msg: Msg) {
     match msg {
         Msg::Tick(wall) => tick(model, wall),
-        Msg::Step(direction) => model.playhead().step(direction),
+        Msg::Step(direction) => model.run.step(direction),
         Msg::Turn(direction) => model.navigator().go_to_automatic_stop(direction),
-        Msg::Start => model.playhead().go_to_start(),
+        Msg::Start => model.run.go_to_start(),
         Msg::Latest => story::go_to_end(model),
-        Msg::Seek(time) => model.playhead().seek(time),
-        Msg::GoTo(place) => model.playhead().go_to(place),
-        Msg::BeforeViolation => model.playhead().go_before_violation(),
-        Msg::PlayOrPause => model.playhead().play_or_pause(),
-        Msg::Slower => model.playback.slower(),
-        Msg::Faster => model.playback.faster(),
-        Msg::Speed(stop) => model.playback.choose_speed(stop),
-        Msg::ReadKey(key) => Rc::make_mut(&mut model.comparison).key = key,
+        Msg::Seek(time) => model.run.seek(time),
+        Msg::GoTo(place) => model.run.go_to(place),
+        Msg::BeforeViolation => model.run.go_before_violation(),
+        Msg::PlayOrPause => model.run.play_or_pause(),
+        Msg::Slower => model.run.playback.slower(),
+        Msg::Faster => model.run.playback.faster(),
+        Msg::Speed(stop) => model.run.playback.choose_speed(stop),
+        Msg::ReadKey(key) => Rc::make_mut(&mut model.run.read_comparison).key = key,
         Msg::Compare => {
-            let comparison = Rc::make_mut(&mut model.comparison);
-            comparison.at = model.now;
-            comparison.tried = reads::compare(&model.frame.cluster, &comparison.key.trim().into());
+            let comparison = Rc::make_mut(&mut model.run.read_comparison);
+            comparison.at = model.run.now;
+            comparison.tried = reads::compare(&model.run.frame.cluster, &comparison.key.trim().into());
         }
-        Msg::PointAt(at) => model.pointed = find_by_attribute(model, at),
-        Msg::Hover { x, y } => model.pointed = find_in_history(model, x, y),
+        Msg::PointAt(at) => model.run.hovered = find_by_attribute(model, at),
+        Msg::Hover { x, y } => model.run.hovered = find_in_history(model, x, y),
         Msg::List(browse) => event_list::update(model, browse),
         Msg::Ask(request) => explain::update(model, request),
         Msg::Runs(change) => runs::change(model, change),
-        Msg::Released(address) => origins::add_release_button(&mut model.playhead(), address),
+        Msg::Released(address) => origins::add_release_button(&model.run, &mut model.notice, address),
         // The notice shows it as a link, which the browser follows.
         Msg::Visit(_) => {}
         Msg::Search(step) => search::update(model, step),
-        Msg::SaveFigures => model.errands.push(export_figures(model)),
+        Msg::SaveFigures => model.effects.push(export_figures(model)),
         Msg::SavePicture(view, format) => {
             model.runs.said.clear();
-            model.errands.push(SideEffect::SavePicture(view, format));
+            model.effects.push(Effect::SavePicture(view, format));
         }
         Msg::Unsaved(why) => {
-            screen::report_unsaved_picture(&mut playhead!(model), &mut model.runs, &model.screen, &why)
+            screen::report_unsaved_picture(&mut model.run, &mut model.runs, &model.screen, &why)
         }
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(request) => compare_runs::update(model, request),
@@ -390,7 +398,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         }
         Msg::Lines(lines) => script_runner::update(model, lines),
         Msg::Draft(draft) => update_course(model, |model| preview::update(model, draft)),
-        Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
+        Msg::OpenNotes => model.effects.push(Effect::OpenNotes),
         Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
         Msg::Notes(PresenterMsg::Next) => _ = change(model, Msg::Page(Direction::Onward), Source::Browser),
         Msg::Notes(PresenterMsg::Back) => _ = change(model, Msg::Page(Direction::Back), Source::Browser),
@@ -399,34 +407,34 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Notes(PresenterMsg::Tell) => {}
         Msg::Assignment => assignment::show_locks(model),
         Msg::Dismiss => model.notice = None,
-        Msg::Still(still) => model.playback.still = still,
+        Msg::Still(still) => model.run.playback.still = still,
         Msg::Say(statement) => apply_from_ui(model, statement),
         Msg::Do(user_action) => perform(model, user_action),
         Msg::Try(line) => stage::try_line(model, &line),
         Msg::Select(Some(Selection::Server(id))) if lesson::answers::press_server(model, id) => {}
-        Msg::Select(selection) => select(&mut playhead!(model), &mut model.screen, selection),
-        Msg::SelectNth(place) => select_nth(&mut playhead!(model), &mut model.screen, place),
+        Msg::Select(selection) => select(&mut model.run, &mut model.screen, selection),
+        Msg::SelectNth(place) => select_nth(&mut model.run, &mut model.screen, place),
         Msg::SelectNext(kind) => select_next(model, kind),
-        Msg::Grasp(held) => model.playback.held = held,
+        Msg::Grasp(held) => model.run.playback.held = held,
         Msg::Edit(Edit::Paste(text)) => stage::paste(model, text),
-        Msg::Edit(Edit::Copy) => editing::copy(model, &model.transcript.to_text()),
+        Msg::Edit(Edit::Copy) => editing::copy(model, &model.run.transcript.to_text()),
         Msg::Edit(edit) => editing::edit(model, edit),
-        Msg::GoToCommand => screen::go_to_command(&mut model.errands, &model.screen, &model.learning),
+        Msg::GoToCommand => screen::go_to_command(&mut model.effects, &model.screen, &model.lesson),
         Msg::Palette(change) => apply_palette_input(model, change),
-        Msg::Measured { width, height } => model.viewport.measure(width, height),
-        Msg::Grab { x, y } => scrubbing::press(&mut model.viewport, x, y),
-        Msg::Drag(x) => scrubbing::drag(&mut model.playhead(), x),
+        Msg::Measured { width, height } => model.run.viewport.measure(width, height),
+        Msg::Grab { x, y } => scrubbing::press(&mut model.run.viewport, x, y),
+        Msg::Drag(x) => scrubbing::drag(&mut model.run, x),
         Msg::LetGo => {
-            if let Some(pressed) = scrubbing::release(&mut model.playhead()) {
-                select(&mut playhead!(model), &mut model.screen, Some(pressed));
+            if let Some(pressed) = scrubbing::release(&mut model.run) {
+                select(&mut model.run, &mut model.screen, Some(pressed));
             }
         }
-        Msg::Leave => scrubbing::cancel_press(&mut model.viewport),
-        Msg::Zoom { factor, x } => scrubbing::zoom(&mut model.playhead(), factor, x),
-        Msg::Pan(pixels) => scrubbing::pan(&mut model.playhead(), pixels),
-        Msg::Pinch { apart, x } => scrubbing::pinch(&mut model.playhead(), apart, x),
-        Msg::LookAt(part) => scrubbing::center_on(&mut model.playhead(), part),
-        Msg::Whole => scrubbing::toggle_whole_run(&mut model.playhead()),
+        Msg::Leave => scrubbing::cancel_press(&mut model.run.viewport),
+        Msg::Zoom { factor, x } => scrubbing::zoom(&mut model.run, factor, x),
+        Msg::Pan(pixels) => scrubbing::pan(&mut model.run, pixels),
+        Msg::Pinch { apart, x } => scrubbing::pinch(&mut model.run, apart, x),
+        Msg::LookAt(part) => scrubbing::center_on(&mut model.run, part),
+        Msg::Whole => scrubbing::toggle_whole_run(&mut model.run),
         Msg::Fold => model.screen.folded = !model.screen.folded,
         Msg::Show(Dialog::Palette) => palette::open(model),
         Msg::Show(Dialog::Picture) => {
@@ -438,20 +446,20 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Closed(dialog) => screen::on_dialog_closed(&mut model.screen, dialog),
         Msg::Part(parting) => model.screen.parting = parting,
         Msg::Present => screen::toggle_presenting(model),
-        Msg::ChangeTheme => screen::change_theme(&mut model.screen, &mut model.errands),
-        Msg::Look(look) => screen::apply_preferences(&mut model.screen, &mut model.errands, look),
+        Msg::ChangeTheme => screen::change_theme(&mut model.screen, &mut model.effects),
+        Msg::Look(look) => screen::apply_preferences(&mut model.screen, &mut model.effects, look),
         Msg::DarkSystem(dark) => model.screen.dark_system = dark,
         Msg::Escape => {
             if article::takes_escape(model) {
                 article::pass_key(&mut model.article, "Escape");
             }
-            screen::escape(&mut model.screen, &mut model.selection, &mut model.errands);
+            screen::escape(&mut model.screen, &mut model.run.selection, &mut model.effects);
         }
         Msg::Act(action) => stage::press_button(model, action),
         Msg::LeaveScenario => scenario::leave(model),
         Msg::Explain => guide::explain(model),
         Msg::Remedy(statements) => guide::apply_remedy(model, statements),
-        Msg::Toggle(pane) => panes::toggle(&mut model.screen, &mut model.selection, pane),
+        Msg::Toggle(pane) => panes::toggle(&mut model.screen, &mut model.run.selection, pane),
         Msg::Live(msg) => update_live(model, msg),
         Msg::Stage(msg) => update_stage(model, msg),
         Msg::Puzzle(msg) => puzzles::update(model, msg),
@@ -462,9 +470,9 @@ fn dispatch(model: &mut Model, msg: Msg) {
 
 /// Runs `handle`, which may load the list of lessons or the glossary. If either has changed, rebuilds the open palette.
 fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
-    let (index, glossary) = (model.learning.index.clone(), model.learning.glossary.clone());
+    let (index, glossary) = (model.lesson.index.clone(), model.lesson.glossary.clone());
     handle(model);
-    if model.learning.index != index || model.learning.glossary != glossary {
+    if model.lesson.index != index || model.lesson.glossary != glossary {
         palette::rebuild(model);
     }
 }
@@ -505,34 +513,35 @@ fn apply_palette_input(model: &mut Model, change: PaletteMsg) {
         return;
     };
     apply_from_handler(model, msg);
-    model.errands.extend(focus);
+    model.effects.extend(focus);
 }
 
 /// Updates all derived state for the current playhead.
 fn sync_views(model: &mut Model, wall: Option<f64>) {
+    origins::warn(&mut model.run, &mut model.notice, &mut model.effects);
     if wall.is_none() || model.lecture.passed_press.is_some() {
         playing::sync(model);
     }
     lesson::sync::sync_step(model);
     story::sync(model);
-    resume_after_message(&mut playhead!(model));
-    guide::sync(&mut model.guide, &mut model.playback, &model.player, model.live.is_some());
-    screen::sync(&mut playhead!(model), &mut model.screen, &model.stage);
+    resume_after_message(&mut model.run);
+    guide::sync(&mut model.run.guide, &mut model.run.playback, &model.run.player, model.live.is_some());
+    screen::sync(&mut model.run, &mut model.screen);
     let is_real_time = model.min_visible_flight().0 > 0;
-    let is_dragged = model.viewport.is_scrubbing();
+    let is_dragged = model.run.viewport.is_scrubbing();
     if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
-        model.reading.postpone_after(wall);
+        model.run.throttled_frame.postpone_after(wall);
     }
-    if !is_real_time && !is_dragged && !model.frame.cluster.loads.is_empty() {
-        model.reading.postpone_for_load();
+    if !is_real_time && !is_dragged && !model.run.frame.cluster.loads.is_empty() {
+        model.run.throttled_frame.postpone_for_load();
     }
-    model.reading.update(&model.frame, throttle_elapsed(model, wall), is_dragged);
-    if !(is_dragged || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
-        model.reading.told = model.telling.told.clone();
+    model.run.throttled_frame.update(&model.run.frame, throttle_elapsed(model, wall), is_dragged);
+    if !(is_dragged || is_real_time) || Rc::ptr_eq(&model.run.throttled_frame.frame, &model.run.frame) {
+        model.run.throttled_frame.told = model.run.caption.told.clone();
     }
     history::sync(model, wall);
     inside::sync(model, wall);
-    if Rc::ptr_eq(&model.reading.frame, &model.frame) {
+    if Rc::ptr_eq(&model.run.throttled_frame.frame, &model.run.frame) {
         event_list::sync(model);
         stage::transcript::sync(model, wall.is_some());
     }
@@ -591,51 +600,55 @@ fn changes_time_or_run(msg: &Msg) -> bool {
 }
 
 fn tick(model: &mut Model, wall: f64) {
-    if model.is_blank && !model.tracks_real_time() {
+    if model.is_blank && !model.run.tracks_real_time() {
         return;
     }
     if model.comparison_shown().is_some() {
-        return model.beside.iter_mut().for_each(|both| Rc::make_mut(both).advance(wall, &model.playback));
+        return model
+            .run
+            .run_comparison
+            .iter_mut()
+            .for_each(|both| Rc::make_mut(both).advance(wall, &model.run.playback));
     }
-    if model.guide.waiting_press.is_some() {
+    if model.run.guide.waiting_press.is_some() {
         return story::waiting_press::repeat(model);
     }
-    if model.stage.skip.is_some() {
+    if model.run.stage.skip.is_some() {
         return stage::skip::run_slice(model);
     }
-    if let Some(goal) = model.goal {
-        model.playback.pause(Pause::Waiting);
-        return model.playhead().continue_seek(goal);
+    if let Some(goal) = model.run.goal {
+        model.run.playback.pause(Pause::Waiting);
+        return model.run.continue_seek(goal);
     }
     if script_runner::is_running(model) {
         return script_runner::run_batch(model);
     }
-    if model.playback.is_advancing() {
-        if model.tracks_real_time() {
+    if model.run.playback.is_advancing() {
+        if model.run.tracks_real_time() {
             return tracking::advance(model, wall);
         }
-        if model.player.checked().cluster.is_replay() && !story::is_under_way(model) {
+        if model.run.player.checked().cluster.is_replay() && !story::is_under_way(model) {
             return tracking::play_past(model, wall);
         }
         if !lesson::show::advance(model, wall) {
-            model.playback.advance(&mut model.player, wall);
-        } else if !model.playback.playing {
+            model.run.playback.advance(&mut model.run.player, wall);
+        } else if !model.run.playback.playing {
             model.navigator().arrive_at_once();
         }
-        model.telling.age(wall);
-        if guide::tick(&mut model.playhead(), wall) {
+        model.run.caption.age(wall);
+        if guide::tick(&mut model.run, wall) {
             schedule_save(model);
         }
-        sync_with_player(model);
+        model.run.sync();
     }
 }
 
 /// Returns the download of the figures as CSV. The file name shows whether rules are switched off.
-fn export_figures(model: &Model) -> SideEffect {
-    let figures = model.frame.figures.up_to(model.now);
+fn export_figures(model: &Model) -> Effect {
+    let figures = model.run.frame.figures.up_to(model.run.now);
     let rows = figures::rows(&figures).map(|row| row + "\n");
-    let modified = if model.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
+    let modified = if model.run.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
     let name = format!("{}{modified} figures.csv", model.runs.name);
     let text = format!("{}\n{}", figures::CSV_HEADER, rows.collect::<String>());
-    SideEffect::HandOver { name, text }
+    Effect::HandOver { name, text }
 }

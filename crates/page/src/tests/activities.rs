@@ -171,15 +171,15 @@ fn describe(model: &Model) -> String {
         _ if let Some(both) = model.comparison_shown() => format!("{:?}", (both.at, both.view)),
         Some(Narrator::Notes) => stops::of_notes(model).1,
         Some(Narrator::Lesson) => {
-            let at = &model.learning.at;
-            format!("{:?}", (&model.learning.link, &at.answer, at.away, at.actions, at.reached.is_some()))
+            let at = &model.lesson.at;
+            format!("{:?}", (&model.lesson.link, &at.answer, at.away, at.actions, at.reached.is_some()))
         }
-        Some(Narrator::Script) => format!("{:?}", model.stepping),
+        Some(Narrator::Script) => format!("{:?}", model.run.script),
         Some(Narrator::Puzzle) => {
             format!("{:?}", model.puzzles.as_ref().map(|it| (it.question, it.progress)))
         }
         Some(Narrator::Case) => {
-            format!("{:?}", model.round.as_ref().map(|it| (&it.state, it.shown.is_some())))
+            format!("{:?}", model.practice.as_ref().map(|it| (&it.state, it.shown.is_some())))
         }
         Some(Narrator::Card) | None => String::new(),
     };
@@ -188,10 +188,10 @@ fn describe(model: &Model) -> String {
         std::mem::discriminant(&model.activity()),
         address::derive(model),
         statements(model),
-        model.player.time_and_event_count(),
-        crate::commands::queue::write_waiting(&model.stage),
-        model.playback.slowdown(),
-        model.playback.playing,
+        model.run.player.time_and_event_count(),
+        crate::commands::queue::write_waiting(&model.run.stage),
+        model.run.playback.slowdown(),
+        model.run.playback.playing,
     )
 }
 
@@ -203,7 +203,7 @@ fn describe_fully(tab: &Tab) -> String {
         tab.send(msg);
         let model = &tab.model;
         let answers: Vec<_> = answers::latest(model).into_iter().map(|it| it.result).collect();
-        let seen = (&model.telling.told.text, answers, model.selection, &model.talk.input);
+        let seen = (&model.run.caption.told.text, answers, model.run.selection, &model.run.console.input);
         text += &format!("{}\n{seen:?}\n\n", describe(model));
     }
     text

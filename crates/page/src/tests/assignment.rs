@@ -11,8 +11,12 @@ use crate::recording::link::locks::Locks;
 fn model_with_locks(locks: &str) -> Model {
     let (model, _) = with_a_leader();
     let options = crate::recording::link::Options { locks: Locks::read(locks), ..Default::default() };
-    let link =
-        Link { recording: model.player.recording().clone(), end: model.latest, options, ..Link::default() };
+    let link = Link {
+        recording: model.run.player.recording().clone(),
+        end: model.run.latest,
+        options,
+        ..Link::default()
+    };
     page_fixture::at_address(&link.encode())
 }
 
@@ -28,7 +32,7 @@ fn locked_actions_are_announced_and_refused() {
         "{}",
         notice(&model)
     );
-    let before = model.player.recording().clone();
+    let before = model.run.player.recording().clone();
     for line in ["set latency=5..5ms", "break persist-vote", "kill S1"] {
         command::run_command_line(&mut model, line);
         assert!(
@@ -36,12 +40,12 @@ fn locked_actions_are_announced_and_refused() {
             "{line}"
         );
     }
-    assert_eq!(model.player.recording(), &before);
+    assert_eq!(model.run.player.recording(), &before);
     update(&mut model, Msg::Runs(RunsMsg::New));
-    assert_eq!(model.player.recording(), &before);
+    assert_eq!(model.run.player.recording(), &before);
     assert!(notice(&model).contains("Locked"), "{}", notice(&model));
     command::run_command_line(&mut model, "SET x 1");
-    assert_eq!(model.player.recording().acts.len(), before.acts.len() + 1, "clients may be asked");
+    assert_eq!(model.run.player.recording().acts.len(), before.acts.len() + 1, "clients may be asked");
 }
 
 #[test]
@@ -49,10 +53,10 @@ fn locked_console_ignores_input_but_buttons_work() {
     let mut model = model_with_locks("console");
     update(&mut model, Msg::Edit(Edit::Type("kill S1".into())));
     update(&mut model, Msg::Edit(Edit::Enter));
-    assert!(model.player.recording().acts.is_empty());
+    assert!(model.run.player.recording().acts.is_empty());
     update(&mut model, Msg::SelectNth(0));
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    assert_eq!(model.player.recording().acts.len(), 1);
+    assert_eq!(model.run.player.recording().acts.len(), 1);
 }
 
 #[test]
@@ -60,5 +64,5 @@ fn without_locks_nothing_is_refused() {
     let mut model = model_with_locks("");
     assert_eq!(notice(&model), "");
     command::run_command_line(&mut model, "set latency=5..5ms");
-    assert_eq!(model.player.recording().acts.len(), 1);
+    assert_eq!(model.run.player.recording().acts.len(), 1);
 }

@@ -20,7 +20,7 @@ fn fork(model: &mut Model, fork: BranchMsg) {
 /// Builds a run with two branches: in one the leader crashes, in the other it is isolated a little earlier.
 pub(super) fn model_with_two_branches() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
-    let before = model.now;
+    let before = model.run.now;
     command::run_command_line(&mut model, "run 100ms");
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
     command::run_command_line(&mut model, "run 900ms");
@@ -32,11 +32,11 @@ pub(super) fn model_with_two_branches() -> (Model, ServerId) {
 }
 
 fn names(model: &Model) -> Vec<(usize, String)> {
-    model.branches.tree().into_iter().map(|(depth, branch)| (depth, branch.name.clone())).collect()
+    model.run.branches.tree().into_iter().map(|(depth, branch)| (depth, branch.name.clone())).collect()
 }
 
 fn is_down(model: &Model, id: ServerId) -> bool {
-    model.frame.cluster.machines[&id].host.is_none()
+    model.run.frame.cluster.machines[&id].host.is_none()
 }
 
 #[test]
@@ -60,14 +60,14 @@ fn the_old_future_stays_and_can_be_opened() {
     assert!(shows_partition(&model));
     update(&mut model, Msg::Latest);
     assert!(!is_down(&model, leader));
-    assert_eq!(model.player.recording().acts.len(), 1);
+    assert_eq!(model.run.player.recording().acts.len(), 1);
 }
 
 #[test]
 fn changing_the_past_shows_a_notice_and_can_be_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    let crashed_at = model.now;
+    let crashed_at = model.run.now;
     update(&mut model, Msg::Seek(Time(crashed_at.0 - 1_000)));
     update(&mut model, Msg::Do(UserAction::Isolate));
     let notice = model.notice.clone().unwrap();
@@ -77,19 +77,19 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
     );
     assert_eq!(notice.offer.as_ref().map(|(word, _)| *word), Some("Undo"));
     update(&mut model, notice.offer.unwrap().1);
-    assert_eq!((names(&model).len(), model.branches.name()), (0, "Main"));
-    assert!(model.talk.lines.iter().all(|line| !line.undone));
+    assert_eq!((names(&model).len(), model.run.branches.name()), (0, "Main"));
+    assert!(model.run.console.lines.iter().all(|line| !line.undone));
     update(&mut model, Msg::Latest);
     assert!(is_down(&model, leader));
     fork(&mut model, BranchMsg::Undo);
     update(&mut model, Msg::Latest);
-    assert!(!is_down(&model, leader) && model.player.recording().acts.is_empty());
+    assert!(!is_down(&model, leader) && model.run.player.recording().acts.is_empty());
     fork(&mut model, BranchMsg::Undo);
     assert_eq!(console_lines(&model).last().map(String::as_str), Some("There is nothing to undo."));
     fork(&mut model, BranchMsg::Redo);
     fork(&mut model, BranchMsg::Redo);
     assert_eq!(names(&model).len(), 2);
-    assert!(model.player.recording().acts[0].statement.to_string().starts_with("partition "));
+    assert!(model.run.player.recording().acts[0].statement.to_string().starts_with("partition "));
 }
 
 #[test]
@@ -124,19 +124,19 @@ fn branch_names_are_unique() {
 fn redo_returns_to_the_time_of_the_action() {
     let (mut model, _) = with_a_leader();
     command::run_command_line(&mut model, "run 500ms");
-    let end = model.now;
+    let end = model.run.now;
     update(&mut model, Msg::Seek(Time(end.0 - 100_000)));
     for action in ["note \"here\"", "kill S2"] {
         command::run_command_line(&mut model, action);
-        let (here, event) = (model.now, model.player.events().last().map(|event| event.id));
+        let (here, event) = (model.run.now, model.run.player.events().last().map(|event| event.id));
         command::run_command_line(&mut model, "run 50ms");
         for _ in 0..2 {
             fork(&mut model, BranchMsg::Undo);
-            assert_eq!(model.now, here, "{action}");
+            assert_eq!(model.run.now, here, "{action}");
             update(&mut model, Msg::Latest);
             fork(&mut model, BranchMsg::Redo);
             assert_eq!(
-                (model.now, model.player.events().last().map(|event| event.id)),
+                (model.run.now, model.run.player.events().last().map(|event| event.id)),
                 (here, event),
                 "{action}"
             );
@@ -152,13 +152,13 @@ fn pause_at(model: &mut Model, at: Time, server: u16) {
 }
 
 fn tree(model: &Model) -> Vec<(usize, &str)> {
-    model.branches.tree().into_iter().map(|(depth, branch)| (depth, branch.name.as_str())).collect()
+    model.run.branches.tree().into_iter().map(|(depth, branch)| (depth, branch.name.as_str())).collect()
 }
 
 #[test]
 fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
     let (mut model, _) = with_a_leader();
-    let before = model.now;
+    let before = model.run.now;
     command::run_command_line(&mut model, "run 1s");
     let after = |millis: u64| Time(before.0 + 1_000 * millis);
     pause_at(&mut model, after(300), 1);
@@ -166,11 +166,11 @@ fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
     // This is before the first branch diverged, so its parent is Main, although another branch is open.
     pause_at(&mut model, after(100), 3);
     assert_eq!(tree(&model), [(0, "Main"), (1, "pause S1"), (2, "pause S2"), (1, "pause S3")]);
-    assert_eq!(model.branches.get(3).unwrap().left, Some((0, after(100))));
+    assert_eq!(model.run.branches.get(3).unwrap().left, Some((0, after(100))));
     // This is at the same time as branch 1 diverged, but after its statement.
     fork(&mut model, BranchMsg::Open(1));
     pause_at(&mut model, after(300), 4);
-    assert_eq!(model.branches.get(4).unwrap().left, Some((1, after(300))));
+    assert_eq!(model.run.branches.get(4).unwrap().left, Some((1, after(300))));
     fork(&mut model, BranchMsg::Delete(0));
     assert_eq!(
         tree(&model),
@@ -187,21 +187,21 @@ fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
 fn replacing_the_run_can_be_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Msg::Do(UserAction::CrashOrStart));
-    let (name, now) = (model.runs.name.clone(), model.now);
+    let (name, now) = (model.runs.name.clone(), model.run.now);
     update(&mut model, Msg::Runs(RunsMsg::New));
     let other = model.runs.name.clone();
-    assert!(other != name && model.player.recording().acts.is_empty());
+    assert!(other != name && model.run.player.recording().acts.is_empty());
     command::run_command_line(&mut model, "cluster 3");
-    assert_eq!(model.frame.cluster.machines.len(), 3);
+    assert_eq!(model.run.frame.cluster.machines.len(), 3);
     fork(&mut model, BranchMsg::Undo);
-    assert_eq!((model.frame.cluster.machines.len(), &model.runs.name), (5, &other));
+    assert_eq!((model.run.frame.cluster.machines.len(), &model.runs.name), (5, &other));
     fork(&mut model, BranchMsg::Undo);
-    assert_eq!((&model.runs.name, model.now), (&name, now));
+    assert_eq!((&model.runs.name, model.run.now), (&name, now));
     assert!(is_down(&model, leader));
     fork(&mut model, BranchMsg::Undo);
     assert!(!is_down(&model, leader));
     (0..3).for_each(|_| fork(&mut model, BranchMsg::Redo));
-    assert_eq!((model.frame.cluster.machines.len(), &model.runs.name), (3, &other));
+    assert_eq!((model.run.frame.cluster.machines.len(), &model.runs.name), (3, &other));
     update(&mut model, Msg::Runs(RunsMsg::Name("Mine".into())));
     fork(&mut model, BranchMsg::Undo);
     assert_eq!(model.runs.name, "Mine", "a name stays when what was done before is undone");
@@ -212,7 +212,7 @@ fn branches_are_kept_with_the_run() {
     let (mut model, leader) = model_with_two_branches();
     let text = saved_run::write(&model);
     let read = saved_run::read(&text).unwrap();
-    assert_eq!((&read.recording, read.branches.open), (model.player.recording(), 1));
+    assert_eq!((&read.recording, read.branches.open), (model.run.player.recording(), 1));
     let remembered =
         StartupInput { left_open: Some(("Mine".into(), text.clone())), ..StartupInput::default() };
     let mut again = page_fixture::in_new_tab(remembered);
@@ -230,20 +230,20 @@ fn branches_are_kept_with_the_run() {
 fn compared_branches_share_a_playhead() {
     let (mut model, _) = model_with_two_branches();
     update(&mut model, Msg::Beside(CompareMsg::Branch(0)));
-    let beside = model.beside.clone().unwrap();
+    let beside = model.run.run_comparison.clone().unwrap();
     let first = beside.comparison.first.clone().unwrap();
     assert_eq!((beside.at, model.screen.dialog), (first.at, Some(Dialog::Beside)));
     assert_eq!(beside.names[1], "Main");
     update(&mut model, Msg::Beside(CompareMsg::Step(Direction::Back)));
-    let before = model.beside.clone().unwrap();
+    let before = model.run.run_comparison.clone().unwrap();
     assert!(before.at < first.at && before.told[0] == before.told[1]);
     update(&mut model, Msg::Beside(CompareMsg::Step(Direction::Onward)));
-    assert!(model.beside.as_ref().unwrap().at > before.at);
+    assert!(model.run.run_comparison.as_ref().unwrap().at > before.at);
 
     update(&mut model, Msg::Beside(CompareMsg::With("set latency=40..60ms".into())));
-    assert_eq!(model.beside.as_ref().unwrap().names[1], "With latency=40..60ms");
+    assert_eq!(model.run.run_comparison.as_ref().unwrap().names[1], "With latency=40..60ms");
     update(&mut model, Msg::Beside(CompareMsg::With("kill S1".into())));
-    assert!(model.said_beside.starts_with("A setting, a rule or a seed is expected"));
+    assert!(model.run.comparison_error.starts_with("A setting, a rule or a seed is expected"));
 }
 
 #[test]
@@ -254,7 +254,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     command::run_command_line(&mut model, "c1: SET x 1");
     command::run_command_line(&mut model, "c2: SET y 2");
     update(&mut model, Msg::Step(Direction::Back));
-    assert!(model.moment().after.is_some());
+    assert!(model.run.moment().after.is_some());
     update(&mut model, Msg::Select(Some(Selection::Server(leader))));
     update(&mut model, Msg::Share(ShareMsg::Show));
     update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Bare)));
@@ -263,18 +263,18 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     let remembered = StartupInput { fragment, ..StartupInput::default() };
     let mut other = page_fixture::in_new_tab(remembered);
     update(&mut other, Msg::Dismiss);
-    assert_eq!((other.now, other.latest), (model.now, model.latest));
-    assert_eq!(format!("{:?}", other.frame.cluster), format!("{:?}", model.frame.cluster));
+    assert_eq!((other.run.now, other.run.latest), (model.run.now, model.run.latest));
+    assert_eq!(format!("{:?}", other.run.frame.cluster), format!("{:?}", model.run.frame.cluster));
     assert_eq!(
-        other.frame.event.as_ref().map(|event| event.id),
-        model.frame.event.as_ref().map(|event| event.id)
+        other.run.frame.event.as_ref().map(|event| event.id),
+        model.run.frame.event.as_ref().map(|event| event.id)
     );
-    assert_eq!((other.selection, other.playback.stop), (model.selection, 4));
-    assert_eq!(other.telling.told, model.telling.told);
-    assert!(other.screen.folded && !other.playback.playing);
+    assert_eq!((other.run.selection, other.run.playback.stop), (model.run.selection, 4));
+    assert_eq!(other.run.caption.told, model.run.caption.told);
+    assert!(other.screen.folded && !other.run.playback.playing);
     update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Here)));
     let (link, _) = Link::decode(&model.sharing.fragment).unwrap();
-    assert_eq!((link.now.at, link.options.without_console), (model.latest, true));
+    assert_eq!((link.now.at, link.options.without_console), (model.run.latest, true));
 }
 
 #[test]
@@ -286,7 +286,7 @@ fn link_before_the_first_leader_keeps_its_speed() {
         fragment: model.sharing.fragment.clone(),
         ..StartupInput::default()
     });
-    assert_eq!((other.now, other.pace()), (Time(0), model.pace()));
+    assert_eq!((other.run.now, other.pace()), (Time(0), model.pace()));
 }
 
 #[test]
@@ -303,7 +303,7 @@ fn reloading_a_link_keeps_later_changes() {
         returns: true,
         ..StartupInput::default()
     });
-    assert_eq!(again.player.recording(), model.player.recording());
+    assert_eq!(again.run.player.recording(), model.run.player.recording());
     assert_eq!((again.runs.name.as_str(), again.screen.folded), ("Shared run", true));
 }
 
@@ -329,13 +329,13 @@ fn very_long_run_opens_without_blocking() {
     let fragment =
         Link { recording, end, now: crate::recording::Moment::end_of(end), ..Link::default() }.encode();
     let mut model = page_fixture::at_address(&fragment);
-    assert_eq!((model.latest, model.goal), (end, Some(end)));
-    let reached = model.player.now();
-    assert_eq!((model.now, model.pace()), (reached, Pace::Toward(end)), "one sees how far it is");
+    assert_eq!((model.run.latest, model.run.goal), (end, Some(end)));
+    let reached = model.run.player.now();
+    assert_eq!((model.run.now, model.pace()), (reached, Pace::Toward(end)), "one sees how far it is");
     update(&mut model, Msg::Tick(16_000.0));
-    assert!(model.player.now() > reached, "the way goes on from frame to frame");
+    assert!(model.run.player.now() > reached, "the way goes on from frame to frame");
     update(&mut model, Msg::Start);
-    assert_eq!((model.now, model.goal), (Time(0), None));
+    assert_eq!((model.run.now, model.run.goal), (Time(0), None));
 }
 
 #[test]
@@ -346,8 +346,8 @@ fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
     }
     for (line, name) in [("mend persist-vote", "With the rule"), ("latency=5ms", "With latency=5ms")] {
         update(&mut model, Msg::Beside(CompareMsg::With(line.into())));
-        assert_eq!(model.said_beside, "");
-        let beside = model.beside.clone().unwrap();
+        assert_eq!(model.run.comparison_error, "");
+        let beside = model.run.run_comparison.clone().unwrap();
         assert_eq!(beside.names[1], name);
         assert!(beside.comparison.first.is_some(), "{line} makes a difference");
         let mended = line.starts_with("mend");
@@ -360,9 +360,9 @@ fn a_new_branch_does_not_take_a_deleted_ones_place_in_the_lecture() {
     let (mut model, _) = model_with_two_branches();
     let compare = |name: &str, change: &str| Item { change: change.into(), ..Item::of_run(name) };
     model.lecture.items = vec![compare(&model.runs.name, "branches 0 1"), compare("other", "branches 0 2")];
-    let (_, forked_at) = model.branches.get(1).unwrap().left.unwrap();
+    let (_, forked_at) = model.run.branches.get(1).unwrap().left.unwrap();
     fork(&mut model, BranchMsg::Open(0));
     fork(&mut model, BranchMsg::Delete(1));
     pause_at(&mut model, forked_at, 3);
-    assert_eq!((model.branches.open, model.branches.name()), (2, "pause S3"));
+    assert_eq!((model.run.branches.open, model.run.branches.name()), (2, "pause S3"));
 }

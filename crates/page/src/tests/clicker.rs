@@ -25,7 +25,12 @@ fn a_key_in_the_notes_window_does_what_it_does_in_the_presentation() {
     let state_after = |msg: Msg| {
         let mut model = start.clone();
         update(&mut model, msg);
-        (model.player.time_and_event_count(), model.playback.playing, model.is_blank, model.screen.present)
+        (
+            model.run.player.time_and_event_count(),
+            model.run.playback.playing,
+            model.is_blank,
+            model.screen.present,
+        )
     };
     let names =
         ["ArrowRight", "ArrowLeft", "ArrowDown", "ArrowUp", "PageDown", "PageUp", "b", ".", " ", "Escape"];
@@ -69,7 +74,7 @@ fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
         model.screen.set_presenting(presents);
         update(&mut model, Msg::Edit(Edit::Type(line.into())));
         update(&mut model, Msg::Stage(StageMsg::Submit));
-        assert_eq!(model.errands.contains(&SideEffect::LeaveLine), releases, "{line}");
+        assert_eq!(model.effects.contains(&Effect::LeaveLine), releases, "{line}");
     }
 }
 
@@ -80,8 +85,8 @@ fn enter_sends_a_word_that_was_typed_before_the_field_got_the_focus() {
     for name in "kill S2".chars().map(String::from).chain(["Enter".into()]) {
         update(&mut model, Msg::Key { press: key(&name, Focus::Page), at: 0.0 });
     }
-    assert_eq!(model.talk.input, "");
-    assert!(model.frame.cluster.machines[&ServerId(2)].host.is_none());
+    assert_eq!(model.run.console.input, "");
+    assert!(model.run.frame.cluster.machines[&ServerId(2)].host.is_none());
 }
 
 #[test]

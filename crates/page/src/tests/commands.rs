@@ -53,7 +53,9 @@ fn three_servers(has_leader: bool) -> Model {
 
 /// Returns a copy that shares no state with the original.
 pub(super) fn copy(model: &Model) -> Model {
-    Model { trails: Default::default(), ..model.clone() }
+    let mut copy = model.clone();
+    copy.run.operation_log = Default::default();
+    copy
 }
 
 pub(super) fn paste(model: &mut Model, lines: &[&str]) {
@@ -62,36 +64,36 @@ pub(super) fn paste(model: &mut Model, lines: &[&str]) {
 
 /// Types a line, and returns whether it was accepted.
 fn try_typing(model: &mut Model, line: &str) -> bool {
-    let first = model.talk.total_lines();
-    model.heard.refused = None;
+    let first = model.run.console.total_lines();
+    model.run.last_statement.refused = None;
     enter(model, line);
     // A waiting command that is refused while time passes is not this line's fault.
     let is_refused = if FAULTS.contains(&line) {
-        !model.talk.has_no_error_since(first)
+        !model.run.console.has_no_error_since(first)
     } else {
-        model.heard.refused.is_some()
+        model.run.last_statement.refused.is_some()
     };
-    model.stage.mistake.is_none() && !is_refused
+    model.run.stage.mistake.is_none() && !is_refused
 }
 
 fn acts(model: &Model) -> Vec<Timed> {
-    model.player.recording().acts.iter().cloned().collect()
+    model.run.player.recording().acts.iter().cloned().collect()
 }
 
 /// Returns what commands may have changed.
 fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) {
     (
         acts(model),
-        queue::write_waiting(&model.stage),
-        model.now,
-        model.playback.playing,
+        queue::write_waiting(&model.run.stage),
+        model.run.now,
+        model.run.playback.playing,
         answers::latest(model),
     )
 }
 
 /// Returns the answers under the field and in the transcript.
 fn all_answers(model: &Model) -> (Vec<Answer>, Vec<String>) {
-    let lines = model.talk.lines.iter().filter(|line| !line.later);
+    let lines = model.run.console.lines.iter().filter(|line| !line.later);
     let replies = lines.filter(|line| matches!(line.words, LineContent::Answer { .. }));
     (answers::latest(model), replies.map(ToString::to_string).collect())
 }
@@ -102,8 +104,9 @@ fn add_caption(model: &mut Model) {
 
 /// Adds or deletes a caption, or adds one and undoes that, at a percentage of the run. Then returns to the present.
 fn edit_captions(model: &mut Model, (edit, percent): (u8, u64)) {
-    update(model, Msg::Seek(Time(model.latest.0 * percent.min(100) / 100)));
-    let caption = model.player.events().iter().find(|event| note_of(event).is_some()).map(|event| event.id);
+    update(model, Msg::Seek(Time(model.run.latest.0 * percent.min(100) / 100)));
+    let caption =
+        model.run.player.events().iter().find(|event| note_of(event).is_some()).map(|event| event.id);
     match (edit, caption) {
         (0, Some(event)) => _ = update(model, Msg::List(EventListMsg::Forget(event))),
         (1, _) => {
@@ -123,7 +126,7 @@ fn write_next(model: &mut Model, way: usize, number: usize) -> Vec<String> {
         1 => paste(model, &[&lines[0], &lines[1]]),
         2 => _ = update(model, Msg::Stage(StageMsg::Run(lines.join("\n")))),
         _ => {
-            let offer = guide::adapt_offer(model, story::offer(&model.frame.cluster, Action::Write));
+            let offer = guide::adapt_offer(model, story::offer(&model.run.frame.cluster, Action::Write));
             update(model, Msg::Act(Action::Write));
             return vec![offer.title.replace("Write x =", "SET x")];
         }
@@ -169,7 +172,7 @@ proptest! {
             update(&mut model, Msg::Tick(50_000.0));
         }
         enter(&mut model, "run 600ms");
-        let calls = model.frame.cluster.clients.values().flat_map(|client| client.closed.iter());
+        let calls = model.run.frame.cluster.clients.values().flat_map(|client| client.closed.iter());
         let mut writes: Vec<_> = calls.filter(|call| !call.operation.command.reads_only()).collect();
         writes.sort_by_key(|call| call.applied.expect("nothing fails"));
         prop_assert_eq!(Vec::from_iter(writes.iter().map(|call| call.operation.command.to_string())), entered);
@@ -194,7 +197,7 @@ proptest! {
             edit_captions(&mut captioned, edit);
             prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
         }
-        let middle = Msg::Seek(Time(plain.latest.0 / 2));
+        let middle = Msg::Seek(Time(plain.run.latest.0 / 2));
         update(&mut plain, middle.clone());
         update(&mut captioned, middle);
         prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
@@ -206,17 +209,17 @@ fn waiting_commands_go_on_after_a_reload() {
     let mut model = three_servers(false);
     let lines = ["SET x \"a\\nb c\"", "GET x", "SET y 2 @S2", "add S4", "remove leader"];
     paste(&mut model, &lines);
-    let mut stored = queue::write_waiting(&model.stage);
+    let mut stored = queue::write_waiting(&model.run.stage);
     assert_eq!(stored.len(), lines.len());
     stored.extend(["SET x \"".into(), "kill S1".into(), "run 1s".into(), String::new()]);
     let left_open = Some(("Run".into(), saved_run::write(&model)));
     let mut reloaded =
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
-    queue::restore_waiting(&mut reloaded.stage, &stored);
-    assert!(reloaded.stage.queue.statements().eq(model.stage.queue.statements()));
+    queue::restore_waiting(&mut reloaded.run.stage, &stored);
+    assert!(reloaded.run.stage.queue.statements().eq(model.run.stage.queue.statements()));
     enter(&mut model, "run 1s");
     enter(&mut reloaded, "run 1s");
-    assert_eq!((acts(&reloaded), reloaded.stage.queue.len()), (acts(&model), 0));
+    assert_eq!((acts(&reloaded), reloaded.run.stage.queue.len()), (acts(&model), 0));
 }
 
 #[test]
@@ -265,6 +268,6 @@ fn a_pasted_script_finds_its_waiting_commands_done() {
     for wait in ["run 100ms", "settle", "run until reply 3", "step 100", "at 200ms heal"] {
         let mut model = three_servers(true);
         paste(&mut model, &["INCR n", "INCR n", "INCR n", wait, "expect reply 3"]);
-        assert_eq!(model.stage.mistake, None, "{wait}");
+        assert_eq!(model.run.stage.mistake, None, "{wait}");
     }
 }

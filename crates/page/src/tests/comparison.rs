@@ -35,7 +35,7 @@ fn open_script(script: &str) -> Model {
 
 fn compare(model: &mut Model, change: &str) {
     update(model, Msg::Beside(CompareMsg::With(change.into())));
-    assert_eq!(model.said_beside, "");
+    assert_eq!(model.run.comparison_error, "");
 }
 
 fn shown(model: &Model) -> &RunComparison {
@@ -51,7 +51,7 @@ fn latest_caption(player: &Player) -> Option<String> {
 /// Goes through all captions in both directions, and checks each against the single run.
 fn check_captions(mut model: Model, change: &str) {
     let mut single = model.clone();
-    let count = notes::in_run(&model.player).count();
+    let count = notes::in_run(&model.run.player).count();
     update(&mut model, Msg::Still(true));
     compare(&mut model, change);
     update(&mut model, Msg::Beside(CompareMsg::Seek(Time(0))));
@@ -67,12 +67,12 @@ fn check_captions(mut model: Model, change: &str) {
             assert_eq!(both.at, both.end);
             continue;
         };
-        notes::go_to_number(&mut single.playhead(), number);
+        notes::go_to_number(&mut single.run, number);
         let context = format!("{}, caption {number}", single.runs.name);
         assert_eq!(Some(&both.told[0]), notes::slide(&single).text.as_ref(), "{context}");
-        assert_eq!(both.players[0].events().last(), single.player.events().last(), "{context}");
-        assert_eq!(latest_caption(&both.players[1]), latest_caption(&single.player), "{context}");
-        assert_eq!(both.players.each_ref().map(Player::now), [single.now; 2], "{context}");
+        assert_eq!(both.players[0].events().last(), single.run.player.events().last(), "{context}");
+        assert_eq!(latest_caption(&both.players[1]), latest_caption(&single.run.player), "{context}");
+        assert_eq!(both.players.each_ref().map(Player::now), [single.run.now; 2], "{context}");
     }
 }
 
@@ -146,7 +146,7 @@ fn a_damaged_bookmark_opens_what_it_can() {
         let text = format!(r#"{{"other":{other},"stop":{stop},"view":"Rings"}}"#);
         bookmark::restore(&mut model, &serde_json::from_str(&text).unwrap());
         assert_eq!(model.comparison_shown().map(|both| both.at <= both.end), opens.then_some(true), "{text}");
-        assert_eq!(model.said_beside, "");
+        assert_eq!(model.run.comparison_error, "");
     }
 }
 
@@ -158,7 +158,7 @@ fn figure_8_loses_a_saved_write_only_without_the_rule() {
     assert_eq!(labels(&open_scenario("figure-8-e")), ["Ending (d): lost"]);
     assert!(labels(&open_scenario("crash")).is_empty());
     let last = notes::slide(&model).count;
-    notes::go_to_number(&mut model.playhead(), last);
+    notes::go_to_number(&mut model.run, last);
     let press = offer_figure_8(&model).remove(0).msg.unwrap();
     update(&mut model, press);
     update(&mut model, Msg::Still(true));
@@ -246,7 +246,7 @@ fn a_presented_what_if_without_a_leader_starts_the_timers_of_both_runs() {
 #[test]
 fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     let mut model = compare_different_leaders();
-    let recording = model.player.recording().clone();
+    let recording = model.run.player.recording().clone();
     let leaders = list_leaders(&model);
     let results = shown(&model).comparison.table();
     submit(&mut model, "kill leader");
@@ -255,7 +255,7 @@ fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     let successors = list_leaders(&play_what_if(&mut model));
     assert!((0..2).all(|side| successors[side].is_some() && successors[side] != leaders[side]));
     assert_eq!((shown(&model).told[0].as_str(), list_leaders(&model)), ("a", leaders));
-    assert!(shown(&model).comparison.table() == results && *model.player.recording() == recording);
+    assert!(shown(&model).comparison.table() == results && *model.run.player.recording() == recording);
 
     // Without a majority, the clusters never settle.
     submit(&mut model, "partition S1 | S2 | S3 | S4 | S5");

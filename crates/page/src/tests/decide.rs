@@ -63,8 +63,8 @@ fn list_numbers(model: &Model) -> Vec<u32> {
 }
 
 fn find_saved_progress(model: &Model) -> Option<String> {
-    model.errands.iter().rev().find_map(|effect| {
-        if let SideEffect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
+    model.effects.iter().rev().find_map(|effect| {
+        if let Effect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
     })
 }
 
@@ -72,7 +72,7 @@ fn find_saved_progress(model: &Model) -> Option<String> {
 fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
     let mut model = open(&link_to_story());
     practise(&mut model, PracticeMsg::Watch);
-    assert!(model.round.is_some(), "the story would give the answer away");
+    assert!(model.practice.is_some(), "the story would give the answer away");
     answer(&mut model, true);
     answer(&mut model, false);
     assert_eq!(asked(&model).given.map(|it| (it.answer, it.is_right)), Some((true, false)));
@@ -81,7 +81,7 @@ fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
     practise(&mut model, PracticeMsg::Watch);
     assert_eq!(address::derive(&model), link_to_story() + "&watch");
     let mut sentences = Vec::new();
-    while model.round.is_none() && sentences.len() < 20 {
+    while model.practice.is_none() && sentences.len() < 20 {
         sentences.push(stops::of_notes(&model).1);
         update(&mut model, NEXT);
     }
@@ -91,7 +91,7 @@ fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
         "{sentences:#?}"
     );
     assert_eq!((address::derive(&model), asked(&model).disclosure), (link_to_story(), Disclosure::Played));
-    assert_eq!(model.learning.practice().mastery.of(Topic::LastTerm).answers, 1);
+    assert_eq!(model.lesson.practice().mastery.of(Topic::LastTerm).answers, 1);
 }
 
 #[test]
@@ -175,20 +175,25 @@ fn a_story_names_the_wrong_step_and_no_correct_one_beside_it() {
 fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_help() {
     let mut model = open_at_mistake(940);
     let read_disk = |model: &Model| {
-        let disk = model.inside.shown.as_ref()?.after.disk.after_a_crash();
+        let disk = model.run.inside.shown.as_ref()?.after.disk.after_a_crash();
         Some((disk.current_term.0, disk.voted_for))
     };
-    assert_eq!((read_disk(&model), model.inside.mistake), (Some((0, Some(SENDER))), Some(Rule::PersistTerm)));
+    assert_eq!(
+        (read_disk(&model), model.run.inside.mistake),
+        (Some((0, Some(SENDER))), Some(Rule::PersistTerm))
+    );
     update(&mut model, NEXT);
     assert_eq!(read_disk(&model), None);
     update(&mut model, NEXT);
     assert_eq!(stops::of_notes(&model).1, "S2 crashes.");
     update(&mut model, NEXT);
     assert_eq!(stops::of_notes(&model).1, "S2 restarts. Its disk has the vote for S1, but still term 0.");
-    assert_eq!((read_disk(&model), model.inside.mistake), (Some((0, Some(SENDER))), None));
+    assert_eq!((read_disk(&model), model.run.inside.mistake), (Some((0, Some(SENDER))), None));
     update(&mut model, NEXT);
     assert!(stops::of_notes(&model).1.contains("a new term clears the stored vote for S1"));
-    assert!(model.inside.shown.as_ref().unwrap().rows.iter().find(|row| row.decides).unwrap().adopts_term());
+    assert!(
+        model.run.inside.shown.as_ref().unwrap().rows.iter().find(|row| row.decides).unwrap().adopts_term()
+    );
     assert!(tell(940).concat().contains("S2 confirms SET x 2 to S3 without storing it"));
 }
 
@@ -202,7 +207,7 @@ fn the_story_of_match_index_names_the_copy_that_does_not_exist() {
 
 #[test]
 fn the_value_is_asked_before_the_verdict_and_a_guessed_no_alone_counts_for_nothing() {
-    let count = |model: &Model| model.learning.practice().mastery.of(Topic::ReplyReach).level();
+    let count = |model: &Model| model.lesson.practice().mastery.of(Topic::ReplyReach).level();
     for (digit, wrong_value, level) in [("6", Some(6), 0), ("5", None, 1)] {
         let mut model = open("#case=649");
         press_key(&mut model, digit);
@@ -229,7 +234,7 @@ fn a_wrong_value_counts_against_the_rule_that_sets_it() {
     let right = show_case(number).right_answer();
     practise(&mut model, PracticeMsg::Answer(right));
     practise(&mut model, PracticeMsg::Value(0));
-    let mastery = &model.learning.practice().mastery;
+    let mastery = &model.lesson.practice().mastery;
     assert_eq!(
         [Topic::LastTerm, Topic::NewerTerm].map(|it| (mastery.of(it).answers, mastery.of(it).level())),
         [(1, 1), (3, 0)]
@@ -299,7 +304,7 @@ fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
     practise(&mut model, PracticeMsg::Answer(true));
     let mut stories = BTreeSet::new();
     for _ in 0..100 {
-        if model.round.as_ref().is_some_and(|round| round.is_over()) {
+        if model.practice.as_ref().is_some_and(|round| round.is_over()) {
             break;
         }
         update(&mut model, NEXT);
@@ -308,7 +313,7 @@ fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
     let is_dangerous = |case: &Case| case.rule_at_stake(&case.decide().unwrap()).is_some();
     let harmful = list_numbers(&model).into_iter().filter(|number| is_dangerous(BANK.get(*number).unwrap()));
     assert_eq!(stories, harmful.map(|number| format!("#case={number}&watch")).collect());
-    assert!(round(&model).is_over() && model.learning.progress.is_empty());
+    assert!(round(&model).is_over() && model.lesson.progress.is_empty());
 }
 
 #[test]
@@ -341,7 +346,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
     for text in ["", "<html>"] {
         practise(&mut model, PracticeMsg::Loaded(Ok(text.into())));
         update(&mut model, NEXT);
-        assert_eq!(model.learning.bank, LoadState::Failed("line 1 of the file is damaged".into()));
+        assert_eq!(model.lesson.bank, LoadState::Failed("line 1 of the file is damaged".into()));
     }
     update(&mut model, deliver_bank());
     assert_eq!(list_numbers(&model), [88]);

@@ -47,7 +47,7 @@ fn send(model: &mut Model, msg: DemoMsg) {
 fn write(model: &mut Model, draft: Draft, text: &str) -> String {
     send(model, DemoMsg::Write(Some(draft)));
     send(model, DemoMsg::Submit(text.into()));
-    model.demo.draft.take().map(|draft| draft.mistake).unwrap_or_default()
+    model.run.demo.draft.take().map(|draft| draft.mistake).unwrap_or_default()
 }
 
 fn action_at(position: usize) -> Draft {
@@ -80,8 +80,8 @@ fn rewording_and_inserting_captions_changes_nothing_else() {
     let mut model = record(&SCRIPT);
     let set = write_of(&model);
     let ending = |model: &Model| {
-        let mut player = model.player.clone();
-        player.seek(model.latest);
+        let mut player = model.run.player.clone();
+        player.seek(model.run.latest);
         let machines = player.checked().cluster.machines.values();
         machines
             .map(|machine| (machine.log().clone(), machine.timer.as_ref().map(|timer| timer.at)))
@@ -91,7 +91,7 @@ fn rewording_and_inserting_captions_changes_nothing_else() {
     assert_eq!(write(&mut model, Draft { replaces: true, ..caption_at(2) }, " <b>\"2\" "), "");
     assert_eq!(slide(&model).text.as_deref(), Some("<b>\"2\""));
     write(&mut model, caption_at(4), "S4 is down");
-    assert!(model.frame.cluster.machines[&ServerId(4)].host.is_none());
+    assert!(model.run.frame.cluster.machines[&ServerId(4)].host.is_none());
     assert_eq!(list(&model), ["one", &set, "<b>\"2\"", "kill S4", "S4 is down", "start S4", "three"]);
     assert_eq!(ending(&model), before);
 }
@@ -103,7 +103,7 @@ fn deleting_an_action_marks_the_action_that_needed_it() {
     assert_eq!(list(&model), ["one", &write_of(&model), "two", "start S4!", "three"]);
     assert!(mark(&model, 3).contains("impossible"), "{}", mark(&model, 3));
     write(&mut model, action_at(3), "kill S4");
-    assert!(model.demo.marks.is_empty(), "{:?}", list(&model));
+    assert!(model.run.demo.marks.is_empty(), "{:?}", list(&model));
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed()
     assert_eq!(mark(&model, 2), "At this caption, the servers now have other entries than before.");
     assert_eq!(mark(&model, 0), "");
 
-    let leader = model.frame.cluster.leader().unwrap();
+    let leader = model.run.frame.cluster.leader().unwrap();
     write(&mut model, action_at(1), "kill leader; run 1s");
     assert_eq!(list(&model)[1], format!("kill {leader}"));
     assert!(mark(&model, 3).contains(&format!("Before: {leader}. Now: S")), "{}", mark(&model, 3));
@@ -145,7 +145,7 @@ fn a_caption_that_is_a_command_is_offered_as_an_action() {
     let before = list(&model);
     send(&mut model, DemoMsg::Write(Some(caption_at(2))));
     send(&mut model, DemoMsg::Submit("kill S5".into()));
-    assert!(model.demo.draft.as_ref().is_some_and(|draft| draft.mistake.contains("is a command")));
+    assert!(model.run.demo.draft.as_ref().is_some_and(|draft| draft.mistake.contains("is a command")));
     assert_eq!(list(&model), before);
     send(&mut model, DemoMsg::Submit("kill S5".into()));
     assert!(!editor::list_rows(&model)[2].is_caption && list(&model)[2] == "kill S5");
@@ -198,7 +198,7 @@ fn an_edit_in_the_middle_adds_no_stop_at_the_end() {
 #[test]
 fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
     let mut model = record(&SCRIPT);
-    let (before, length) = (list(&model), model.latest);
+    let (before, length) = (list(&model), model.run.latest);
     enter(&mut model, "kill S5");
     enter(&mut model, "run 50ms");
     update(&mut model, Msg::List(EventListMsg::Note("S5 is down".into())));
@@ -207,7 +207,7 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
         ["one", "kill S5", "S5 is down", &before[1], "two!", "kill S4", "start S4", "three!"]
     );
     assert_eq!(slide(&model).text.as_deref(), Some("S5 is down"));
-    assert!(model.latest.0 == length.0 + 50_000 && notes::are_told(&model));
+    assert!(model.run.latest.0 == length.0 + 50_000 && notes::are_told(&model));
     assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("check 2 later lines")));
 
     update(&mut model, Msg::Fork(BranchMsg::Undo));
@@ -218,7 +218,7 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
 #[test]
 fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
     let mut model = record(&SCRIPT);
-    let before = (model.player.recording().clone(), model.branches.can_undo_and_redo());
+    let before = (model.run.player.recording().clone(), model.run.branches.can_undo_and_redo());
     for (text, cause) in [
         (" ", "Type"),
         ("kil S5", "kill"),
@@ -229,7 +229,7 @@ fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
     ] {
         let mistake = write(&mut model, action_at(1), text);
         assert!(mistake.contains(cause), "{text}: {mistake}");
-        assert_eq!((model.player.recording().clone(), model.branches.can_undo_and_redo()), before);
+        assert_eq!((model.run.player.recording().clone(), model.run.branches.can_undo_and_redo()), before);
     }
 }
 
@@ -250,7 +250,7 @@ fn a_demo_from_a_link_is_kept_with_one_press() {
     let mut linked = page_fixture::at_address(&model.sharing.fragment);
     assert!(editor::can_keep(&linked));
     send(&mut linked, DemoMsg::Keep);
-    assert!(linked.errands.contains(&SideEffect::KeepRun) && !editor::can_keep(&linked));
+    assert!(linked.effects.contains(&Effect::KeepRun) && !editor::can_keep(&linked));
 }
 
 #[test]
@@ -259,7 +259,7 @@ fn the_first_edit_of_a_demo_from_a_link_says_that_it_is_kept() {
     update(&mut model, Msg::Share(ShareMsg::Show));
     let mut linked = page_fixture::at_address(&model.sharing.fragment);
     send(&mut linked, DemoMsg::Delete(1));
-    assert!(linked.errands.contains(&SideEffect::KeepRun));
+    assert!(linked.effects.contains(&Effect::KeepRun));
     assert!(linked.notice.take().is_some_and(|notice| notice.text.ends_with("is now among your runs.")));
     send(&mut linked, DemoMsg::Delete(2));
     assert!(linked.notice.is_none());
@@ -283,7 +283,7 @@ proptest! {
         let mut model = record(&["set timers=off", "note \"a\"", "timeout S1", "settle", "note \"b\"", "kill S2", "note \"c\"", "start S2", "note \"d\""]);
         let mut versions = Vec::new();
         for (kind, position) in edits {
-            let (before, mut expected) = (model.player.recording().clone(), statements(&model));
+            let (before, mut expected) = (model.run.player.recording().clone(), statements(&model));
             let text = ["kill S2", "timeout S3", "settle", "note \"new\""].get(kind);
             match text {
                 None => {
@@ -294,12 +294,12 @@ proptest! {
                 Some(_) => continue,
             }
             prop_assert_eq!(statements(&model), expected);
-            assert_captions_are_in_place(model.player.recording());
+            assert_captions_are_in_place(model.run.player.recording());
             versions.push(before);
         }
         while let Some(version) = versions.pop() {
             update(&mut model, Msg::Fork(BranchMsg::Undo));
-            prop_assert_eq!(model.player.recording(), &version);
+            prop_assert_eq!(model.run.player.recording(), &version);
         }
         prop_assert_eq!(list(&model).iter().filter(|line| line.ends_with('!')).count(), 0);
     }
@@ -311,14 +311,14 @@ fn an_election_that_an_edit_has_changed_can_go_to_its_earlier_winner_again() {
     for wait in ["40ms", "110ms", "170ms", "260ms"] {
         let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "run 800ms", "note \"two\""]);
         send(&mut model, DemoMsg::Show(2));
-        let winner = model.frame.cluster.leader();
+        let winner = model.run.frame.cluster.leader();
         assert_eq!(write(&mut model, action_at(1), &format!("run {wait}")), "");
         let Some(offered) = editor::list_rows(&model)[2].earlier_leader else { continue };
         changed += 1;
         send(&mut model, DemoMsg::KeepWinner(2));
         assert_eq!(list(&model)[2], format!("timeout {offered}"));
         assert_eq!(editor::list_rows(&model)[3].earlier_leader, None);
-        assert_eq!(model.frame.cluster.leader(), winner);
+        assert_eq!(model.run.frame.cluster.leader(), winner);
     }
     assert!(changed > 0);
 }
@@ -340,5 +340,5 @@ fn a_run_can_be_edited_right_after_its_first_caption() {
     assert!(!editor::can_open(&model));
     enter(&mut model, "note \"one\"");
     send(&mut model, DemoMsg::Open);
-    assert!(editor::is_offered(&model) && model.demo.is_list_requested);
+    assert!(editor::is_offered(&model) && model.run.demo.is_list_requested);
 }

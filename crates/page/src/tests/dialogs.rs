@@ -130,7 +130,7 @@ impl Visitor {
     }
 
     fn edit_logs(&mut self, model: &Model) -> Option<Msg> {
-        let logs = &model.stage.log_editor.as_ref()?.logs.table.logs;
+        let logs = &model.run.stage.log_editor.as_ref()?.logs.table.logs;
         let server = self.below(logs.len());
         let index = 1 + self.below(logs[server].len() + 2);
         let edit = match self.below(10) {
@@ -199,7 +199,7 @@ impl Visitor {
     }
 
     fn browse_events(&mut self, model: &Model) -> Option<Msg> {
-        let event = EventId(self.below(model.player.kept_events().len() + 1) as u64);
+        let event = EventId(self.below(model.run.player.kept_events().len() + 1) as u64);
         let text = self.type_text(LINES);
         let list = [
             EventListMsg::Filter(Filter { text: text.clone(), ..Filter::default() }),
@@ -298,7 +298,7 @@ impl Visitor {
             CompareMsg::Branch(id),
             CompareMsg::With(self.type_text(LINES)),
             CompareMsg::Step(self.pick_direction()),
-            CompareMsg::Seek(model.now),
+            CompareMsg::Seek(model.run.now),
             CompareMsg::First,
         ];
         self.pick(branches.map(Msg::Fork).into_iter().chain(comparisons.map(Msg::Beside)))
@@ -335,7 +335,7 @@ impl Visitor {
             Msg::Tick(100_000.0),
             Msg::Try("run 300ms".into()),
             Msg::Try(self.type_text(LINES)),
-            Msg::Seek(Time(model.now.0 / 2)),
+            Msg::Seek(Time(model.run.now.0 / 2)),
             Msg::Act(self.pick([
                 Action::Write,
                 Action::Crash,
@@ -351,7 +351,7 @@ impl Visitor {
 
 /// Works out what the views would show, which may panic too.
 fn prepare_views(model: &Model) {
-    if let Some(Ok(table)) = model.stage.log_editor.as_deref().map(log_editor::puzzle_table) {
+    if let Some(Ok(table)) = model.run.stage.log_editor.as_deref().map(log_editor::puzzle_table) {
         Solution::of(table).answers();
     }
     answers::latest(model);

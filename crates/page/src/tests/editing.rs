@@ -7,7 +7,7 @@ use crate::tools::console::editing::edit;
 
 fn type_in(model: &mut Model, text: &str) -> Vec<String> {
     update(model, Msg::Edit(Edit::Type(text.into())));
-    model.talk.offers.words.clone()
+    model.run.console.offers.words.clone()
 }
 
 #[test]
@@ -35,15 +35,15 @@ fn tab_completes_the_common_prefix_and_then_selects() {
     let mut tab = |typed: &str, expected: &str| {
         type_in(&mut model, typed);
         update(&mut model, Msg::Edit(Edit::Complete));
-        assert_eq!(model.talk.input, expected);
-        model.talk.offers.chosen
+        assert_eq!(model.run.console.input, expected);
+        model.run.console.offers.chosen
     };
     assert_eq!(tab("ki", "kill "), None);
     assert_eq!(tab("break commit-o", "break commit-own-term "), None);
     assert_eq!(tab("break commit-", "break commit-"), Some(0));
     update(&mut model, Msg::Edit(Edit::Walk(Direction::Onward)));
     update(&mut model, Msg::Edit(Edit::Enter));
-    assert_eq!(model.talk.input, "break commit-up-to-new ");
+    assert_eq!(model.run.console.input, "break commit-up-to-new ");
     update(&mut model, Msg::Edit(Edit::Close));
     update(&mut model, Msg::Edit(Edit::Enter));
     assert_eq!(console_lines(&model), ["break commit-up-to-new"]);
@@ -59,9 +59,9 @@ fn history_search_fills_in_the_chosen_line() {
     assert_eq!(type_in(&mut model, "set"), ["SET y 2", "SET x 1"]);
     edit(&mut model, Edit::Walk(Direction::Onward));
     edit(&mut model, Edit::Enter);
-    assert_eq!((model.talk.input.as_str(), model.talk.offers.are_open()), ("SET x 1", false));
+    assert_eq!((model.run.console.input.as_str(), model.run.console.offers.are_open()), ("SET x 1", false));
     edit(&mut model, Edit::Walk(Direction::Back));
-    assert_eq!(model.talk.input, "SET y 2", "the arrows go through the history again");
+    assert_eq!(model.run.console.input, "SET y 2", "the arrows go through the history again");
 }
 
 #[test]
@@ -75,10 +75,10 @@ fn pasted_lines_run_as_a_script() {
         "{:?}",
         console_lines(&model)
     );
-    assert!(model.frame.cluster.machines[&ServerId(5)].host.is_none());
-    assert_eq!(model.talk.input, "");
+    assert!(model.run.frame.cluster.machines[&ServerId(5)].host.is_none());
+    assert_eq!(model.run.console.input, "");
     edit(&mut model, Edit::Walk(Direction::Back));
-    assert_eq!(model.talk.input, "kill S5", "its lines are in the history");
+    assert_eq!(model.run.console.input, "kill S5", "its lines are in the history");
 }
 
 #[test]
@@ -89,9 +89,9 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
     {
         let text = format!("SET x 1\n\n{line}\nGET x");
         update(&mut model, Msg::Edit(Edit::Paste(text.clone())));
-        let reason = model.stage.mistake.clone().unwrap().reason;
+        let reason = model.run.stage.mistake.clone().unwrap().reason;
         assert!(reason.contains(&format!("line 3, `{line}`")) && reason.contains(cause), "{reason}");
-        assert_eq!((statements(&model).len(), &model.talk.input), (0, &text));
+        assert_eq!((statements(&model).len(), &model.run.console.input), (0, &text));
     }
     update(&mut model, Msg::Edit(Edit::Paste("cluster 7\nkill S7\npause".into())));
     assert_eq!(statements(&model), ["kill S7"]);
@@ -100,14 +100,15 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
 #[test]
 fn a_line_that_the_cluster_refuses_takes_the_whole_paste_back() {
     let (mut model, _) = with_a_leader();
-    let state = |it: &Model| (it.now, statements(it), console_lines(it), it.frame.cluster.clients.len());
+    let state =
+        |it: &Model| (it.run.now, statements(it), console_lines(it), it.run.frame.cluster.clients.len());
     let before = state(&model);
     let text = "SET x 1\nrun 1s\nkill S5\nkill S5\nGET x";
     update(&mut model, Msg::Edit(Edit::Paste(text.into())));
-    let reason = model.stage.mistake.clone().unwrap().reason;
+    let reason = model.run.stage.mistake.clone().unwrap().reason;
     assert!(reason.starts_with("Nothing was run, because of line 4, `kill S5`. S5 "), "{reason}");
-    assert_eq!((state(&model), &*model.talk.input), (before, text));
-    assert_eq!(model.trails.0.borrow().of((crate::sim::statement::ClientId(1), 1)), []);
+    assert_eq!((state(&model), &*model.run.console.input), (before, text));
+    assert_eq!(model.run.operation_log.0.borrow().of((crate::sim::statement::ClientId(1), 1)), []);
 }
 
 #[test]
@@ -117,7 +118,7 @@ fn the_headline_keeps_similar_keys_apart() {
     let [blue, pink] =
         ["blue", "pink"].map(|name| format!("SET /application/config/{name}/database/primary/host 1"));
     edit(&mut model, Edit::Paste(format!("{blue}\nrun 1s\n{pink}\nrun 1s")));
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let client = cluster.clients.values().next().unwrap();
     let labels: Vec<String> =
         client.closed.iter().map(|call| Trace::of(cluster, client.id, call).label()).collect();
@@ -131,8 +132,8 @@ fn the_headline_keeps_similar_keys_apart() {
 fn an_ambiguous_line_is_refused_however_it_arrives() {
     let (mut model, _) = with_a_leader();
     super::stage::enter(&mut model, "SET x 1;");
-    assert_eq!(model.stage.mistake.clone().and_then(|it| it.offer).as_deref(), Some("SET x 1"));
-    assert_eq!((statements(&model).len(), &*model.talk.input), (0, "SET x 1;"));
+    assert_eq!(model.run.stage.mistake.clone().and_then(|it| it.offer).as_deref(), Some("SET x 1"));
+    assert_eq!((statements(&model).len(), &*model.run.console.input), (0, "SET x 1;"));
     assert!(!command::run_command_line(&mut model, "SET x 1;"));
     command::run_command_line(&mut model, "SET x \"1;\"");
     assert_eq!(statements(&model), ["SET x \"1;\""]);
@@ -150,7 +151,7 @@ fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
     );
     for letters in 47..80 {
         // In a narrow table, no box has room for a command.
-        let table = LogTable::of(&model.frame.cluster, Room { letters: 40, ..Room::default() });
+        let table = LogTable::of(&model.run.frame.cluster, Room { letters: 40, ..Room::default() });
         let lines = table.list_entries(2, letters, None).lines;
         assert!(lines.iter().all(|line| line.words.ends_with(r#" = {"a":1}"#)), "{lines:?}");
         assert_ne!(lines[0].words, lines[1].words);
@@ -164,7 +165,7 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
         edit(model, Edit::Paste(script.into()));
         let last = console_lines(model).last().cloned().unwrap_or_default();
         assert!(last.starts_with(line), "{last}");
-        assert_eq!(model.talk.input, left);
+        assert_eq!(model.run.console.input, left);
     };
     check(
         &mut model,
@@ -172,7 +173,7 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
         "Stopped at line 2 of 3: `expect leader S5`.",
         "expect leader S5\nstart S5",
     );
-    assert!(model.frame.cluster.machines[&ServerId(5)].host.is_none(), "what came before was done");
+    assert!(model.run.frame.cluster.machines[&ServerId(5)].host.is_none(), "what came before was done");
     check(
         &mut model,
         "heal\nexpect leader S5",
@@ -181,19 +182,22 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
     );
     update(&mut model, Msg::Edit(Edit::Type("start S5\nkill S1".into())));
     update(&mut model, Msg::Edit(Edit::Enter));
-    assert!(model.frame.cluster.machines[&ServerId(1)].host.is_none(), "what was corrected is run by Enter");
+    assert!(
+        model.run.frame.cluster.machines[&ServerId(1)].host.is_none(),
+        "what was corrected is run by Enter"
+    );
 }
 
 #[test]
 fn transcript_is_copied_with_the_disabled_rules_and_can_be_cleared() {
     let (mut model, _) = with_a_leader();
     command::run_command_line(&mut model, "break persist-vote");
-    model.errands.clear();
+    model.effects.clear();
     edit(&mut model, Edit::Copy);
     let expected = "# Modified Raft without persist-vote\nbreak persist-vote\n";
-    assert_eq!(model.errands, [SideEffect::Copy(expected.into())]);
+    assert_eq!(model.effects, [Effect::Copy(expected.into())]);
     command::run_command_line(&mut model, " Clear ");
-    assert!(model.talk.lines.is_empty());
+    assert!(model.run.console.lines.is_empty());
 }
 
 #[test]

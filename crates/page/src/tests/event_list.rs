@@ -25,18 +25,24 @@ fn filter(model: &mut Model, filter: Filter) {
 }
 
 fn texts(model: &Model) -> Vec<&str> {
-    model.listing.rows.iter().map(|row| row.text.as_str()).collect()
+    model.run.event_list.rows.iter().map(|row| row.text.as_str()).collect()
 }
 
 fn current_row(model: &Model) -> &ListedRow {
-    model.listing.rows.iter().find(|row| row.place == RowPosition::Here).expect("the moment is among them")
+    model
+        .run
+        .event_list
+        .rows
+        .iter()
+        .find(|row| row.place == RowPosition::Here)
+        .expect("the moment is among them")
 }
 
 #[test]
 fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
     let mut model = with_event_list();
-    let all = model.listing.count.0;
-    assert_eq!(all, model.player.kept_events().len());
+    let all = model.run.event_list.count.0;
+    assert_eq!(all, model.run.player.kept_events().len());
     let open = Filter::default;
     for (one, wanted) in [
         (Filter { text: "leads TERM".into(), ..open() }, "it leads term 1."),
@@ -49,7 +55,7 @@ fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
         filter(&mut model, one.clone());
         let found = texts(&model);
         assert!(found.iter().any(|text| text.contains(wanted)), "{one:?}: {found:?}");
-        assert!(model.listing.count.0 < all, "{one:?}");
+        assert!(model.run.event_list.count.0 < all, "{one:?}");
     }
     filter(&mut model, Filter { text: "no such words".into(), ..open() });
     assert!(texts(&model).is_empty());
@@ -59,14 +65,14 @@ fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
 fn choosing_an_event_seeks_to_it_and_describes_it() {
     let mut model = with_event_list();
     filter(&mut model, Filter { text: "leads term 1".into(), ..Filter::default() });
-    let row = model.listing.rows[0].clone();
+    let row = model.run.event_list.rows[0].clone();
     update(&mut model, Msg::List(EventListMsg::Choose(row.event)));
-    assert_eq!(model.frame.event.as_ref().map(|event| event.id), Some(row.event));
-    assert_eq!(model.telling.event(), Some(row.event));
+    assert_eq!(model.run.frame.event.as_ref().map(|event| event.id), Some(row.event));
+    assert_eq!(model.run.caption.event(), Some(row.event));
     assert_eq!(current_row(&model).event, row.event);
     filter(&mut model, Filter::default());
     assert!(
-        model.listing.rows.iter().any(|row| row.place == RowPosition::Ahead),
+        model.run.event_list.rows.iter().any(|row| row.place == RowPosition::Ahead),
         "what lies ahead is known still"
     );
 }
@@ -75,12 +81,16 @@ fn choosing_an_event_seeks_to_it_and_describes_it() {
 fn the_list_is_bounded_and_can_be_paged() {
     let mut model = with_event_list();
     update(&mut model, Msg::Try("run 3s".into()));
-    let (found, before) = model.listing.count;
-    assert!(found > 200 && model.listing.rows.len() == 80 && before > 100, "{:?}", model.listing.count);
+    let (found, before) = model.run.event_list.count;
+    assert!(
+        found > 200 && model.run.event_list.rows.len() == 80 && before > 100,
+        "{:?}",
+        model.run.event_list.count
+    );
     update(&mut model, Msg::List(EventListMsg::Earlier));
-    assert!(model.listing.count.1 < before);
+    assert!(model.run.event_list.count.1 < before);
     update(&mut model, Msg::List(EventListMsg::Later));
-    assert_eq!(model.listing.count.1, before);
+    assert_eq!(model.run.event_list.count.1, before);
 }
 
 #[test]
@@ -94,13 +104,13 @@ fn old_events_are_found_over_several_frames() {
         }
     };
     rest(&mut model);
-    assert!(model.player.kept_events()[0].id > EventId(1), "the player does not know all of it by heart");
+    assert!(model.run.player.kept_events()[0].id > EventId(1), "the player does not know all of it by heart");
     let crashes = Filter { text: "S5 crashes".into(), ..Filter::default() };
     filter(&mut model, crashes.clone());
-    assert!(model.listing.farther == ScanStatus::Looks && texts(&model).is_empty());
+    assert!(model.run.event_list.farther == ScanStatus::Looks && texts(&model).is_empty());
     rest(&mut model);
-    assert_eq!((texts(&model).len(), model.listing.within), (1, (None, None)));
-    let event = model.listing.rows[0].event;
+    assert_eq!((texts(&model).len(), model.run.event_list.within), (1, (None, None)));
+    let event = model.run.event_list.rows[0].event;
     update(&mut model, Msg::List(EventListMsg::Choose(event)));
     assert_eq!(current_row(&model).event, event);
     // Events after the playhead are found, until a change to the past removes them.
@@ -119,17 +129,19 @@ fn old_events_are_found_over_several_frames() {
 #[test]
 fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     let mut model = with_event_list();
-    let description =
-        |model: &Model| model.frame.event.as_ref().map(|event| (event.at, crate::words::caption(event).text));
-    let (end, latest) = ((description(&model), crate::words::state(&model.frame.cluster)), model.latest);
+    let description = |model: &Model| {
+        model.run.frame.event.as_ref().map(|event| (event.at, crate::words::caption(event).text))
+    };
+    let (end, latest) =
+        ((description(&model), crate::words::state(&model.run.frame.cluster)), model.run.latest);
     update(&mut model, Msg::Seek(Time(latest.0 / 2)));
     update(&mut model, Msg::List(EventListMsg::Note(" watch \"this\" ".into())));
-    let noted = model.frame.event.clone().unwrap();
+    let noted = model.run.frame.event.clone().unwrap();
     assert_eq!(crate::words::caption(&noted).text, "watch \"this\"");
     assert!(current_row(&model).is_note);
     update(&mut model, Msg::Latest);
-    assert_eq!(model.latest, latest);
-    assert_eq!((description(&model), crate::words::state(&model.frame.cluster)), end);
+    assert_eq!(model.run.latest, latest);
+    assert_eq!((description(&model), crate::words::state(&model.run.frame.cluster)), end);
 
     let text = saved_run::write(&model);
     assert!(text.contains("note \"watch \\\"this\\\"\""), "{text}");
@@ -139,7 +151,7 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     filter(&mut again, Filter { kind: Some(Kind::Notes), ..Filter::default() });
     assert_eq!(texts(&again), ["watch \"this\""]);
 
-    let event = again.listing.rows[0].event;
+    let event = again.run.event_list.rows[0].event;
     update(&mut again, Msg::List(EventListMsg::Forget(event)));
     assert!(texts(&again).is_empty());
     assert!(!saved_run::write(&again).contains("note "), "{}", saved_run::write(&again));
@@ -151,37 +163,41 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
 fn adding_a_note_keeps_the_known_future() {
     let mut model = with_event_list();
     update(&mut model, Msg::Try("run 3s".into()));
-    let known = |model: &Model| (model.player.kept_events().len(), model.player.timeline().turns.len());
-    let ((all, turns), latest) = (known(&model), model.latest);
-    let end = crate::words::state(&model.frame.cluster);
+    let known =
+        |model: &Model| (model.run.player.kept_events().len(), model.run.player.timeline().turns.len());
+    let ((all, turns), latest) = (known(&model), model.run.latest);
+    let end = crate::words::state(&model.run.frame.cluster);
     for (line, more) in [("note \"hm\"", 1), ("note \"again\"", 2)] {
         update(&mut model, Msg::Seek(Time(300_000)));
         update(&mut model, Msg::Try(line.into()));
-        assert_eq!((known(&model), model.latest), ((all + more, turns), latest), "{line}");
-        assert_eq!(model.branches.tree().len(), 0, "it is no change of the past");
+        assert_eq!((known(&model), model.run.latest), ((all + more, turns), latest), "{line}");
+        assert_eq!(model.run.branches.tree().len(), 0, "it is no change of the past");
     }
-    let seen = model.player.timeline().turns.clone();
-    let event = model.frame.event.as_ref().unwrap().id;
+    let seen = model.run.player.timeline().turns.clone();
+    let event = model.run.frame.event.as_ref().unwrap().id;
     update(&mut model, Msg::List(EventListMsg::Forget(event)));
     assert_eq!(known(&model), (all + 1, turns));
     update(&mut model, Msg::Fork(BranchMsg::Undo));
     update(&mut model, Msg::Latest);
-    assert_eq!(crate::words::state(&model.frame.cluster), end);
+    assert_eq!(crate::words::state(&model.run.frame.cluster), end);
     // The renumbered timeline must equal that of a fresh replay.
-    let mut again = crate::recording::Player::open(model.player.recording().clone()).unwrap();
+    let mut again = crate::recording::Player::open(model.run.player.recording().clone()).unwrap();
     again.run_to(latest);
-    assert_eq!((&again.timeline().turns, &again.timeline().lanes), (&seen, &model.player.timeline().lanes));
+    assert_eq!(
+        (&again.timeline().turns, &again.timeline().lanes),
+        (&seen, &model.run.player.timeline().lanes)
+    );
 }
 
 #[test]
 fn adding_and_deleting_a_note_can_be_undone() {
     let mut model = with_event_list();
-    let middle = Time(model.latest.0 / 2);
+    let middle = Time(model.run.latest.0 / 2);
     update(&mut model, Msg::Seek(middle));
     let noted = |model: &Model| saved_run::write(model).contains("note \"here\"");
     update(&mut model, Msg::List(EventListMsg::Note("here".into())));
     assert!(noted(&model));
-    let event = model.frame.event.as_ref().unwrap().id;
+    let event = model.run.frame.event.as_ref().unwrap().id;
     update(&mut model, Msg::Fork(BranchMsg::Undo));
     assert!(!noted(&model));
     update(&mut model, Msg::Fork(BranchMsg::Redo));

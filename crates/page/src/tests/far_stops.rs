@@ -24,7 +24,7 @@ fn before_a_long_wait() -> Model {
 fn wait(model: &mut Model) -> Position {
     for _ in 0..100 {
         if !model.needs_frames() {
-            return model.player.time_and_event_count();
+            return model.run.player.time_and_event_count();
         }
         update(model, Msg::Tick(16_000.0));
     }
@@ -37,13 +37,20 @@ fn next_and_back_cross_a_long_wait_over_several_frames() {
     let mut jumped = model.clone();
     update(&mut jumped, BACK);
     update(&mut model, NEXT);
-    assert_eq!((model.now, &*model.reading.told.text), (Time(200_000), "Looking for the stop…"));
+    assert_eq!(
+        (model.run.now, &*model.run.throttled_frame.told.text),
+        (Time(200_000), "Looking for the stop…")
+    );
     update(&mut model, NEXT);
     assert_eq!(wait(&mut model), (CRASH_TIME, 1));
-    assert!(model.reading.told.text.contains("S1 crashes"), "{:?}", model.reading.told);
+    assert!(
+        model.run.throttled_frame.told.text.contains("S1 crashes"),
+        "{:?}",
+        model.run.throttled_frame.told
+    );
 
     update(&mut model, Msg::Turn(Direction::Back));
-    assert_eq!(model.now, CRASH_TIME);
+    assert_eq!(model.run.now, CRASH_TIME);
     assert_eq!(wait(&mut model), wait(&mut jumped));
 }
 
@@ -68,5 +75,5 @@ fn a_comparison_crosses_a_long_wait_too() {
     update(&mut model, NEXT);
     assert!(model.needs_frames());
     wait(&mut model);
-    assert_eq!(model.beside.as_ref().unwrap().at, CRASH_TIME);
+    assert_eq!(model.run.run_comparison.as_ref().unwrap().at, CRASH_TIME);
 }

@@ -65,8 +65,8 @@ fn the_page_has_an_address_and_covers_a_case_without_leaving_it() {
 #[test]
 fn a_rule_leads_to_its_own_cases() {
     let model = open_at("#decide=append-5");
-    assert_eq!(model.round.as_ref().unwrap().shown.as_ref().unwrap().case.topic, Topic::CheckedPrefix);
-    assert!(open_at("#decide=all-apply").round.as_ref().unwrap().state.cases.is_empty());
+    assert_eq!(model.practice.as_ref().unwrap().shown.as_ref().unwrap().case.topic, Topic::CheckedPrefix);
+    assert!(open_at("#decide=all-apply").practice.as_ref().unwrap().state.cases.is_empty());
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
     for rule in ROWS.iter().filter_map(|row| row.rule) {
         let mut model = page_fixture::at_address("#figure-2");
         update(&mut model, Msg::Stage(StageMsg::RunWithout(rule, scripts[rule.id()].clone())));
-        let captions: String = notes::in_run(&model.player).map(|(_, text)| text.to_string()).collect();
+        let captions: String = notes::in_run(&model.run.player).map(|(_, text)| text.to_string()).collect();
         let is_stall = crate::raft::rules::RULES[rule as usize].breaks == Some("stuck");
         let expected = if is_stall { "still stuck" } else { "is the mistake" };
         assert!(captions.contains(expected) && model.screen.sheet().is_none(), "{rule:?}: {captions}");

@@ -26,7 +26,7 @@ fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) 
     let mut shots = Vec::new();
     while let Some(progress) = film.next_shot() {
         if let Poll::Ready(shot) = progress {
-            shots.push((shot, film.model().now));
+            shots.push((shot, film.model().run.now));
         }
     }
     shots
@@ -39,12 +39,12 @@ fn an_animation_moves_as_next_does_and_rests_at_each_stop() {
         let shots = shoot(&model, 1..=count, Medium::Animation);
         let first = stops::of_notes(&model).0.list.remove(0);
         update(&mut model, first.open);
-        let mut seen = vec![(stops::of_notes(&model).1, model.now, true)];
+        let mut seen = vec![(stops::of_notes(&model).1, model.run.now, true)];
         for _ in 1..count {
             update(&mut model, Msg::Page(Direction::Onward));
-            while model.playback.playing {
+            while model.run.playback.playing {
                 update(&mut model, Msg::Tick(100_000.0));
-                seen.push((stops::of_notes(&model).1, model.now, !model.playback.playing));
+                seen.push((stops::of_notes(&model).1, model.run.now, !model.run.playback.playing));
             }
         }
         let filmed: Vec<_> =
@@ -103,7 +103,7 @@ fn a_far_stop_is_reached_in_short_steps_and_keeps_its_own_caption() {
     let mut model = new_model();
     let script = "cluster 5\nnote \"near\"\nrun 200s\nnote \"far\"\nnote \"same time\"";
     model.begin_with(Player::open(Recording::of_text(script).unwrap().0).unwrap());
-    model.latest = Time(200_000_000);
+    model.run.latest = Time(200_000_000);
     for medium in [Medium::Handout, Medium::Animation] {
         let mut film = Film::new(&film::copy_story(&model), 1..=2, medium);
         let steps: Vec<_> = std::iter::from_fn(|| film.next_shot()).collect();

@@ -17,12 +17,13 @@ fn run_lines(model: &mut Model, lines: &[&str]) {
 }
 
 fn health(model: &Model) -> String {
-    let telling = story::narrate_run(&model.frame.cluster, &model.frame.violations, model.player.events());
+    let telling =
+        story::narrate_run(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events());
     format!("{} {}", telling.verdict, telling.meaning)
 }
 
 fn card(model: &Model) -> Option<story::card::Card> {
-    guide::card(model, &story::next(&model.frame.cluster, &model.guide.tried))
+    guide::card(model, &story::next(&model.run.frame.cluster, &model.run.guide.tried))
 }
 
 #[test]
@@ -45,7 +46,7 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
 fn only_a_first_visit_gets_the_example_and_is_told_so() {
     let mut first = new_model();
     watch(&mut first, 12);
-    let line = guide::second_line::choose(&first, &story::narrate(&first.frame.cluster), None, &[]);
+    let line = guide::second_line::choose(&first, &story::narrate(&first.run.frame.cluster), None, &[]);
     assert!(line.text.starts_with("We wrote a = 5 as an example"), "{line:?}");
     update(&mut first, Msg::Stage(StageMsg::OpeningScreen));
     let progress = format!("{FILE_HEADER}\nstep a b seen\n");
@@ -70,7 +71,7 @@ fn the_idle_write_never_changes_a_users_run() {
     });
     let lesson = page_fixture::at_address("#challenge=elect-s3");
     for mut model in [touched, linked, saved, lesson] {
-        model.playback.playing = true;
+        model.run.playback.playing = true;
         watch(&mut model, 30);
         assert_eq!((statements(&model), guide::suggestion(&model)), (vec![], None));
     }
@@ -82,9 +83,9 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
     let (mut model, mut pressed) = (new_model(), Vec::new());
     for _ in 0..45 {
         watch(&mut model, 2);
-        if let Step::Act(action) = story::next(&model.frame.cluster, &model.guide.tried).step {
+        if let Step::Act(action) = story::next(&model.run.frame.cluster, &model.run.guide.tried).step {
             if action == Heal {
-                let insight = story::insight(&model.frame.cluster, Write);
+                let insight = story::insight(&model.run.frame.cluster, Write);
                 assert_eq!(insight.title, "Two leaders, but only one can save");
                 assert!(insight.writes[0].starts_with("x = 2 is not saved"), "{insight:?}");
                 assert_eq!(insight.writes[1], "x = 3 is saved.");
@@ -94,7 +95,7 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
         }
     }
     assert_eq!(pressed, [Write, Crash, Start, Split, Write, Write, Heal]);
-    assert!(matches!(story::next(&model.frame.cluster, &model.guide.tried).step, Step::Watch(_)));
+    assert!(matches!(story::next(&model.run.frame.cluster, &model.run.guide.tried).step, Step::Watch(_)));
     assert!(health(&model).starts_with("Healthy."), "{}", health(&model));
     let last = card(&model).unwrap();
     assert!(last.is_your_turn && last.text.to_string().starts_with("x = 2 is gone."), "{last:?}");
@@ -109,11 +110,11 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
 fn the_card_speaks_of_the_last_action_before_the_playhead() {
     let mut model = new_model();
     watch(&mut model, 12);
-    let mut moments = vec![(model.now, None)];
+    let mut moments = vec![(model.run.now, None)];
     for (line, title) in [("kill S4", "S4 is down. Four are enough"), ("cut S2 - S3", "S2 and S3 can't talk")]
     {
         run_lines(&mut model, &["run 10ms", line, "run 10ms"]);
-        moments.push((model.now, Some(title.to_string())));
+        moments.push((model.run.now, Some(title.to_string())));
     }
     for (at, title) in moments {
         update(&mut model, Msg::Seek(at));
@@ -128,9 +129,9 @@ fn a_write_does_not_wait_for_a_dead_server() {
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::Act(Action::Write));
     watch(&mut model, 20);
-    let leader = model.frame.cluster.leader().unwrap();
+    let leader = model.run.frame.cluster.leader().unwrap();
     assert_eq!(statements(&model), ["kill S1".into(), format!("SET x 1 @{leader}")]);
-    assert_eq!(story::narrate(&model.frame.cluster).write.as_deref(), Some("x = 1 is saved."));
+    assert_eq!(story::narrate(&model.run.frame.cluster).write.as_deref(), Some("x = 1 is saved."));
 }
 
 #[test]
@@ -158,16 +159,16 @@ fn why_explains_a_partition_pauses_and_offers_to_heal() {
     update(&mut model, Msg::Act(Action::Split));
     watch(&mut model, 20);
     update(&mut model, Msg::Explain);
-    let reason = story::reason(&model.frame.cluster, &[], model.player.events());
+    let reason = story::reason(&model.run.frame.cluster, &[], model.run.player.events());
     assert!(
-        reason.cause.starts_with("S1 is cut off from S3, S4 and S5") && !model.playback.is_advancing(),
+        reason.cause.starts_with("S1 is cut off from S3, S4 and S5") && !model.run.playback.is_advancing(),
         "{reason:?}"
     );
-    let portrait = |id| story::portrait(&model.frame.cluster, model.player.events(), ServerId(id));
+    let portrait = |id| story::portrait(&model.run.frame.cluster, model.run.player.events(), ServerId(id));
     assert_eq!((portrait(1).commit_problem, portrait(2).commit_problem), (Some(reason.clone()), None));
     assert!(portrait(2).text.starts_with("It follows S1"));
     update(&mut model, Msg::Remedy(reason.remedy));
-    assert!(model.playback.is_advancing() && !model.frame.cluster.network.any_cut());
+    assert!(model.run.playback.is_advancing() && !model.run.frame.cluster.network.any_cut());
 }
 
 #[test]
@@ -176,8 +177,8 @@ fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
     update(&mut model, Msg::PlayOrPause);
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::Stage(StageMsg::OpeningScreen));
-    assert!(statements(&model).is_empty() && console_lines(&model).is_empty() && model.playback.playing);
-    assert_eq!((model.runs.name.as_str(), model.guide.tried.latest), ("Run 2", None));
+    assert!(statements(&model).is_empty() && console_lines(&model).is_empty() && model.run.playback.playing);
+    assert_eq!((model.runs.name.as_str(), model.run.guide.tried.latest), ("Run 2", None));
 }
 
 #[test]
@@ -195,8 +196,8 @@ fn a_new_run_has_no_script_bar_in_place_of_its_card() {
         let mut model = new_model();
         let script = Plan { servers: 3, clients, ..Plan::default() }.script();
         update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script, play: true }));
-        let cluster = &model.frame.cluster;
+        let cluster = &model.run.frame.cluster;
         assert_eq!((cluster.machines.len(), cluster.loads.len()), (3, usize::from(clients)));
-        assert!(model.stepping.is_none(), "with {clients} clients");
+        assert!(model.run.script.is_none(), "with {clients} clients");
     }
 }

@@ -23,12 +23,12 @@ fn is_highlighted(model: &Model, selector: &str) -> bool {
 fn event_highlights_its_row_servers_message_and_entry() {
     let mut model = sample_run();
     assert!(highlighted(&model).is_empty());
-    let known = model.player.kept_events();
+    let known = model.run.player.kept_events();
     let committed =
         known.iter().rev().find(|event| crate::words::caption(event).text.contains("commits up to index 2"));
     let event = committed.expect("x is committed").id;
     update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
-    let leader = model.frame.cluster.leader().unwrap();
+    let leader = model.run.frame.cluster.leader().unwrap();
     for selector in [
         format!("[data-event=\"{}\"]", event.0),
         format!("[data-server=\"{leader}\"]"),
@@ -47,9 +47,10 @@ fn event_highlights_its_row_servers_message_and_entry() {
 fn crash_highlights_its_server_and_console_line() {
     let mut model = sample_run();
     command::run_command_line(&mut model, "kill S3");
-    let event = model.player.events().last().unwrap().id;
+    let event = model.run.player.events().last().unwrap().id;
     command::run_command_line(&mut model, "kill S4");
-    let statement_event = model.talk.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
+    let statement_event =
+        model.run.console.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
     assert_eq!(
         parse_attribute(&model, "data-said", &statement_event.0.to_string()),
         Some(Selection::Event(event))
@@ -63,15 +64,15 @@ fn crash_highlights_its_server_and_console_line() {
 #[test]
 fn entry_highlights_its_events_only_while_paused() {
     let mut model = sample_run();
-    model.playback.playing = false;
+    model.run.playback.playing = false;
     update(&mut model, Msg::PointAt(Some(("data-entry", "S3:2".into()))));
     assert!(is_highlighted(&model, "[data-entry$=\":2\"]"));
-    let known = model.player.kept_events();
+    let known = model.run.player.kept_events();
     let committed =
         known.iter().find(|event| crate::words::caption(event).text.contains("commits up to index 2"));
     assert!(is_highlighted(&model, &format!("[data-event=\"{}\"]", committed.unwrap().id.0)));
     assert!(collect(&model).points.len() >= 5, "each server stored it");
-    model.playback.playing = true;
+    model.run.playback.playing = true;
     assert_eq!(highlighted(&model).len(), 1, "nobody reads that while time moves");
 }
 
@@ -88,7 +89,7 @@ fn data_attributes_parse_to_selections() {
     check("data-server", "", None);
     check("data-of", "Süd", None);
     check("data-entry", "S3", None);
-    let statement_event = model.talk.lines.first().unwrap().event;
+    let statement_event = model.run.console.lines.first().unwrap().event;
     let found = parse_attribute(&model, "data-said", &statement_event.0.to_string());
     assert!(matches!(found, Some(Selection::Event(_))), "{found:?}");
 }
@@ -98,17 +99,17 @@ fn seek_shows_the_most_important_skipped_event() {
     let (mut model, leader) = with_a_leader();
     command::run_command_line(&mut model, &format!("kill {leader}"));
     command::run_command_line(&mut model, "run 900ms");
-    let shown = &model.telling.told;
+    let shown = &model.run.caption.told;
     assert!(["leads term 2", "has saved entry"].iter().any(|words| shown.text.contains(words)), "{shown:?}");
     command::run_command_line(&mut model, "SET x 1");
     command::run_command_line(&mut model, "settle");
-    assert!(!model.telling.told.text.contains("changes nothing"), "{:?}", model.telling.told);
+    assert!(!model.run.caption.told.text.contains("changes nothing"), "{:?}", model.run.caption.told);
 }
 
 #[test]
 fn future_event_is_not_highlighted() {
     let mut model = sample_run();
-    let event = model.frame.event.as_ref().unwrap().id;
+    let event = model.run.frame.event.as_ref().unwrap().id;
     update(&mut model, Msg::Select(Some(Selection::Event(event))));
     update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
     assert!(!highlighted(&model).is_empty());
@@ -121,14 +122,14 @@ fn future_event_is_not_highlighted() {
 #[test]
 fn the_console_goes_to_turning_points_of_a_kind() {
     let mut model = sample_run();
-    let end = model.now;
-    assert!(command::run_command_line(&mut model, "go start") && model.now == crate::raft::Time(0));
+    let end = model.run.now;
+    assert!(command::run_command_line(&mut model, "go start") && model.run.now == crate::raft::Time(0));
     assert!(command::run_command_line(&mut model, "go next election"));
-    let elected = model.now;
-    assert!(crate::words::caption(model.frame.event.as_ref().unwrap()).text.contains("leads term"));
-    assert!(command::run_command_line(&mut model, "go next answer") && model.now > elected);
-    assert!(model.telling.told.text.contains("has its answer"), "{:?}", model.telling.told);
-    assert!(command::run_command_line(&mut model, "go previous election") && model.now == elected);
-    assert!(command::run_command_line(&mut model, "go end") && model.now == end);
+    let elected = model.run.now;
+    assert!(crate::words::caption(model.run.frame.event.as_ref().unwrap()).text.contains("leads term"));
+    assert!(command::run_command_line(&mut model, "go next answer") && model.run.now > elected);
+    assert!(model.run.caption.told.text.contains("has its answer"), "{:?}", model.run.caption.told);
+    assert!(command::run_command_line(&mut model, "go previous election") && model.run.now == elected);
+    assert!(command::run_command_line(&mut model, "go end") && model.run.now == end);
     assert!(!command::run_command_line(&mut model, "go nowhere"));
 }

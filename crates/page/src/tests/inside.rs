@@ -18,13 +18,13 @@ fn open_after(lines: &[&str]) -> Model {
         update(&mut model, Msg::Try((*line).into()));
     }
     update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
-    assert!(model.inside.shown.is_none(), "it begins with all servers");
+    assert!(model.run.inside.shown.is_none(), "it begins with all servers");
     send(&mut model, InsideMsg::Show(Some(crate::raft::ServerId(3))));
     model
 }
 
 fn shown(model: &Model) -> std::rc::Rc<CloseUp> {
-    model.inside.shown.clone().unwrap()
+    model.run.inside.shown.clone().unwrap()
 }
 
 fn deciding(model: &Model) -> (u16, Check) {
@@ -35,7 +35,7 @@ fn deciding(model: &Model) -> (u16, Check) {
 fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
     let mut model = open_after(&["set fsync=0ms", "kill S4", "kill S5", "timeout S3"]);
     assert_eq!(deciding(&model), (3, Check::HasMajorityOfVotes));
-    let start = model.player.moment();
+    let start = model.run.player.moment();
     for expected in [(1, Check::LogIsLongEnough), (3, Check::HasMajorityOfVotes)] {
         let first = shown(&model).sent()[0].0.id;
         send(&mut model, InsideMsg::Follow(first));
@@ -44,7 +44,7 @@ fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
     for _ in 0..5 {
         send(&mut model, InsideMsg::Step(Direction::Back));
     }
-    assert_eq!(model.player.moment(), start);
+    assert_eq!(model.run.player.moment(), start);
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn it_shows_all_servers_again_when_none_is_selected() {
         send(&mut model, InsideMsg::Step(Direction::Onward));
         assert_eq!(shown(&model).server.0, 3);
         update(&mut model, deselect);
-        assert!(model.inside.shown.is_none() && model.screen.tool() == Some(Tool::Inside));
+        assert!(model.run.inside.shown.is_none() && model.screen.tool() == Some(Tool::Inside));
     }
 }
 
@@ -76,15 +76,16 @@ fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
     let mut model = open_after(&["timeout S3"]);
     update(&mut model, Msg::SelectNth(0));
     send(&mut model, InsideMsg::SwitchGuessing);
-    let vote =
-        |model: &Model| model.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for;
+    let vote = |model: &Model| {
+        model.run.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for
+    };
     for count in 0..=4 {
         update(&mut model, Msg::Page(Direction::Onward));
-        assert_eq!((model.inside.uncovered, vote(&model)), (Some(count), None));
-        assert!(model.player.timeline().last() < shown(&model).event.as_ref().unwrap().id);
+        assert_eq!((model.run.inside.uncovered, vote(&model)), (Some(count), None));
+        assert!(model.run.player.timeline().last() < shown(&model).event.as_ref().unwrap().id);
     }
     update(&mut model, Msg::Page(Direction::Onward));
-    assert_eq!((model.inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
+    assert_eq!((model.run.inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
 }
 
 #[test]
@@ -109,7 +110,7 @@ fn heartbeats_leave_the_close_up_as_it_is() {
             update(&mut model, Msg::Step(Direction::Onward));
             assert!(std::rc::Rc::ptr_eq(&before, &shown(&model)), "{settings}");
         }
-        assert!(model.inside.is_quiet_since);
+        assert!(model.run.inside.is_quiet_since);
     }
 }
 
@@ -123,8 +124,8 @@ fn a_refused_change_shows_the_check_that_refused_it() {
 #[test]
 fn a_selected_heartbeat_is_shown_when_it_arrives() {
     let mut model = open_after(&["set timers=off", "timeout S1", "settle", "beat S1", "settle", "beat S1"]);
-    let flight = model.frame.cluster.network.in_flight.values().next().unwrap().packet.clone();
-    model.selection = Some(Selection::Message(flight.id));
+    let flight = model.run.frame.cluster.network.in_flight.values().next().unwrap().packet.clone();
+    model.run.selection = Some(Selection::Message(flight.id));
     crate::time::inside::sync(&mut model, None);
     assert!(shown(&model).event.is_none());
     update(&mut model, Msg::Try("settle".into()));

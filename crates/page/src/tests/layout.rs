@@ -21,7 +21,7 @@ fn of_several_remembered_panes_the_first_opens_and_the_last_tool_is_remembered()
     assert_eq!(model.layout().tool, Some(Tool::Inside));
     update(&mut model, Msg::Toggle(Pane::Legend));
     assert_eq!(model.screen.tool(), Some(Tool::Legend));
-    assert!(model.errands.contains(&SideEffect::KeepPanes));
+    assert!(model.effects.contains(&Effect::KeepPanes));
     assert_eq!(visit_with(&model.screen.panes_to_save().write()).layout().tool, Some(Tool::Legend));
 }
 
@@ -73,7 +73,7 @@ fn why_waits_until_another_tool_opens() {
     let mut model = new_model();
     for (tool, is_playing) in [(Tool::Why, false), (Tool::Legend, true)] {
         update(&mut model, Msg::Stage(StageMsg::OpenTool(tool)));
-        assert_eq!(model.playback.playing, is_playing, "{tool:?}");
+        assert_eq!(model.run.playback.playing, is_playing, "{tool:?}");
     }
 }
 
@@ -84,7 +84,7 @@ fn the_list_the_buttons_and_the_clicker_go_through_the_same_stops() {
     {
         let mut model = new_model();
         update(&mut model, open);
-        model.playback.still = true;
+        model.run.playback.still = true;
         assert_eq!(model.layout().narrator, Some(Narrator::Notes));
         let mut go = |msg: Option<Msg>, stop: usize| {
             update(&mut model, msg.unwrap());

@@ -38,8 +38,8 @@ fn lesson(step: &str) -> Model {
 /// Plays the step to its end, resuming after each note.
 fn watch(model: &mut Model) {
     while lesson::show::is_under_way(model) {
-        model.playback.playing = true;
-        play_until(model, |model| !model.playback.playing);
+        model.run.playback.playing = true;
+        play_until(model, |model| !model.run.playback.playing);
     }
 }
 
@@ -49,7 +49,7 @@ fn enter_line(model: &mut Model, line: &str) {
 }
 
 fn step_outcome(model: &Model, step: &str) -> Option<StepOutcome> {
-    model.learning.progress.of("02-leader-election", step)
+    model.lesson.progress.of("02-leader-election", step)
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
     let LoadState::Here(index) = ({
         let mut model = new_model();
         learn(&mut model, LessonMsg::Show);
-        model.learning.index.clone()
+        model.lesson.index.clone()
     }) else {
         panic!("the list did not come")
     };
@@ -67,20 +67,15 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
         for step in 0..listed.steps.len() {
             learn(&mut model, LessonMsg::Step(step));
             learn(&mut model, LessonMsg::Skip);
-            let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.learning.trouble);
-            assert!(model.learning.trouble.is_none() && model.learning.at.shown, "{context}");
-            let notes = model.learning.step().is_some_and(|step| step.show.contains("note \""));
-            assert_eq!(
-                model.learning.at.remark.is_some(),
-                notes,
-                "{context}: {:?}",
-                model.learning.at.remark
-            );
-            match model.learning.step().map(|step| step.part.clone()) {
+            let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.lesson.trouble);
+            assert!(model.lesson.trouble.is_none() && model.lesson.at.shown, "{context}");
+            let notes = model.lesson.step().is_some_and(|step| step.show.contains("note \""));
+            assert_eq!(model.lesson.at.remark.is_some(), notes, "{context}: {:?}", model.lesson.at.remark);
+            match model.lesson.step().map(|step| step.part.clone()) {
                 Some(Part::Ask(ask)) => {
                     learn(&mut model, LessonMsg::Answer(None));
                     learn(&mut model, LessonMsg::Skip);
-                    let AnswerState::Told(None, happened) = &model.learning.at.answer else {
+                    let AnswerState::Told(None, happened) = &model.lesson.at.answer else {
                         panic!("{context}")
                     };
                     assert_eq!(happened.iter().filter(|happened| **happened).count(), 1, "{context}");
@@ -90,33 +85,33 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
                 Some(Part::Do(_) | Part::Challenge(_)) => assert_solution_reaches_goal(&mut model, &context),
                 _ => {}
             }
-            assert_eq!(crate::story::audit::check_pictures(&model.player), Ok(()), "{context}");
+            assert_eq!(crate::story::audit::check_pictures(&model.run.player), Ok(()), "{context}");
         }
     }
     assert!(asked >= crate::long_runs::sized(10, 60), "{asked} questions");
 }
 
 fn assert_solution_reaches_goal(model: &mut Model, context: &str) {
-    assert_eq!(model.learning.at.reached, None, "{context}");
+    assert_eq!(model.lesson.at.reached, None, "{context}");
     learn(model, LessonMsg::Solution);
     learn(model, LessonMsg::Solution);
     learn(model, LessonMsg::Skip);
-    assert!(matches!(model.learning.at.reached, Some(Ok((_, None)))), "{context}: {:?}", model.learning.at);
-    assert_eq!(model.learning.at.solution, SolutionState::Played);
+    assert!(matches!(model.lesson.at.reached, Some(Ok((_, None)))), "{context}: {:?}", model.lesson.at);
+    assert_eq!(model.lesson.at.solution, SolutionState::Played);
 }
 
 #[test]
 fn a_step_pauses_for_its_question_and_then_reveals_the_answer() {
     let mut model = lesson("nobody-leads-yet");
-    assert!(model.playback.playing, "what a step shows is played");
+    assert!(model.run.playback.playing, "what a step shows is played");
     watch(&mut model);
-    assert_eq!(model.now, Time(100_000));
-    assert!(!model.playback.playing && model.learning.at.shown);
+    assert_eq!(model.run.now, Time(100_000));
+    assert!(!model.run.playback.playing && model.lesson.at.shown);
     learn(&mut model, LessonMsg::Answer(Some(1)));
-    assert_eq!(model.learning.at.answer, AnswerState::Given(Some(1)));
+    assert_eq!(model.lesson.at.answer, AnswerState::Given(Some(1)));
     watch(&mut model);
-    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
-    assert_eq!(model.learning.at.remark.as_deref(), Some("S3's timer ran out first"));
+    assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
+    assert_eq!(model.lesson.at.remark.as_deref(), Some("S3's timer ran out first"));
     assert_eq!(step_outcome(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
     learn(&mut model, LessonMsg::Answer(Some(0)));
     assert_eq!(
@@ -131,12 +126,12 @@ fn playback_is_neither_too_short_nor_too_long() {
     let (mut long, mut steps) = (0.0_f64, 0);
     for id in ["02-leader-election", "05-replication", "16-pre-vote"] {
         let mut model = open(Link::lesson(id, None));
-        for step in 0..model.learning.lesson.as_ref().unwrap().steps.len() {
+        for step in 0..model.lesson.lesson.as_ref().unwrap().steps.len() {
             learn(&mut model, LessonMsg::Step(step));
             let mut wall = 0.0;
             while lesson::show::is_under_way(&model) {
-                model.playback.playing = true;
-                wall += play_until(&mut model, |model| !model.playback.playing);
+                model.run.playback.playing = true;
+                wall += play_until(&mut model, |model| !model.run.playback.playing);
             }
             long = long.max(wall);
             steps += 1;
@@ -150,15 +145,16 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
     let mut outdated = Vec::new();
     for lesson in ["03-split-votes", "06-committed", "07-partitions"] {
         let mut model = open(Link::lesson(lesson, None));
-        for step in 0..model.learning.lesson.as_ref().unwrap().steps.len() - 1 {
+        for step in 0..model.lesson.lesson.as_ref().unwrap().steps.len() - 1 {
             learn(&mut model, LessonMsg::Step(step));
             watch(&mut model);
             learn(&mut model, LessonMsg::Answer(None));
             watch(&mut model);
-            let since = model.player.events().iter().filter(|event| Some(event.id) >= model.telling.event());
+            let since =
+                model.run.player.events().iter().filter(|event| Some(event.id) >= model.run.caption.event());
             let weights: Vec<Weight> = since.map(words::weight).collect();
             if weights.iter().skip(1).any(|later| *later >= weights[0] && *later > Weight::Dull) {
-                outdated.push(format!("{lesson} {step}: {}", model.telling.told.text));
+                outdated.push(format!("{lesson} {step}: {}", model.run.caption.told.text));
             }
         }
     }
@@ -168,8 +164,8 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
 #[test]
 fn a_note_is_a_cue_at_which_playing_stops() {
     let mut model = open(Link::lesson("05-replication", Some("the-check")));
-    play_until(&mut model, |model| !model.playback.playing);
-    assert!(model.learning.at.remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
+    play_until(&mut model, |model| !model.run.playback.playing);
+    assert!(model.lesson.at.remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
 }
 
 #[test]

@@ -14,7 +14,7 @@ use crate::live::settings::ClusterInfo;
 use crate::model::Model;
 use crate::model::branches::BranchMsg;
 use crate::model::live::{LiveMsg, Reply};
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::press::{Focus, KeyPress};
 use crate::model::runs::RunsMsg;
 use crate::model::sharing::ShareMsg;
@@ -86,9 +86,9 @@ impl LiveFixture {
     }
 
     fn run_sent_statements(&mut self) {
-        while let Some(effect) = self.model.errands.pop() {
-            assert!(effect != SideEffect::KeepRun || !self.model.player.recording().is_real());
-            let SideEffect::Order(statement) = effect else { continue };
+        while let Some(effect) = self.model.effects.pop() {
+            assert!(effect != Effect::KeepRun || !self.model.run.player.recording().is_real());
+            let Effect::Order(statement) = effect else { continue };
             match Order::of(&statement).unwrap() {
                 Order::Process(id, ProcessAction::Kill) => self.cluster.kill(id, 0),
                 Order::Process(id, ProcessAction::Start) => self.cluster.start(id, Micros(0)),
@@ -138,7 +138,7 @@ impl LiveFixture {
     fn assert_shows(&self, expected: DisplayMode) {
         assert_eq!(showing(&self.model), Some(expected), "{:?}", Banner::of(&self.model));
         if expected == DisplayMode::Live {
-            assert_eq!(self.model.frame.cluster.leader(), self.cluster.leader());
+            assert_eq!(self.model.run.frame.cluster.leader(), self.cluster.leader());
         }
     }
 }
@@ -170,17 +170,17 @@ fn an_election_is_replayed_slowly_and_explained() {
     page.live(LiveMsg::ReplayHighlight);
     page.advance(2);
     page.assert_shows(DisplayMode::Past);
-    assert_eq!(page.model.frame.cluster.leader(), None);
+    assert_eq!(page.model.run.frame.cluster.leader(), None);
     page.advance(20);
     assert_eq!(
-        (page.model.playback.playing, page.model.frame.cluster.leader()),
+        (page.model.run.playback.playing, page.model.run.frame.cluster.leader()),
         (false, Some(page.leader()))
     );
     page.live(LiveMsg::Return);
     page.advance(1);
     page.assert_shows(DisplayMode::Live);
     page.live(LiveMsg::ExplainHighlight);
-    assert!(page.model.asked.as_ref().unwrap().why.steps.len() > 2);
+    assert!(page.model.run.explanation.as_ref().unwrap().why.steps.len() > 2);
     let usual = story::Suggestion { step: story::Step::Learn, text: String::new() };
     assert!(adapt_suggestion(&page.model, usual.clone()).text.contains("Back to live"));
     page.live(LiveMsg::Return);
@@ -192,7 +192,8 @@ fn an_election_is_replayed_slowly_and_explained() {
 fn a_write_is_replayed_slowly_and_explained() {
     let mut page = LiveFixture::new();
     let has_x = |page: &LiveFixture| {
-        let hosts = page.model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+        let hosts =
+            page.model.run.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
         { hosts }.any(|host| host.store.get(b"x").is_some())
     };
     page.enter("GET x");
@@ -205,27 +206,28 @@ fn a_write_is_replayed_slowly_and_explained() {
     page.live(LiveMsg::ReplayHighlight);
     page.advance(10);
     assert_eq!(
-        (page.model.playback.slowdown(), page.model.playback.playing, has_x(&page)),
+        (page.model.run.playback.slowdown(), page.model.run.playback.playing, has_x(&page)),
         (10_000, true, false)
     );
     page.advance(10);
-    assert_eq!((page.model.playback.playing, has_x(&page)), (false, true));
+    assert_eq!((page.model.run.playback.playing, has_x(&page)), (false, true));
     page.live(LiveMsg::ExplainHighlight);
-    assert!(page.model.asked.as_ref().unwrap().why.steps.len() > 2);
+    assert!(page.model.run.explanation.as_ref().unwrap().why.steps.len() > 2);
 
     page.live(LiveMsg::Return);
     page.advance(1);
     page.send(Msg::Speed(0));
-    assert_eq!(page.model.playback.slowdown(), 1_000);
+    assert_eq!(page.model.run.playback.slowdown(), 1_000);
 }
 
 #[test]
 fn leaving_a_scenario_returns_to_the_real_past_and_its_speed_while_the_recording_has_that_moment() {
-    let stop =
-        |model: &Model| (model.player.time_and_event_count(), model.playback.stop, model.playback.playing);
+    let stop = |model: &Model| {
+        (model.run.player.time_and_event_count(), model.run.playback.stop, model.run.playback.playing)
+    };
     for has_new_recording in [false, true] {
         let mut page = LiveFixture::new();
-        page.send(Msg::Seek(Time(page.model.now.0 - 300_000)));
+        page.send(Msg::Seek(Time(page.model.run.now.0 - 300_000)));
         page.send(Msg::Speed(1));
         let left = stop(&page.model);
         page.send(Msg::Runs(RunsMsg::Scenario("crash")));
@@ -268,7 +270,7 @@ fn a_write_that_a_new_leader_overwrote_is_called_gone() {
         node.cause_fault(Fault::Partition(vec![vec![old], others]), uptime);
         node.submit(0, operation, None, uptime);
     });
-    let write = |page: &LiveFixture| story::narrate(&page.model.frame.cluster).write.unwrap();
+    let write = |page: &LiveFixture| story::narrate(&page.model.run.frame.cluster).write.unwrap();
     page.advance(7);
     assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
     page.send(Msg::Act(Action::Heal));
@@ -314,9 +316,9 @@ fn a_branch_survives_a_new_recording() {
     page.live(LiveMsg::Return);
     (0..3).for_each(|_| page.begin_epoch());
     page.assert_shows(DisplayMode::Live);
-    assert_eq!(page.model.branches.undo_stack.len(), 1);
+    assert_eq!(page.model.run.branches.undo_stack.len(), 1);
     page.send(page.model.notice.clone().unwrap().offer.unwrap().1);
-    assert_eq!(page.model.branches.all[1].name, "set loss=10%");
+    assert_eq!(page.model.run.branches.all[1].name, "set loss=10%");
 }
 
 #[test]
@@ -330,14 +332,14 @@ fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
     page.send(Msg::PlayOrPause);
     page.advance(3);
     page.assert_shows(DisplayMode::Live);
-    assert!(page.model.now < Time(20_000_000));
+    assert!(page.model.run.now < Time(20_000_000));
     assert!(statements(&page.model).iter().any(|line| line.starts_with("note")));
 }
 
 #[test]
 fn files_links_and_scenarios_send_nothing() {
     let mut other = LiveFixture::new();
-    let script = other.model.player.recording().to_script(other.model.now) + "kill S1\nSET x 1\n";
+    let script = other.model.run.player.recording().to_script(other.model.run.now) + "kill S1\nSET x 1\n";
     other.send(Msg::Share(ShareMsg::Show));
     let begin = Msg::Runs(RunsMsg::Begin { name: None, script: script.clone(), play: true });
     let links = [other.model.sharing.fragment, "#scenario=crash".into()].map(Msg::linked);
@@ -389,7 +391,7 @@ fn the_bar_reports_delay_silence_a_difference_and_a_lost_connection() {
     }
     page.live(LiveMsg::Disconnected { is_busy: false });
     page.assert_shows(DisplayMode::Disconnected);
-    assert!(matches!(page.model.errands[..], [SideEffect::Connect { after_millis: 1.. }]));
+    assert!(matches!(page.model.effects[..], [Effect::Connect { after_millis: 1.. }]));
     page.begin_epoch();
     page.assert_shows(DisplayMode::Live);
 }
@@ -417,7 +419,7 @@ fn a_static_host_says_how_to_get_real_servers() {
     let mut model = connecting();
     update(&mut model, Msg::Live(LiveMsg::Disconnected { is_busy: false }));
     watch(&mut model, 3);
-    assert!(showing(&model).is_none() && model.frame.cluster.leader().is_some());
+    assert!(showing(&model).is_none() && model.run.frame.cluster.leader().is_some());
     assert!(model.notice.unwrap().text.contains("raftarium cluster"));
 }
 
@@ -433,7 +435,7 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
     page.send(Msg::Act(Action::Start));
     page.advance(1);
     page.send(Msg::Compare);
-    let Model { player, frame, comparison, now, .. } = &page.model;
+    let crate::model::run::Run { player, frame, read_comparison: comparison, now, .. } = &page.model.run;
     assert_eq!(player.timeline().lanes[&page.leader()].spans[0].part, Part::Leads);
     assert!(player.timeline().lanes[&old].spans[1].term.is_some_and(|term| term.0 > 0));
     let total = frame.figures.total();
@@ -444,7 +446,7 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
         assert!(export::export(player.recording(), *now, form).unwrap().lines().count() > 50);
     }
     page.enter("cluster 7");
-    assert_eq!(page.model.frame.cluster.machines.len(), 7);
+    assert_eq!(page.model.run.frame.cluster.machines.len(), 7);
 }
 
 #[test]
@@ -455,13 +457,13 @@ fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulat
         let mut model = new_model();
         update(&mut model, msg);
         assert_eq!(
-            (showing(&model), model.player.digest()),
-            (Some(DisplayMode::Recorded), page.model.player.digest())
+            (showing(&model), model.run.player.digest()),
+            (Some(DisplayMode::Recorded), page.model.run.player.digest())
         );
         update(&mut model, Msg::PlayOrPause);
         watch(&mut model, 1);
         assert_eq!(
-            (showing(&model), model.frame.cluster.leader()),
+            (showing(&model), model.run.frame.cluster.leader()),
             (Some(DisplayMode::Simulated), Some(page.leader()))
         );
     }
@@ -497,11 +499,11 @@ fn a_removed_server_whose_process_has_ended_is_not_called_crashed() {
     let (leader, other) = (page.leader(), ServerId(page.leader().0 % 3 + 1));
     page.cluster.kill(other, 0);
     page.advance(1);
-    assert_eq!(crate::words::role_in(&page.model.frame.cluster, other), "crashed");
+    assert_eq!(crate::words::role_in(&page.model.run.frame.cluster, other), "crashed");
     let remove = Admin::Change(Change::Remove(other));
     page.cluster.with_node(leader, |node, uptime| node.administer(remove, uptime).unwrap());
     page.advance(1);
-    assert_eq!(crate::words::role_in(&page.model.frame.cluster, other), "removed");
+    assert_eq!(crate::words::role_in(&page.model.run.frame.cluster, other), "removed");
 }
 
 #[test]
@@ -510,7 +512,7 @@ fn a_real_run_opens_without_a_pass_over_its_data_for_each_early_event() {
     run_command_line(&mut page.model, "SSET s a b c d e f g h i j k l m n o p q r s t");
     page.advance(1);
     page.begin_epoch();
-    let recording = page.model.player.recording().clone();
+    let recording = page.model.run.player.recording().clone();
     let mut player = Player::open(recording).unwrap();
     let items = crate::store::work::of(|| assert!((0..100).all(|_| player.step())));
     assert!(items <= 10 * 3 * 20, "{items} items in three stores of 20");

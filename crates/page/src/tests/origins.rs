@@ -31,7 +31,7 @@ fn sample_run(last: &str) -> Model {
 #[test]
 fn difference_is_reported_once_with_a_link_to_the_original_release() {
     let (theirs, ours) = (sample_run("kill S2"), sample_run("kill S3"));
-    let mut model = open(as_other_version(&saved_run::write(&ours), theirs.player.origin().trail));
+    let mut model = open(as_other_version(&saved_run::write(&ours), theirs.run.player.origin().trail));
     let notice = model.notice.clone().unwrap();
     assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
     assert!(console_lines(&model).contains(&notice.text));
@@ -54,14 +54,14 @@ fn difference_is_reported_once_with_a_link_to_the_original_release() {
 #[test]
 fn run_that_plays_the_same_opens_without_a_notice() {
     let ours = sample_run("kill S3");
-    let text = as_other_version(&saved_run::write(&ours), ours.player.origin().trail);
+    let text = as_other_version(&saved_run::write(&ours), ours.run.player.origin().trail);
     assert_eq!(open(text).notice, None);
 }
 
 #[test]
 fn each_branch_keeps_its_origin() {
     let mut model = sample_run("kill S3");
-    let before = Time(model.now.0 - 1_200_000);
+    let before = Time(model.run.now.0 - 1_200_000);
     update(&mut model, Msg::Seek(before));
     command::run_command_line(&mut model, "SET y 1");
     let text = saved_run::write(&model);
@@ -70,8 +70,8 @@ fn each_branch_keeps_its_origin() {
     let mut again = open(other);
     assert_eq!(again.notice, None);
     assert!(saved_run::write(&again).contains(&format!("#| # Core {} ", CORE + 1)));
-    let left = again.branches.all.iter().find(|branch| branch.id != again.branches.open).unwrap().id;
+    let left = again.run.branches.all.iter().find(|branch| branch.id != again.run.branches.open).unwrap().id;
     update(&mut again, Msg::Fork(BranchMsg::Open(left)));
-    assert!(again.player.is_foreign());
+    assert!(again.run.player.is_foreign());
     assert_eq!(again.notice, None, "it plays alike");
 }

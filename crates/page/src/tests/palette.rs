@@ -43,17 +43,17 @@ fn the_names_of_figure_2_lead_to_their_rows_and_rules() {
 fn choosing_an_item_runs_it_and_closes_the_palette() {
     let (mut model, leader) = with_a_leader();
     run_first_match(&mut model, &format!("crash {leader}"));
-    assert!(model.frame.cluster.machines[&leader].host.is_none());
+    assert!(model.run.frame.cluster.machines[&leader].host.is_none());
     assert_eq!((model.screen.dialog, console_lines(&model)), (None, vec![format!("kill {leader}")]));
     run_first_match(&mut model, "break persist-vote");
-    assert!(!model.frame.cluster.rules.keep(Rule::PersistVote));
+    assert!(!model.run.frame.cluster.rules.keep(Rule::PersistVote));
     assert_eq!(open(&mut model, "persist-vote")[0], "Mend persist-vote");
     run_first_match(&mut model, "set prevote=on");
-    assert!(model.frame.cluster.settings.server.prevote);
+    assert!(model.run.frame.cluster.settings.server.prevote);
     run_first_match(&mut model, "speed real time");
-    assert_eq!(model.playback.slowdown(), 1);
+    assert_eq!(model.run.playback.slowdown(), 1);
     run_first_match(&mut model, "find run one-vote-a-term");
-    assert!(model.searching.is_running());
+    assert!(model.search.is_running());
 }
 
 #[test]
@@ -76,24 +76,24 @@ fn focus_moves_to_the_opened_panel() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "show the rules");
     assert_eq!(model.screen.tool(), Some(Tool::Rules));
-    assert!(model.errands.contains(&SideEffect::FocusRail));
+    assert!(model.effects.contains(&Effect::FocusRail));
     run_first_match(&mut model, "show the console");
-    assert!(model.errands.contains(&SideEffect::FocusCommand));
+    assert!(model.effects.contains(&Effect::FocusCommand));
 }
 
 #[test]
 fn palette_drafts_statements_and_shows_help() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "partition S1 S2");
-    assert_eq!((model.talk.input.as_str(), model.screen.tool()), ("partition ", None));
-    assert!(model.errands.contains(&SideEffect::FocusCommand));
+    assert_eq!((model.run.console.input.as_str(), model.screen.tool()), ("partition ", None));
+    assert!(model.effects.contains(&Effect::FocusCommand));
     run_first_match(&mut model, "help on transfer");
     assert!(console_lines(&model).last().is_some_and(|text| text.contains("transfer S2")));
 }
 
 /// Returns the terms of the servers that are up.
 fn terms(model: &Model) -> impl Iterator<Item = Term> {
-    let hosts = model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+    let hosts = model.run.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     hosts.map(|host| host.server.current_term)
 }
 
@@ -101,19 +101,19 @@ fn terms(model: &Model) -> impl Iterator<Item = Term> {
 fn search_for_the_next_turning_point_is_bounded() {
     let (mut model, _) = with_a_leader();
     command::run_command_line(&mut model, "run 2s");
-    let (here, event) = (model.moment(), model.frame.event.as_ref().map(|event| event.id));
+    let (here, event) = (model.run.moment(), model.run.frame.event.as_ref().map(|event| event.id));
     update(&mut model, Msg::Turn(Direction::Onward));
-    assert_eq!(model.telling.told.text, "This is the last stop: nothing more changes by itself.");
-    assert_eq!((model.moment(), model.frame.event.as_ref().map(|event| event.id)), (here, event));
+    assert_eq!(model.run.caption.told.text, "This is the last stop: nothing more changes by itself.");
+    assert_eq!((model.run.moment(), model.run.frame.event.as_ref().map(|event| event.id)), (here, event));
     command::run_command_line(&mut model, "go next commit");
-    assert_eq!(model.telling.told.text, "No commit comes in the next 10 s.");
+    assert_eq!(model.run.caption.told.text, "No commit comes in the next 10 s.");
     command::run_command_line(&mut model, "c1: SET x 1");
     update(&mut model, Msg::Turn(Direction::Onward));
     update(&mut model, Msg::Turn(Direction::Onward));
     assert!(
-        model.now > here.at && model.telling.told.text.contains("appends entry 2"),
+        model.run.now > here.at && model.run.caption.told.text.contains("appends entry 2"),
         "{}",
-        model.telling.told.text
+        model.run.caption.told.text
     );
 }
 
@@ -123,31 +123,31 @@ fn seeks_to_a_time_event_term_or_index() {
     for line in ["SET x 1".to_string(), "run 300ms".into(), format!("kill {leader}"), "run 2s".into()] {
         command::run_command_line(&mut model, &line);
     }
-    let (end, elected) = (model.now, terms(&model).max().unwrap());
+    let (end, elected) = (model.run.now, terms(&model).max().unwrap());
     run_first_match(&mut model, "0.3 s");
-    assert_eq!(model.now, Time(300_000));
+    assert_eq!(model.run.now, Time(300_000));
     run_first_match(&mut model, "event 12");
-    assert_eq!(model.frame.event.as_ref().map(|event| event.id.0), Some(12));
+    assert_eq!(model.run.frame.event.as_ref().map(|event| event.id.0), Some(12));
     run_first_match(&mut model, "index 2");
     let committed = |model: &Model| {
-        let hosts = model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+        let hosts = model.run.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
         hosts.map(|host| host.server.commit_index.0).max()
     };
     assert_eq!(committed(&model), Some(2));
     run_first_match(&mut model, &format!("term {}", elected.0));
-    assert!(model.frame.cluster.leader().is_some_and(|new| new != leader) && model.now < end);
-    let here = model.now;
+    assert!(model.run.frame.cluster.leader().is_some_and(|new| new != leader) && model.run.now < end);
+    let here = model.run.now;
     run_first_match(&mut model, "term 99");
-    let shown = model.telling.told.text.as_str();
-    assert_eq!((model.now, shown), (here, "No server was in term 99 so far."));
+    let shown = model.run.caption.told.text.as_str();
+    assert_eq!((model.run.now, shown), (here, "No server was in term 99 so far."));
     // Term 2 had no leader, so this seeks to its start.
     run_first_match(&mut model, "term 2");
-    assert!(elected > Term(2) && terms(&model).max() == Some(Term(2)) && model.now < here);
-    let here = model.now;
+    assert!(elected > Term(2) && terms(&model).max() == Some(Term(2)) && model.run.now < here);
+    let here = model.run.now;
     run_first_match(&mut model, "event 999999");
-    assert_eq!(model.now, here);
+    assert_eq!(model.run.now, here);
     run_first_match(&mut model, "99 s");
-    assert_eq!(model.now, end, "no farther than it went");
+    assert_eq!(model.run.now, end, "no farther than it went");
 }
 
 #[test]
@@ -171,8 +171,8 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     let shown = |kind: &str| model.palette.shown.iter().any(|item| item.name.starts_with(kind));
     assert!(shown("Lesson: "), "the list is asked for, and taken up when it comes");
     run_first_match(&mut model, "preset flaky");
-    assert_eq!(model.frame.cluster.settings.link.loss.0, 100_000);
-    let end = model.now;
+    assert_eq!(model.run.frame.cluster.settings.link.loss.0, 100_000);
+    let end = model.run.now;
     command::run_command_line(&mut model, "run 500ms");
     update(&mut model, Msg::Seek(end));
     command::run_command_line(&mut model, &format!("kill {leader}"));
@@ -186,7 +186,7 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     run_first_match(&mut model, "situation figure 7");
     assert_eq!(model.runs.name, "Figure 7");
     run_first_match(&mut model, "new run with 25 servers");
-    assert_eq!(model.frame.cluster.machines.len(), 25);
+    assert_eq!(model.run.frame.cluster.machines.len(), 25);
 }
 
 #[test]
@@ -194,7 +194,7 @@ fn palette_cuts_and_heals_links_and_exports() {
     let (mut model, _) = with_a_leader();
     let (s1, s2) = (ServerId(1).into(), ServerId(2).into());
     let cut = |model: &Model| {
-        (model.frame.cluster.network.is_cut(s1, s2), model.frame.cluster.network.is_cut(s2, s1))
+        (model.run.frame.cluster.network.is_cut(s1, s2), model.run.frame.cluster.network.is_cut(s2, s1))
     };
     run_first_match(&mut model, "cut S1 – S2");
     assert_eq!(cut(&model), (true, true));
@@ -202,10 +202,11 @@ fn palette_cuts_and_heals_links_and_exports() {
     assert_eq!(cut(&model), (true, false));
     assert!(!open(&mut model, "cut S1 S2").contains(&"Cut S1 → S2".to_string()), "it is cut already");
     run_first_match(&mut model, "shiviz");
-    let name = |effect: &SideEffect| matches!(effect, SideEffect::HandOver { name, .. } if name.ends_with("shiviz.log"));
-    assert!(model.errands.iter().any(name));
+    let name =
+        |effect: &Effect| matches!(effect, Effect::HandOver { name, .. } if name.ends_with("shiviz.log"));
+    assert!(model.effects.iter().any(name));
     run_first_match(&mut model, "save png ring");
-    assert!(model.errands.contains(&SideEffect::SavePicture(View::Ring, Format::Png)));
+    assert!(model.effects.contains(&Effect::SavePicture(View::Ring, Format::Png)));
     run_first_match(&mut model, "share run playing");
     assert!(model.screen.dialog == Some(Dialog::Share) && model.sharing.options.playing);
 }
@@ -263,5 +264,5 @@ fn the_tools_for_teaching_are_found_by_their_names() {
         run_first_match(&mut model, typed);
         assert_eq!(model.screen.shelf(), Some(shelf), "{typed}");
     }
-    assert!(model.learning.shows_homework_form && model.learning.results.is_none());
+    assert!(model.lesson.shows_homework_form && model.lesson.results.is_none());
 }

@@ -5,7 +5,6 @@ use crate::model::activity::{HistoryChange, HistoryEntry};
 use crate::model::layout::Shelf;
 use crate::model::msg::Msg;
 use crate::model::stage::StageMsg;
-use crate::time::playhead::playhead;
 use crate::tools::runs::set_trouble;
 
 impl Msg {
@@ -18,12 +17,12 @@ impl Msg {
 impl Model {
     /// Reports why the open run couldn't be saved, or with `None` that it is saved again.
     pub(super) fn report_saving(&mut self, trouble: Option<&str>) {
-        set_trouble(&mut playhead!(self), &mut self.runs, trouble.map(String::from));
+        set_trouble(&mut self.run, &mut self.runs, trouble.map(String::from));
     }
 
     /// Returns whether a lesson or the list of lessons is in sight, with no tool beside it.
     pub(super) fn shows_only_course(&self) -> bool {
-        let has_lesson = self.learning.link.is_some() && self.screen.tool().is_none();
+        let has_lesson = self.lesson.link.is_some() && self.screen.tool().is_none();
         has_lesson || self.screen.shelf() == Some(Shelf::Lessons)
     }
 

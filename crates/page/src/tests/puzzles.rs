@@ -52,30 +52,30 @@ fn a_clicker_reaches_every_question_and_then_plays_a_run() {
         assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
         update(&mut model, Msg::Page(Direction::Onward));
     }
-    assert!(!model.shows_puzzles() && model.playback.playing);
+    assert!(!model.shows_puzzles() && model.run.playback.playing);
     for _ in 0..20 {
-        assert_eq!(model.learning.trouble, None);
+        assert_eq!(model.lesson.trouble, None);
         if !model.shows_puzzles() {
             update(&mut model, Msg::Page(Direction::Onward));
         }
     }
-    assert!(model.shows_puzzles() && model.learning.progress.is_empty());
+    assert!(model.shows_puzzles() && model.lesson.progress.is_empty());
 }
 
 #[test]
 fn going_back_from_a_run_keeps_the_guess() {
     let mut model = page_fixture::at_address("#puzzle=20");
     update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(Some(Guess::Safe(3)))));
-    assert_eq!(model.learning.aside, Some(("misconceptions", "an-entry-on-a-majority-is-committed".into())));
+    assert_eq!(model.lesson.aside, Some(("misconceptions", "an-entry-on-a-majority-is-committed".into())));
     let before = model.puzzles.as_ref().unwrap().mode.clone();
     update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Loss(0))));
     assert!(!model.shows_puzzles());
     update(&mut model, Msg::linked("#puzzle=20".into()));
     assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().mode == before);
     update(&mut model, Msg::PlayOrPause);
-    assert!(!model.playback.playing, "shortcuts don't reach the run behind the puzzle");
+    assert!(!model.run.playback.playing, "shortcuts don't reach the run behind the puzzle");
     update(&mut model, Msg::linked(String::new()));
-    assert!(model.puzzles.is_none() && model.playback.playing);
+    assert!(model.puzzles.is_none() && model.run.playback.playing);
 }
 
 #[test]
@@ -108,5 +108,5 @@ fn only_the_first_answer_to_a_puzzle_counts() {
     for guess in [None, Some(Guess::Safe(3)), Some(Guess::Safe(2))] {
         update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(guess)));
     }
-    assert!(model.learning.progress.write().ends_with("\npuzzle 20 wrong\n"));
+    assert!(model.lesson.progress.write().ends_with("\npuzzle 20 wrong\n"));
 }

@@ -50,8 +50,8 @@ fn punctuation_and_escaped_separators_change_no_address() {
 #[test]
 fn homework_at_the_end_of_a_sentence_keeps_its_challenges_and_locks() {
     let model = open_address("#homework=outlive-two%2Cmake-logs-differ&amp;locks=faults%2csolutions.");
-    assert_eq!(model.learning.link, Some(Link::challenge("outlive-two")));
-    assert_eq!(model.learning.homework, ["outlive-two", "make-logs-differ"]);
+    assert_eq!(model.lesson.link, Some(Link::challenge("outlive-two")));
+    assert_eq!(model.lesson.homework, ["outlive-two", "make-logs-differ"]);
     assert_eq!(model.locks, Locks::read("faults,solutions"));
 }
 
@@ -89,7 +89,7 @@ fn a_lock_that_is_not_understood_is_reported_and_closes_hints_and_solutions() {
         assert!(model.notice.as_ref().unwrap().text.contains(quoted), "{:?}", model.notice);
         assert_eq!(address::derive(&model), format!("#challenge=elect-s3&locks={expected}"));
         update(&mut model, Msg::Learn(LessonMsg::Hint));
-        assert_eq!(model.learning.at.hints, 0);
+        assert_eq!(model.lesson.at.hints, 0);
     }
 }
 

@@ -24,7 +24,7 @@ fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
     let text = saved_run::write(&model);
     assert!(saved_run::is_modified(&text), "{text}");
     assert!(text.contains("# Modified Raft without persist-vote\n"));
-    assert_eq!(saved_run::read(&text).map(|kept| kept.recording), Ok(model.player.recording().clone()));
+    assert_eq!(saved_run::read(&text).map(|kept| kept.recording), Ok(model.run.player.recording().clone()));
 }
 
 /// Builds a changed run and its saved text.
@@ -34,7 +34,7 @@ fn model_and_saved_text() -> (Model, String) {
         command::run_command_line(&mut model, &line);
     }
     update(&mut model, Msg::Speed(4));
-    let before = Time(model.now.0 - 40_000);
+    let before = Time(model.run.now.0 - 40_000);
     update(&mut model, Msg::Seek(before));
     let text = saved_run::write(&model);
     (model, text)
@@ -49,13 +49,13 @@ fn saved_run_reopens_at_the_same_position() {
         ..StartupInput::default()
     };
     let mut again = page_fixture::in_new_tab(remembered);
-    assert_eq!(again.player.recording(), model.player.recording());
-    assert_eq!((again.now, again.latest), (model.now, model.latest));
-    assert_eq!(again.frame.event, model.frame.event);
-    assert_eq!((again.runs.name.as_str(), again.playback.stop), ("Mine", 4));
-    assert!(!again.playback.playing);
+    assert_eq!(again.run.player.recording(), model.run.player.recording());
+    assert_eq!((again.run.now, again.run.latest), (model.run.now, model.run.latest));
+    assert_eq!(again.run.frame.event, model.run.frame.event);
+    assert_eq!((again.runs.name.as_str(), again.run.playback.stop), ("Mine", 4));
+    assert!(!again.run.playback.playing);
     update(&mut again, Msg::Latest);
-    assert_eq!(again.frame.cluster.settings.link.loss.0, 50_000);
+    assert_eq!(again.run.frame.cluster.settings.link.loss.0, 50_000);
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn run_is_saved_after_its_first_change() {
     assert!(!needs_saving(&model));
     update(&mut model, Msg::Do(UserAction::SetX));
     update(&mut model, Msg::Do(UserAction::SetX));
-    assert_eq!(model.errands, [SideEffect::KeepRun]);
+    assert_eq!(model.effects, [Effect::KeepRun]);
 }
 
 #[test]
@@ -100,8 +100,8 @@ fn opening_a_script_runs_its_lines() {
     let mut model = new_model();
     let text = "cluster 3\nset reads=log\ngiven S1 term=1 log=1\ntimeout S1\nrun 100ms\nexpect leader S1\n";
     change(&mut model, RunsMsg::Opened { name: "story".into(), text: Ok(text.into()) });
-    assert_eq!(model.frame.cluster.machines.len(), 3);
-    assert_eq!(model.player.recording().setup.given.len(), 1);
+    assert_eq!(model.run.frame.cluster.machines.len(), 3);
+    assert_eq!(model.run.player.recording().setup.given.len(), 1);
     assert_eq!(
         console_lines(&model).last().map(String::as_str),
         Some("holds"),
@@ -109,27 +109,27 @@ fn opening_a_script_runs_its_lines() {
         console_lines(&model)
     );
     assert_eq!(model.runs.name, "story");
-    let end = model.now;
+    let end = model.run.now;
 
     let mut model = super::script_runner::opened_before_first_line(text);
-    let next = |model: &Model| model.stepping.as_ref().unwrap().next().cloned();
-    assert_eq!((next(&model), model.now), (Some((4, "timeout S1".into())), Time(0)));
+    let next = |model: &Model| model.run.script.as_ref().unwrap().next().cloned();
+    assert_eq!((next(&model), model.run.now), (Some((4, "timeout S1".into())), Time(0)));
     assert_eq!(statements(&model), [""; 0]);
     update(&mut model, Msg::Lines(ScriptMsg::Next));
     assert_eq!(next(&model), Some((5, "run 100ms".into())));
     update(&mut model, Msg::Page(crate::base::direction::Direction::Onward));
-    assert_eq!(model.now, Time(100_000), "the clicker runs a line too");
+    assert_eq!(model.run.now, Time(100_000), "the clicker runs a line too");
     update(&mut model, Msg::Lines(ScriptMsg::Rest));
-    assert_eq!((next(&model), model.now), (None, end));
+    assert_eq!((next(&model), model.run.now), (None, end));
     update(&mut model, Msg::Lines(ScriptMsg::Close));
-    assert_eq!(model.stepping, None);
+    assert_eq!(model.run.script, None);
 }
 
 #[test]
 fn unsaved_run_cannot_be_closed() {
     let (mut model, text) = model_and_saved_text();
     model.report_saving(Some("It does not fit."));
-    assert_eq!(model.telling.told.text, "Refused: It does not fit.");
+    assert_eq!(model.run.caption.told.text, "Refused: It does not fit.");
     let before = saved_run::write(&model);
     for leaving in
         [RunsMsg::New, RunsMsg::Opened { name: "a".into(), text: Ok(text) }, RunsMsg::Open("b".into())]
@@ -139,15 +139,15 @@ fn unsaved_run_cannot_be_closed() {
         assert_eq!(saved_run::write(&model), before);
     }
     // Deleting another run retries the save at once.
-    model.errands.clear();
+    model.effects.clear();
     change(&mut model, RunsMsg::Forget("another".into()));
     assert_eq!(
-        model.errands,
-        [SideEffect::DeleteRun { name: "another".into(), was_open: false }, SideEffect::KeepRun]
+        model.effects,
+        [Effect::DeleteRun { name: "another".into(), was_open: false }, Effect::KeepRun]
     );
     let name = model.runs.name.clone();
     change(&mut model, RunsMsg::Forget(name));
-    assert!(model.player.recording().acts.is_empty());
+    assert!(model.run.player.recording().acts.is_empty());
 }
 
 #[test]
@@ -155,11 +155,11 @@ fn run_names_are_unique() {
     let (mut model, _) = model_and_saved_text();
     let kept = vec![saved_run_info("Mine"), saved_run_info("Run 1")];
     model.runs.kept = kept;
-    model.errands.clear();
+    model.effects.clear();
     change(&mut model, RunsMsg::Name("Mine".into()));
     assert_eq!(model.runs.name, "Mine 2");
     // The old copy is deleted only after the new one is saved, because that save may fail.
-    assert_eq!(model.errands, [SideEffect::RenameRun("Run 1".into())]);
+    assert_eq!(model.effects, [Effect::RenameRun("Run 1".into())]);
     change(&mut model, RunsMsg::Name("  ".into()));
     assert_eq!(model.runs.name, "Mine 2");
 }

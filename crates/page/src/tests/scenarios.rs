@@ -19,13 +19,18 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
         let mut model = page_fixture::at_address(&scenario.fragment());
         assert!(of_notes(&model).1.starts_with("Coming up: "), "{}", scenario.id);
         watch(&mut model, 3);
-        assert_eq!(model.now, Time(0), "{}: its summary is being read", scenario.id);
+        assert_eq!(model.run.now, Time(0), "{}: its summary is being read", scenario.id);
         for number in 1..=slide(&model).count {
             if number > 1 {
                 update(&mut model, Msg::PlayOrPause);
             }
             watch(&mut model, MAX_STEP_SECONDS);
-            assert_eq!((slide(&model).number, model.playback.playing), (number, false), "{}", scenario.id);
+            assert_eq!(
+                (slide(&model).number, model.run.playback.playing),
+                (number, false),
+                "{}",
+                scenario.id
+            );
         }
         assert!(!needs_saving(&model));
         update(&mut model, Msg::Share(ShareMsg::Show));
@@ -43,7 +48,7 @@ fn the_back_button_returns_to_the_run_before() {
     assert_eq!(model.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
     update(&mut model, Msg::linked(String::new()));
     assert_eq!((statements(&model), model.runs.name.as_str()), (vec!["kill S1".into()], "Run 1"));
-    assert_eq!((model.unmodified_scenario(), model.playback.slowdown()), (None, 100));
+    assert_eq!((model.unmodified_scenario(), model.run.playback.slowdown()), (None, 100));
 }
 
 #[test]
@@ -51,7 +56,7 @@ fn a_changed_scenario_is_the_visitors_own_run() {
     let mut model = page_fixture::at_address("#scenario=crash");
     watch(&mut model, 3);
     update(&mut model, Msg::Act(Action::Split));
-    assert!(model.unmodified_scenario().is_none() && model.errands.contains(&SideEffect::KeepRun));
+    assert!(model.unmodified_scenario().is_none() && model.effects.contains(&Effect::KeepRun));
 }
 
 #[test]
@@ -68,7 +73,7 @@ fn an_unknown_scenario_is_named() {
 #[test]
 fn without_notes_the_clicker_goes_to_turning_points() {
     let mut model = new_model();
-    model.playback.still = true;
+    model.run.playback.still = true;
     // A timeout, the requests in flight, the first vote, and the vote that makes a majority.
     let leaders = [(); 4].map(|()| {
         update(&mut model, Msg::Page(Direction::Onward));
@@ -82,18 +87,18 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::base::direction::Direction;
     use crate::first_screen::guide;
     let mut model = page_fixture::at_address("#scenario=figure-8");
-    model.playback.still = true;
+    model.run.playback.still = true;
     for _ in 0..5 {
         update(&mut model, Msg::Page(Direction::Onward));
     }
-    let (step, next) = (slide(&model), crate::story::next(&model.frame.cluster, &model.guide.tried));
+    let (step, next) = (slide(&model), crate::story::next(&model.run.frame.cluster, &model.run.guide.tried));
     update(&mut model, Msg::Act(Action::Start));
     assert!(guide::card(&model, &next).is_some());
     update(&mut model, Msg::Step(Direction::Back));
     assert_eq!(guide::card(&model, &next), None);
     let way_back = heading::of(&model).unwrap().stops.leave.msg.unwrap();
     update(&mut model, way_back);
-    assert_eq!((slide(&model), model.playback.playing), (step, false));
+    assert_eq!((slide(&model), model.run.playback.playing), (step, false));
     assert!(model.unmodified_scenario().is_some());
 }
 
@@ -103,8 +108,8 @@ fn the_previous_turning_point_turns_the_clock_back_to_the_latest_event() {
     let mut model = page_fixture::at_address(
         "#script=cluster%203%0Aset%20timers=off%0Arun%2010ms%0Akill%20S1%0Arun%2050ms",
     );
-    model.playhead().go_to_latest();
-    assert_eq!(model.now, Time(60_000));
+    model.run.go_to_latest();
+    assert_eq!(model.run.now, Time(60_000));
     update(&mut model, Msg::Page(Direction::Back));
-    assert_eq!(model.now, Time(10_000));
+    assert_eq!(model.run.now, Time(10_000));
 }

@@ -25,13 +25,13 @@ pub(super) fn opened_before_first_line(text: &str) -> Model {
     let mut model = new_model();
     let script = crate::tools::console::script_runner::read_case(text, 0).unwrap();
     model.begin(script.setup.clone()).unwrap();
-    model.playback.pause(playback::Pause::Waiting);
-    model.stepping = Some(std::rc::Rc::new(script));
+    model.run.playback.pause(playback::Pause::Waiting);
+    model.run.script = Some(std::rc::Rc::new(script));
     model
 }
 
 fn progress(model: &Model) -> (usize, bool) {
-    (model.stepping.as_ref().unwrap().said, is_running(model))
+    (model.run.script.as_ref().unwrap().said, is_running(model))
 }
 
 /// Runs frames until the script ends, and returns their number.
@@ -47,15 +47,15 @@ fn batched_script_gives_the_same_recording() {
     let mut model = opened(&text);
     let (lines_run, more) = progress(&model);
     assert!((1..4_000).contains(&lines_run) && more && model.needs_frames(), "{lines_run} said at once");
-    assert!(!model.errands.contains(&SideEffect::KeepRun), "half of it is not kept");
+    assert!(!model.effects.contains(&Effect::KeepRun), "half of it is not kept");
     assert!(update(&mut model, Msg::Tick(16_000.0)), "how far it is is drawn");
     assert!(progress(&model).0 > lines_run);
     assert!(run_to_end(&mut model) > 1);
     assert_eq!(progress(&model), (8_000, false));
-    assert!(model.errands.contains(&SideEffect::KeepRun) && !model.needs_frames());
+    assert!(model.effects.contains(&Effect::KeepRun) && !model.needs_frames());
     let (recording, end) = Recording::of_script(&Script::parse(&text).unwrap()).unwrap();
-    assert_eq!((model.player.recording(), model.now), (&recording, end));
-    assert_eq!(model.frame.event.as_ref(), model.player.events().last(), "what it came to is shown");
+    assert_eq!((model.run.player.recording(), model.run.now), (&recording, end));
+    assert_eq!(model.run.frame.event.as_ref(), model.run.player.events().last(), "what it came to is shown");
 }
 
 #[test]
@@ -64,20 +64,20 @@ fn user_action_stops_a_script_and_it_can_resume() {
     let mut model = opened(&long_script(3_000));
     let lines_run = progress(&model).0;
     update(&mut model, Msg::PlayOrPause);
-    assert_eq!((progress(&model), model.playback.playing), ((lines_run, false), false));
+    assert_eq!((progress(&model), model.run.playback.playing), ((lines_run, false), false));
     update(&mut model, Msg::Lines(ScriptMsg::Next));
     assert_eq!(progress(&model), (lines_run + 1, false));
-    let before = model.now;
+    let before = model.run.now;
     update(&mut model, Msg::Lines(ScriptMsg::Rest));
     run_to_end(&mut model);
     assert_eq!(progress(&model), (6_000, false));
     // The last lines are undone one by one, and all batches before them in one step.
     let mut undone = 0;
-    while model.branches.can_undo_and_redo().0 && model.now > before {
+    while model.run.branches.can_undo_and_redo().0 && model.run.now > before {
         update(&mut model, Msg::Fork(BranchMsg::Undo));
         undone += 1;
     }
-    assert!((2..=100).contains(&undone) && model.now <= before, "{undone}");
+    assert!((2..=100).contains(&undone) && model.run.now <= before, "{undone}");
 }
 
 #[test]
@@ -94,9 +94,9 @@ fn huge_script_needs_confirmation() {
 fn each_run_of_a_file_can_be_opened() {
     let mut model = opened("cluster 3\ncase \"one\"\nkill S1\ncase \"two\"\nkill S2\nkill S3\n");
     let opened = |model: &Model| {
-        let stepping = model.stepping.as_ref().unwrap();
+        let stepping = model.run.script.as_ref().unwrap();
         let (cases, index) = stepping.cases.as_ref().unwrap();
-        (cases.names[*index].clone(), stepping.said, model.player.recording().acts.len())
+        (cases.names[*index].clone(), stepping.said, model.run.player.recording().acts.len())
     };
     assert_eq!(opened(&model), ("one".into(), 1, 1));
     update(&mut model, Msg::Lines(ScriptMsg::Case(1)));
@@ -107,9 +107,13 @@ fn each_run_of_a_file_can_be_opened() {
 fn next_line_waits_for_a_long_seek() {
     let mut model = opened("cluster 5\nrun 200s\nkill S1\n");
     assert_eq!(progress(&model), (1, true));
-    assert!(model.now > Time(0) && model.now < Time(200_000_000), "it is on its way: {:?}", model.now);
+    assert!(
+        model.run.now > Time(0) && model.run.now < Time(200_000_000),
+        "it is on its way: {:?}",
+        model.run.now
+    );
     assert!(run_to_end(&mut model) > 2, "it goes on from frame to frame");
-    let recording = model.player.recording();
+    let recording = model.run.player.recording();
     assert_eq!(recording.acts.last().map(|act| act.at), Some(Time(200_000_000)));
 }
 
@@ -117,14 +121,14 @@ fn next_line_waits_for_a_long_seek() {
 fn action_during_a_long_seek_applies_at_the_time_reached() {
     let (mut model, leader) = with_a_leader();
     command::run_command_line(&mut model, "run 1000s");
-    let reached = model.now;
+    let reached = model.run.now;
     update(&mut model, Msg::Say(Statement::Kill(leader)));
     assert_eq!(
-        (model.now, model.latest, model.goal),
+        (model.run.now, model.run.latest, model.run.goal),
         (reached, reached, None),
         "that no future was there is known"
     );
     command::run_command_line(&mut model, "run 1000s");
     update(&mut model, Msg::PlayOrPause);
-    assert!(model.goal.is_none() && model.playback.playing, "it goes on as slowly as usual");
+    assert!(model.run.goal.is_none() && model.run.playback.playing, "it goes on as slowly as usual");
 }

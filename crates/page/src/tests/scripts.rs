@@ -63,9 +63,9 @@ fn run_in_library(text: &str) -> Outcome {
 }
 
 fn read_outcome(model: &Model, failures: Option<String>) -> Outcome {
-    let mut player = model.player.clone();
-    player.seek(model.latest);
-    (player.recording().clone(), model.latest, failures, player.checked().witness.violations().len())
+    let mut player = model.run.player.clone();
+    player.seek(model.run.latest);
+    (player.recording().clone(), model.run.latest, failures, player.checked().witness.violations().len())
 }
 
 /// Checks a script with one case as a file, stopped before its first line, and as a link.
@@ -74,19 +74,19 @@ fn check_everywhere(text: &str) -> Outcome {
     let mut file = opened(text);
     for pass in ["opened", "stopped"] {
         run_to_end(&mut file);
-        let outcome = read_outcome(&file, describe_wrong_lines(&file.script.failures));
+        let outcome = read_outcome(&file, describe_wrong_lines(&file.run.script_progress.failures));
         assert!(
             outcome == expected,
             "{pass}: {:?} {:?}\n{text}",
             (outcome.1, outcome.2, outcome.3),
             statements(&file)
         );
-        assert!(file.branches.all.is_empty(), "{text}");
+        assert!(file.run.branches.all.is_empty(), "{text}");
         file = opened_before_first_line(text);
         update(&mut file, Msg::Lines(ScriptMsg::Rest));
     }
     // A link's work is limited.
-    if text.len() < 64 << 10 && file.player.timeline().last().0 < 100_000 {
+    if text.len() < 64 << 10 && file.run.player.timeline().last().0 < 100_000 {
         let mut link = new_model();
         update(&mut link, Msg::linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
         assert!(
@@ -189,16 +189,16 @@ fn a_file_with_captions_is_a_story_and_can_be_stepped_through() {
     let text = "run 400ms\ncaption First we wait\nkill S1\nkill S1\nexpect refused\nrun 1s\nnote \"Done\"\n";
     let model = opened(text);
     assert_eq!(model.layout().narrator, Some(Narrator::Notes));
-    assert_eq!((notes::slide(&model).text.as_deref(), model.now), (Some("First we wait"), Time(400_000)));
+    assert_eq!((notes::slide(&model).text.as_deref(), model.run.now), (Some("First we wait"), Time(400_000)));
     let mut model = opened_before_first_line(text);
-    assert_eq!((model.layout().narrator, model.latest), (Some(Narrator::Script), Time(0)));
+    assert_eq!((model.layout().narrator, model.run.latest), (Some(Narrator::Script), Time(0)));
     for executed in [0, 1, 2, 2, 2, 2, 3] {
         update(&mut model, Msg::Page(Direction::Onward));
-        assert_eq!(model.player.executed_statement_count(), executed);
+        assert_eq!(model.run.player.executed_statement_count(), executed);
         // A reload keeps only the lines and their count.
-        model.script = Default::default();
+        model.run.script_progress = Default::default();
     }
-    assert_eq!(model.stepping.as_ref().unwrap().failed, None);
+    assert_eq!(model.run.script.as_ref().unwrap().failed, None);
 }
 
 proptest::proptest! {
@@ -209,7 +209,7 @@ proptest::proptest! {
         for (kind, percent) in moves {
             let msg = match kind {
                 0..=2 => Msg::Lines(ScriptMsg::Next),
-                3 => Msg::Seek(Time(model.latest.0 * percent / 100)),
+                3 => Msg::Seek(Time(model.run.latest.0 * percent / 100)),
                 4 => Msg::Try(["heal", "run 30ms"][percent as usize % 2].into()),
                 5 => Msg::Fork(BranchMsg::Open(percent as u32 % 2)),
                 _ => Msg::Lines(ScriptMsg::Stop),
@@ -217,7 +217,7 @@ proptest::proptest! {
             update(&mut model, msg);
         }
         update(&mut model, Msg::Lines(ScriptMsg::Rest));
-        let runs = model.branches.all.iter().map(|branch| &*branch.run).chain([model.player.recording()]);
+        let runs = model.run.branches.all.iter().map(|branch| &*branch.run).chain([model.run.player.recording()]);
         let mut recorded = std::collections::BTreeSet::new();
         for run in runs {
             let writes = run.acts.iter().map(|act| act.statement.to_string()).filter(|it| it.starts_with("INCR"));
@@ -245,7 +245,10 @@ fn a_script_goes_on_in_the_branch_that_the_visitor_has_begun() {
     update(&mut model, Msg::Lines(ScriptMsg::Next));
     enter(&mut model, "kill S2");
     update(&mut model, Msg::Lines(ScriptMsg::Rest));
-    assert_eq!((statements(&model).join("; "), model.script.failures.len()), ("kill S2; kill S1".into(), 1));
+    assert_eq!(
+        (statements(&model).join("; "), model.run.script_progress.failures.len()),
+        ("kill S2; kill S1".into(), 1)
+    );
 }
 
 #[test]
@@ -267,7 +270,7 @@ fn a_script_names_the_subjects_of_its_stops_and_its_saved_run_keeps_them() {
         opened("# Subject 2: logs\n# Subject 3: ring\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s\nnote \"c\"");
     for mut model in [opened(&saved_run::write(&file)), file] {
         let has_logs = [1, 2, 3].map(|stop| {
-            notes::go_to_number(&mut model.playhead(), stop);
+            notes::go_to_number(&mut model.run, stop);
             subject::of(&model).has_logs
         });
         assert_eq!(has_logs, [false, true, false]);
@@ -278,14 +281,14 @@ fn a_script_names_the_subjects_of_its_stops_and_its_saved_run_keeps_them() {
 #[test]
 fn a_file_with_wrong_lines_can_be_corrected_and_opened() {
     let mut model = opened("kill S1\nkill S9");
-    assert_eq!(model.script.draft.as_ref().unwrap().text, "kill S1\nkill S9");
+    assert_eq!(model.run.script_progress.draft.as_ref().unwrap().text, "kill S1\nkill S9");
     let edit = StorageMsg::DraftEdited(Some("kill S1\nkill S2".into()));
     update(&mut model, Msg::Stage(StageMsg::Storage(edit)));
-    let draft = model.script.draft.clone().unwrap();
+    let draft = model.run.script_progress.draft.clone().unwrap();
     update(
         &mut model,
         Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name: draft.name, text: Ok(draft.text) })),
     );
     assert_eq!(statements(&model), ["kill S1", "kill S2"]);
-    assert!(model.script.draft.is_none());
+    assert!(model.run.script_progress.draft.is_none());
 }

@@ -10,7 +10,6 @@ use crate::model::search::worker::{BestRun, SearchRequest, WorkerReport};
 use crate::model::search::{SearchMsg, SearchStatus};
 use crate::raft::rules::Rule;
 use crate::time::notes;
-use crate::time::playhead::playhead;
 
 fn step(model: &mut Model, step: SearchMsg) {
     update(model, Msg::Search(step));
@@ -18,16 +17,16 @@ fn step(model: &mut Model, step: SearchMsg) {
 
 fn status_after(model: &mut Model, message: WorkerReport) -> String {
     step(model, SearchMsg::Told(Some(message)));
-    model.searching.describe()
+    model.search.describe()
 }
 
 /// Returns the request that the model sent to its worker.
 fn sent_request(model: &mut Model) -> SearchRequest {
-    let order = model.errands.iter().find_map(|effect| match effect {
-        SideEffect::Search(order) => Some(*order),
+    let order = model.effects.iter().find_map(|effect| match effect {
+        Effect::Search(order) => Some(*order),
         _ => None,
     });
-    model.errands.clear();
+    model.effects.clear();
     order.expect("a worker is sent for")
 }
 
@@ -64,10 +63,10 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     );
     let text = status_after(&mut model, WorkerReport::Over(100));
     assert!(text.starts_with("Found in 100 runs: 2 events without “a majority elects”."), "{text}");
-    assert!(model.errands.contains(&SideEffect::EndSearch));
+    assert!(model.effects.contains(&Effect::EndSearch));
     assert_eq!(model.runs.name, "Without “a majority elects”");
-    assert!(!model.playback.playing && model.frame.violations.is_empty());
-    assert!(!model.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
+    assert!(!model.run.playback.playing && model.run.frame.violations.is_empty());
+    assert!(!model.run.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
     assert_eq!((notes::slide(&model).number, model.screen.tool()), (1, None));
     let mut reopened = new_model();
     // The story was written in another language than the one in which it is read.
@@ -78,8 +77,8 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     for model in [&mut model, &mut reopened] {
         let mut tools = Vec::new();
         for number in 2..=notes::slide(model).count {
-            notes::go_to_number(&mut model.playhead(), number);
-            failure::on_arrival(&mut playhead!(model), &mut model.screen, &mut model.inside, number);
+            notes::go_to_number(&mut model.run, number);
+            failure::on_arrival(&mut model.run, &mut model.screen, number);
             tools.push(model.screen.tool());
         }
         tools.dedup();
@@ -87,7 +86,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     }
     assert!(
         notes::slide(&model).text.unwrap().starts_with("The write SET x 2 is lost")
-            && !model.frame.violations.is_empty()
+            && !model.run.frame.violations.is_empty()
     );
     assert!(faults::list(&model).is_empty(), "the story hides the search's settings");
     update(&mut model, Msg::Try("kill S3".into()));
@@ -111,11 +110,11 @@ fn an_empty_search_result_is_not_reported_as_proof() {
 #[test]
 fn a_worker_that_fails_changes_nothing() {
     let (mut model, _) = with_a_leader();
-    let before = model.player.recording().clone();
+    let before = model.run.player.recording().clone();
     step(&mut model, SearchMsg::Begin(Rule::PersistVote));
     step(&mut model, SearchMsg::Told(None));
-    assert_eq!(model.searching.describe(), "The search stopped unexpectedly. Your cluster is unaffected.");
-    assert_eq!(model.player.recording(), &before);
+    assert_eq!(model.search.describe(), "The search stopped unexpectedly. Your cluster is unaffected.");
+    assert_eq!(model.run.player.recording(), &before);
 }
 
 #[test]
@@ -127,10 +126,10 @@ fn reports_after_cancelling_are_ignored() {
     let best = best_result(sent_request(&mut model));
     status_after(&mut model, WorkerReport::Tried(60));
     step(&mut model, SearchMsg::Cancel);
-    assert_eq!(model.searching.describe(), "Cancelled after 60 runs");
+    assert_eq!(model.search.describe(), "Cancelled after 60 runs");
     status_after(&mut model, WorkerReport::Found(best));
     status_after(&mut model, WorkerReport::Over(100));
-    assert_eq!((model.searching.describe().as_str(), model.runs.name), ("Cancelled after 60 runs", name));
+    assert_eq!((model.search.describe().as_str(), model.runs.name), ("Cancelled after 60 runs", name));
 }
 
 #[test]
@@ -142,7 +141,7 @@ fn result_does_not_replace_an_unsaved_run() {
     model.report_saving(Some("It does not fit."));
     status_after(&mut model, WorkerReport::Found(best));
     step(&mut model, SearchMsg::Take);
-    assert!(matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. }))));
+    assert!(matches!(model.search.latest, Some((_, SearchStatus::Waits { .. }))));
     model.report_saving(None);
     step(&mut model, SearchMsg::Take);
     assert_eq!(model.runs.name, "Without “a majority elects”");
@@ -156,7 +155,7 @@ fn result_does_not_close_a_challenge_by_itself() {
     let best = best_result(sent_request(&mut model));
     status_after(&mut model, WorkerReport::Found(best));
     let text = status_after(&mut model, WorkerReport::Over(100));
-    assert!(model.learning.task().is_some(), "{text}");
+    assert!(model.lesson.task().is_some(), "{text}");
 
     step(&mut model, SearchMsg::Take);
     assert_eq!(model.runs.name, "Without “a majority elects”");

@@ -43,13 +43,18 @@ fn a_run_opens_with_its_branches() {
         ("Membership", stored_item("run.Membership"), 1_600_000),
     ] {
         let mut model = open(name, text);
-        let found: Vec<(&str, usize)> =
-            model.branches.all.iter().map(|branch| (branch.name.as_str(), branch.run.acts.len())).collect();
+        let found: Vec<(&str, usize)> = model
+            .run
+            .branches
+            .all
+            .iter()
+            .map(|branch| (branch.name.as_str(), branch.run.acts.len()))
+            .collect();
         assert_eq!(found, [("Main", 6), ("remove S5", 8), ("set sessions=off", 5)]);
-        assert_eq!((model.branches.name(), model.latest), ("set sessions=off", Time(latest)));
-        let main = model.branches.all[0].id;
+        assert_eq!((model.run.branches.name(), model.run.latest), ("set sessions=off", Time(latest)));
+        let main = model.run.branches.all[0].id;
         update(&mut model, Msg::Fork(BranchMsg::Open(main)));
-        assert_eq!((model.player.recording().acts.len(), model.latest), (6, Time(4_800_000)));
+        assert_eq!((model.run.player.recording().acts.len(), model.run.latest), (6, Time(4_800_000)));
     }
 }
 
@@ -58,8 +63,8 @@ fn the_run_that_was_left_open_is_open_again() {
     let (name, text) = (stored_item("open"), stored_item("run.Run 1"));
     let model =
         page_fixture::in_new_tab(StartupInput { left_open: Some((name, text)), ..StartupInput::default() });
-    assert_eq!((model.runs.name.as_str(), model.player.recording().acts.len()), ("Run 1", 5));
-    assert_eq!(open("Leases", stored_item("run.Leases")).player.recording().acts.len(), 8);
+    assert_eq!((model.runs.name.as_str(), model.run.player.recording().acts.len()), ("Run 1", 5));
+    assert_eq!(open("Leases", stored_item("run.Leases")).run.player.recording().acts.len(), 8);
 }
 
 #[test]
@@ -69,8 +74,11 @@ fn links_open_in_the_page() {
         let fragment = text.lines().next().unwrap().trim_start_matches("# Link ").to_owned();
         let (link, _) = Link::decode(&fragment).unwrap();
         let model = page_fixture::at_address(&fragment);
-        assert_eq!(*model.player.recording(), link.recording, "{name}");
-        assert_eq!((model.now, model.latest, model.locks), (link.now.at, link.end, link.options.locks));
+        assert_eq!(*model.run.player.recording(), link.recording, "{name}");
+        assert_eq!(
+            (model.run.now, model.run.latest, model.locks),
+            (link.now.at, link.end, link.options.locks)
+        );
     }
 }
 

@@ -15,7 +15,7 @@ use crate::story::Action;
 pub(super) fn settled() -> Model {
     let mut model = new_model();
     update(&mut model, Msg::Escape);
-    play_until(&mut model, |model| model.frame.cluster.highest_applied().0 > 0);
+    play_until(&mut model, |model| model.run.frame.cluster.highest_applied().0 > 0);
     model
 }
 
@@ -48,7 +48,7 @@ fn await_reply(model: &mut Model, expected: &str) -> f64 {
 
 pub(super) fn press_offer(model: &mut Model, label: &str) {
     transcript::sync(model, false);
-    let offers = model.transcript.items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
+    let offers = model.run.transcript.items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
     let (_, msg) = { offers }.find(|(text, _)| text == label).expect(label);
     update(model, Msg::Stage(msg));
 }
@@ -95,10 +95,10 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
     for (line, offer) in [("GET pet", "HGETALL pet"), ("name = Sam Lee", "SET name \"Sam Lee\"")] {
         let before = statements(&model);
         enter(&mut model, line);
-        assert_eq!((&*model.talk.input, statements(&model)), (line, before));
-        assert_eq!(model.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+        assert_eq!((&*model.run.console.input, statements(&model)), (line, before));
+        assert_eq!(model.run.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
         update(&mut model, Msg::Stage(StageMsg::Run(offer.into())));
-        assert_eq!((&*model.talk.input, &model.stage.mistake), ("", &None));
+        assert_eq!((&*model.run.console.input, &model.run.stage.mistake), ("", &None));
         assert!(replies(&model)[0].starts_with(offer));
     }
 }
@@ -107,18 +107,18 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
 fn help_opens_on_the_stage_and_escape_closes_it() {
     let mut model = settled();
     enter(&mut model, "help");
-    assert_eq!(model.stage.help, Some(Help::Overview));
+    assert_eq!(model.run.stage.help, Some(Help::Overview));
     enter(&mut model, "help HSET");
-    assert!(matches!(&model.stage.help, Some(Help::Topic(text)) if text.contains("HSET")));
+    assert!(matches!(&model.run.stage.help, Some(Help::Topic(text)) if text.contains("HSET")));
     update(&mut model, Msg::Escape);
-    assert_eq!(model.stage.help, None);
+    assert_eq!(model.run.stage.help, None);
 }
 
 #[test]
 fn an_answer_comes_in_about_five_seconds_after_the_old_leader_is_back() {
     let mut model = settled();
     enter(&mut model, "kill S1");
-    play_until(&mut model, |model| queue::settled_leader(&model.frame.cluster).is_some());
+    play_until(&mut model, |model| queue::settled_leader(&model.run.frame.cluster).is_some());
     watch(&mut model, 10);
     enter(&mut model, "start S1");
     enter(&mut model, "SET y 2");
@@ -141,12 +141,12 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
     for (seconds_before_healing, remark) in [(0, ""), (40, " The client only timed out.")] {
         let mut model = settled();
         update(&mut model, Msg::Act(Action::Split));
-        while queue::other_target(&model.stage, &model.frame.cluster).is_none() {
+        while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
             watch(&mut model, 1);
         }
         update(&mut model, Msg::Stage(StageMsg::Target(ServerId(1))));
         enter(&mut model, "SET x 2");
-        let other = queue::other_target(&model.stage, &model.frame.cluster).unwrap();
+        let other = queue::other_target(&model.run.stage, &model.run.frame.cluster).unwrap();
         update(&mut model, Msg::Stage(StageMsg::Target(other)));
         enter(&mut model, "SET x 3");
         await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
@@ -177,7 +177,7 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
     await_reply(&mut model, "remove S3 → Removed. Switched off.");
     assert_eq!(replies(&model)[1], "add S7 → Joined, with a vote.");
     assert_eq!(statements(&model), ["add S6", "add S7", "remove S3", "kill S3"]);
-    let voters = &queue::settled_leader(&model.frame.cluster).unwrap().configuration().voters;
+    let voters = &queue::settled_leader(&model.run.frame.cluster).unwrap().configuration().voters;
     assert_eq!(voters.iter().map(|id| id.0).collect::<Vec<_>>(), [1, 2, 4, 5, 6, 7]);
 }
 
@@ -207,8 +207,8 @@ fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_v
     let lines =
         ["partition S1 S2 | S3 S4 S5", "timeout S3", "run 100ms", "add S6 learner", "run 100ms", "kill S3"];
     lines.iter().for_each(|line| enter(&mut model, line));
-    assert_eq!(model.frame.cluster.leader(), Some(ServerId(1)));
-    assert!(is_member(&model.frame.cluster, ServerId(6)));
+    assert_eq!(model.run.frame.cluster.leader(), Some(ServerId(1)));
+    assert!(is_member(&model.run.frame.cluster, ServerId(6)));
     ["heal", "run 2s"].iter().for_each(|line| enter(&mut model, line));
     update(&mut model, Msg::Select(Some(Selection::Server(ServerId(6)))));
     assert!(menu::open(&model).unwrap().items.iter().any(|item| item.label == "Promote" && item.is_main));
@@ -218,18 +218,18 @@ fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_v
 fn closing_a_messages_menu_ends_its_pause_unless_the_user_has_paused_or_acted() {
     for (is_paused, line, plays) in [(false, "", true), (true, "", false), (false, "kill S2", false)] {
         let mut model = settled();
-        play_until(&mut model, |model| !model.frame.cluster.network.in_flight.is_empty());
+        play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
         if is_paused {
             update(&mut model, Msg::PlayOrPause);
         }
-        let message = *model.frame.cluster.network.in_flight.keys().next().unwrap();
+        let message = *model.run.frame.cluster.network.in_flight.keys().next().unwrap();
         update(&mut model, Msg::Select(Some(Selection::Message(message))));
-        assert!(!model.playback.playing);
+        assert!(!model.run.playback.playing);
         if !line.is_empty() {
             enter(&mut model, line);
         }
         update(&mut model, Msg::Select(None));
-        assert_eq!(model.playback.playing, plays, "{is_paused}, {line}");
+        assert_eq!(model.run.playback.playing, plays, "{is_paused}, {line}");
     }
 }
 
@@ -245,7 +245,7 @@ fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");
     await_reply(&mut model, "remove leader → Removed. Switched off.");
-    let seats = |model: &Model| Vec::from_iter(seated_servers(&model.frame.cluster).map(|id| id.0));
+    let seats = |model: &Model| Vec::from_iter(seated_servers(&model.run.frame.cluster).map(|id| id.0));
     assert_eq!(seats(&model), [2, 3, 4, 5]);
     press_menu(&mut model, 1, "Switch on");
     assert_eq!(seats(&model), [1, 2, 3, 4, 5]);
@@ -280,7 +280,7 @@ fn a_further_split_heals_nothing() {
     let mut model = settled();
     let split_off = |model: &Model, chosen: &[u16]| {
         let chosen: Vec<ServerId> = chosen.iter().copied().map(ServerId).collect();
-        network::split(&model.frame.cluster, &network::separable_servers(model), &chosen)
+        network::split(&model.run.frame.cluster, &network::separable_servers(model), &chosen)
     };
     for chosen in [&[1][..], &[2, 3], &[3, 4]] {
         let press = split_off(&model, chosen).unwrap();
@@ -295,10 +295,10 @@ fn a_further_split_heals_nothing() {
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
     update(&mut model, Msg::Act(Action::Split));
-    while queue::other_target(&model.stage, &model.frame.cluster).is_none() {
+    while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
         watch(&mut model, 1);
     }
-    let new_leader = queue::target(&model.stage, &model.frame.cluster).unwrap();
+    let new_leader = queue::target(&model.run.stage, &model.run.frame.cluster).unwrap();
     for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
         update(&mut model, Msg::Stage(StageMsg::Target(leader)));
         update(&mut model, Msg::Act(Action::Write));
@@ -311,7 +311,7 @@ fn the_write_button_goes_to_the_chosen_side() {
 fn a_name_that_the_card_asks_for_needs_no_quotes() {
     let mut model = settled();
     update(&mut model, Msg::Stage(StageMsg::AskName));
-    let line = format!("{}Sam Lee", model.talk.input);
+    let line = format!("{}Sam Lee", model.run.console.input);
     enter(&mut model, &line);
     assert_eq!(statements(&model), ["SET name \"Sam Lee\" @S1"]);
 }
@@ -341,11 +341,11 @@ fn details_opens_the_inspector_in_the_place_of_the_menu() {
 fn closing_share_resumes_only_a_run_that_was_playing() {
     for (was_playing, close) in [(true, Msg::CloseDialog), (true, Msg::Escape), (false, Msg::CloseDialog)] {
         let mut model = settled();
-        model.playback.playing = was_playing;
+        model.run.playback.playing = was_playing;
         update(&mut model, Msg::Share(ShareMsg::Show));
-        assert!(!model.playback.playing);
+        assert!(!model.run.playback.playing);
         update(&mut model, close);
-        assert_eq!(model.playback.playing, was_playing);
+        assert_eq!(model.run.playback.playing, was_playing);
     }
 }
 
@@ -366,5 +366,5 @@ fn healing_says_that_messages_are_still_lost_and_offers_to_stop_that() {
     enter(&mut model, "heal");
     assert_eq!(replies(&model)[0], "heal → Done. Messages are being lost. [Stop losing them]");
     press_offer(&mut model, "Stop losing them");
-    assert_eq!(model.frame.cluster.settings.link.loss.0, 0);
+    assert_eq!(model.run.frame.cluster.settings.link.loss.0, 0);
 }

@@ -29,9 +29,9 @@ const MAX_FRAMES_TO_A_STOP: usize = 41;
 fn play_to_stop(model: &mut Model) -> Vec<Vec<&'static str>> {
     update(model, NEXT);
     let mut frames = Vec::new();
-    while model.playback.playing {
+    while model.run.playback.playing {
         update(model, Msg::Tick(FRAME_MICROS));
-        frames.push(model.frame.cluster.network.in_flight.values().map(|it| it.packet.kind()).collect());
+        frames.push(model.run.frame.cluster.network.in_flight.values().map(|it| it.packet.kind()).collect());
         assert!(frames.len() <= MAX_FRAMES_TO_A_STOP, "{}: {:?}", model.runs.name, slide(model));
     }
     frames
@@ -68,14 +68,14 @@ fn next_plays_to_each_caption_within_four_seconds_and_back_returns() {
         let mut model = opened(open);
         let mut visited = Vec::new();
         for number in slide(&model).number..slide(&model).count {
-            visited.push(model.player.time_and_event_count());
+            visited.push(model.run.player.time_and_event_count());
             assert!(!play_to_stop(&mut model).is_empty());
             assert_eq!(slide(&model).number, number + 1, "{}", model.runs.name);
         }
         assert!(visited.len() >= 2, "{}", model.runs.name);
         while let Some(position) = visited.pop() {
             update(&mut model, BACK);
-            assert_eq!(model.player.time_and_event_count(), position, "{}", model.runs.name);
+            assert_eq!(model.run.player.time_and_event_count(), position, "{}", model.runs.name);
         }
     }
 }
@@ -91,7 +91,7 @@ fn a_second_press_and_reduced_motion_arrive_where_playing_does() {
             update(&mut pressed, NEXT);
             update(&mut pressed, NEXT);
             update(&mut still, NEXT);
-            let stop = |it: &Model| (it.player.time_and_event_count(), it.playback.playing);
+            let stop = |it: &Model| (it.run.player.time_and_event_count(), it.run.playback.playing);
             assert_eq!([stop(&pressed), stop(&still)], [stop(&played); 2]);
         }
     }
@@ -114,7 +114,7 @@ fn a_saved_run_opens_as_its_link_does() {
     let layout = saved.layout();
     update(&mut saved, Msg::Share(ShareMsg::Show));
     let linked = opened(Msg::linked(saved.sharing.fragment.clone()));
-    assert_eq!((place(&linked), linked.now, linked.layout()), (place(&saved), saved.now, layout));
+    assert_eq!((place(&linked), linked.run.now, linked.layout()), (place(&saved), saved.run.now, layout));
 }
 
 #[test]
@@ -124,8 +124,8 @@ fn the_clicker_goes_through_the_playlist_in_both_directions() {
         page_fixture::in_new_tab(StartupInput { runs: runs.into(), still: true, ..StartupInput::default() });
     let mut send = |msg| {
         update(&mut model, msg);
-        for effect in std::mem::take(&mut model.errands) {
-            if let SideEffect::FetchRun(name) = effect {
+        for effect in std::mem::take(&mut model.effects) {
+            if let Effect::FetchRun(name) = effect {
                 update(&mut model, Msg::Runs(RunsMsg::Opened { name, text: Ok(demo()) }));
             }
         }
@@ -161,7 +161,7 @@ fn blanking_and_escape_keep_the_stop() {
         update(&mut model, Msg::Present);
         play_to_stop(&mut model);
         play_to_stop(&mut model);
-        let state = |it: &Model| (slide(it), it.now, it.playback.playing, it.layout().narrator);
+        let state = |it: &Model| (slide(it), it.run.now, it.run.playback.playing, it.layout().narrator);
         let stop = state(&model);
 
         for (name, is_blank) in [("b", true), ("b", false), (".", true), (".", false), ("Escape", false)] {
@@ -179,23 +179,23 @@ fn compared_runs_play_on_one_clock_and_stop_for_either() {
     let mut visited = Vec::new();
     let mut told = Vec::new();
     for _ in 0..10 {
-        visited.push(model.beside.as_ref().unwrap().at);
+        visited.push(model.run.run_comparison.as_ref().unwrap().at);
         update(&mut model, NEXT);
         for _ in 0..MAX_FRAMES_TO_A_STOP {
             update(&mut model, Msg::Tick(FRAME_MICROS));
-            let both = model.beside.as_ref().unwrap();
+            let both = model.run.run_comparison.as_ref().unwrap();
             assert_eq!(both.players.each_ref().map(|player| player.now()), [both.at; 2]);
         }
-        told.push(model.beside.as_ref().unwrap().told.clone());
+        told.push(model.run.run_comparison.as_ref().unwrap().told.clone());
     }
     for (side, words) in [(0, "RequestVote"), (1, "PreVote"), (0, "leads term 1")] {
         assert!(told.iter().any(|both| both[side].contains(words)), "{words}: {told:#?}");
     }
     while let Some(at) = visited.pop() {
         update(&mut model, BACK);
-        assert_eq!(model.beside.as_ref().unwrap().at, at);
+        assert_eq!(model.run.run_comparison.as_ref().unwrap().at, at);
     }
-    assert_eq!(model.now, Time(0), "the open run stays where it was");
+    assert_eq!(model.run.now, Time(0), "the open run stays where it was");
 }
 
 #[test]
@@ -206,7 +206,7 @@ fn a_comparison_stops_at_the_captions_if_there_are_any() {
     for (press, at, caption) in [(NEXT, 1_000_000, "one"), (NEXT, 2_000_000, "two"), (BACK, 1_000_000, "one")]
     {
         update(&mut model, press);
-        let both = model.beside.as_ref().unwrap();
+        let both = model.run.run_comparison.as_ref().unwrap();
         assert_eq!((both.at.0, &*both.told[0]), (at, caption));
         assert_ne!(both.told[1], caption, "it may not hold for the other run");
     }
@@ -220,7 +220,7 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
     }
     let prepared = (place(&model), statements(&model));
     update(&mut model, Msg::Stage(StageMsg::Run("kill S1\nSET y 2".into())));
-    assert!(model.layout().narrator.is_none() && !model.stage.queue.is_empty());
+    assert!(model.layout().narrator.is_none() && !model.run.stage.queue.is_empty());
     model.runs.kept.push(SavedRunInfo { name: model.runs.name.clone(), size: 1, modified: false });
     let reopen =
         Msg::Runs(RunsMsg::Opened { name: model.runs.name.clone(), text: Ok(saved_run::write(&model)) });
@@ -237,7 +237,7 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
             update(&mut model, way_back.clone());
             model.layout().narrator.is_some()
         });
-        assert!(has_returned && model.stage.queue.is_empty(), "{way_back:?}");
+        assert!(has_returned && model.run.stage.queue.is_empty(), "{way_back:?}");
         assert_eq!((place(&model), statements(&model)), prepared, "{way_back:?}");
     }
 }

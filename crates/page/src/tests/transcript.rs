@@ -10,14 +10,14 @@ fn run_lines(model: &mut Model, lines: &[&str]) {
 
 /// Returns each line and whether it is after the playhead.
 fn lines_with_future_flag(model: &Model) -> Vec<(String, bool)> {
-    model.talk.lines.iter().map(|line| (line.to_string(), line.later)).collect()
+    model.run.console.lines.iter().map(|line| (line.to_string(), line.later)).collect()
 }
 
 #[test]
 fn seeking_back_hides_answers_and_marks_later_statements() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["SET x 1"]);
-    let asked = model.now;
+    let asked = model.run.now;
     run_lines(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
     let end = lines_with_future_flag(&model);
     assert!(end[1].0.starts_with("OK  index 2 · "), "{end:?}");
@@ -43,7 +43,7 @@ fn replication_status_is_updated_after_the_leader_crashes() {
     run_lines(&mut model, &["SET x 1"]);
     let step_until_stored_on = |model: &mut Model, servers: usize| {
         let stored = |model: &Model| {
-            let machines = model.frame.cluster.machines.values();
+            let machines = model.run.frame.cluster.machines.values();
             machines.filter(|machine| machine.disk.durable.log.last_index().0 >= 2).count()
         };
         while stored(model) < servers {
@@ -54,7 +54,7 @@ fn replication_status_is_updated_after_the_leader_crashes() {
     run_lines(&mut model, &[&format!("kill {leader}")]);
     step_until_stored_on(&mut model, 5);
     let answer =
-        model.talk.lines.iter().find(|line| matches!(line.words, LineContent::Answer { .. })).unwrap();
+        model.run.console.lines.iter().find(|line| matches!(line.words, LineContent::Answer { .. })).unwrap();
     assert!(answer.to_string().contains("on S1 S2 S3 S4 S5"), "{answer}");
 }
 
@@ -63,13 +63,13 @@ fn playhead_can_be_between_simultaneous_statements() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["pause S4", "pause S5"]);
     update(&mut model, Msg::Step(Direction::Back));
-    assert!(!model.frame.cluster.machines[&ServerId(5)].paused);
+    assert!(!model.run.frame.cluster.machines[&ServerId(5)].paused);
     assert_eq!(
         lines_with_future_flag(&model).iter().map(|(_, later)| *later).collect::<Vec<_>>(),
         [false, true]
     );
     run_lines(&mut model, &["kill S4"]);
-    let undone: Vec<bool> = model.talk.lines.iter().map(|line| line.undone).collect();
+    let undone: Vec<bool> = model.run.console.lines.iter().map(|line| line.undone).collect();
     assert_eq!(undone, [false, true, false, false], "{:?}", console_lines(&model));
 }
 
@@ -79,7 +79,7 @@ fn page_commands_are_never_undone() {
     for line in ["run 300ms", "go end", "kill S77", "go start", "kill S2"] {
         command::run_command_line(&mut model, line);
     }
-    let undone = model.talk.lines.iter().filter(|line| line.undone).map(ToString::to_string);
+    let undone = model.run.console.lines.iter().filter(|line| line.undone).map(ToString::to_string);
     assert_eq!(undone.collect::<Vec<_>>(), ["# undone: run 300ms"], "{:?}", console_lines(&model));
 }
 
@@ -95,7 +95,7 @@ fn opened_run_marks_only_lines_after_the_playhead() {
     };
     update(&mut model, Msg::Step(Direction::Back));
     assert_eq!(said_later(&model), [false; 3], "{:?}", lines_with_future_flag(&model));
-    while model.frame.cluster.machines[&ServerId(5)].paused {
+    while model.run.frame.cluster.machines[&ServerId(5)].paused {
         update(&mut model, Msg::Step(Direction::Back));
     }
     assert_eq!(said_later(&model), [false, false, true], "{:?}", lines_with_future_flag(&model));
@@ -105,12 +105,12 @@ fn opened_run_marks_only_lines_after_the_playhead() {
 fn changing_the_past_discards_later_answers() {
     let (mut model, leader) = with_a_leader();
     run_lines(&mut model, &["SET x 1"]);
-    let asked = model.now;
+    let asked = model.run.now;
     run_lines(&mut model, &["run 300ms"]);
     update(&mut model, Msg::Seek(Time(asked.0 + 1_000)));
     run_lines(&mut model, &[&format!("kill {leader}"), "run 100ms"]);
     let answer =
-        model.talk.lines.iter().find(|line| matches!(line.words, LineContent::Answer { .. })).unwrap();
+        model.run.console.lines.iter().find(|line| matches!(line.words, LineContent::Answer { .. })).unwrap();
     assert!(answer.to_string().starts_with('…'), "{answer}");
 }
 
@@ -120,7 +120,7 @@ fn history_contains_only_submitted_lines() {
     let mut enter = |text: &str| {
         update(&mut model, Msg::Edit(Edit::Type(text.into())));
         update(&mut model, Msg::Edit(Edit::Enter));
-        model.talk.history.clone()
+        model.run.console.history.clone()
     };
     assert_eq!(enter("pause S5"), ["pause S5"]);
     assert_eq!(
@@ -133,7 +133,7 @@ fn history_contains_only_submitted_lines() {
     update(&mut model, Msg::Edit(Edit::Type("only typed".into())));
     update(&mut model, Msg::Edit(Edit::Walk(Direction::Back)));
     update(&mut model, Msg::Edit(Edit::Walk(Direction::Onward)));
-    assert_eq!((model.talk.input.as_str(), model.talk.history.len()), ("only typed", 4));
+    assert_eq!((model.run.console.input.as_str(), model.run.console.history.len()), ("only typed", 4));
 }
 
 #[test]
@@ -141,9 +141,9 @@ fn the_figures_are_saved_up_to_the_moment_that_is_shown() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["set timers=off", "settle", "at 1234ms"]);
     update(&mut model, Msg::SaveFigures);
-    let saved = model.errands.iter().find_map(|effect| match effect {
-        SideEffect::HandOver { text, .. } => text.lines().last().and_then(|row| row.split(',').nth(1)),
+    let saved = model.effects.iter().find_map(|effect| match effect {
+        Effect::HandOver { text, .. } => text.lines().last().and_then(|row| row.split(',').nth(1)),
         _ => None,
     });
-    assert_eq!(saved, Some("1.2340"), "{:?}", model.errands);
+    assert_eq!(saved, Some("1.2340"), "{:?}", model.effects);
 }

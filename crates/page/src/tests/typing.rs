@@ -18,7 +18,7 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
     let (mut before, _) = with_a_leader();
     command::run_command_line(&mut before, "cut S2 - S3");
     update(&mut before, Msg::GoToCommand);
-    let mut words = script::complete("", &KnownNames::of(&before.frame.cluster)).words;
+    let mut words = script::complete("", &KnownNames::of(&before.run.frame.cluster)).words;
     assert!(
         ["partition", "timeout", "INCR"].iter().all(|word| words.contains(&word.to_string())),
         "{words:?}"
@@ -27,14 +27,14 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
     for word in words {
         let (mut model, line) = (before.clone(), format!("{word} x 1"));
         type_keys(&mut model, &line, 120.0);
-        assert_eq!(model.talk.input, line);
+        assert_eq!(model.run.console.input, line);
         let state = |model: &Model| {
             (
                 statements(model),
                 console_lines(model),
                 model.screen.clone(),
-                model.selection,
-                model.branches.can_undo_and_redo(),
+                model.run.selection,
+                model.run.branches.can_undo_and_redo(),
             )
         };
         assert_eq!(state(&model), state(&before), "{word}");
@@ -46,7 +46,7 @@ fn single_keys_keep_their_meaning() {
     let (mut model, _) = with_a_leader();
     type_keys(&mut model, "xxxx", 100.0);
     assert_eq!(statements(&model), ["kill S1", "start S1", "kill S1", "start S1"]);
-    assert_eq!(model.talk.input, "");
+    assert_eq!(model.run.console.input, "");
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn letters_more_than_half_a_second_apart_are_two_shortcuts() {
 fn undoing_a_shortcut_deletes_the_run_that_it_saved() {
     let (mut model, _) = with_a_leader();
     type_keys(&mut model, "ti", 499.0);
-    assert!(model.errands.contains(&SideEffect::ForgetRun("Run 1".into())));
+    assert!(model.effects.contains(&Effect::ForgetRun("Run 1".into())));
 }
 
 #[test]

@@ -21,19 +21,19 @@ fn enter_all(model: &mut Model, lines: &[&str]) {
 
 /// Returns the writes in the leader's log.
 fn list_writes(model: &Model) -> Vec<String> {
-    let log = model.frame.cluster.machines[&ServerId(1)].log();
+    let log = model.run.frame.cluster.machines[&ServerId(1)].log();
     let commands = log.iter().map(|(_, entry)| crate::words::payload(&entry.payload));
     commands.filter(|it| it.starts_with("SET")).collect()
 }
 
 /// Returns the buttons *Cancel* and *Send now* of the waiting command at this position.
 fn find_buttons(model: &Model, nth: usize) -> [Msg; 2] {
-    let answer = answers::of_waiting(model, model.stage.queue.commands().nth(nth).unwrap());
+    let answer = answers::of_waiting(model, model.run.stage.queue.commands().nth(nth).unwrap());
     [answer.offer.unwrap().1, answer.send_now.unwrap()].map(Msg::Stage)
 }
 
 fn last_sentence(model: &Model) -> String {
-    let mut sentences = model.transcript.items.iter().filter_map(|item| match &item.content {
+    let mut sentences = model.run.transcript.items.iter().filter_map(|item| match &item.content {
         Content::Sentence(text) => Some(text.clone()),
         Content::Output(line) => Some(line.to_string()),
         Content::Command(_) => None,
@@ -49,7 +49,7 @@ fn a_write_that_looks_for_the_leader_is_neither_overtaken_nor_given_up() {
     update(&mut model, send_now);
     // An empty line skips the wait.
     enter(&mut model, "");
-    while model.stage.skip.is_some() {
+    while model.run.stage.skip.is_some() {
         skip::run_slice(&mut model);
     }
     assert_eq!(super::stage::replies(&model)[0], "GET k → 1");
@@ -71,17 +71,17 @@ proptest! {
         let (mut undone, mut done) = (Vec::new(), Vec::new());
         for (kind, number) in moves {
             let before = expected.clone();
-            let waiting = model.stage.queue.len();
+            let waiting = model.run.stage.queue.len();
             match kind {
                 0..=2 => {
                     let lines = Vec::from_iter((0..=kind).map(|nth| format!("SET k {}", (number + u64::from(nth)) % 3)));
-                    let sent = model.player.recording().acts.iter().take(model.player.executed_statement_count());
+                    let sent = model.run.player.recording().acts.iter().take(model.run.player.executed_statement_count());
                     let sent = sent.filter(|act| matches!(act.statement, Statement::Ask { .. })).count();
                     paste(&mut model, &Vec::from_iter(lines.iter().map(String::as_str)));
                     let mut writes = expected.writes[&expected.open].clone();
-                    if model.branches.open != expected.open {
+                    if model.run.branches.open != expected.open {
                         writes.truncate(sent);
-                        expected.open = model.branches.open;
+                        expected.open = model.run.branches.open;
                     }
                     writes.extend(lines);
                     expected.writes.insert(expected.open, writes);
@@ -94,7 +94,7 @@ proptest! {
                     writes.remove(writes.len() - waiting + nth);
                 }
                 4 => {
-                    let time = Time(60_000 + (model.latest.0 - 60_000) * number / 100);
+                    let time = Time(60_000 + (model.run.latest.0 - 60_000) * number / 100);
                     update(&mut model, Msg::Seek(time));
                     continue;
                 }
@@ -131,12 +131,12 @@ fn cancel_and_send_now_act_on_the_command_beside_them() {
     let mut sent = super::commands::copy(&model);
     let [cancel, _] = find_buttons(&model, 0);
     update(&mut model, cancel);
-    assert_eq!(write_waiting(&model.stage), ["SET door shut", "SET door open"]);
+    assert_eq!(write_waiting(&model.run.stage), ["SET door shut", "SET door open"]);
     let [_, send_now] = find_buttons(&sent, 2);
     update(&mut sent, Msg::Seek(Time(30_000)));
     update(&mut sent, send_now);
-    assert_eq!(write_waiting(&sent.stage), ["SET door open", "SET door shut"]);
-    assert!(sent.branches.all.is_empty());
+    assert_eq!(write_waiting(&sent.run.stage), ["SET door open", "SET door shut"]);
+    assert!(sent.run.branches.all.is_empty());
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn a_paste_counts_its_waiting_lines_and_is_summed_up_after_the_last() {
     assert_eq!(last_sentence(&model), "Of the pasted lines, 1 has run, and 2 wait.");
     enter(&mut model, "");
     assert_eq!(last_sentence(&model), "3 lines were run.");
-    assert!(matches!(model.transcript.items.last().unwrap().content, Content::Output(_)));
+    assert!(matches!(model.run.transcript.items.last().unwrap().content, Content::Output(_)));
 }
 
 #[test]
@@ -184,10 +184,10 @@ fn a_long_skip_shows_its_progress_and_can_be_stopped() {
     assert!(remaining < 900 && model.needs_frames());
     update(&mut model, Msg::Tick(16_000.0));
     assert!(skip::count_remaining(&model).unwrap() < remaining);
-    let stopped_at = model.now;
+    let stopped_at = model.run.now;
     update(&mut model, Msg::Stage(StageMsg::StopSkip));
     update(&mut model, Msg::Tick(16_000.0));
-    assert_eq!((model.now, skip::is_offered(&model)), (stopped_at, true));
+    assert_eq!((model.run.now, skip::is_offered(&model)), (stopped_at, true));
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn a_write_that_may_yet_be_saved_can_be_skipped_to_while_presenting() {
 fn a_typed_setting_without_its_equals_sign_is_questioned() {
     let mut model = paused_cluster(3, true);
     enter(&mut model, "set prevote on");
-    let question = model.stage.mistake.clone().unwrap();
+    let question = model.run.stage.mistake.clone().unwrap();
     assert_eq!(
         [question.offer.unwrap(), question.alternative.unwrap()],
         ["set prevote=on", "SET \"prevote\" on"]
@@ -211,7 +211,7 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
     update(&mut model, Msg::Stage(StageMsg::Run("SET \"prevote\" on".into())));
     enter_all(&mut model, &["set prevote maybe", "set colour on", "SET prevote \"off\""]);
     paste(&mut model, &["set timers off"]);
-    assert!(model.stage.mistake.is_some());
+    assert!(model.run.stage.mistake.is_some());
     enter(&mut model, "run 1s");
     assert_eq!(list_writes(&model).len(), 4);
 }

@@ -30,7 +30,7 @@ fn send(model: &mut Model, msg: StageMsg) {
 }
 
 fn logs(model: &Model) -> String {
-    starting_logs::read(&model.frame.cluster).table.to_link()
+    starting_logs::read(&model.run.frame.cluster).table.to_link()
 }
 
 fn choice(model: &Model, title: &str, label: &str) -> Choice {
@@ -64,9 +64,9 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
     for (nth, change) in changes.into_iter().enumerate() {
         for mut model in [paused.clone(), stepped.clone()] {
             change(&mut model);
-            assert!(!model.playback.playing && awaits_play(&model), "change {nth}");
+            assert!(!model.run.playback.playing && awaits_play(&model), "change {nth}");
             update(&mut model, Msg::PlayOrPause);
-            assert!(model.playback.playing && !awaits_play(&model), "change {nth}");
+            assert!(model.run.playback.playing && !awaits_play(&model), "change {nth}");
         }
     }
     assert!(!awaits_play(&paused));
@@ -76,13 +76,13 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
 fn a_scenario_ends_the_pause_and_an_action_ends_one_that_the_page_made() {
     let mut model = paused();
     update(&mut model, Msg::Runs(RunsMsg::Scenario("crash")));
-    assert!(model.playback.playing);
+    assert!(model.run.playback.playing);
 
     let left_open = Some(("Run 1".into(), saved_run::write(&paused())));
     let mut model = page_fixture::in_new_tab(StartupInput { left_open, ..StartupInput::default() });
-    assert!(!model.playback.playing);
+    assert!(!model.run.playback.playing);
     update(&mut model, Msg::Act(Action::Write));
-    assert!(model.playback.playing);
+    assert!(model.run.playback.playing);
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn the_key_and_the_menu_cut_a_server_off_without_healing_other_cuts() {
         update(&mut by_key, Msg::Do(UserAction::Isolate));
         assert_eq!(statements(&by_key), statements(&by_menu));
         let is_cut =
-            |from, to| by_key.frame.cluster.network.is_cut(ServerId(from).into(), ServerId(to).into());
+            |from, to| by_key.run.frame.cluster.network.is_cut(ServerId(from).into(), ServerId(to).into());
         assert!(is_cut(4, 5) && is_cut(1, 2) && is_cut(2, 5) && !is_cut(1, 3), "{earlier}");
     }
 }
@@ -129,7 +129,7 @@ fn everything_that_is_not_normal_is_listed_and_undone_by_one_press() {
         update(&mut model, faults[0].msg.clone().unwrap());
     }
     assert_eq!(
-        (faults::list(&model), &model.frame.cluster.settings),
+        (faults::list(&model), &model.run.frame.cluster.settings),
         (vec![], &Model::first_setup().settings)
     );
 }
@@ -140,7 +140,7 @@ fn start_over_keeps_the_size_of_a_fresh_cluster() {
     let three = choice(&model, "Start over", "3").msg.unwrap();
     for msg in [three, Msg::Stage(StageMsg::OpeningScreen)] {
         update(&mut model, msg);
-        assert_eq!(model.frame.cluster.machines.len(), 3);
+        assert_eq!(model.run.frame.cluster.machines.len(), 3);
     }
 }
 
@@ -154,7 +154,7 @@ fn locks_disable_the_new_controls_and_offers() {
     assert_eq!(model.notice, None);
     enter(&mut model, "given S2 log=1,1");
     send(&mut model, StageMsg::EditLogs);
-    assert!(model.stage.log_editor.is_none() && model.now > Time(0));
+    assert!(model.run.stage.log_editor.is_none() && model.run.now > Time(0));
     model.locks = model.locks.with(Lock::Faults);
     assert_eq!(network::separable_servers(&model), []);
 }
@@ -177,7 +177,7 @@ fn a_refusal_offers_to_try_it_without_its_rule() {
 fn edited_logs_keep_their_commands_and_the_earlier_run() {
     let mut model = settled();
     ["SET x 7", "kill S5"].iter().for_each(|line| enter(&mut model, line));
-    play_until(&mut model, |model| model.frame.cluster.highest_applied().0 > 1);
+    play_until(&mut model, |model| model.run.frame.cluster.highest_applied().0 > 1);
     send(&mut model, StageMsg::EditLogs);
     let edits = [
         LogEditorMsg::SetTerm { server: 1, index: 3, term: 3 },
@@ -185,11 +185,9 @@ fn edited_logs_keep_their_commands_and_the_earlier_run() {
         LogEditorMsg::Start,
     ];
     edits.into_iter().for_each(|edit| send(&mut model, StageMsg::LogEditor(edit)));
-    assert_eq!((logs(&model).as_str(), model.playback.playing), ("1,1/1,1,3/1,1/1/1,down", false));
-    assert_eq!(starting_logs::read(&model.frame.cluster).commands[&(2, 1)].to_string(), "SET x 7");
-    assert!(
-        model.errands.iter().any(|it| matches!(it, SideEffect::KeepText { name, .. } if name == "Run 1"))
-    );
+    assert_eq!((logs(&model).as_str(), model.run.playback.playing), ("1,1/1,1,3/1,1/1/1,down", false));
+    assert_eq!(starting_logs::read(&model.run.frame.cluster).commands[&(2, 1)].to_string(), "SET x 7");
+    assert!(model.effects.iter().any(|it| matches!(it, Effect::KeepText { name, .. } if name == "Run 1")));
     assert_ne!(model.runs.name, "Run 1");
     let (_, undo) = model.notice.clone().unwrap().offer.unwrap();
     update(&mut model, undo);
@@ -203,7 +201,7 @@ fn logs_that_cannot_begin_stay_in_the_editor() {
         send(&mut model, StageMsg::EditLogs);
         send(&mut model, StageMsg::LogEditor(LogEditorMsg::Type(typed.into())));
         send(&mut model, StageMsg::LogEditor(LogEditorMsg::Start));
-        assert!(model.stage.log_editor.as_ref().is_some_and(|editor| editor.error.is_some()), "{typed}");
+        assert!(model.run.stage.log_editor.as_ref().is_some_and(|editor| editor.error.is_some()), "{typed}");
     }
 }
 
@@ -213,7 +211,7 @@ fn start_edited(model: &mut Model, edits: &[LogEditorMsg]) {
     for edit in edits.iter().chain([&LogEditorMsg::Start]) {
         send(model, StageMsg::LogEditor(edit.clone()));
     }
-    assert_eq!(model.stage.log_editor, None);
+    assert_eq!(model.run.stage.log_editor, None);
 }
 
 #[test]
@@ -241,7 +239,7 @@ fn compacted_entries_keep_their_terms_and_commands_in_the_editor() {
         update(&mut model, Msg::Latest);
         start_edited(&mut model, &[]);
         assert_eq!(logs(&model), expected);
-        assert_eq!(starting_logs::read(&model.frame.cluster).commands.len(), commands);
+        assert_eq!(starting_logs::read(&model.run.frame.cluster).commands.len(), commands);
     };
     let two_terms =
         "cluster 3\ntimeout S1\nsettle\nSET x 7\nsettle\ntimeout S2\nrun 200ms\nsnapshot S1\nsnapshot S2";
@@ -253,7 +251,7 @@ fn compacted_entries_keep_their_terms_and_commands_in_the_editor() {
 #[test]
 fn edited_logs_start_in_a_term_by_which_they_can_happen() {
     let terms = |model: &Model| -> Vec<u64> {
-        model.frame.cluster.machines.values().map(|machine| machine.disk.durable.current_term.0).collect()
+        model.run.frame.cluster.machines.values().map(|machine| machine.disk.durable.current_term.0).collect()
     };
     let mut model = new_model();
     for (typed, term) in [("1 2 / 1 4 4 / 1 2 3 3", 5), ("- / - / -", 0), ("1 / 1 3 / 1", 3)] {
@@ -271,10 +269,10 @@ fn edited_logs_start_in_a_term_by_which_they_can_happen() {
 fn a_typed_given_changes_one_of_the_present_logs() {
     let mut model = settled();
     enter(&mut model, "SET x 7");
-    play_until(&mut model, |model| model.frame.cluster.highest_applied().0 > 1);
+    play_until(&mut model, |model| model.run.frame.cluster.highest_applied().0 > 1);
     ["snapshot S1", "kill S1"].iter().for_each(|line| enter(&mut model, line));
     enter(&mut model, "given S2 log=1,1,3");
-    assert!(!model.playback.playing && model.notice.as_ref().unwrap().text.contains("Run 1"));
+    assert!(!model.run.playback.playing && model.notice.as_ref().unwrap().text.contains("Run 1"));
     enter(&mut model, "given S3 log=1,1,1");
     assert_eq!(logs(&model), "1,1,down/1,1,3/1,1,1/1,1/1,1");
 }
@@ -284,13 +282,13 @@ fn every_situation_opens_at_its_beginning_and_steps_both_ways() {
     for example in EXAMPLES.iter().filter(|example| example.title != "A crowd") {
         let mut model = new_model();
         open_situation(&mut model, example.title);
-        assert!(model.player.events().is_empty() && !model.playback.playing && !needs_saving(&model));
-        model.playback.still = true;
+        assert!(model.run.player.events().is_empty() && !model.run.playback.playing && !needs_saving(&model));
+        model.run.playback.still = true;
         let count = slide(&model).count;
         (0..count).for_each(|_| story::go(&mut model, Direction::Onward));
-        assert_eq!((slide(&model).number, model.now), (count, model.latest), "{}", example.title);
+        assert_eq!((slide(&model).number, model.run.now), (count, model.run.latest), "{}", example.title);
         (0..count).for_each(|_| story::go(&mut model, Direction::Back));
-        assert!(model.player.events().is_empty(), "{}", example.title);
+        assert!(model.run.player.events().is_empty(), "{}", example.title);
     }
 }
 
@@ -314,12 +312,12 @@ fn a_repair_that_jumped_can_be_watched_again_entry_by_entry() {
     assert!(repair::is_offered(&model));
     send(&mut model, StageMsg::RepairByEntry);
     let next_index = |model: &Model| {
-        let leader = &model.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
+        let leader = &model.run.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
         let crate::raft::server::Role::Leader(leader) = &leader.role else { unreachable!() };
         leader.progress[&ServerId(7)].next_index.0
     };
     let mut seen = vec![next_index(&model)];
-    while seen.len() < 4 && model.player.next_at().is_some() {
+    while seen.len() < 4 && model.run.player.next_at().is_some() {
         update(&mut model, Msg::Step(Direction::Onward));
         seen.push(next_index(&model));
         seen.dedup();
@@ -336,9 +334,9 @@ fn figure_8_changes_its_ending_at_picture_c_and_steps_back() {
     send(&mut model, StageMsg::OpenEnding("figure-8-e"));
     assert!(slide(&model).text.unwrap().starts_with("(c)"));
     (0..4).for_each(|_| story::go(&mut model, Direction::Onward));
-    assert!(slide(&model).text.unwrap().starts_with("(e)") && !model.playback.playing);
+    assert!(slide(&model).text.unwrap().starts_with("(e)") && !model.run.playback.playing);
     story::go(&mut model, Direction::Back);
-    assert_eq!((slide(&model).number, model.playback.playing), (6, false));
+    assert_eq!((slide(&model).number, model.run.playback.playing), (6, false));
 }
 
 #[test]
@@ -346,7 +344,7 @@ fn the_console_corrects_what_the_stage_corrects() {
     let mut model = new_model();
     for line in ["x = 1", "loss = 10%", "SET name Sam Lee", "kil S1"] {
         enter(&mut model, line);
-        let offer = model.stage.mistake.clone().unwrap().offer.unwrap();
+        let offer = model.run.stage.mistake.clone().unwrap().offer.unwrap();
         command::run_command_line(&mut model, line);
         assert!(console_lines(&model).last().unwrap().starts_with(&format!("Did you mean `{offer}`?")));
     }
@@ -376,7 +374,7 @@ fn the_palette_finds_languages_settings_and_the_glossary() {
 #[test]
 fn a_first_election_that_the_user_starts_plays_at_the_chosen_speed() {
     let mut model = new_model();
-    assert_eq!(model.playback.pace(&model.player), playback::Pace::UntilLeader);
+    assert_eq!(model.run.playback.pace(&model.run.player), playback::Pace::UntilLeader);
     enter(&mut model, "timeout S2");
-    assert_eq!(model.playback.pace(&model.player), playback::Pace::Chosen);
+    assert_eq!(model.run.playback.pace(&model.run.player), playback::Pace::Chosen);
 }

@@ -4,19 +4,19 @@ use std::rc::Rc;
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
+use crate::model::Model;
 use crate::model::inside::{Inside, InsideMsg, Viewpoint};
 use crate::model::last_statement::last_event_id;
 use crate::model::layout::Tool;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
-use crate::model::{Model, find_selected_server};
 use crate::raft::ServerId;
 use crate::raft::server::Effect;
-use crate::recording::{Frame, Moment, Player};
+use crate::recording::{Moment, Player};
 use crate::sim::event::{Event, EventId};
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{Party, Statement};
 use crate::story::inside::{Cause, CloseUp, decisions};
-use crate::time::playhead::{Playhead, playhead};
 use crate::words::language::phrase;
 
 /// The number of events that are searched for the latest decision, so that a long run opens as fast as a short one.
@@ -25,34 +25,19 @@ const MAX_SEARCHED_EVENTS: usize = 2_000;
 const MIN_READING_TIME: f64 = 900_000.0;
 
 /// Opens the tool at a server.
-pub fn open(model: &mut Model, server: ServerId) {
-    show_server(&mut model.screen, &mut model.inside, &mut model.selection, server);
-}
-
-/// Like [`open`], for a caller that has only these fields.
-pub fn show_server(
-    screen: &mut Screen,
-    inside: &mut Inside,
-    selection: &mut Option<Selection>,
-    server: ServerId,
-) {
+pub fn open(run: &mut Run, screen: &mut Screen, server: ServerId) {
     screen.open_tool(Tool::Inside);
-    *selection = None;
-    inside.server = Some(server);
+    run.selection = None;
+    run.inside.server = Some(server);
 }
 
 /// Opens the tool at the last input that a server has handled, even if that was only a heartbeat.
-pub fn open_at_last_input(
-    playhead: &mut Playhead,
-    screen: &mut Screen,
-    inside: &mut Inside,
-    server: ServerId,
-) {
-    show_server(screen, inside, playhead.selection, server);
-    let last = playhead.player.events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
-    if let Some(close_up) = last.and_then(|event| CloseUp::of(playhead.player, event.id, server)) {
-        inside.shown = Some(Rc::new(close_up));
-        inside.valid_at = Some(find_viewpoint(inside, playhead.player, playhead.frame, *playhead.selection));
+pub fn open_at_last_input(run: &mut Run, screen: &mut Screen, server: ServerId) {
+    open(run, screen, server);
+    let last = run.player.events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
+    if let Some(close_up) = last.and_then(|event| CloseUp::of(&run.player, event.id, server)) {
+        run.inside.shown = Some(Rc::new(close_up));
+        run.inside.valid_at = Some(find_viewpoint(run));
     }
 }
 
@@ -60,29 +45,20 @@ pub fn open_at_last_input(
 pub fn sync(model: &mut Model, wall: Option<f64>) {
     if model.screen.tool() == Some(Tool::Inside) {
         refresh(model, wall);
-    } else if model.inside.valid_at.is_some() {
-        model.inside = Inside { guesses_first: model.inside.guesses_first, ..Inside::default() };
+    } else if model.run.inside.valid_at.is_some() {
+        model.run.inside = Inside { guesses_first: model.run.inside.guesses_first, ..Inside::default() };
     }
 }
 
-fn viewpoint(model: &Model) -> Viewpoint {
-    find_viewpoint(&model.inside, &model.player, &model.frame, model.selection)
-}
-
-fn find_viewpoint(
-    inside: &Inside,
-    player: &Player,
-    frame: &Frame,
-    selection: Option<Selection>,
-) -> Viewpoint {
+fn find_viewpoint(run: &Run) -> Viewpoint {
     let mut now = Viewpoint {
-        edition: player.edition(),
-        event: last_event_id(player),
-        server: find_selected_server(selection).or(inside.server),
+        edition: run.player.edition(),
+        event: last_event_id(&run.player),
+        server: run.selected_server().or(run.inside.server),
         message: None,
     };
-    if let Some(Selection::Message(id)) = selection
-        && let Some(flight) = frame.cluster.network.in_flight.get(&id)
+    if let Some(Selection::Message(id)) = run.selection
+        && let Some(flight) = run.frame.cluster.network.in_flight.get(&id)
         && let Party::Server(receiver) = flight.packet.to
     {
         now.server = Some(receiver);
@@ -93,27 +69,31 @@ fn find_viewpoint(
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn refresh(model: &mut Model, wall: Option<f64>) {
-    let now = viewpoint(model);
-    model.inside.age += wall.unwrap_or(0.0);
-    let is_hectic = model.min_visible_flight().0 > 0 || !model.frame.cluster.loads.is_empty();
-    let is_moving = wall.is_some() && (model.playback.playing && is_hectic || model.goal.is_some());
-    if model.inside.valid_at == Some(now)
-        || is_moving && model.inside.valid_at.is_some() && model.inside.age < MIN_READING_TIME
+    let now = find_viewpoint(&model.run);
+    model.run.inside.age += wall.unwrap_or(0.0);
+    let is_hectic = model.min_visible_flight().0 > 0 || !model.run.frame.cluster.loads.is_empty();
+    let is_moving = wall.is_some() && (model.run.playback.playing && is_hectic || model.run.goal.is_some());
+    if model.run.inside.valid_at == Some(now)
+        || is_moving && model.run.inside.valid_at.is_some() && model.run.inside.age < MIN_READING_TIME
     {
         return;
     }
-    let events = model.player.events();
-    let cluster = &model.player.checked().cluster;
+    let events = model.run.player.events();
+    let cluster = &model.run.player.checked().cluster;
     let Some(server) = now.server.filter(|id| cluster.machines.contains_key(id)) else {
         // With no server chosen, the tool shows all of them.
-        model.inside =
-            Inside { valid_at: Some(now), guesses_first: model.inside.guesses_first, ..Inside::default() };
+        model.run.inside = Inside {
+            valid_at: Some(now),
+            guesses_first: model.run.inside.guesses_first,
+            ..Inside::default()
+        };
         return;
     };
-    let unseen = count_unseen_events(&model.inside, now);
+    let unseen = count_unseen_events(&model.run.inside, now);
     let searched = unseen.unwrap_or(MAX_SEARCHED_EVENTS);
     // The message that was selected in flight is shown when it arrives, even if it is only a heartbeat.
-    let awaited = model.inside.valid_at.filter(|before| now.message.is_none() && before.server == now.server);
+    let awaited =
+        model.run.inside.valid_at.filter(|before| now.message.is_none() && before.server == now.server);
     let arrival = awaited.and_then(|before| decisions::find_arrival(events, searched, before.message?));
     let latest = arrival.or_else(|| decisions::find_latest(events, searched, Some(server)));
     let own =
@@ -122,11 +102,11 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
         .map(|(event, _)| event)
         .or_else(|| own().find(|it| it.sent().next().is_some()).map(|it| it.id));
     let is_quiet_since = own().next().is_some_and(|it| Some(it.id) != latest.map(|(event, _)| event));
-    let inside = &mut model.inside;
+    let inside = &mut model.run.inside;
     if latest.is_some() || unseen.is_none() {
         let shown = match now.message {
-            Some(message) => CloseUp::of_flight(&model.player, message),
-            None => event.and_then(|event| CloseUp::of(&model.player, event, server)),
+            Some(message) => CloseUp::of_flight(&model.run.player, message),
+            None => event.and_then(|event| CloseUp::of(&model.run.player, event, server)),
         };
         let shown = shown.or_else(|| CloseUp::at_rest(cluster, server));
         *inside =
@@ -134,7 +114,8 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
     }
     inside.is_quiet_since |= is_quiet_since && now.message.is_none();
     // A selected server is shown only while it is selected. A lesson always shows some server.
-    let is_selected = matches!(model.selection, Some(Selection::Server(_))) && model.learning.link.is_none();
+    let is_selected =
+        matches!(model.run.selection, Some(Selection::Server(_))) && model.lesson.link.is_none();
     inside.server = now.server.filter(|_| !is_selected);
     inside.valid_at = Some(now);
 }
@@ -150,55 +131,53 @@ fn count_unseen_events(inside: &Inside, now: Viewpoint) -> Option<usize> {
 
 /// Returns the close-up that the tool shows; `None` if the tool is closed, or shows a link, an entry or a client.
 pub fn current(model: &Model) -> Option<&Rc<CloseUp>> {
-    let is_of_server =
-        matches!(model.selection, None | Some(Selection::Server(_))) || viewpoint(model).message.is_some();
-    model.inside.shown.as_ref().filter(|_| is_of_server)
+    let is_of_server = matches!(model.run.selection, None | Some(Selection::Server(_)))
+        || find_viewpoint(&model.run).message.is_some();
+    model.run.inside.shown.as_ref().filter(|_| is_of_server)
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: InsideMsg) {
-    let playhead = &mut playhead!(model);
-    let Model { screen, inside, .. } = model;
+    let run = &mut model.run;
+    let screen = &mut model.screen;
     match msg {
-        InsideMsg::Step(direction) => step(playhead, screen, inside, direction),
-        InsideMsg::Follow(message) => follow(playhead, screen, inside, message),
-        InsideMsg::FollowWaiting(position) => follow_waiting(playhead, screen, inside, position),
-        InsideMsg::Visit(server, event) => visit(playhead, screen, inside, server, event),
+        InsideMsg::Step(direction) => step(run, screen, direction),
+        InsideMsg::Follow(message) => follow(run, screen, message),
+        InsideMsg::FollowWaiting(position) => follow_waiting(run, screen, position),
+        InsideMsg::Visit(server, event) => visit(run, screen, server, event),
         InsideMsg::Show(server) => {
-            *playhead.selection = server.map(Selection::Server);
+            run.selection = server.map(Selection::Server);
             screen.hides_menu = true;
-            inside.server = None;
+            run.inside.server = None;
         }
         InsideMsg::SwitchGuessing => {
-            inside.guesses_first ^= true;
-            if inside.uncovered.take().is_some() {
-                inside.valid_at = None;
+            run.inside.guesses_first ^= true;
+            if run.inside.uncovered.take().is_some() {
+                run.inside.valid_at = None;
             }
         }
     }
 }
 
-fn step(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, direction: Direction) {
-    let Some(shown) = inside.shown.clone() else { return };
+fn step(run: &mut Run, screen: &mut Screen, direction: Direction) {
+    let Some(shown) = run.inside.shown.clone() else { return };
     let server = shown.server;
     let event = shown.event.as_ref().map(|event| event.id);
-    let selected = find_viewpoint(inside, playhead.player, playhead.frame, *playhead.selection).message;
-    match (direction, inside.uncovered.zip(event), selected) {
+    let selected = find_viewpoint(run).message;
+    match (direction, run.inside.uncovered.zip(event), selected) {
         (Direction::Onward, Some((count, _)), _) if count < shown.count_answers() => {
-            inside.uncovered = Some(count + 1)
+            run.inside.uncovered = Some(count + 1)
         }
-        (Direction::Onward, Some((_, event)), _) => visit(playhead, screen, inside, server, event),
-        (Direction::Onward, None, Some(message)) => follow(playhead, screen, inside, message),
-        (Direction::Onward, None, None) => match decisions::find_next(playhead.player, server) {
-            Some(next) => approach(playhead, screen, inside, server, next),
-            None => playhead.telling.remark(*playhead.now, phrase!("inside.no_next", s = server).to_string()),
+        (Direction::Onward, Some((_, event)), _) => visit(run, screen, server, event),
+        (Direction::Onward, None, Some(message)) => follow(run, screen, message),
+        (Direction::Onward, None, None) => match decisions::find_next(&run.player, server) {
+            Some(next) => approach(run, screen, server, next),
+            None => run.caption.remark(run.now, phrase!("run.inside.no_next", s = server).to_string()),
         },
-        (Direction::Back, Some((count @ 1.., _)), _) => inside.uncovered = Some(count - 1),
-        (Direction::Back, ..) => match find_previous(playhead.player, &shown) {
-            Some(previous) => visit(playhead, screen, inside, server, previous),
-            None => {
-                playhead.telling.remark(*playhead.now, phrase!("inside.no_previous", s = server).to_string())
-            }
+        (Direction::Back, Some((count @ 1.., _)), _) => run.inside.uncovered = Some(count - 1),
+        (Direction::Back, ..) => match find_previous(&run.player, &shown) {
+            Some(previous) => visit(run, screen, server, previous),
+            None => run.caption.remark(run.now, phrase!("run.inside.no_previous", s = server).to_string()),
         },
     }
 }
@@ -213,114 +192,95 @@ fn find_previous(player: &Player, shown: &CloseUp) -> Option<EventId> {
 /// Returns whether *Guess first* is on, and has a check or a decision left in this direction.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn has_more_to_guess(model: &Model, direction: Direction) -> bool {
-    let Some(shown) = current(model).filter(|_| model.inside.guesses_first) else { return false };
-    match (direction, model.inside.uncovered) {
+    let Some(shown) = current(model).filter(|_| model.run.inside.guesses_first) else { return false };
+    match (direction, model.run.inside.uncovered) {
         (Direction::Onward, Some(_)) | (Direction::Back, Some(1..)) => true,
         (Direction::Onward, None) => {
-            viewpoint(model).message.is_some() || decisions::find_next(&model.player, shown.server).is_some()
+            find_viewpoint(&model.run).message.is_some()
+                || decisions::find_next(&model.run.player, shown.server).is_some()
         }
-        (Direction::Back, _) => find_previous(&model.player, shown).is_some(),
+        (Direction::Back, _) => find_previous(&model.run.player, shown).is_some(),
     }
 }
 
-fn follow(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, message: MessageId) {
-    let sent_in = inside.shown.as_ref().and_then(|it| it.event.as_ref()).map(|event| event.id);
-    let Some(end) =
-        decisions::find_end(playhead.player, sent_in.unwrap_or(last_event_id(playhead.player)), message)
+fn follow(run: &mut Run, screen: &mut Screen, message: MessageId) {
+    let sent_in = run.inside.shown.as_ref().and_then(|it| it.event.as_ref()).map(|event| event.id);
+    let Some(end) = decisions::find_end(&run.player, sent_in.unwrap_or(last_event_id(&run.player)), message)
     else {
-        return playhead.telling.remark(*playhead.now, phrase!("inside.no_arrival").to_string());
+        return run.caption.remark(run.now, phrase!("run.inside.no_arrival").to_string());
     };
     match decisions::find_actor(&end) {
-        Some(receiver) => approach(playhead, screen, inside, receiver, end.id),
+        Some(receiver) => approach(run, screen, receiver, end.id),
         // The headline says that the message was lost, or waits at a paused server.
-        None => playhead.go_to_event_id(end.id),
+        None => run.go_to_event_id(end.id),
     }
 }
 
 /// Follows a message that waits for its sender's disk. If the sender crashes first, goes to that crash.
-fn follow_waiting(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, position: usize) {
-    let Some(shown) = inside.shown.clone() else { return };
+fn follow_waiting(run: &mut Run, screen: &mut Screen, position: usize) {
+    let Some(shown) = run.inside.shown.clone() else { return };
     let effect = shown.after.host.as_ref().and_then(|host| host.held_back().nth(position));
     let Some(Effect::Send { to, message, .. }) = effect else { return };
     let is_message = |it: &Packet| {
         it.from == shown.server.into() && it.to == (*to).into() && it.message() == Some(message)
     };
-    let since = shown.event.as_ref().map_or(last_event_id(playhead.player), |event| event.id);
-    let Some(release) = decisions::find_release(playhead.player, since, shown.server, &is_message) else {
-        return playhead
-            .telling
-            .remark(*playhead.now, phrase!("inside.no_release", s = shown.server).to_string());
+    let since = shown.event.as_ref().map_or(last_event_id(&run.player), |event| event.id);
+    let Some(release) = decisions::find_release(&run.player, since, shown.server, &is_message) else {
+        return run.caption.remark(run.now, phrase!("run.inside.no_release", s = shown.server).to_string());
     };
     match release.sent().find(|packet| is_message(packet)) {
-        Some(packet) => follow(playhead, screen, inside, packet.id),
-        None => visit(playhead, screen, inside, shown.server, release.id),
+        Some(packet) => follow(run, screen, packet.id),
+        None => visit(run, screen, shown.server, release.id),
     }
 }
 
 /// Goes to a decision. With *Guess first*, stops just before the decision, so that no other view gives its outcome away.
-fn approach(
-    playhead: &mut Playhead,
-    screen: &mut Screen,
-    inside: &mut Inside,
-    server: ServerId,
-    event: EventId,
-) {
+fn approach(run: &mut Run, screen: &mut Screen, server: ServerId, event: EventId) {
     let coming =
-        inside.guesses_first.then(|| playhead.player.observe(event, server)).flatten().map(CloseUp::from);
+        run.inside.guesses_first.then(|| run.player.observe(event, server)).flatten().map(CloseUp::from);
     let Some(coming) = coming.filter(|it| it.count_answers() > 0) else {
-        return visit(playhead, screen, inside, server, event);
+        return visit(run, screen, server, event);
     };
-    playhead.go_to_event_id(EventId(event.0 - 1));
+    run.go_to_event_id(EventId(event.0 - 1));
     // A timer must be seen to have run out. A message is easier to see on its way.
     if let (Some(Event { at, .. }), Cause::Input(_)) = (&coming.event, &coming.cause)
-        && *at > *playhead.now
+        && *at > run.now
     {
-        playhead.player.go_to(Moment { at: *at, after: Some(0) });
-        playhead.sync();
+        run.player.go_to(Moment { at: *at, after: Some(0) });
+        run.sync();
     }
-    pin(playhead, screen, inside, coming);
-    inside.uncovered = Some(0);
+    pin(run, screen, coming);
+    run.inside.uncovered = Some(0);
 }
 
-fn visit(
-    playhead: &mut Playhead,
-    screen: &mut Screen,
-    inside: &mut Inside,
-    server: ServerId,
-    event: EventId,
-) {
-    if let Some(close_up) = CloseUp::of(playhead.player, event, server) {
-        playhead.go_to_event_id(event);
-        pin(playhead, screen, inside, close_up);
+fn visit(run: &mut Run, screen: &mut Screen, server: ServerId, event: EventId) {
+    if let Some(close_up) = CloseUp::of(&run.player, event, server) {
+        run.go_to_event_id(event);
+        pin(run, screen, close_up);
     }
 }
 
 /// Shows this close-up until its server decides something else.
-fn pin(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, close_up: CloseUp) {
-    *playhead.selection = Some(Selection::Server(close_up.server));
+fn pin(run: &mut Run, screen: &mut Screen, close_up: CloseUp) {
+    run.selection = Some(Selection::Server(close_up.server));
     screen.hides_menu = true;
-    playhead.guide.shows_events = true;
-    let valid_at = Some(find_viewpoint(inside, playhead.player, playhead.frame, *playhead.selection));
-    *inside = Inside {
-        server: inside.server,
+    run.guide.shows_events = true;
+    let valid_at = Some(find_viewpoint(run));
+    run.inside = Inside {
+        server: run.inside.server,
         shown: Some(Rc::new(close_up)),
         valid_at,
-        guesses_first: inside.guesses_first,
+        guesses_first: run.inside.guesses_first,
         ..Inside::default()
     };
 }
 
 /// Shows the checks by which a server has refused a statement, if the tool is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn show_refusal(
-    playhead: &mut Playhead,
-    screen: &mut Screen,
-    inside: &mut Inside,
-    statement: &Statement,
-) {
+pub fn show_refusal(run: &mut Run, screen: &mut Screen, statement: &Statement) {
     if screen.tool() == Some(Tool::Inside)
-        && let Some(refusal) = playhead.player.observe_refusal(statement)
+        && let Some(refusal) = run.player.observe_refusal(statement)
     {
-        pin(playhead, screen, inside, refusal.into());
+        pin(run, screen, refusal.into());
     }
 }

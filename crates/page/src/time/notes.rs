@@ -7,11 +7,11 @@ use crate::model::Model;
 use crate::model::activity::{Activity, Move, Story};
 use crate::model::demo::hash_last_line;
 use crate::model::guide::Guide;
+use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording, Timed};
 use crate::sim::statement::Statement;
 use crate::story::turning::stops::{self, Position, moment_of};
-use crate::time::playhead::Playhead;
 use crate::time::seek;
 use crate::words::language::{phrase, scenario_text};
 
@@ -41,31 +41,32 @@ fn captions<'a>(player: &'a Player, guide: &Guide) -> impl DoubleEndedIterator<I
 }
 
 pub fn exist(model: &Model) -> bool {
-    in_run(&model.player).next().is_some()
+    in_run(&model.run.player).next().is_some()
 }
 
 /// Finds the run's ending again if the run has changed. Our own stories, embeds, runs that show a broken rule, and demos
 /// whose ending was deleted, end at their last caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update_ending(model: &mut Model) {
-    let edition = Some(model.player.edition());
-    if std::mem::replace(&mut model.guide.ending_edition, edition) == edition {
+    let edition = Some(model.run.player.edition());
+    if std::mem::replace(&mut model.run.guide.ending_edition, edition) == edition {
         return;
     }
-    let run = model.player.recording();
+    let run = model.run.player.recording();
     let ends_with_note =
         run.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
     let is_complete = model.is_prepared()
         || model.screen.embedded
-        || model.learning.is_staged()
+        || model.lesson.is_staged()
         || run.is_real()
-        || model.demo.no_ending_after == hash_last_line(run)
+        || model.run.demo.no_ending_after == hash_last_line(run)
         // Replaying such a run would block the page.
-        || model.player.timeline().until() < model.latest
+        || model.run.player.timeline().until() < model.run.latest
         || ends_with_note && run.ever_broken().are_modified();
-    let last_note = in_run(&model.player).next_back().filter(|_| !is_complete).map(|(position, _)| position);
-    model.guide.ending = last_note.and_then(|last_note| {
-        let ending = stops::last(&model.player).unwrap_or((model.latest, 0));
+    let last_note =
+        in_run(&model.run.player).next_back().filter(|_| !is_complete).map(|(position, _)| position);
+    model.run.guide.ending = last_note.and_then(|last_note| {
+        let ending = stops::last(&model.run.player).unwrap_or((model.run.latest, 0));
         (ending > last_note).then_some(ending)
     });
 }
@@ -73,12 +74,12 @@ pub fn update_ending(model: &mut Model) {
 /// Returns the playhead's position among the run's captions.
 pub fn slide(model: &Model) -> Slide {
     let passed = || {
-        captions(&model.player, &model.guide)
-            .filter(|(position, _)| *position <= model.player.time_and_event_count())
+        captions(&model.run.player, &model.run.guide)
+            .filter(|(position, _)| *position <= model.run.player.time_and_event_count())
     };
     Slide {
-        number: count_passed(&model.player, &model.guide),
-        count: captions(&model.player, &model.guide).count(),
+        number: count_passed(&model.run.player, &model.run.guide),
+        count: captions(&model.run.player, &model.run.guide).count(),
         text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
     }
 }
@@ -90,8 +91,8 @@ pub fn count_passed(player: &Player, guide: &Guide) -> usize {
 
 /// Returns the position of the next or previous caption.
 pub fn find(model: &Model, direction: Direction) -> Option<Position> {
-    let here = model.player.time_and_event_count();
-    let mut positions = captions(&model.player, &model.guide).map(|(position, _)| position);
+    let here = model.run.player.time_and_event_count();
+    let mut positions = captions(&model.run.player, &model.run.guide).map(|(position, _)| position);
     match direction {
         Direction::Onward => positions.find(|position| *position > here),
         Direction::Back => positions.rfind(|position| *position < here),
@@ -111,22 +112,22 @@ pub fn moment_of_number(player: &Player, guide: &Guide, number: usize) -> Moment
 }
 
 /// Goes to the caption of this number, counted from 1, or to the beginning for 0.
-pub fn go_to_number(playhead: &mut Playhead, number: usize) {
-    playhead.go_to_event(moment_of_number(playhead.player, playhead.guide, number));
-    playhead.guide.shows_events = false;
+pub fn go_to_number(run: &mut Run, number: usize) {
+    run.go_to_event(moment_of_number(&run.player, &run.guide, number));
+    run.guide.shows_events = false;
 }
 
 /// Shows the first caption of a run that has just been opened, if the run has captions.
 pub fn open_at_first(model: &mut Model) {
     if exist(model) {
         show_as_story(model);
-        go_to_number(&mut model.playhead(), 1);
+        go_to_number(&mut model.run, 1);
     }
 }
 
 /// Lets the guide show the run's captions.
 pub fn show_as_story(model: &mut Model) {
-    Rc::make_mut(&mut model.talk).mark_as_reopened();
+    Rc::make_mut(&mut model.run.console).mark_as_reopened();
     model.screen.make_room_for_text();
     tell(model);
     update_ending(model);
@@ -146,7 +147,7 @@ fn is_story(model: &Model) -> bool {
             true
         }
         Activity::Story(Story::Demo) => exist(model) || find_story(model).is_some(),
-        Activity::FreePlay => model.screen.present && !model.player.recording().is_real() && exist(model),
+        Activity::FreePlay => model.screen.present && !model.run.player.recording().is_real() && exist(model),
         Activity::Course | Activity::Puzzles | Activity::Decide | Activity::Live => false,
     }
 }
@@ -168,7 +169,7 @@ pub fn is_item_without_captions(model: &Model) -> bool {
 pub fn find_story_to_keep(model: &Model) -> Option<u32> {
     match find_story(model) {
         Some((story, _)) => Some(story),
-        None => (exist(model) || is_item_without_captions(model)).then_some(model.branches.open),
+        None => (exist(model) || is_item_without_captions(model)).then_some(model.run.branches.open),
     }
 }
 
@@ -185,13 +186,13 @@ pub fn find_story(model: &Model) -> Option<(u32, Time)> {
     fn notes(run: &Recording) -> Vec<&Timed> {
         run.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()
     }
-    let mut branch = model.branches.get(model.branches.open)?;
-    let mut own = notes(model.player.recording());
+    let mut branch = model.run.branches.get(model.run.branches.open)?;
+    let mut own = notes(model.run.player.recording());
     let mut story = None;
-    for _ in model.branches.all.iter() {
+    for _ in model.run.branches.all.iter() {
         let Some((id, at)) = branch.left else { break };
         let is_what_if = branch.is_what_if;
-        branch = model.branches.get(id)?;
+        branch = model.run.branches.get(id)?;
         let inherited = notes(&branch.run);
         if inherited.is_empty() && !is_what_if || !inherited.starts_with(&own) {
             break;
@@ -204,5 +205,5 @@ pub fn find_story(model: &Model) -> Option<(u32, Time)> {
 
 /// Returns the text of each caption, in the page's language.
 pub fn texts(model: &Model) -> Vec<String> {
-    captions(&model.player, &model.guide).map(|(_, text)| scenario_text(text).into()).collect()
+    captions(&model.run.player, &model.run.guide).map(|(_, text)| scenario_text(text).into()).collect()
 }

@@ -4,44 +4,44 @@
 use std::rc::Rc;
 
 use crate::model::console::line::LineContent;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
-use crate::recording::Moment;
+use crate::model::run::Run;
 use crate::recording::link::{Link, Options, View};
-use crate::time::playhead::Playhead;
 use crate::words::language::phrase;
 
 /// The last release with each earlier version of the core. A deployment keeps it in the folder `v/NAME/`.
 pub const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 
-/// Shows the warning once, as soon as a difference is detected.
-pub fn warn_if_different(playhead: &mut Playhead) {
-    if *playhead.told_of_origin || !playhead.player.is_foreign() {
+/// Warns once if the run has reached its limit of memory, and once as soon as a difference is detected.
+pub fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec<Effect>) {
+    if run.player.exceeds_memory_limit() && !run.is_large && !run.tracks_real_time() {
+        run.is_large = true;
+        *notice = Some(Notice { text: phrase!("open.memory").text().into(), offer: None });
+    }
+    if run.is_batching || run.told_of_origin || !run.player.is_foreign() {
         return;
     }
-    let Some(text) = playhead.player.describe_divergence(*playhead.latest) else { return };
-    *playhead.told_of_origin = true;
-    Rc::make_mut(playhead.talk).append(*playhead.now, LineContent::Refused(text.clone()));
-    *playhead.notice = Some(Notice { text, offer: None });
-    find_release(playhead);
+    let Some(text) = run.player.describe_divergence(run.latest) else { return };
+    run.told_of_origin = true;
+    Rc::make_mut(&mut run.console).append(run.now, LineContent::Refused(text.clone()));
+    *notice = Some(Notice { text, offer: None });
+    find_release(run, effects);
 }
 
 /// Asks the browser layer whether the release that recorded the run is deployed.
-fn find_release(playhead: &mut Playhead) {
-    let origin = playhead.player.origin();
+fn find_release(run: &Run, effects: &mut Vec<Effect>) {
+    let origin = run.player.origin();
     let Some((_, name)) = RELEASES.iter().find(|(core, _)| *core == origin.core_version) else { return };
-    let recording = playhead.player.recording().clone();
-    let now = playhead.dragged_to().map_or_else(|| playhead.player.moment(), Moment::end_of);
-    let link =
-        Link { recording, end: *playhead.latest, now, options: Options::default(), view: View::default() };
-    playhead.errands.push(SideEffect::FindRelease { name, fragment: link.encode_with(&origin) });
+    let recording = run.player.recording().clone();
+    let now = run.moment();
+    let link = Link { recording, end: run.latest, now, options: Options::default(), view: View::default() };
+    effects.push(Effect::FindRelease { name, fragment: link.encode_with(&origin) });
 }
 
 /// Adds a button to the warning that opens the run at `address`.
-pub fn add_release_button(playhead: &mut Playhead, address: String) {
-    if let Some(notice) =
-        playhead.notice.as_mut().filter(|notice| *playhead.told_of_origin && notice.offer.is_none())
-    {
+pub fn add_release_button(run: &Run, notice: &mut Option<Notice>, address: String) {
+    if let Some(notice) = notice.as_mut().filter(|notice| run.told_of_origin && notice.offer.is_none()) {
         notice.offer = Some((phrase!("open.there").text(), Msg::Visit(address)));
     }
 }

@@ -28,34 +28,42 @@ pub struct RingFrame {
 impl RingFrame {
     /// Returns the model's present.
     pub fn of(model: &Model) -> RingFrame {
-        let (events, last) = (model.player.events(), model.frame.event.as_ref().map(|event| event.id));
+        let (events, last) =
+            (model.run.player.events(), model.run.frame.event.as_ref().map(|event| event.id));
         let events = &events[..events.partition_point(|event| Some(event.id) <= last)];
-        RingFrame::with_tallies(model, Rc::new(Tallies::of(&model.frame.cluster, events)))
+        RingFrame::with_tallies(model, Rc::new(Tallies::of(&model.run.frame.cluster, events)))
     }
 
     /// Returns the model's current state, like `RingFrame::of`, but reuses the tallies of `self` if the model's frame
     /// hasn't changed.
     pub fn next(&self, model: &Model) -> RingFrame {
-        match Rc::ptr_eq(&self.frame, &model.frame) {
+        match Rc::ptr_eq(&self.frame, &model.run.frame) {
             true => RingFrame::with_tallies(model, self.tallies.clone()),
             false => RingFrame::of(model),
         }
     }
 
     fn with_tallies(model: &Model, tallies: Rc<Tallies>) -> RingFrame {
-        let texts = (model.reading.edition, model.reading.told.clone());
-        RingFrame { frame: model.frame.clone(), now: model.now, lost: model.lost.clone(), tallies, texts }
+        let texts = (model.run.throttled_frame.edition, model.run.throttled_frame.told.clone());
+        RingFrame {
+            frame: model.run.frame.clone(),
+            now: model.run.now,
+            lost: model.run.lost.clone(),
+            tallies,
+            texts,
+        }
     }
 
     /// Returns whether the ring may go on showing this frame. A change of role or term always shows at once.
     pub fn may_stay(&self, model: &Model) -> bool {
         let min_flight = model.min_visible_flight();
         min_flight.0 > 0
-            && (model.now < self.now + CLOCK_INTERVAL || !model.reading.is_at(&model.frame))
-            && self.texts.0 == model.reading.edition
-            && Rc::ptr_eq(&self.texts.1, &model.reading.told)
-            && Rc::ptr_eq(&self.lost, &model.lost)
-            && differ_only_on_the_canvas(&self.frame.cluster, &model.frame.cluster, min_flight)
+            && (model.run.now < self.now + CLOCK_INTERVAL
+                || !model.run.throttled_frame.is_at(&model.run.frame))
+            && self.texts.0 == model.run.throttled_frame.edition
+            && Rc::ptr_eq(&self.texts.1, &model.run.throttled_frame.told)
+            && Rc::ptr_eq(&self.lost, &model.run.lost)
+            && differ_only_on_the_canvas(&self.frame.cluster, &model.run.frame.cluster, min_flight)
     }
 }
 

@@ -3,11 +3,11 @@
 
 use crate::base::selection::Selection;
 use crate::diagram::{Level, Place, Target};
+use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::model::time::viewport::{Gesture, Press, Viewport};
 use crate::raft::Time;
 use crate::sim::event::EventId;
-use crate::time::playhead::Playhead;
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
 const DRAG_THRESHOLD: f64 = 4.0;
@@ -16,43 +16,43 @@ const DRAG_THRESHOLD: f64 = 4.0;
 const ZOOM_PER_LEVEL: f64 = 0.38;
 
 /// Zooms out if `factor` is above one, and in otherwise, around `x` or the playhead.
-pub fn zoom(playhead: &mut Playhead, factor: f64, x: Option<f64>) {
-    let viewport = &mut *playhead.viewport;
+pub fn zoom(run: &mut Run, factor: f64, x: Option<f64>) {
+    let viewport = &mut run.viewport;
     viewport.gesture.zoom += factor.clamp(0.01, 100.0).ln();
     if viewport.gesture.zoom.abs() >= ZOOM_PER_LEVEL {
         let step = std::mem::take(&mut viewport.gesture.zoom).signum() as isize;
         let level = (viewport.level as usize).checked_add_signed(step).and_then(|nth| Level::ALL.get(nth));
-        level.into_iter().for_each(|level| viewport.set_level(*level, x, playhead.player));
-        *playhead.pointed = None;
+        level.into_iter().for_each(|level| viewport.set_level(*level, x, &run.player));
+        run.hovered = None;
     }
 }
 
 /// Scrolls towards later times by `pixels`.
-pub fn pan(playhead: &mut Playhead, pixels: f64) {
-    *playhead.pointed = None;
+pub fn pan(run: &mut Run, pixels: f64) {
+    run.hovered = None;
     if pixels < 0.0 {
-        playhead.viewport.load_earlier(playhead.player);
+        run.viewport.load_earlier(&run.player);
     }
-    playhead.viewport.pan(pixels, playhead.player, *playhead.latest);
+    run.viewport.pan(pixels, &run.player, run.latest);
 }
 
 /// Centres the picture on the time that is `fraction` (0 to 1) of the way through the run. If the playhead is at that
 /// time, the picture scrolls with the playhead again instead.
-pub fn center_on(playhead: &mut Playhead, fraction: f64) {
-    let at = Time((fraction.clamp(0.0, 1.0) * playhead.latest.0 as f64) as u64);
-    (*playhead.pointed, playhead.viewport.is_panned) = (None, false);
-    if at.0.abs_diff(playhead.now.0) > 1_000
-        && let Some(event) = playhead.player.events_between(at, *playhead.latest, 1).first()
+pub fn center_on(run: &mut Run, fraction: f64) {
+    let at = Time((fraction.clamp(0.0, 1.0) * run.latest.0 as f64) as u64);
+    (run.hovered, run.viewport.is_panned) = (None, false);
+    if at.0.abs_diff(run.now.0) > 1_000
+        && let Some(event) = run.player.events_between(at, run.latest, 1).first()
     {
-        playhead.viewport.look_at(playhead.player, event.id, event.at);
+        run.viewport.look_at(&run.player, event.id, event.at);
     }
 }
 
 /// Zooms to the most detailed level, from `Level::Steps` on, at which the whole run is in sight, or to the least
 /// detailed level if the run never fits. If the History is already zoomed out like this, returns to `Level::Steps`.
-pub fn toggle_whole_run(playhead: &mut Playhead) {
-    let Playhead { viewport, player, pointed, .. } = playhead;
-    (**pointed, viewport.is_panned) = (None, false);
+pub fn toggle_whole_run(run: &mut Run) {
+    let Run { viewport, player, hovered, .. } = run;
+    (*hovered, viewport.is_panned) = (None, false);
     if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
         return viewport.set_level(Level::Steps, None, player);
     }
@@ -65,11 +65,11 @@ pub fn toggle_whole_run(playhead: &mut Playhead) {
 }
 
 /// Scrolls and zooms with two fingers. `distance` is the distance between the fingers, and `x` is their midpoint.
-pub fn pinch(playhead: &mut Playhead, distance: f64, x: f64) {
-    playhead.viewport.gesture.press = None;
-    if let Some((before, middle)) = playhead.viewport.gesture.pinch.replace((distance, x)) {
-        playhead.viewport.pan(middle - x, playhead.player, *playhead.latest);
-        zoom(playhead, before / distance.max(1.0), Some(x));
+pub fn pinch(run: &mut Run, distance: f64, x: f64) {
+    run.viewport.gesture.press = None;
+    if let Some((before, middle)) = run.viewport.gesture.pinch.replace((distance, x)) {
+        run.viewport.pan(middle - x, &run.player, run.latest);
+        zoom(run, before / distance.max(1.0), Some(x));
     }
 }
 
@@ -79,13 +79,13 @@ pub fn press(viewport: &mut Viewport, x: f64, y: f64) {
 }
 
 /// Moves the playhead if the drag began on the playhead, and otherwise scrolls the picture.
-pub fn drag(playhead: &mut Playhead, x: f64) {
-    let viewport = &mut *playhead.viewport;
+pub fn drag(run: &mut Run, x: f64) {
+    let viewport = &mut run.viewport;
     let press = match viewport.gesture.press {
         Some(Press::Rests(from, _)) if (from - x).abs() <= DRAG_THRESHOLD => return,
         Some(Press::Rests(from, _)) if viewport.is_on_playhead(from) => Press::Scrubs,
         Some(Press::Rests(from, _) | Press::Pans(from)) => {
-            viewport.pan(from - x, playhead.player, *playhead.latest);
+            viewport.pan(from - x, &run.player, run.latest);
             Press::Pans(x)
         }
         Some(Press::Scrubs) => Press::Scrubs,
@@ -93,7 +93,7 @@ pub fn drag(playhead: &mut Playhead, x: f64) {
     };
     viewport.gesture.press = Some(press);
     if press == Press::Scrubs {
-        seek_to_position(playhead, x);
+        seek_to_position(run, x);
     }
 }
 
@@ -104,22 +104,22 @@ pub fn cancel_press(viewport: &mut Viewport) {
 
 /// Ends a press. If the pointer hasn't moved, the press is a click, which seeks to the message, event or time under the
 /// pointer. Returns what to select if the click hit a message or an event, and `None` otherwise.
-pub fn release(playhead: &mut Playhead) -> Option<Selection> {
-    match std::mem::take(&mut playhead.viewport.gesture).press? {
+pub fn release(run: &mut Run) -> Option<Selection> {
+    match std::mem::take(&mut run.viewport.gesture).press? {
         Press::Rests(x, y) => {
-            let Some(target) = playhead.viewport.target_at(x, y, *playhead.now) else {
-                seek_to_position(playhead, x);
+            let Some(target) = run.viewport.target_at(x, y, run.now) else {
+                seek_to_position(run, x);
                 return None;
             };
             let (event, selection) = open_target(target);
-            event.into_iter().for_each(|event| seek_event(playhead, event));
+            event.into_iter().for_each(|event| seek_event(run, event));
             if let Selection::Event(event) = selection {
-                (playhead.viewport.chosen, playhead.viewport.is_panned) = (Some(event), false);
+                (run.viewport.chosen, run.viewport.is_panned) = (Some(event), false);
             }
             Some(selection)
         }
         Press::Pans(_) => {
-            playhead.viewport.load_earlier(playhead.player);
+            run.viewport.load_earlier(&run.player);
             None
         }
         Press::Scrubs => None,
@@ -141,24 +141,24 @@ pub fn open_target(target: Target) -> (Option<EventId>, Selection) {
     }
 }
 
-fn seek_to_position(playhead: &mut Playhead, x: f64) {
-    let position = playhead.viewport.position_at(x);
-    match playhead.viewport.figure().map(|figure| figure.place_at(position, *playhead.latest)) {
-        Some(Place::After(event)) => seek_event(playhead, event),
+fn seek_to_position(run: &mut Run, x: f64) {
+    let position = run.viewport.position_at(x);
+    match run.viewport.figure().map(|figure| figure.place_at(position, run.latest)) {
+        Some(Place::After(event)) => seek_event(run, event),
         Some(Place::At(time)) => {
-            playhead.seek(time);
-            playhead.guide.shows_events = false;
+            run.seek(time);
+            run.guide.shows_events = false;
         }
         None => {}
     }
-    playhead.viewport.is_panned = false;
+    run.viewport.is_panned = false;
 }
 
-fn seek_event(playhead: &mut Playhead, event: EventId) {
-    playhead.playback.pause(Pause::Waiting);
-    *playhead.goal = None;
-    playhead.guide.shows_events = true;
-    playhead.player.seek_event(event);
-    playhead.sync();
-    playhead.show_current_caption();
+fn seek_event(run: &mut Run, event: EventId) {
+    run.playback.pause(Pause::Waiting);
+    run.goal = None;
+    run.guide.shows_events = true;
+    run.player.seek_event(event);
+    run.sync();
+    run.show_current_caption();
 }

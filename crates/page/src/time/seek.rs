@@ -5,10 +5,9 @@ use std::rc::Rc;
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::facts;
-use crate::model::Model;
 use crate::model::console as state;
-use crate::model::notice::Notice;
 use crate::model::place::SeekTarget;
+use crate::model::run::Run;
 use crate::model::time::lost::{LostMark, list_current_losses, lost_in};
 use crate::model::time::playback::Pause;
 use crate::model::time::stop_search::{PressKind, StopSearch, WaitingPress};
@@ -18,9 +17,7 @@ use crate::recording::{Moment, Player};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId};
 use crate::story::turning::stops::{Outcome, Position, moment_of};
-use crate::time::origins;
 use crate::time::places;
-use crate::time::playhead::Playhead;
 use crate::words::language::phrase;
 
 /// The moment before the first event, even if that is at time zero.
@@ -43,19 +40,19 @@ const MAX_SHOWN_LOSSES: usize = 12;
 const MAX_LOSS_AGE: Micros = Micros::millis(14);
 const MAX_LOSS_EVENTS: usize = 16;
 
-impl Playhead<'_> {
+impl Run {
     /// Moves the player towards `goal` by one frame's budget of events.
     #[inline(never)]
     pub fn continue_seek(&mut self, goal: Time) {
         let reached = self.player.seek_towards(goal, EVENTS_PER_FRAME);
-        *self.goal = (!reached).then_some(goal);
+        self.goal = (!reached).then_some(goal);
         self.sync();
     }
 
     /// Starts a seek. A long one continues in later frames, because a shared run can have any length.
     pub fn seek_towards(&mut self, to: Moment) {
         let reached = self.player.seek_towards(to.at, MAX_SYNCHRONOUS_EVENTS);
-        *self.goal = (!reached).then_some(to.at);
+        self.goal = (!reached).then_some(to.at);
         if reached {
             self.player.go_to(to);
         }
@@ -64,14 +61,14 @@ impl Playhead<'_> {
     /// Restores a run's playhead, first replaying its future unless that is very long.
     pub fn restore(&mut self, now: Moment, latest: Time) {
         self.player.seek_towards(latest, 2 * MAX_SYNCHRONOUS_EVENTS);
-        *self.latest = latest.max(now.at);
+        self.latest = latest.max(now.at);
         self.seek_towards(now);
     }
 
     /// Replays the future to rebuild the timeline, unless it is very long, and returns to `here`.
     pub fn rebuild_timeline(&mut self, here: Moment) {
-        if here.at < *self.latest {
-            self.player.seek_towards(*self.latest, MAX_SYNCHRONOUS_EVENTS);
+        if here.at < self.latest {
+            self.player.seek_towards(self.latest, MAX_SYNCHRONOUS_EVENTS);
         }
         self.player.go_to(here);
     }
@@ -81,21 +78,22 @@ impl Playhead<'_> {
     pub fn finish_seek(&mut self) {
         if let Some(goal) = self.dragged_to() {
             self.player.seek_towards(goal, MAX_SYNCHRONOUS_EVENTS);
-            *self.now = self.player.now();
+            self.now = self.player.now();
         }
-        *self.goal = None;
+        self.goal = None;
     }
 
     /// Toggles playback.
     pub fn play_or_pause(&mut self) {
-        *self.goal = self.dragged_to();
+        self.goal = self.dragged_to();
         if self.playback.playing {
             self.playback.pause(Pause::Chosen);
-            return self.telling.on_pause(self.frame, self.player.events());
+            return self.caption.on_pause(&self.frame, self.player.events());
         }
         self.playback.play();
-        if !self.frame.cluster.settings.timers && self.player.next_at().is_none() && !self.tracks_real_time {
-            self.telling.remark(*self.now, phrase!("clock.off").to_string());
+        if !self.frame.cluster.settings.timers && self.player.next_at().is_none() && !self.tracks_real_time()
+        {
+            self.caption.remark(self.now, phrase!("clock.off").to_string());
         }
     }
 
@@ -109,7 +107,7 @@ impl Playhead<'_> {
     fn prepare_seek(&mut self) {
         self.pause_to_look();
         // After the seek, something else will be under the pointer.
-        *self.pointed = None;
+        self.hovered = None;
         self.finish_seek();
     }
 
@@ -135,18 +133,18 @@ impl Playhead<'_> {
     /// each frame until the search has finished.
     pub fn search_stop(&mut self, direction: Direction, kind: PressKind) -> Outcome {
         let waiting = self.guide.waiting_press.take().map(|press| press.search);
-        let begun = waiting.filter(|search| search.direction == direction && search.is_for(self.player));
+        let begun = waiting.filter(|search| search.direction == direction && search.is_for(&self.player));
         let is_new = begun.is_none();
-        let mut search = begun.unwrap_or_else(|| StopSearch::new(self.player, direction));
+        let mut search = begun.unwrap_or_else(|| StopSearch::new(&self.player, direction));
         let outcome = search.advance();
         match outcome {
-            Outcome::Found(_) => search.hand_over(self.player),
+            Outcome::Found(_) => search.hand_over(&mut self.player),
             Outcome::Settled => {}
             Outcome::Unfinished => self.guide.waiting_press = Some(WaitingPress { search, kind }),
         }
         if is_new && outcome == Outcome::Unfinished {
             self.pause_to_look();
-            self.telling.remark(*self.now, phrase!("stops.searching").to_string());
+            self.caption.remark(self.now, phrase!("stops.searching").to_string());
         }
         outcome
     }
@@ -161,7 +159,7 @@ impl Playhead<'_> {
                     true => phrase!("stops.settled.deadline"),
                     false => phrase!("stops.settled"),
                 };
-                self.telling.remark(*self.now, remark.to_string());
+                self.caption.remark(self.now, remark.to_string());
             }
             Outcome::Found(stop) if moment_of(stop.position) == BEGINNING => self.go_to_start(),
             Outcome::Found(stop) => self.go_to_stop(stop.position, stop.sentence),
@@ -174,7 +172,7 @@ impl Playhead<'_> {
         self.viewport.is_panned = false;
         self.guide.shows_events = sentence.is_some();
         if let Some(sentence) = sentence {
-            self.telling.reword(*self.now, sentence);
+            self.caption.reword(self.now, sentence);
         }
     }
 
@@ -193,7 +191,7 @@ impl Playhead<'_> {
     /// Goes to the latest moment reached.
     pub fn go_to_latest(&mut self) {
         self.prepare_seek();
-        self.seek_towards(Moment::end_of(*self.latest));
+        self.seek_towards(Moment::end_of(self.latest));
         self.sync();
     }
 
@@ -223,7 +221,7 @@ impl Playhead<'_> {
     /// Goes to the moment before an invariant first broke.
     pub fn go_before_violation(&mut self) {
         self.prepare_seek();
-        before_violation(self.player);
+        before_violation(&mut self.player);
         self.sync();
     }
 
@@ -233,19 +231,19 @@ impl Playhead<'_> {
         self.finish_seek();
         let result = match target {
             SeekTarget::Moment(time) => {
-                self.seek_towards(Moment::end_of(time.min(*self.latest)));
-                match time <= *self.latest {
+                self.seek_towards(Moment::end_of(time.min(self.latest)));
+                match time <= self.latest {
                     true => Ok(()),
-                    false => Err(phrase!("go.beyond", time = clock::seconds(*self.latest)).to_string()),
+                    false => Err(phrase!("go.beyond", time = clock::seconds(self.latest)).to_string()),
                 }
             }
             SeekTarget::Turn(direction, wanted) => return self.seek_turn_and_report(direction, wanted),
-            _ => places::seek_to(self.player, target, *self.latest),
+            _ => places::seek_to(&mut self.player, target, self.latest),
         };
         self.sync();
         match result {
             Ok(()) if !matches!(target, SeekTarget::Moment(_)) => self.show_current_caption(),
-            result => result.unwrap_or_else(|why| self.telling.remark(*self.now, why)),
+            result => result.unwrap_or_else(|why| self.caption.remark(self.now, why)),
         }
     }
 
@@ -255,15 +253,15 @@ impl Playhead<'_> {
         self.sync();
         match result {
             Ok(()) => self.show_current_caption(),
-            Err(why) => self.telling.remark(*self.now, why),
+            Err(why) => self.caption.remark(self.now, why),
         }
     }
 
     /// Shows the current event's caption, even if the seek passed more important events.
     pub(super) fn show_current_caption(&mut self) {
         let frame = self.frame.clone();
-        if let Some(event) = frame.event.as_ref().filter(|event| self.telling.event() != Some(event.id)) {
-            self.telling.show_event(event.id, self.player.events(), &frame);
+        if let Some(event) = frame.event.as_ref().filter(|event| self.caption.event() != Some(event.id)) {
+            self.caption.show_event(event.id, self.player.events(), &frame);
         }
     }
 
@@ -274,10 +272,10 @@ impl Playhead<'_> {
     ///
     /// A message for the user if there is none. The playhead then stays where it was.
     fn seek_turning_point(&mut self, direction: Direction, wanted: Category) -> Result<(), String> {
-        let player = &mut *self.player;
+        let player = &mut self.player;
         let (here, last) =
             (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
-        let end = here.at.max(*self.latest) + MAX_LOOKAHEAD;
+        let end = here.at.max(self.latest) + MAX_LOOKAHEAD;
         let found = match direction {
             Direction::Back => player
                 .timeline()
@@ -315,44 +313,38 @@ impl Playhead<'_> {
 
     /// Brings the other fields up to date with the player's position.
     pub fn sync(&mut self) {
-        *self.now = self.dragged_to().unwrap_or_else(|| self.player.now());
-        *self.latest = Time::max(*self.latest, *self.now);
+        self.now = self.dragged_to().unwrap_or_else(|| self.player.now());
+        self.latest = Time::max(self.latest, self.now);
         // Once the run has had a leader, the initial speed-up stays off, even after seeking back.
         if self.player.timeline().lanes.values().any(|lane| !lane.crowns.is_empty()) {
             self.playback.end_fast_forward();
         }
-        if self.player.exceeds_memory_limit() && !*self.is_large && !self.tracks_real_time {
-            *self.is_large = true;
-            let text = phrase!("open.memory").text();
-            *self.notice = Some(Notice { text: text.into(), offer: None });
-        }
-        if self.hurries {
+        if self.is_batching {
             return;
         }
-        origins::warn_if_different(self);
         let frame = self.player.frame();
-        state::sync(self.talk, &frame, *self.now);
-        if Rc::ptr_eq(&frame, self.frame) {
+        state::sync(&mut self.console, &frame, self.now);
+        if Rc::ptr_eq(&frame, &self.frame) {
             return;
         }
         let events = self.player.events();
         let known = self.frame.event.as_ref().map(|event| event.id);
         let fresh = &events[events.partition_point(|event| Some(event.id) <= known)..];
-        *self.frame = frame;
-        match self.playback.is_in_real_time() && !self.is_within_stretch() {
-            true => add_losses(self.lost, fresh),
-            false => set_losses(self.lost, events, &self.frame.cluster),
+        self.frame = frame;
+        match self.playback.is_in_real_time() && !self.is_within_segment() {
+            true => add_losses(&mut self.lost, fresh),
+            false => set_losses(&mut self.lost, events, &self.frame.cluster),
         }
-        self.trails.0.borrow_mut().sync(events);
-        self.telling.update(self.frame, events, self.playback.playing);
+        self.operation_log.0.borrow_mut().sync(events);
+        self.caption.update(&self.frame, events, self.playback.playing);
         self.clear_stale_selection();
     }
 
     /// Clears the selection if its item no longer exists, such as a delivered message.
     fn clear_stale_selection(&mut self) {
-        if self.selection.is_some_and(|thing| !thing.exists_in(self.frame, self.player)) {
-            *self.asked = None;
-            *self.selection = None;
+        if self.selection.is_some_and(|thing| !thing.exists_in(&self.frame, &self.player)) {
+            self.explanation = None;
+            self.selection = None;
         }
     }
 }
@@ -374,14 +366,9 @@ fn no_turning_point_message(direction: Direction, wanted: Category) -> String {
 }
 
 /// Returns whether nothing is recorded after the playhead, not even in the same microsecond.
-pub fn is_present(model: &Model) -> bool {
-    let player = &model.player;
-    player.now() >= model.latest && player.executed_statement_count() == player.recording().acts.len()
-}
-
-/// Syncs the model with the player's position.
-pub fn sync_with_player(model: &mut Model) {
-    model.playhead().sync();
+pub fn is_present(run: &Run) -> bool {
+    let player = &run.player;
+    player.now() >= run.latest && player.executed_statement_count() == player.recording().acts.len()
 }
 
 /// Sets `lost` to the messages that were lost in the latest events. The result depends only on the run, so a paused

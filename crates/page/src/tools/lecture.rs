@@ -11,7 +11,7 @@ use crate::base::direction::Direction;
 use crate::model::layout::Shelf;
 use crate::model::lecture::item::{Item, LectureEdit};
 use crate::model::lecture::{LectureMsg, Parcel, Removal};
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::model::storage::Request;
 use crate::model::{Model, plan};
 use crate::run::autosave;
@@ -133,7 +133,7 @@ fn undo_removal(model: &mut Model) {
 fn set_wording(model: &mut Model, has_paper_words: Option<bool>) {
     if has_paper_words.is_some() {
         model.screen.wants_paper_words = has_paper_words;
-        model.errands.push(SideEffect::KeepLook);
+        model.effects.push(Effect::KeepLook);
     }
 }
 

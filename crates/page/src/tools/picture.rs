@@ -66,8 +66,9 @@ const MIN_WIDTH: f64 = 480.0;
 impl Title {
     /// Returns the title for the current moment.
     pub fn of(model: &Model, link: Option<String>) -> Title {
-        let cluster = &model.frame.cluster;
-        let text = format!("{} · {} · {}", model.runs.name, clock::seconds(model.now), words::state(cluster));
+        let cluster = &model.run.frame.cluster;
+        let text =
+            format!("{} · {} · {}", model.runs.name, clock::seconds(model.run.now), words::state(cluster));
         Title { text, modified: words::name_rules_off(cluster.rules), link }
     }
 }
@@ -81,10 +82,10 @@ pub fn find_fragment(model: &Model) -> Option<String> {
             model.is_prepared().then(|| Source::Single(number).fragment() + "&watch")
         }
         Activity::Course => {
-            let at = &model.learning.at;
-            let is_built_in = model.drafts.is_none() && model.puzzles.is_none() && !model.learning.is_review;
+            let at = &model.lesson.at;
+            let is_built_in = model.drafts.is_none() && model.puzzles.is_none() && !model.lesson.is_review;
             model
-                .learning
+                .lesson
                 .link
                 .as_ref()
                 .filter(|_| is_built_in && !at.away && at.actions == 0)
@@ -101,10 +102,12 @@ pub fn find_fragment(model: &Model) -> Option<String> {
 /// Draws a view from the model. Returns `None` for the ring, which is copied from the page, and for the History.
 pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
-        View::Logs => Some(logs::drawing_in_words(&model.frame.cluster, palette, model.has_paper_words())),
-        View::Figures => Some(charts::drawing(&model.frame.figures.up_to(model.now), None, palette)),
+        View::Logs => {
+            Some(logs::drawing_in_words(&model.run.frame.cluster, palette, model.has_paper_words()))
+        }
+        View::Figures => Some(charts::drawing(&model.run.frame.figures.up_to(model.run.now), None, palette)),
         View::Figure(name) => {
-            Some(charts::drawing(&model.frame.figures.up_to(model.now), Some(name), palette))
+            Some(charts::drawing(&model.run.frame.figures.up_to(model.run.now), Some(name), palette))
         }
         View::Ring | View::History | View::Stage => None,
     }

@@ -17,12 +17,12 @@ use crate::model::branches::Branches;
 use crate::model::console::line::LineContent;
 use crate::model::lecture::Lecture;
 use crate::model::lecture::item::LectureEdit;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
+use crate::model::run::Run;
 use crate::model::storage::Request;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
 use crate::sim::statement::Setup;
-use crate::time::playhead::Playhead;
 use crate::tools::runs::opening::{on_text_loaded, start_from_script};
 use crate::tools::scenario;
 use crate::words::language::{phrase, translate};
@@ -35,13 +35,13 @@ pub fn change(model: &mut Model, change: RunsMsg) {
         RunsMsg::Moved(name) => {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
-            model.branches.renamed(&old, name);
+            model.run.branches.renamed(&old, name);
             if model.visit.is_claimed(&old) {
                 model.visit.claim_run(name);
             }
             let status =
                 phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
-            model.playhead().print(LineContent::Remark(status.clone()));
+            model.run.print(LineContent::Remark(status.clone()));
             model.runs.said = status;
         }
         RunsMsg::New => _ = start_new_run(model, Model::first_setup(), NewPace::AsBefore),
@@ -50,50 +50,50 @@ pub fn change(model: &mut Model, change: RunsMsg) {
         }
         RunsMsg::Scenario(id) => _ = scenario::open(model, id),
         RunsMsg::Name(name) => {
-            let old = rename(&mut model.runs, &mut model.branches, &mut model.lecture, name.trim());
+            let old = rename(&mut model.runs, &mut model.run.branches, &mut model.lecture, name.trim());
             if old.is_some() {
                 model.visit.claim_run(&model.runs.name);
             }
             if let Some(old) = old.filter(|_| needs_saving(model)) {
                 model.visit.rename_run(&old, &model.runs.name);
-                model.errands.retain(|effect| *effect != SideEffect::KeepRun);
-                model.errands.push(SideEffect::RenameRun(old));
+                model.effects.retain(|effect| *effect != Effect::KeepRun);
+                model.effects.push(Effect::RenameRun(old));
             }
         }
         RunsMsg::Open(name) => {
             if may_leave(&mut model.runs) {
                 schedule_save(model);
-                model.errands.push(SideEffect::FetchRun(name));
+                model.effects.push(Effect::FetchRun(name));
             }
         }
         RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
         RunsMsg::Forget(name) => deleting::delete(model, name),
         RunsMsg::UndoDeletion => model.request_storage(Request::RestoreRun),
-        RunsMsg::Import => model.errands.push(SideEffect::Import),
-        RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),
+        RunsMsg::Import => model.effects.push(Effect::Import),
+        RunsMsg::SaveAs => model.effects.push(Effect::SaveAs),
         RunsMsg::Saved(status) => model.runs.said = status,
-        RunsMsg::Export => model.errands.push(SideEffect::Export),
+        RunsMsg::Export => model.effects.push(Effect::Export),
         RunsMsg::Tell(form) => match export_trace(model, form) {
-            Ok(download) => model.errands.push(download),
+            Ok(download) => model.effects.push(download),
             Err(why) => model.runs.said = why,
         },
-        RunsMsg::ExportHistory => model.errands.push(SideEffect::ExportHistory),
+        RunsMsg::ExportHistory => model.effects.push(Effect::ExportHistory),
     }
 }
 
 /// Returns the download of the whole run in another program's format, or says why there is none.
-fn export_trace(model: &Model, form: Form) -> Result<SideEffect, String> {
-    match export::export(model.player.recording(), model.latest, form) {
-        Ok(text) => Ok(SideEffect::HandOver { name: format!("{} {}", model.runs.name, form.file()), text }),
+fn export_trace(model: &Model, form: Form) -> Result<Effect, String> {
+    match export::export(model.run.player.recording(), model.run.latest, form) {
+        Ok(text) => Ok(Effect::HandOver { name: format!("{} {}", model.runs.name, form.file()), text }),
         Err(refused) => Err(phrase!("open.export.failed", why = refused.to_string()).to_string()),
     }
 }
 
 /// Records why the open run isn't saved, and says so when the trouble begins.
-pub fn set_trouble(playhead: &mut Playhead, runs: &mut Runs, trouble: Option<String>) {
+pub fn set_trouble(run: &mut Run, runs: &mut Runs, trouble: Option<String>) {
     if let Some(why) = trouble.as_ref().filter(|_| runs.trouble.is_none()) {
-        playhead.telling.refuse(*playhead.now, why);
-        playhead.print(LineContent::Refused(why.clone()));
+        run.caption.refuse(run.now, why);
+        run.print(LineContent::Refused(why.clone()));
     }
     runs.trouble = trouble;
 }
@@ -109,14 +109,14 @@ pub enum NewPace {
 
 /// Opens free play with a fresh cluster, under a new name. Returns `false` if the open run can't be left.
 pub fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
-    let before = model.playback.clone();
+    let before = model.run.playback.clone();
     let keeps_pace =
-        pace == NewPace::AsBefore && model.activity().is_own() && !model.player.recording().is_real();
+        pace == NewPace::AsBefore && model.activity().is_own() && !model.run.player.recording().is_real();
     let has_opened = model.go(Move::Open(Activity::FreePlay));
     if has_opened && keeps_pace {
-        model.playback.choose_speed(before.stop);
+        model.run.playback.choose_speed(before.stop);
         if before.is_pause_chosen() {
-            model.playback.pause(Pause::Chosen);
+            model.run.playback.pause(Pause::Chosen);
         }
     }
     has_opened

@@ -13,7 +13,7 @@ use crate::recording::{Player, Recording};
 use crate::run::assignment;
 use crate::store::text;
 use crate::time::notes;
-use crate::time::seek::{BEGINNING, sync_with_player};
+use crate::time::seek::BEGINNING;
 use crate::words::language::{phrase, scenario_text};
 
 /// The number of notes up to the picture (c) of Figure 8.
@@ -34,12 +34,12 @@ pub fn open(model: &mut Model, id: &str) -> bool {
     let has_opened = !assignment::forbids(model, &Msg::Runs(RunsMsg::Scenario(scenario.id)))
         && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
     if has_opened {
-        model.playback.choose_slowdown(scenario.slowdown);
+        model.run.playback.choose_slowdown(scenario.slowdown);
         if !model.screen.embedded {
-            model.playback.leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
+            model.run.playback.leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
         }
-        model.guide.tried.scenarios.insert(id.into());
-        sync_with_player(model);
+        model.run.guide.tried.scenarios.insert(id.into());
+        model.run.sync();
     }
     has_opened
 }
@@ -49,8 +49,8 @@ pub fn open(model: &mut Model, id: &str) -> bool {
 pub fn open_situation(model: &mut Model, example: &'static Example, name: &str) -> bool {
     let has_opened = open_story(model, Story::Situation(example), example.script, name);
     if has_opened {
-        model.playback.pause(Pause::Chosen);
-        sync_with_player(model);
+        model.run.playback.pause(Pause::Chosen);
+        model.run.sync();
     }
     has_opened
 }
@@ -77,7 +77,7 @@ fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool
     }
     let (recording, end) = Recording::of_text(script).expect("a test opens every story");
     model.load_run(Player::open(recording).expect("a test opens every story"));
-    model.playhead().restore(BEGINNING, end);
+    model.run.restore(BEGINNING, end);
     model.runs.name = model.runs.unique_name(name);
     true
 }
@@ -85,7 +85,7 @@ fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool
 /// Opens an ending of Figure 8 at the last note that both endings share.
 pub fn open_ending(model: &mut Model, id: &str) {
     if open(model, id) {
-        notes::go_to_number(&mut model.playhead(), SHARED_FIGURE_8_NOTES);
+        notes::go_to_number(&mut model.run, SHARED_FIGURE_8_NOTES);
     }
 }
 

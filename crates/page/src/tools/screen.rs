@@ -11,16 +11,16 @@ use crate::model::compare_runs::RunComparison;
 use crate::model::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
 use crate::model::lesson::LessonMsg;
 use crate::model::lesson::LessonState;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::press::Focus;
 use crate::model::puzzles::Mode;
+use crate::model::run::Run;
 use crate::model::runs::Runs;
 use crate::model::screen::TextSize;
-use crate::model::stage::{Stage, StageMsg};
+use crate::model::stage::StageMsg;
 use crate::model::time::playback::Pause;
 use crate::run::autosave;
 use crate::time::notes;
-use crate::time::playhead::Playhead;
 use crate::words::language::{current, phrase};
 
 use crate::model::screen::{Dialog, Preferences, Screen, Theme};
@@ -34,7 +34,7 @@ impl Model {
             (false, false) => Host::Page,
         };
         let sheet = screen.sheet();
-        if self.round.is_some() {
+        if self.practice.is_some() {
             return Layout {
                 host,
                 picture: Picture::Puzzle,
@@ -56,9 +56,9 @@ impl Model {
     }
 
     fn narrator(&self, host: Host, picture: Picture) -> Option<Narrator> {
-        if self.learning.link.is_some() {
+        if self.lesson.link.is_some() {
             Some(Narrator::Lesson)
-        } else if self.stepping.is_some() {
+        } else if self.run.script.is_some() {
             Some(Narrator::Script)
         } else if notes::are_told(self) {
             Some(Narrator::Notes)
@@ -69,25 +69,26 @@ impl Model {
 
     /// Returns the comparison that covers the page; `None` if none is open.
     pub fn comparison_shown(&self) -> Option<&RunComparison> {
-        self.beside.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Beside))
+        self.run.run_comparison.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Beside))
     }
 
     /// Returns whether the selected server, link, message or client has its menu open.
     pub fn has_menu(&self) -> bool {
-        let is_pressable = !matches!(self.selection, None | Some(Selection::Entry(..) | Selection::Event(_)));
+        let is_pressable =
+            !matches!(self.run.selection, None | Some(Selection::Entry(..) | Selection::Event(_)));
         is_pressable && !self.screen.hides_menu && !self.screen.parting
     }
 
     /// Returns whether the page uses the paper's words: by the switch, in practice unless the switch was turned off, or in
     /// a lesson or challenge that isn't for beginners, or in a story that asks for them.
     pub fn has_paper_words(&self) -> bool {
-        let learning = &self.learning;
+        let learning = &self.lesson;
         let is_first_challenge = learning.lesson.is_none()
             && learning.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
         let is_chosen_by_lesson =
             learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners()
                 || lesson::subject::of(self).has_paper_words;
-        let is_practice = self.round.is_some()
+        let is_practice = self.practice.is_some()
             || self.activity().is_mistake()
             || self.is_run_of_figure_2()
             || matches!(self.screen.shelf(), Some(Shelf::Practice | Shelf::Figure2(_)));
@@ -101,12 +102,20 @@ impl Model {
             return;
         }
         current::select_paper_words(self.has_paper_words());
-        if let Some(event) = self.telling.told.event {
-            match self.frame.violations.iter().find(|it| it.event == event && self.telling.told.broken) {
-                Some(violation) => self.telling.show_violation(violation, self.player.events(), &self.frame),
-                None => self.telling.show_event(event, self.player.events(), &self.frame),
+        if let Some(event) = self.run.caption.told.event {
+            match self
+                .run
+                .frame
+                .violations
+                .iter()
+                .find(|it| it.event == event && self.run.caption.told.broken)
+            {
+                Some(violation) => {
+                    self.run.caption.show_violation(violation, self.run.player.events(), &self.run.frame)
+                }
+                None => self.run.caption.show_event(event, self.run.player.events(), &self.run.frame),
             }
-            self.reading.told = self.telling.told.clone();
+            self.run.throttled_frame.told = self.run.caption.told.clone();
         }
     }
 }
@@ -120,16 +129,16 @@ pub fn close_tool(screen: &mut Screen, selection: &mut Option<Selection>) {
 }
 
 /// Drops the state of a tool or menu that is no longer open. A run that *Why?* has paused goes on.
-pub fn sync(playhead: &mut Playhead, screen: &mut Screen, stage: &Stage) {
+pub fn sync(run: &mut Run, screen: &mut Screen) {
     if screen.tool() != Some(Tool::Why) {
-        *playhead.asked = None;
-        playhead.selection.take_if(|it| matches!(it, Selection::Event(_)));
-        playhead.playback.lift(Pause::Why);
+        run.explanation = None;
+        run.selection.take_if(|it| matches!(it, Selection::Event(_)));
+        run.playback.lift(Pause::Why);
     }
-    if stage.log_editor.is_none() {
+    if run.stage.log_editor.is_none() {
         screen.close_if_open(Tool::Editor);
     }
-    if screen.expanded_menu != *playhead.selection {
+    if screen.expanded_menu != run.selection {
         screen.expanded_menu = None;
     }
 }
@@ -147,12 +156,12 @@ pub fn open_library(model: &mut Model, shelf: Shelf) {
     open_dialog(model, Dialog::Runs);
     model.screen.open_library(shelf);
     lesson::opening::request_index(model);
-    Rc::make_mut(&mut model.learning).shows_homework_form = false;
+    Rc::make_mut(&mut model.lesson).shows_homework_form = false;
 }
 
 pub fn open_homework_form(model: &mut Model) {
     open_library(model, Shelf::Teaching);
-    let learning = Rc::make_mut(&mut model.learning);
+    let learning = Rc::make_mut(&mut model.lesson);
     learning.close_results();
     learning.shows_homework_form = true;
 }
@@ -186,12 +195,12 @@ pub fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
 }
 
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
-pub fn report_unsaved_picture(playhead: &mut Playhead, runs: &mut Runs, screen: &Screen, why: &str) {
+pub fn report_unsaved_picture(run: &mut Run, runs: &mut Runs, screen: &Screen, why: &str) {
     let text = phrase!("picture.failed", why = why).to_string();
     if screen.sheet() == Some(Sheet::Share) {
         runs.said = text;
     } else {
-        playhead.telling.refuse(*playhead.now, &text);
+        run.caption.refuse(run.now, &text);
     }
 }
 
@@ -202,31 +211,31 @@ pub fn toggle_presenting(model: &mut Model) {
     if notes::are_told(model) {
         notes::tell(model);
     }
-    model.guide.extends_demo = false;
+    model.run.guide.extends_demo = false;
     model.screen.set_presenting(!model.screen.present);
-    model.errands.push(SideEffect::Paint);
+    model.effects.push(Effect::Paint);
 }
 
 /// Switches between the paper's words and everyday ones.
 pub fn toggle_paper_words(model: &mut Model) {
     let wants = !model.has_paper_words();
-    let is_chosen = model.learning.link.is_some() || lesson::subject::of(model).has_paper_words;
+    let is_chosen = model.lesson.link.is_some() || lesson::subject::of(model).has_paper_words;
     let screen = &mut model.screen;
     (screen.wants_paper_words, screen.overrules_lessons) = (Some(wants), !wants && is_chosen);
     screen.dialog = None;
-    model.errands.push(SideEffect::KeepLook);
+    model.effects.push(Effect::KeepLook);
 }
 
 /// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
 pub fn set_text_size(model: &mut Model, size: TextSize) {
     if model.screen.present {
         model.screen.text_size = size;
-        model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+        model.effects.extend([Effect::Paint, Effect::KeepLook]);
     }
 }
 
 /// Makes a light page dark, and a dark one light.
-pub fn change_theme(screen: &mut Screen, errands: &mut Vec<SideEffect>) {
+pub fn change_theme(screen: &mut Screen, errands: &mut Vec<Effect>) {
     let theme = if screen.is_dark() { Theme::Light } else { Theme::Dark };
     let look = Preferences { theme, ..screen.look };
     apply_preferences(screen, errands, look);
@@ -237,16 +246,16 @@ pub fn change_theme(screen: &mut Screen, errands: &mut Vec<SideEffect>) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn message_for_escape(model: &Model, focus: Focus) -> Msg {
     let screen = &model.screen;
-    let is_typing = focus == Focus::Text || model.stage.mistake.is_some();
-    if model.stage.skip.is_some() {
+    let is_typing = focus == Focus::Text || model.run.stage.mistake.is_some();
+    if model.run.stage.skip.is_some() {
         Msg::Stage(StageMsg::StopSkip)
     } else if screen.sheet().is_some() || is_typing || model.has_menu() || screen.parting {
         Msg::Escape
     } else if screen.tool().is_some() && !model.shows_puzzles() {
         Msg::Stage(StageMsg::CloseDialog)
-    } else if model.learning.aside.is_some() && model.learning.link.is_some() {
+    } else if model.lesson.aside.is_some() && model.lesson.link.is_some() {
         Msg::Learn(LessonMsg::CloseAside)
-    } else if screen.present && !screen.embedded && model.selection.is_none() {
+    } else if screen.present && !screen.embedded && model.run.selection.is_none() {
         Msg::Present
     } else {
         Msg::Escape
@@ -254,7 +263,7 @@ pub fn message_for_escape(model: &Model, focus: Focus) -> Msg {
 }
 
 /// Closes the dialog, or ends grouping, or else clears the selection.
-pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &mut Vec<SideEffect>) {
+pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &mut Vec<Effect>) {
     if screen.sheet().is_some() {
         screen.dialog = None;
     } else if screen.parting {
@@ -262,25 +271,25 @@ pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &
     } else {
         screen.close_if_open(Tool::Why);
         close_menu(screen, selection);
-        errands.push(SideEffect::LeaveLine);
+        errands.push(Effect::LeaveLine);
     }
 }
 
 /// Applies and saves the user's preferences.
-pub fn apply_preferences(screen: &mut Screen, errands: &mut Vec<SideEffect>, look: Preferences) {
+pub fn apply_preferences(screen: &mut Screen, errands: &mut Vec<Effect>, look: Preferences) {
     screen.look = look;
-    errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+    errands.extend([Effect::Paint, Effect::KeepLook]);
 }
 
 /// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
-pub fn go_to_command(errands: &mut Vec<SideEffect>, screen: &Screen, learning: &LessonState) {
+pub fn go_to_command(errands: &mut Vec<Effect>, screen: &Screen, learning: &LessonState) {
     if !screen.embedded || learning.link.is_some() {
-        errands.push(SideEffect::FocusCommand);
+        errands.push(Effect::FocusCommand);
     }
 }
 
 /// Opens the tool *Commands*, and focuses the command field.
-pub fn go_to_console(screen: &mut Screen, errands: &mut Vec<SideEffect>, learning: &LessonState) {
+pub fn go_to_console(screen: &mut Screen, errands: &mut Vec<Effect>, learning: &LessonState) {
     screen.open_tool(Tool::Commands);
     go_to_command(errands, screen, learning);
 }

@@ -13,7 +13,7 @@ use crate::model::figure_2;
 use crate::model::layout::Shelf;
 use crate::model::lesson::LessonMsg;
 use crate::model::lesson::link::Link as Goal;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::runs::Runs;
 use crate::model::screen::Dialog;
@@ -26,7 +26,6 @@ use crate::run::saved_run::SavedRun;
 use crate::run::{assignment, loading};
 use crate::sim::event::EventId;
 use crate::time::notes;
-use crate::time::playhead::playhead;
 use crate::tools::find::highlight;
 use crate::tools::find::selection::select;
 use crate::tools::lecture::playing;
@@ -61,15 +60,15 @@ pub fn update(model: &mut Model, share: ShareMsg) {
             model.sharing.options.locks.toggle(lock);
             update_link(model);
         }
-        ShareMsg::Copy => model.errands.push(copy(&model.sharing, None)),
+        ShareMsg::Copy => model.effects.push(copy(&model.sharing, None)),
         ShareMsg::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
-        ShareMsg::CopySnippet => model.errands.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
+        ShareMsg::CopySnippet => model.effects.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
         ShareMsg::SaveLesson => {
-            let name = format!("{}.txt", model.learning.link.as_ref().map_or("lesson", |link| &link.file));
-            model.errands.push(SideEffect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
+            let name = format!("{}.txt", model.lesson.link.as_ref().map_or("lesson", |link| &link.file));
+            model.effects.push(Effect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
         }
-        ShareMsg::Copied(done) if model.learning.at.copy_status == Some("") => {
-            Rc::make_mut(&mut model.learning).at.copy_status = Some(describe_copy(done))
+        ShareMsg::Copied(done) if model.lesson.at.copy_status == Some("") => {
+            Rc::make_mut(&mut model.lesson).at.copy_status = Some(describe_copy(done))
         }
         ShareMsg::Copied(done) => model.sharing.said = describe_copy(done).into(),
     }
@@ -81,13 +80,13 @@ pub fn describe_copy(done: bool) -> &'static str {
 }
 
 fn show_dialog(model: &mut Model, locks: Locks) {
-    model.playback.pause(Pause::Share);
+    model.run.playback.pause(Pause::Share);
     let options = Options { locks, ..Options::default() };
     let of_lesson =
-        model.learning.is_staged() || model.shows_puzzles() || model.unmodified_scenario().is_some();
+        model.lesson.is_staged() || model.shows_puzzles() || model.unmodified_scenario().is_some();
     let size = model.sharing.size;
     model.sharing = Sharing {
-        here: notes::slide(model).count == 0 || model.learning.is_staged(),
+        here: notes::slide(model).count == 0 || model.lesson.is_staged(),
         is_assignment: !locks.is_empty(),
         of_lesson,
         size,
@@ -100,17 +99,16 @@ fn show_dialog(model: &mut Model, locks: Locks) {
 }
 
 /// Returns the effect that copies the link, or with `frame` the HTML of an embed of that size.
-fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> SideEffect {
-    SideEffect::CopyAddress { fragment: sharing.fragment.clone(), frame }
+fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> Effect {
+    Effect::CopyAddress { fragment: sharing.fragment.clone(), frame }
 }
 
 fn update_link(model: &mut Model) {
     let own = preview::link_to_share(model).filter(|_| model.sharing.of_lesson);
-    let lesson =
-        own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
+    let lesson = own.clone().and_then(Result::ok).or_else(|| model.lesson.link.as_ref().map(Goal::fragment));
     let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
-    let lesson = model.round.as_ref().map(|round| round.fragment_to_share()).or(lesson);
-    let lesson = lesson::homework::fragment(&model.learning).or(lesson);
+    let lesson = model.practice.as_ref().map(|round| round.fragment_to_share()).or(lesson);
+    let lesson = lesson::homework::fragment(&model.lesson).or(lesson);
     let named = lesson.or_else(|| model.unmodified_scenario().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
         Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
@@ -124,50 +122,51 @@ fn update_link(model: &mut Model) {
 /// Returns the digest at the position where the link opens.
 fn digest(model: &Model) -> (Digest, Moment) {
     let start = opening_moment(model);
-    if model.sharing.here || model.now == model.latest && start == Moment::end_of(model.latest) {
-        return (model.player.digest(), model.player.moment());
+    if model.sharing.here || model.run.now == model.run.latest && start == Moment::end_of(model.run.latest) {
+        return (model.run.player.digest(), model.run.player.moment());
     }
-    let mut player = model.player.clone();
+    let mut player = model.run.player.clone();
     player.go_to(start);
     (player.digest(), player.moment())
 }
 
 /// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
 fn opening_moment(model: &Model) -> Moment {
-    model.player.recording().first_note().unwrap_or(Moment::end_of(model.latest))
+    model.run.player.recording().first_note().unwrap_or(Moment::end_of(model.run.latest))
 }
 
 fn run_fragment(model: &Model) -> String {
     let (now, view) = match model.sharing.here {
-        true => (model.moment(), capture_view(model)),
+        true => (model.run.moment(), capture_view(model)),
         false => (opening_moment(model), View::default()),
     };
-    let (recording, options) = (model.player.recording().clone(), model.sharing.options);
+    let (recording, options) = (model.run.player.recording().clone(), model.sharing.options);
     let name = notes::exist(model).then_some(model.runs.name.as_str());
-    Link { recording, end: model.latest, now, options, view }.encode_named(&model.player.origin(), name)
+    Link { recording, end: model.run.latest, now, options, view }
+        .encode_named(&model.run.player.origin(), name)
 }
 
 /// Captures the current speed, caption and selection.
 fn capture_view(model: &Model) -> View {
     View {
         seen: None,
-        slowed: Some(SPEEDS[model.playback.stop]),
-        told: model.telling.told.event.filter(|_| model.guide.shows_events).map(|event| event.0),
-        selected: model.selection.and_then(highlight::format_attribute),
+        slowed: Some(SPEEDS[model.run.playback.stop]),
+        told: model.run.caption.told.event.filter(|_| model.run.guide.shows_events).map(|event| event.0),
+        selected: model.run.selection.and_then(highlight::format_attribute),
     }
 }
 
 /// Restores the view stored in a link, ignoring items that do not exist.
 fn restore_view(model: &mut Model, view: &View) {
-    view.slowed.into_iter().for_each(|slowdown| model.playback.choose_slowdown(slowdown));
+    view.slowed.into_iter().for_each(|slowdown| model.run.playback.choose_slowdown(slowdown));
     if let Some(event) = view.told {
-        model.telling.show_event(EventId(event), model.player.events(), &model.frame);
+        model.run.caption.show_event(EventId(event), model.run.player.events(), &model.run.frame);
     }
     let selected = view.selected.as_deref().and_then(|name| name.split_once('='));
     let selected =
         selected.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, value));
     if let Some(thing) = selected.filter(|thing| thing.exists(model)) {
-        select(&mut playhead!(model), &mut model.screen, Some(thing));
+        select(&mut model.run, &mut model.screen, Some(thing));
     }
 }
 
@@ -184,7 +183,8 @@ pub fn open_route(model: &mut Model, route: Route) {
         show_error(&mut model.runs, &mut model.notice, why);
     }
     // `lock` itself keeps the notice about a run from another version.
-    let warning = model.notice.clone().filter(|_| model.notice != earlier_notice && !model.told_of_origin);
+    let warning =
+        model.notice.clone().filter(|_| model.notice != earlier_notice && !model.run.told_of_origin);
     model.unknown_lock = route.unknown_lock;
     assignment::lock(model, route.locks);
     if warning.is_some() {
@@ -239,9 +239,9 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     let kept = SavedRun { recording, end, now: Moment::default(), branches: Default::default(), stop: None };
     open_run(model, kept, Origin::current(), phrase!("share.script").text())?;
     // In a script, `remove` does only what it says.
-    model.stage.reopened_at = None;
-    model.playback.slow_down_by_at_most(slowdown);
-    model.playback.play();
+    model.run.stage.reopened_at = None;
+    model.run.playback.slow_down_by_at_most(slowdown);
+    model.run.playback.play();
     warning.into_iter().for_each(|why| show_error(&mut model.runs, &mut model.notice, why));
     Ok(())
 }
@@ -256,9 +256,9 @@ fn open_link(model: &mut Model, SharedRun { link, origin, name }: SharedRun) -> 
     }
     restore_view(model, &view);
     if options.playing {
-        model.playback.play();
+        model.run.playback.play();
     }
-    model.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+    model.run.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
     apply_options(model, options);
     Ok(())
 }
@@ -288,7 +288,7 @@ fn apply_options(model: &mut Model, options: Options) {
     screen.set_presenting(screen.present || options.presenting);
     screen.has_strip |= options.embedded;
     screen.folded |= options.without_console;
-    model.errands.push(SideEffect::Paint);
+    model.effects.push(Effect::Paint);
 }
 
 fn show_error(runs: &mut Runs, notice: &mut Option<Notice>, text: String) {

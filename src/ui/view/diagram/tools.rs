@@ -38,10 +38,10 @@ pub(crate) fn view(level: Level, send: &Callback<Msg>) -> Html {
 
 /// Lists the events that the History has in sight.
 pub(crate) fn events_in_sight(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(scene) = &model.viewport.scene else { return Html::default() };
-    let (from, to) = model.viewport.visible();
+    let Some(scene) = &model.run.viewport.scene else { return Html::default() };
+    let (from, to) = model.run.viewport.visible();
     let mut entries = scene.figure.entries(from, to);
-    entries.retain(|entry| !(model.learning.is_asking() && entry.is_verdict));
+    entries.retain(|entry| !(model.lesson.is_asking() && entry.is_verdict));
     entries.drain(..entries.len().saturating_sub(MAX_LINES));
     html! {
         <div class="history-list">

@@ -47,19 +47,19 @@ pub(crate) fn view(model: &Model) -> Option<(Html, String)> {
 }
 
 fn list_pieces(model: &Model) -> Vec<Piece> {
-    let learning = &model.learning;
+    let learning = &model.lesson;
     if learning.step().is_none() && learning.sheet.is_none() {
         return Vec::new();
     }
     let mut pieces = Vec::new();
-    for (rule, is_on) in options::list_rules(learning, &model.frame.cluster) {
+    for (rule, is_on) in options::list_rules(learning, &model.run.frame.cluster) {
         let words = match is_on {
             true => phrase!("lesson.options.rule_on", rule = name_rule(rule)),
             false => phrase!("lesson.options.rule_off", rule = name_rule(rule)),
         };
         pieces.push(Piece::Words(words.to_string()));
     }
-    pieces.extend(options::list(learning, &model.frame.cluster).into_iter().map(name_option));
+    pieces.extend(options::list(learning, &model.run.frame.cluster).into_iter().map(name_option));
     let opening = match (learning.at.begins_new_run && !learning.at.away, pieces.is_empty()) {
         (true, true) => Piece::Words(phrase!("lesson.options.new_run").to_string()),
         (true, false) => Piece::Words(phrase!("lesson.options.in_new_run").to_string()),

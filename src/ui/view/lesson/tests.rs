@@ -53,7 +53,7 @@ fn the_cross_quotes_the_answer_to_every_kind_of_question() {
         ("02-leader-election", "nobody-leads-yet", press, Some("S1")),
     ] {
         let model = play(lesson, step, Some(answer));
-        let Part::Ask(question) = &model.learning.step().unwrap().part else { panic!("{step}") };
-        assert_eq!(ask::quote_answer(question, &model.learning.at).as_deref(), expected, "{step}");
+        let Part::Ask(question) = &model.lesson.step().unwrap().part else { panic!("{step}") };
+        assert_eq!(ask::quote_answer(question, &model.lesson.at).as_deref(), expected, "{step}");
     }
 }

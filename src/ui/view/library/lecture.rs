@@ -54,7 +54,7 @@ pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
             <div class="row">
                 if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureMsg::RemoveUnticked.wrap(), send) } }
                 if undoes_replacement == Some(false) { { undo(phrase!("branches.undo")) } }
-                if notes::exist(model) && model.learning.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
+                if notes::exist(model) && model.lesson.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
             </div>
         </section>
     }

@@ -32,7 +32,7 @@ const SCRIPT: [&str; 17] = [
 
 /// Draws the whole sample run at this level of detail, as it would look in an exported file.
 pub fn view(level: Level) -> Html {
-    let player = sample_run().player;
+    let player = sample_run().run.player;
     let drawing = draw_events(
         &player,
         EventId(0)..=player.timeline().last(),
@@ -60,7 +60,7 @@ mod tests {
     #[test]
     fn the_sample_run_has_every_kind_of_turning_point() {
         let model = sample_run();
-        let turns = &model.player.timeline().turns;
+        let turns = &model.run.player.timeline().turns;
         for sort in [
             Category::Election,
             Category::Crash,
@@ -72,9 +72,9 @@ mod tests {
             assert!(turns.iter().any(|turn| turn.kind.category() == sort), "{sort:?}");
         }
         assert!(
-            !model.playback.playing && !model.telling.told.text.starts_with("Refused"),
+            !model.run.playback.playing && !model.run.caption.told.text.starts_with("Refused"),
             "{:?}",
-            model.telling.told
+            model.run.caption.told
         );
     }
 }

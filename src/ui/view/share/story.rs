@@ -234,7 +234,7 @@ impl Job {
 
     fn title(&self, model: &Model, stop: usize) -> Title {
         let name = stops::of_notes(model).0.title;
-        let time = clock::seconds(model.now);
+        let time = clock::seconds(model.run.now);
         Title { text: format!("{name} · {stop} / {} · {time}", self.count), ..Title::of(model, None) }
     }
 }

@@ -77,7 +77,7 @@ impl Studio {
     pub async fn draw_ring(&self, model: &Model, shot: &Shot) -> Option<Drawing> {
         self.wait_until(|| self.0.show.borrow().is_some()).await?;
         let RingFrame { frame, now, lost, tallies, .. } = RingFrame::of(model);
-        let travelling = model.stretch.as_ref().and_then(|stretch| stretch.travelling(&model.player));
+        let travelling = model.run.segment.as_ref().and_then(|stretch| stretch.travelling(&model.run.player));
         self.0.motion.move_to(DisplayTime { now, travelling, ..DisplayTime::default() });
         self.0.is_drawn.set(false);
         let show = self.0.show.borrow().clone()?;

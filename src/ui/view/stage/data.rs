@@ -49,18 +49,18 @@ const MAX_BRIEF_LETTERS: usize = 38;
 const MIN_TABLE_HEIGHT: f64 = 60.0;
 
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let has_deadlines = facts::has_deadlines(&model.frame.cluster);
+    let has_deadlines = facts::has_deadlines(&model.run.frame.cluster);
     let expiry = Expiry {
-        now: if has_deadlines { model.player.now() } else { Time(0) },
+        now: if has_deadlines { model.run.player.now() } else { Time(0) },
         can_skip: has_deadlines && expires_by_itself(model),
-        skip: model.stage.skip.map(|skip| skip.target),
+        skip: model.run.stage.skip.map(|skip| skip.target),
     };
-    html! { <DataSheet moment={Moment(model.frame.clone())} quiz={model.learning.is_asking()} has_example={guide::begins_with_idle_write(model)} {expiry} send={send.clone()} /> }
+    html! { <DataSheet moment={Moment(model.run.frame.clone())} quiz={model.lesson.is_asking()} has_example={guide::begins_with_idle_write(model)} {expiry} send={send.clone()} /> }
 }
 
 /// Returns whether the keys of the visitor's own run expire while time passes. A leader needs its timers for that.
 fn expires_by_itself(model: &Model) -> bool {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let settings = &cluster.settings;
     model.is_visitors_run()
         && !notes::are_told(model)

@@ -47,17 +47,17 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let has_tool = model.screen.tool() == Some(Tool::Commands);
     let has_cell =
         model.screen.tool().is_none() && model.layout().has_commands_cell() && !model.screen.is_small;
-    let client = model.learning.task().map(|_| model.learning.at.outlook.client.unwrap_or(ClientId(1)));
-    let targets = queue::target(&model.stage, &model.frame.cluster)
-        .zip(queue::other_target(&model.stage, &model.frame.cluster))
-        .filter(|_| model.learning.link.is_none() && !model.screen.runs_lines_exactly);
+    let client = model.lesson.task().map(|_| model.lesson.at.outlook.client.unwrap_or(ClientId(1)));
+    let targets = queue::target(&model.run.stage, &model.run.frame.cluster)
+        .zip(queue::other_target(&model.run.stage, &model.run.frame.cluster))
+        .filter(|_| model.lesson.link.is_none() && !model.screen.runs_lines_exactly);
     let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
         example(label, command, tab_index(nth), send)
     };
     let mut examples = Vec::from_iter(&EXAMPLES);
     examples.retain(|(_, command)| !refuses_script(model, &command.replace(['[', ']'], "")));
     // A class must still see the answers while the lecturer corrects a mistake.
-    let has_answers = model.stage.mistake.is_none() || model.screen.present && !model.screen.is_small;
+    let has_answers = model.run.stage.mistake.is_none() || model.screen.present && !model.screen.is_small;
     let placeholder = if stage::is_in_own_past(model) {
         Some(phrase!("field.placeholder.past").to_string())
     } else {
@@ -70,10 +70,10 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { for examples.iter().copied().enumerate().map(example) }
                 { help_button(tab_index(examples.len()), send) }
             </div>
-            <Field talk={model.talk.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} {placeholder} send={send.clone()} />
-            <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>
+            <Field talk={model.run.console.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} {placeholder} send={send.clone()} />
+            <div class="replies" data-announce={model.run.stage.mistake.is_some().then_some("")}>
                 if has_answers { { draw_answers(model, send) } }
-                if let Some(it) = &model.stage.mistake { { mistake(it, send) } }
+                if let Some(it) = &model.run.stage.mistake { { mistake(it, send) } }
             </div>
             if has_tool && !needs_transcript(model) { { transcript_switch(shows_transcript(model), send) } }
         </div>
@@ -92,7 +92,7 @@ fn help_button(tabindex: &'static str, send: &Callback<Msg>) -> Html {
 /// Returns whether the transcript begins with explained examples: in free play, until a command has been typed.
 pub(crate) fn explains_examples(model: &Model) -> bool {
     let is_typed = |item: &Rc<Item>| item.answer().is_some_and(|answer| answer.is_typed);
-    model.layout().narrator == Some(Narrator::Card) && !model.transcript.items.iter().any(is_typed)
+    model.layout().narrator == Some(Narrator::Card) && !model.run.transcript.items.iter().any(is_typed)
 }
 
 /// Draws the examples whole, each with what it does.
@@ -125,8 +125,8 @@ pub(crate) fn shows_transcript(model: &Model) -> bool {
 /// Returns whether the latest answer is only in the tool, because it is help.
 fn needs_transcript(model: &Model) -> bool {
     let ends_with_help =
-        model.talk.lines.last().is_some_and(|line| matches!(line.words, LineContent::Help(_)));
-    model.stage.help.is_some() || ends_with_help
+        model.run.console.lines.last().is_some_and(|line| matches!(line.words, LineContent::Help(_)));
+    model.run.stage.help.is_some() || ends_with_help
 }
 
 /// Draws the button with which a phone shows or hides the transcript.
@@ -305,7 +305,7 @@ pub(crate) fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
 /// Draws a button for the help on each statement or setting that the open task is limited to.
 fn task_topics(model: &Model, send: &Callback<Msg>) -> Html {
     let mut buttons = Vec::new();
-    for topic in model.learning.list_help_topics() {
+    for topic in model.lesson.list_help_topics() {
         let line = format!("help {topic}");
         buttons.push(button("", &line, Msg::Stage(StageMsg::Run(line.clone())), send));
     }
@@ -313,7 +313,7 @@ fn task_topics(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 fn overview(model: &Model, send: &Callback<Msg>) -> Html {
-    let add = format!("add [{}]", model.stage.unused_server(&model.frame.cluster));
+    let add = format!("add [{}]", model.run.stage.unused_server(&model.run.frame.cluster));
     let topics: [(_, &[&str]); 5] = [
         (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),

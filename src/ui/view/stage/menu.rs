@@ -32,7 +32,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(menu) = menu::open(model).filter(|_| model.comparison_shown().is_none()) else {
         return Html::default();
     };
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let sentence = match menu.subject {
         Selection::Message(id) => cluster.network.in_flight.get(&id).map(|it| {
             menu::explain_refusal(model, &it.packet)

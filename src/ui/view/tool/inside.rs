@@ -39,17 +39,17 @@ use crate::words::language::{phrase, translate};
 
 pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(close_up) = inside::current(model) else {
-        return match model.selection {
-            Some(_) => details(model.selection, model, send),
-            None => servers::view(&model.frame.cluster, model.learning.is_asking(), send),
+        return match model.run.selection {
+            Some(_) => details(model.run.selection, model, send),
+            None => servers::view(&model.run.frame.cluster, model.lesson.is_asking(), send),
         };
     };
-    let state = &model.inside;
-    let flight = state.valid_at.and_then(|it| model.frame.cluster.network.in_flight.get(&it.message?));
+    let state = &model.run.inside;
+    let flight = state.valid_at.and_then(|it| model.run.frame.cluster.network.in_flight.get(&it.message?));
     let more = || {
         html! {
             <>
-                { details(model.selection.or(Some(Selection::Server(close_up.server))), model, send) }
+                { details(model.run.selection.or(Some(Selection::Server(close_up.server))), model, send) }
                 if let (Cause::Message(packet), None) = (&close_up.cause, flight) {
                     <div class="inspector"><h2>{ packet.kind() }</h2><AnnotatedMessage packet={packet.clone()} /></div>
                 }
@@ -63,11 +63,11 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         (None, None) if state.guesses_first => phrase!("inside.guess.next"),
         (None, None) => phrase!("inside.next", s = close_up.server),
     };
-    let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < model.now);
+    let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < model.run.now);
     html! {
         <>
-            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.playback.playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
-                <Decision close_up={close_up.clone()} moment={Moment(model.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.run.playback.playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
+                <Decision close_up={close_up.clone()} moment={Moment(model.run.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
             if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
                 <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
@@ -92,12 +92,12 @@ fn wrap(msg: InsideMsg) -> Msg {
 /// Draws everything about a server, a message, a link, an entry or a client.
 fn details(selection: Option<Selection>, model: &Model, send: &Callback<Msg>) -> Html {
     let portrait = match selection {
-        Some(Selection::Server(id)) if !model.has_paper_words() && !model.learning.is_asking() => {
-            Some(story::portrait(&model.frame.cluster, model.player.events(), id))
+        Some(Selection::Server(id)) if !model.has_paper_words() && !model.lesson.is_asking() => {
+            Some(story::portrait(&model.run.frame.cluster, model.run.player.events(), id))
         }
         Some(_) | None => None,
     };
-    html! { <Details moment={Moment(model.frame.clone())} trails={model.trails.clone()} {selection} {portrait} send={send.clone()} /> }
+    html! { <Details moment={Moment(model.run.frame.clone())} trails={model.run.operation_log.clone()} {selection} {portrait} send={send.clone()} /> }
 }
 
 #[derive(Properties)]

@@ -30,11 +30,11 @@ impl PartialEq for Props {
 }
 
 pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let is_busy = model.playback.playing && !model.frame.cluster.loads.is_empty();
+    let is_busy = model.run.playback.playing && !model.run.frame.cluster.loads.is_empty();
     let interval = is_busy.then(|| ((model.stopwatch)() / REFRESH_INTERVAL_MS) as u64);
     let events = events::Props {
-        listing: model.listing.clone(),
-        moment: Moment(model.frame.clone()),
+        listing: model.run.event_list.clone(),
+        moment: Moment(model.run.frame.clone()),
         send: send.clone(),
     };
     html! { <RecentEvents {events} {interval} /> }

@@ -25,7 +25,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let row = |Row { title, choices }: &Row| {
         html! { <fieldset><legend>{ *title }</legend>{ for choices.iter().map(|it| choice(it, send)) }</fieldset> }
     };
-    let moment = || Moment(model.frame.clone());
+    let moment = || Moment(model.run.frame.clone());
     let faults = || {
         unless_locked(Lock::Faults, model.locks, html! { <Faults moment={moment()} send={send.clone()} /> })
     };
@@ -54,7 +54,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// Returns the settings that the solution of the open task changes.
 fn list_wanted_settings(model: &Model) -> Vec<Setting> {
-    let lines = model.learning.task().into_iter().flat_map(|task| parse_lines(task.actions()));
+    let lines = model.lesson.task().into_iter().flat_map(|task| parse_lines(task.actions()));
     lines
         .flat_map(|line| if let Line::Act(Statement::Set(settings)) = line { settings } else { Vec::new() })
         .collect()

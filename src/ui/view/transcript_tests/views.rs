@@ -43,8 +43,8 @@ fn join(parts: impl IntoIterator<Item = String>, gap: &str) -> String {
 }
 
 pub(super) fn all(model: &Model) -> String {
-    let frame = &model.frame;
-    let events = model.player.events();
+    let frame = &model.run.frame;
+    let events = model.run.player.events();
     let narration = story::narrate_run(&frame.cluster, &frame.violations, events);
     let advice = guide::advise(model).and_then(|(_, card)| card);
     let second_line = guide::second_line::choose(model, &narration, advice.as_ref(), &[]);
@@ -54,7 +54,7 @@ pub(super) fn all(model: &Model) -> String {
         section("headline", [narration.headline]),
         section("line", [second_line.text]),
         section("status", [format!("{} {}", narration.verdict, narration.meaning)]),
-        section("event", [model.telling.told.text.clone()]),
+        section("event", [model.run.caption.told.text.clone()]),
         section("card", card(model)),
         section("answers", field(model)),
         section("commands", commands(model)),
@@ -75,7 +75,7 @@ pub(super) fn explain_party(model: &Model, name: &str) -> String {
         Some(number) => Subject::Client(ClientId(number.parse().unwrap())),
         None => Subject::Role(parse_server(name)),
     };
-    let answer = why::why(&model.frame.cluster, model.player.events(), subject).unwrap();
+    let answer = why::why(&model.run.frame.cluster, model.run.player.events(), subject).unwrap();
     let mut lines = vec![answer.sentence];
     lines.extend(answer.explanation.into_iter().flat_map(|it| explain(model, &it.into())));
     lines.extend(answer.steps.iter().rev().take(2).rev().map(|step| format!("- {}", step.text)));
@@ -83,14 +83,14 @@ pub(super) fn explain_party(model: &Model, name: &str) -> String {
 }
 
 pub(super) fn roles_in_paper_words(model: &Model) -> String {
-    let table = LogTable::of(&model.frame.cluster, Room { has_paper_words: true, ..room() });
+    let table = LogTable::of(&model.run.frame.cluster, Room { has_paper_words: true, ..room() });
     let rows = table.groups.iter().flat_map(|group| &group.rows);
     section("roles", [join(rows.map(|row| format!("{} {}", row.servers[0], row.role)), ", ")])
 }
 
 fn explain(model: &Model, diagnosis: &Diagnosis) -> Vec<String> {
     let mut lines = vec![diagnosis.reason.cause.clone(), diagnosis.reason.consequence.clone()];
-    for repair in guide::short_answer::propose_repairs(model, diagnosis).try_on(&model.frame.cluster) {
+    for repair in guide::short_answer::propose_repairs(model, diagnosis).try_on(&model.run.frame.cluster) {
         let button = join(repair.statements.iter().map(|statement| format!("[{statement}]")), " ");
         lines.extend([repair.text, button, repair.remark]);
     }
@@ -98,7 +98,7 @@ fn explain(model: &Model, diagnosis: &Diagnosis) -> Vec<String> {
 }
 
 fn card(model: &Model) -> Vec<String> {
-    let next = story::next(&model.frame.cluster, &model.guide.tried);
+    let next = story::next(&model.run.frame.cluster, &model.run.guide.tried);
     let Some(card) = guide::card(model, &next) else { return Vec::new() };
     let buttons = card.buttons.iter().map(|button| format!("[{}]", button.label));
     vec![
@@ -108,7 +108,7 @@ fn card(model: &Model) -> Vec<String> {
 }
 
 fn field(model: &Model) -> Vec<String> {
-    if let Some(mistake) = &model.stage.mistake {
+    if let Some(mistake) = &model.run.stage.mistake {
         let offers = mistake.offer.iter().chain(&mistake.alternative).map(|offer| format!("[{offer}]"));
         return vec![join(offers, " "), mistake.reason.clone()];
     }
@@ -121,7 +121,7 @@ fn field(model: &Model) -> Vec<String> {
 }
 
 fn ring(model: &Model) -> Vec<String> {
-    let (_, labels) = lay_out(&model.player, RING, true);
+    let (_, labels) = lay_out(&model.run.player, RING, true);
     let text = |line: &Line| match line {
         Line::Title(text)
         | Line::Crowned(text)
@@ -132,12 +132,12 @@ fn ring(model: &Model) -> Vec<String> {
         Line::Term(_) | Line::Count(_) | Line::Gauge(_) => String::new(),
     };
     let mut lines = Vec::new();
-    for id in model.frame.cluster.machines.keys() {
+    for id in model.run.frame.cluster.machines.keys() {
         let own = labels.iter().filter(|label| label.server == *id);
         let words = join(own.flat_map(|label| &label.lines).map(text), " / ");
         lines.extend((!words.is_empty()).then(|| format!("{id} {words}")));
     }
-    let signs = sides(&model.frame.cluster)
+    let signs = sides(&model.run.frame.cluster)
         .into_iter()
         .map(|side| format!("side of {}: {}, {}", side.servers[0], side.verdict, side.reason));
     lines.push(join(signs, " | "));
@@ -146,10 +146,10 @@ fn ring(model: &Model) -> Vec<String> {
 
 /// Prints the close-up. The check that decided has a star.
 pub(super) fn close_up(model: &Model) -> String {
-    let shown = model.inside.shown.as_ref().expect("the tool is open");
+    let shown = model.run.inside.shown.as_ref().expect("the tool is open");
     let print = |Summary { name, fields }| join([name].into_iter().chain(fields), ", ");
     let mut lines = vec![format!("{} in: {}", shown.server, print(messages::of_cause(&shown.cause)))];
-    let count = model.inside.uncovered.unwrap_or(shown.rows.len());
+    let count = model.run.inside.uncovered.unwrap_or(shown.rows.len());
     for row in &shown.rows[..count] {
         let rule = questions::find_in_figure_2(row).map(|(_, it)| format!("[{it}] ")).unwrap_or_default();
         let values =
@@ -163,7 +163,7 @@ pub(super) fn close_up(model: &Model) -> String {
     }
     let memory = shown.memory_after(count);
     lines.push(aligned_logs(&AlignedLogs::of(shown, memory.as_ref(), None)));
-    if let Some(it) = memory.filter(|_| model.inside.uncovered.is_some()) {
+    if let Some(it) = memory.filter(|_| model.run.inside.uncovered.is_some()) {
         let vote = it.vote.map_or("nobody".into(), |id| id.to_string());
         lines.push(format!("so far: {}, term {}, vote for {vote}", it.role, it.term));
         return section("inside", lines);
@@ -208,7 +208,7 @@ fn logs(model: &Model) -> Vec<String> {
         LogCell::Entry { term, .. } => term.to_string(),
     };
     let mut lines = Vec::new();
-    let table = LogTable::of(&model.frame.cluster, room());
+    let table = LogTable::of(&model.run.frame.cluster, room());
     lines.extend(
         table.repeats.iter().map(|it| format!("{} repeats {}: {:?}", it.index, it.original, it.effect)),
     );
@@ -230,8 +230,8 @@ fn logs(model: &Model) -> Vec<String> {
 }
 
 fn history(model: &Model) -> String {
-    let Some(event) = &model.frame.event else { return String::new() };
-    let sheet = Sheet::open(&model.player, Style::default(), event.id, 0);
+    let Some(event) = &model.run.frame.event else { return String::new() };
+    let sheet = Sheet::open(&model.run.player, Style::default(), event.id, 0);
     let labels = Vec::from_iter(sheet.figure().captions());
     join(labels[labels.len().saturating_sub(MAX_LABELS)..].iter().map(|it| it.lines.join(", ")), " | ")
 }
@@ -239,7 +239,7 @@ fn history(model: &Model) -> String {
 /// Prints the latest requests and changes as *Commands* has them, as far as the field doesn't show them.
 fn commands(model: &Model) -> Vec<String> {
     let shown = answers::under_field(model);
-    let answers = model.transcript.items.iter().rev().filter_map(|item| item.answer());
+    let answers = model.run.transcript.items.iter().rev().filter_map(|item| item.answer());
     let latest = answers.filter(|answer| answer.server.is_some()).take(MAX_CONSOLE_ANSWERS);
     let others = latest.filter(|answer| shown.iter().all(|(it, _)| it.command != answer.command));
     others.map(|answer| format!("{} → {}", answer.command, answer.to_line())).collect()
@@ -247,7 +247,8 @@ fn commands(model: &Model) -> Vec<String> {
 
 fn console(model: &Model) -> Vec<String> {
     let answers = model
-        .talk
+        .run
+        .console
         .lines
         .iter()
         .filter(|line| !line.later && matches!(line.words, LineContent::Answer { .. }));
@@ -259,7 +260,7 @@ fn console(model: &Model) -> Vec<String> {
 
 /// Prints each client's latest call.
 fn clients(model: &Model) -> Vec<String> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let mut lines = Vec::new();
     for (id, call) in cluster.clients.values().filter_map(|client| Some((client.id, client.latest()?))) {
         let (answer, more) = describe_call(call, None);

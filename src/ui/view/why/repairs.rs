@@ -18,11 +18,11 @@ use crate::words::with_gap;
 /// Draws the repairs. A trial holds for one moment, so while a simulated run plays, a button that pauses it takes their place.
 pub(super) fn view(model: &Model, diagnosis: &Diagnosis, send: &Callback<Msg>) -> Html {
     let proposals = propose_repairs(model, diagnosis);
-    if proposals.need_trial() && model.playback.playing && !model.is_live() {
+    if proposals.need_trial() && model.run.playback.playing && !model.is_live() {
         return draw_question(Msg::Explain, send);
     }
     let offers_new_run = offers_new_run(model, &diagnosis.reason);
-    html! { <TriedRepairs moment={Moment(model.frame.clone())} {proposals} {offers_new_run} send={send.clone()} /> }
+    html! { <TriedRepairs moment={Moment(model.run.frame.clone())} {proposals} {offers_new_run} send={send.clone()} /> }
 }
 
 /// Draws a button that asks for the repairs with `msg`.

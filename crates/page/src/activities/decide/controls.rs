@@ -23,11 +23,11 @@ use crate::words::language::{Phrase, phrase};
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: PracticeMsg) {
-    match (msg, model.round.as_mut().map(Rc::make_mut)) {
+    match (msg, model.practice.as_mut().map(Rc::make_mut)) {
         (PracticeMsg::Start(skill), _) => start(model, Source::Own(skill)),
         (PracticeMsg::StartRule(id), _) => open(model, Source::of_round(id)),
-        (PracticeMsg::Loaded(text), _) => Rc::make_mut(&mut model.learning).bank = read_bank(text),
-        (PracticeMsg::Retry, _) => Rc::make_mut(&mut model.learning).bank = LoadState::Not,
+        (PracticeMsg::Loaded(text), _) => Rc::make_mut(&mut model.lesson).bank = read_bank(text),
+        (PracticeMsg::Retry, _) => Rc::make_mut(&mut model.lesson).bank = LoadState::Not,
         (PracticeMsg::LoadMissed, _) => review::load_missed(model),
         (PracticeMsg::AskAgain(lesson, step), _) => review::open_missed(model, &lesson, &step),
         (_, None) => {}
@@ -64,15 +64,15 @@ pub fn update(model: &mut Model, msg: PracticeMsg) {
             }
         },
     }
-    model.round.iter_mut().for_each(|round| Rc::make_mut(round).sync(&model.learning));
+    model.practice.iter_mut().for_each(|round| Rc::make_mut(round).sync(&model.lesson));
 }
 
 /// Adds the marks of the open case to the learner's progress. `counts_answer` is `false` if its yes or no is there already.
 fn add_to_progress(model: &mut Model, given: Given, counts_answer: bool) {
     // In the presenter view, the answers are the class's.
-    let shown = model.round.as_ref().and_then(|round| round.shown.clone());
+    let shown = model.practice.as_ref().and_then(|round| round.shown.clone());
     let Some(shown) = shown.filter(|_| !model.screen.present) else { return };
-    let mastery = &mut Rc::make_mut(&mut model.learning).practice_mut().mastery;
+    let mastery = &mut Rc::make_mut(&mut model.lesson).practice_mut().mastery;
     let topic = shown.case.topic;
     let missed_topic = given.wrong_value.and(shown.value).map(|question| question.topic);
     if counts_answer && missed_topic != Some(topic) {
@@ -81,17 +81,17 @@ fn add_to_progress(model: &mut Model, given: Given, counts_answer: bool) {
     if let Some(missed) = missed_topic.filter(|missed| counts_answer || *missed != topic) {
         mastery.0.entry(missed).or_default().add_wrong_value();
     }
-    progress_file::save(&mut model.errands, &model.learning);
+    progress_file::save(&mut model.effects, &model.lesson);
 }
 
 /// Handles a clicker. Going on reveals the answer, then plays the mistake, and then asks the next case.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn turn(model: &mut Model, direction: Direction) {
-    if matches!(model.learning.bank, LoadState::Failed(_)) {
+    if matches!(model.lesson.bank, LoadState::Failed(_)) {
         model.lecture.pass_on(direction);
     }
-    let has_bank = matches!(model.learning.bank, LoadState::Here(_));
-    let Some(round) = model.round.as_mut().filter(|_| has_bank).map(Rc::make_mut) else { return };
+    let has_bank = matches!(model.lesson.bank, LoadState::Here(_));
+    let Some(round) = model.practice.as_mut().filter(|_| has_bank).map(Rc::make_mut) else { return };
     let is_hidden = round.shown.is_some() && !round.is_revealed();
     // An answer that was given can't be hidden again.
     let is_at_start = !round.is_revealed() || round.asked().is_some_and(|asked| asked.given.is_some());
@@ -99,7 +99,7 @@ pub fn turn(model: &mut Model, direction: Direction) {
         Direction::Back if is_at_start && model.lecture.pass_on(direction) => {}
         Direction::Back => {
             round.go_back();
-            round.sync(&model.learning);
+            round.sync(&model.lesson);
         }
         Direction::Onward if is_hidden && !model.locks.has(Lock::Solutions) => {
             round.disclose(Disclosure::Revealed);
@@ -177,7 +177,7 @@ fn introduce_other_run(own: &Case, other: &Case) -> Option<Phrase> {
 }
 
 fn open_mistake(model: &mut Model, case: &Case) {
-    let LoadState::Here(bank) = &model.learning.bank else { return };
+    let LoadState::Here(bank) = &model.lesson.bank else { return };
     let story = tell_mistake(case, bank)
         .and_then(|end| Some((Player::open(end.recording().clone()).ok()?, end.now())));
     let Some((player, end)) = story else {
@@ -186,7 +186,7 @@ fn open_mistake(model: &mut Model, case: &Case) {
     };
     if model.go(Move::Open(Activity::Story(Story::Mistake(case.number)))) {
         model.load_run(player);
-        model.playhead().restore(BEGINNING, end);
+        model.run.restore(BEGINNING, end);
         model.runs.name = model.runs.unique_name(&phrase!("decide.story", n = case.number).to_string());
         notes::open_at_first(model);
     }

@@ -26,26 +26,26 @@ pub fn press_server(model: &mut Model, id: ServerId) -> bool {
     if is_same_press(model, id) {
         return true;
     }
-    if open_question(&model.learning, AnswerMethod::Servers).is_some() {
-        toggle_pick(&mut model.learning, id);
+    if open_question(&model.lesson, AnswerMethod::Servers).is_some() {
+        toggle_pick(&mut model.lesson, id);
         return true;
     }
-    let Some(ask) = open_question(&model.learning, AnswerMethod::Server) else { return false };
+    let Some(ask) = open_question(&model.lesson, AnswerMethod::Server) else { return false };
     let choice = ask.choice_of_server(id);
     if choice.is_none() {
-        let playhead = model.playhead();
-        playhead.telling.remark(*playhead.now, phrase!("lesson.no_option", s = id).to_string());
+        let run = &mut model.run;
+        run.caption.remark(run.now, phrase!("lesson.no_option", s = id).to_string());
         return true;
     }
     state_mut(model).at.pressed_server = Some(id);
-    let sequel = predict(&mut model.learning, choice);
+    let sequel = predict(&mut model.lesson, choice);
     steps::carry_out(model, sequel);
     true
 }
 
 /// Returns whether this server was pressed as the answer, and the run is still showing what happens.
 fn is_same_press(model: &Model, id: ServerId) -> bool {
-    let at = &model.learning.at;
+    let at = &model.lesson.at;
     at.pressed_server == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(model)
 }
 
@@ -59,7 +59,7 @@ pub fn reject_double_click_on_answer(model: &Model, statement: &Statement) -> Re
             Err(format!("{id} was your answer. Watch what happens first"))
         }
         Statement::Kill(_) | Statement::Start(_)
-            if model.learning.is_asking() && model.learning.at.picked.is_some() =>
+            if model.lesson.is_asking() && model.lesson.at.picked.is_some() =>
         {
             Err("You are picking servers. Press Answer first".into())
         }
@@ -95,8 +95,8 @@ pub fn add_pick(learning: &mut Rc<LessonState>, id: ServerId) {
 
 /// Returns the servers picked so far, or `None` if no question asks for servers.
 pub fn picked_servers(model: &Model) -> Option<Vec<ServerId>> {
-    open_question(&model.learning, AnswerMethod::Servers)?;
-    Some(model.learning.at.picked.iter().flatten().copied().collect())
+    open_question(&model.lesson, AnswerMethod::Servers)?;
+    Some(model.lesson.at.picked.iter().flatten().copied().collect())
 }
 
 /// Takes the picked servers as the answer, even if there are none.

@@ -5,14 +5,13 @@ use crate::lesson::data::Part;
 use crate::model::Model;
 use crate::model::lesson::StepBookmark;
 use crate::model::lesson::place::{AnswerState, SolutionState};
-use crate::model::stretch::StretchKind;
+use crate::model::segment::SegmentKind;
 use crate::run::saved_run;
 use crate::story::turning::stops::moment_of;
-use crate::time::seek;
 
 /// Returns the stop in the open step or challenge; `None` if there is none that its address would open again.
 pub fn write(model: &Model) -> Option<StepBookmark> {
-    let learning = &model.learning;
+    let learning = &model.lesson;
     // A review has other names for its servers than the step at its address.
     let link = learning.link.as_ref().filter(|_| !learning.is_review)?;
     let at = &learning.at;
@@ -20,10 +19,10 @@ pub fn write(model: &Model) -> Option<StepBookmark> {
         AnswerState::Open => None,
         AnswerState::Given(choice) | AnswerState::Told(choice, _) => choice,
     };
-    let stretch = model.stretch.as_ref().filter(|_| show::is_under_way(model));
-    let effect = stretch.filter(|it| matches!(it.kind, StretchKind::ActionEffect | StretchKind::Delivery));
+    let segment = model.run.segment.as_ref().filter(|_| show::is_under_way(model));
+    let effect = segment.filter(|it| matches!(it.kind, SegmentKind::ActionEffect | SegmentKind::Delivery));
     // The learner's own run has its position in itself.
-    let is_in_stretch = stretch.is_some() && !has_own_run(model);
+    let is_in_segment = segment.is_some() && !has_own_run(model);
     Some(StepBookmark {
         fragment: link.fragment(),
         is_answered: at.answer != AnswerState::Open,
@@ -33,31 +32,31 @@ pub fn write(model: &Model) -> Option<StepBookmark> {
         picked: at.picked.as_ref().map(|picked| picked.iter().copied().collect()),
         hints: at.hints,
         has_played_solution: at.solution == SolutionState::Played,
-        position: is_in_stretch.then(|| model.player.time_and_event_count()),
-        is_playing: is_in_stretch && model.playback.playing,
+        position: is_in_segment.then(|| model.run.player.time_and_event_count()),
+        is_playing: is_in_segment && model.run.playback.playing,
         is_away: at.away,
         left_at: at.left_at,
-        effect: effect.map(|stretch| (stretch.kind, stretch.end)),
+        effect: effect.map(|segment| (segment.kind, segment.end)),
     })
 }
 
 /// Returns whether the run is more than the step's script, because the learner has acted or has let time pass.
 pub fn has_own_run(model: &Model) -> bool {
-    let has_gone_on = model.stretch.as_ref().is_some_and(|stretch| {
-        stretch.kind != StretchKind::Script
-            || model.latest > stretch.end.0
-            || model.player.time_and_event_count() > stretch.end
+    let has_gone_on = model.run.segment.as_ref().is_some_and(|segment| {
+        segment.kind != SegmentKind::Script
+            || model.run.latest > segment.end.0
+            || model.run.player.time_and_event_count() > segment.end
     });
-    model.learning.at.away || model.learning.at.actions > 0 || has_gone_on
+    model.lesson.at.away || model.lesson.at.actions > 0 || has_gone_on
 }
 
 /// Returns to a stop in the step that has just loaded.
 pub fn restore(model: &mut Model, bookmark: &StepBookmark) {
-    let choices = match model.learning.step().map(|step| &step.part) {
+    let choices = match model.lesson.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) => ask.choices.len(),
         Some(Part::Read | Part::Do(_) | Part::Challenge(_)) | None => 0,
     };
-    let has_solution = model.learning.has_solution();
+    let has_solution = model.lesson.has_solution();
     let at = &mut state_mut(model).at;
     if bookmark.is_answered {
         at.answer = AnswerState::Given(bookmark.choice.filter(|choice| *choice < choices));
@@ -72,9 +71,9 @@ pub fn restore(model: &mut Model, bookmark: &StepBookmark) {
     at.hints = bookmark.hints;
     steps::load_step_run(model, bookmark.position.is_some());
     if let Some(position) = bookmark.position {
-        model.playhead().go_to_event(moment_of(position));
+        model.run.go_to_event(moment_of(position));
         if bookmark.is_playing {
-            model.playback.play();
+            model.run.playback.play();
         }
     }
 }
@@ -83,18 +82,18 @@ pub fn restore(model: &mut Model, bookmark: &StepBookmark) {
 /// `text` is the saved run.
 pub fn restore_attempt(model: &mut Model, text: &str) {
     let Ok(attempt) = saved_run::read(text) else { return };
-    let task = model.player.recording();
+    let task = model.run.player.recording();
     let shared = task.acts.iter().zip(attempt.recording.acts.iter()).take_while(|(a, b)| a == b).count();
     // The lesson may have been edited since, and the actions would then mean something else.
     let is_same_task = task.setup == attempt.recording.setup && shared == task.acts.len();
-    if !is_same_task || model.player.switch_recording(attempt.recording).is_err() {
+    if !is_same_task || model.run.player.switch_recording(attempt.recording).is_err() {
         return;
     }
     // The goal counts only from the end of the set-up.
     show::finish(model);
-    model.player.wait_for(Vec::new());
+    model.run.player.wait_for(Vec::new());
     sync::sync_step(model);
-    model.playhead().restore(attempt.now, attempt.end);
-    model.branches = attempt.branches;
-    seek::sync_with_player(model);
+    model.run.restore(attempt.now, attempt.end);
+    model.run.branches = attempt.branches;
+    model.run.sync();
 }

@@ -7,15 +7,15 @@ use crate::activities::lesson::sync::count_actions;
 use crate::lesson::data::Task;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::stage::Moment;
-use crate::model::stretch::Stretch;
-use crate::model::stretch::{StretchKind, preview_events};
+use crate::model::run::Run;
+use crate::model::segment::Segment;
+use crate::model::segment::{SegmentKind, preview_events};
 use crate::model::time::playback::{Pause, Playback};
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{ClientId, Statement};
-use crate::time::playhead::Playhead;
 
 /// Time runs at least this long, so that something visibly happens.
 const MIN_TIME: Micros = Micros(100_000);
@@ -109,75 +109,68 @@ fn has_settled(cluster: &Cluster) -> bool {
 }
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
-pub fn show_effect(playhead: &mut Playhead, learning: &LessonState, statement: &Statement, before: EventId) {
-    let is_busy = playhead.playback.playing || playhead.hurries;
+pub fn show_effect(run: &mut Run, learning: &LessonState, statement: &Statement, before: EventId) {
+    let is_busy = run.playback.playing || run.is_batching;
     if is_busy || learning.lesson.is_none() && learning.sheet.is_none() {
         return;
     }
     let goal = learning.task().filter(|_| learning.is_staged() && learning.at.reached.is_none());
     let answer = AwaitedEffect::expected_for(statement);
-    let here = playhead.player.time_and_event_count();
+    let here = run.player.time_and_event_count();
     let (shows, events, end) = match answer {
         AwaitedEffect::Nothing => return,
         AwaitedEffect::Delivery => {
-            let done = playhead.player.events().iter().filter(|event| event.id > before);
-            (StretchKind::Delivery, done.cloned().collect(), here)
+            let done = run.player.events().iter().filter(|event| event.id > before);
+            (SegmentKind::Delivery, done.cloned().collect(), here)
         }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster
-            if stays_paused(playhead.playback, playhead.player, learning, answer) =>
+            if stays_paused(&run.playback, &run.player, learning, answer) =>
         {
             return;
         }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster => {
-            let (events, end) = play_ahead(playhead.player, answer, goal);
-            (StretchKind::ActionEffect, events, end)
+            let (events, end) = play_ahead(&run.player, answer, goal);
+            (SegmentKind::ActionEffect, events, end)
         }
     };
-    let rewind_to = (shows == StretchKind::Delivery).then_some(before);
-    play(playhead, shows, &events, end, rewind_to);
+    let rewind_to = (shows == SegmentKind::Delivery).then_some(before);
+    play(run, shows, &events, end, rewind_to);
 }
 
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
-pub fn let_time_pass(playhead: &mut Playhead, learning: &LessonState) {
-    prepare_for_action(playhead);
-    let (events, end) = play_ahead(playhead.player, AwaitedEffect::Cluster, learning.task());
-    play(playhead, StretchKind::ActionEffect, &events, end, None);
+pub fn let_time_pass(run: &mut Run, learning: &LessonState) {
+    prepare_for_action(run);
+    let (events, end) = play_ahead(&run.player, AwaitedEffect::Cluster, learning.task());
+    play(run, SegmentKind::ActionEffect, &events, end, None);
 }
 
 /// Returns where the effect that is playing will end; `None` if none is playing.
-pub fn find_end_of_effect(playhead: &Playhead) -> Option<Moment> {
-    let stretch = playhead.stretch.as_ref().filter(|it| it.kind == StretchKind::ActionEffect)?;
-    playhead.playback.playing.then_some(stretch.end)
+pub fn find_end_of_effect(run: &Run) -> Option<Moment> {
+    let segment = run.segment.as_ref().filter(|it| it.kind == SegmentKind::ActionEffect)?;
+    run.playback.playing.then_some(segment.end)
 }
 
 /// Goes on showing an effect that a reload or a refused action has interrupted.
-pub fn resume(playhead: &mut Playhead, shows: StretchKind, end: Moment) {
-    let events = preview_events(playhead.player, end, MAX_EVENTS);
-    play(playhead, shows, &events, end, None);
+pub fn resume(run: &mut Run, shows: SegmentKind, end: Moment) {
+    let events = preview_events(&run.player, end, MAX_EVENTS);
+    play(run, shows, &events, end, None);
 }
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.
-fn play(
-    playhead: &mut Playhead,
-    shows: StretchKind,
-    events: &[Event],
-    end: Moment,
-    rewind_to: Option<EventId>,
-) {
-    let here = playhead.player.time_and_event_count();
-    let stretch = playhead.stretch.take().unwrap_or_else(|| Stretch::empty(here));
+fn play(run: &mut Run, shows: SegmentKind, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
+    let here = run.player.time_and_event_count();
+    let segment = run.segment.take().unwrap_or_else(|| Segment::empty(here));
     if events.is_empty() {
-        *playhead.stretch = Some(stretch.cut_at(here));
+        run.segment = Some(segment.cut_at(here));
         return;
     }
     if let Some(event) = rewind_to {
-        playhead.player.seek_event(event);
-        playhead.sync();
+        run.player.seek_event(event);
+        run.sync();
     }
-    let slowed = playhead.playback.slowdown();
-    *playhead.stretch =
-        Some(Stretch { end, kind: shows, ..stretch }.paced(playhead.player.now(), events, slowed));
-    playhead.playback.play();
+    let slowed = run.playback.slowdown();
+    run.segment = Some(Segment { end, kind: shows, ..segment }.paced(run.player.now(), events, slowed));
+    run.playback.play();
 }
 
 /// Simulates a copy of the run until the awaited effect, or until the goal if that comes soon after. Returns the events
@@ -222,26 +215,26 @@ fn stays_paused(playback: &Playback, player: &Player, learning: &LessonState, an
 }
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.
-pub fn prepare_for_action(playhead: &mut Playhead) {
-    if !playhead.is_within_stretch() {
+pub fn prepare_for_action(run: &mut Run) {
+    if !run.is_within_segment() {
         return;
     }
-    match playhead.stretch.take() {
-        Some(stretch) if stretch.kind == StretchKind::ActionEffect => {
-            *playhead.stretch = Some(stretch.cut_at(playhead.player.time_and_event_count()));
-            playhead.playback.pause(Pause::Waiting);
+    match run.segment.take() {
+        Some(segment) if segment.kind == SegmentKind::ActionEffect => {
+            run.segment = Some(segment.cut_at(run.player.time_and_event_count()));
+            run.playback.pause(Pause::Waiting);
         }
-        stretch => {
-            *playhead.stretch = stretch;
-            playhead.finish_stretch();
+        segment => {
+            run.segment = segment;
+            run.finish_segment();
         }
     }
 }
 
 /// Skips to the end of a delivery, so that the next typed line sees its result.
-pub fn finish_delivery(playhead: &mut Playhead) {
-    let is_delivery = playhead.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Delivery);
-    if is_delivery && playhead.is_within_stretch() {
-        playhead.finish_stretch();
+pub fn finish_delivery(run: &mut Run) {
+    let is_delivery = run.segment.as_ref().is_some_and(|segment| segment.kind == SegmentKind::Delivery);
+    if is_delivery && run.is_within_segment() {
+        run.finish_segment();
     }
 }

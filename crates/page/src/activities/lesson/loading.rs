@@ -9,7 +9,7 @@ use crate::model::lesson::LessonState;
 use crate::model::lesson::data;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::lesson::link::is_safe_name;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 
 use crate::model::lesson::LoadState;
 
@@ -25,7 +25,7 @@ pub fn fetch(model: &mut Model, file: &str) {
         Some(_) if !is_safe_name(file) => {
             on_file_loaded(model, file, Err("there is none of that name".into()))
         }
-        Some(_) | None => model.errands.push(SideEffect::Learn(LessonEffect::Fetch(file.into()))),
+        Some(_) | None => model.effects.push(Effect::Learn(LessonEffect::Fetch(file.into()))),
     }
 }
 
@@ -38,7 +38,7 @@ pub fn on_fetched(model: &mut Model, file: &str, text: Result<String, String>) {
 
 /// Reloads the lists and the open lesson, because the drafts have changed.
 pub fn reload(model: &mut Model) {
-    let link = model.learning.link.clone();
+    let link = model.lesson.link.clone();
     let learning = state_mut(model);
     (learning.glossary, learning.misconceptions, learning.trouble) = (LoadState::Not, LoadState::Not, None);
     learning.index = LoadState::Coming;
@@ -95,7 +95,7 @@ pub fn retry(model: &mut Model) {
     files.extend(steps::pending_file(learning));
     files.iter().for_each(|file| fetch(model, file));
     results::load_editions(model);
-    let aside = model.learning.aside.clone();
+    let aside = model.lesson.aside.clone();
     aside.into_iter().for_each(|(list, name)| open_definition(model, list, name));
 }
 

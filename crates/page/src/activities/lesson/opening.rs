@@ -28,21 +28,21 @@ pub fn show_list(model: &mut Model) {
 /// Leaves the lesson or challenge for the list that it is in. A puzzle's run returns to its puzzle, and a
 /// lesson that was opened from a case returns to that case.
 pub fn return_to_list(model: &mut Model) {
-    let shelf = match &model.learning.link {
-        Some(_) if model.learning.is_review => Some(Shelf::Practice),
+    let shelf = match &model.lesson.link {
+        Some(_) if model.lesson.is_review => Some(Shelf::Practice),
         Some(link) if link.to_challenge().is_some() => Some(Shelf::Challenges),
         Some(_) if model.puzzles.is_none() && !model.screen.present => Some(Shelf::Lessons),
         Some(_) | None => None,
     };
     leave(model);
-    if let Some(shelf) = shelf.filter(|_| model.round.is_none() && model.screen.shelf().is_none()) {
+    if let Some(shelf) = shelf.filter(|_| model.practice.is_none() && model.screen.shelf().is_none()) {
         model.screen.open_library(shelf);
     }
 }
 
 /// Loads the list if needed. The panel and the palette both use it.
 pub fn request_index(model: &mut Model) {
-    if matches!(model.learning.index, LoadState::Not) {
+    if matches!(model.lesson.index, LoadState::Not) {
         state_mut(model).index = LoadState::Coming;
         fetch(model, "index");
     }
@@ -50,12 +50,12 @@ pub fn request_index(model: &mut Model) {
 
 /// Opens what a link leads to. The run that is open now is kept, to come back to. Homework goes on.
 pub fn open(model: &mut Model, link: Link) {
-    open_with_route(model, link, model.learning.homework.clone());
+    open_with_route(model, link, model.lesson.homework.clone());
 }
 
 /// Opens a link as a part of this homework. Returns `false`, with a notice, if the open run can't be left.
 pub fn open_with_route(model: &mut Model, link: Link, homework: Vec<String>) -> bool {
-    let learning = &model.learning;
+    let learning = &model.lesson;
     let is_open = !learning.is_review
         && learning.link.as_ref().is_some_and(|open| open.file == link.file)
         && (model.screen.present || !learning.is_in_lecture)
@@ -64,7 +64,7 @@ pub fn open_with_route(model: &mut Model, link: Link, homework: Vec<String>) -> 
         if !model.go(Move::Open(Activity::Course)) {
             return false;
         }
-        model.playback.pause(Pause::Waiting);
+        model.run.playback.pause(Pause::Waiting);
         let learning = state_mut(model);
         learning.homework = homework;
     }
@@ -77,13 +77,13 @@ pub fn go_on_to(model: &mut Model, link: Link) {
     request_index(model);
     model.screen.dialog = None;
     let here =
-        !model.learning.is_review && model.learning.link.as_ref().is_some_and(|open| open.file == link.file);
-    if let (true, Some(lesson)) = (here, &model.learning.lesson) {
+        !model.lesson.is_review && model.lesson.link.as_ref().is_some_and(|open| open.file == link.file);
+    if let (true, Some(lesson)) = (here, &model.lesson.lesson) {
         let step = link.find_step(lesson).unwrap_or(0);
         return steps::open_step(model, step);
     }
     model.screen.make_room_for_text();
-    model.stretch = None;
+    model.run.segment = None;
     let learning = state_mut(model);
     (learning.lesson, learning.sheet, learning.trouble, learning.aside) = (None, None, None, None);
     learning.at = StepState::default();
@@ -94,20 +94,20 @@ pub fn go_on_to(model: &mut Model, link: Link) {
 
 /// Closes the lesson or the table of result codes, and returns to the place before.
 pub fn leave(model: &mut Model) {
-    let shows_results = model.learning.results.is_some() && model.screen.shelf() == Some(Shelf::Teaching);
+    let shows_results = model.lesson.results.is_some() && model.screen.shelf() == Some(Shelf::Teaching);
     if model.activity() == Activity::Course && !shows_results {
         model.go(Move::Leave);
-    } else if model.learning.results.is_some() {
+    } else if model.lesson.results.is_some() {
         state_mut(model).close_results();
     }
 }
 
 /// Records that another run has replaced the step's run.
 pub fn on_run_replaced(model: &mut Model) {
-    if model.learning.is_staged() {
+    if model.lesson.is_staged() {
         state_mut(model).at.away = true;
     }
-    model.stretch = None;
+    model.run.segment = None;
 }
 
 /// Returns the name under which a step's run is saved when the learner takes it over.
@@ -130,16 +130,16 @@ pub fn mark_stop(learning: &mut Rc<LessonState>, player: &Player) {
 
 /// Makes the step's run the learner's own: names it and saves it.
 pub fn adopt_run(model: &mut Model) {
-    if !model.learning.is_staged() {
+    if !model.lesson.is_staged() {
         return;
     }
     state_mut(model).at.away = true;
     // In front of a class, the "what if" waits for Next, so that everybody can predict what happens.
-    let is_presented = model.screen.present || model.learning.is_in_lecture;
-    model.playback.pause(if is_presented { Pause::Chosen } else { Pause::Waiting });
-    model.stretch = None;
-    model.player.wait_for(Vec::new());
-    model.runs.name = model.runs.unique_name(&adopted_run_name(&model.learning));
+    let is_presented = model.screen.present || model.lesson.is_in_lecture;
+    model.run.playback.pause(if is_presented { Pause::Chosen } else { Pause::Waiting });
+    model.run.segment = None;
+    model.run.player.wait_for(Vec::new());
+    model.runs.name = model.runs.unique_name(&adopted_run_name(&model.lesson));
     model.runs.seen.set(None);
     autosave::schedule_save(model);
 }

@@ -6,20 +6,20 @@ use crate::activities::lesson::controls;
 use crate::lesson::means::default_client;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{Outlook, SolutionState};
+use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
 use crate::script::settings;
-use crate::time::playhead::Playhead;
 use crate::words::language::phrase;
 
 /// Updates the outlook once the step's own playback is over.
-pub(super) fn sync_outlook(playhead: &mut Playhead, learning: &mut Rc<LessonState>, is_over: bool) {
-    let is_clock_off = !playhead.player.checked().cluster.settings.timers;
-    if is_clock_off && is_over && playhead.playback.playing && playhead.player.next_at().is_none() {
-        playhead.playback.pause(Pause::Waiting);
-        playhead.telling.remark(*playhead.now, phrase!("clock.off").to_string());
+pub(super) fn sync_outlook(run: &mut Run, learning: &mut Rc<LessonState>, is_over: bool) {
+    let is_clock_off = !run.player.checked().cluster.settings.timers;
+    if is_clock_off && is_over && run.playback.playing && run.player.next_at().is_none() {
+        run.playback.pause(Pause::Waiting);
+        run.caption.remark(run.now, phrase!("clock.off").to_string());
     }
-    let outlook = Outlook { is_clock_off, ..assess(playhead.player, learning).unwrap_or_default() };
+    let outlook = Outlook { is_clock_off, ..assess(&run.player, learning).unwrap_or_default() };
     if learning.at.outlook != outlook {
         Rc::make_mut(learning).at.outlook = outlook;
     }

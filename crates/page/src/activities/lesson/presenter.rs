@@ -34,7 +34,7 @@ pub struct SpeakerNotes {
 impl SpeakerNotes {
     /// Returns the notes for the open step of a lesson.
     pub fn of_step(model: &Model) -> SpeakerNotes {
-        let learning = &model.learning;
+        let learning = &model.lesson;
         let notes = slide::write_notes(learning, model.locks);
         let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else {
             let Some(sheet) = &learning.sheet else { return SpeakerNotes::default() };
@@ -44,7 +44,7 @@ impl SpeakerNotes {
                 steps: 1,
                 title: sheet.challenge.title.clone(),
                 notes,
-                playing: model.playback.playing,
+                playing: model.run.playback.playing,
                 ..SpeakerNotes::default()
             };
         };
@@ -58,7 +58,7 @@ impl SpeakerNotes {
             seconds: step.seconds,
             cue: learning.at.remark.as_deref().map(scenario_text).unwrap_or_default().into(),
             next: lesson.steps.get(at + 1).map(|next| next.title.clone()).unwrap_or_default(),
-            playing: model.playback.playing,
+            playing: model.run.playback.playing,
         }
     }
 

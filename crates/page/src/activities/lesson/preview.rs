@@ -16,7 +16,7 @@ use crate::model::activity::{Activity, Move};
 use crate::model::lesson::LessonMsg;
 use crate::model::lesson::data;
 use crate::model::lesson::link::Link;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::words::language::phrase;
 
@@ -44,7 +44,7 @@ pub fn close(model: &mut Model) {
     model.drafts = None;
     let learning = lesson::state_mut(model);
     learning.progress = learning.course_progress.take().unwrap_or_default();
-    model.errands.push(SideEffect::CloseDrafts);
+    model.effects.push(Effect::CloseDrafts);
     lesson::reload(model);
 }
 
@@ -57,7 +57,7 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
         let received_link = Some(parcel::encode(&texts)?);
         model.go(Move::Home);
         model.visit.unload_lessons();
-        model.errands.extend([SideEffect::CloseDrafts, SideEffect::Judge(json!([texts, {}]).to_string())]);
+        model.effects.extend([Effect::CloseDrafts, Effect::Judge(json!([texts, {}]).to_string())]);
         *begin(model) = LessonPreview { texts, received_link, ..LessonPreview::default() };
         lesson::reload(model);
     }
@@ -68,7 +68,7 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
 
 /// Returns the link that holds the open lesson or challenge, or says why there is none. Returns `None` if it is ours.
 pub fn link_to_share(model: &Model) -> Option<Result<String, &'static str>> {
-    let (drafts, link) = (model.drafts.as_ref()?, model.learning.link.as_ref()?);
+    let (drafts, link) = (model.drafts.as_ref()?, model.lesson.link.as_ref()?);
     let path =
         link.to_challenge().map_or(format!("{}/lesson.md", link.file), |id| format!("challenges/{id}.md"));
     let is_draft = drafts.texts.contains_key(&path);
@@ -105,10 +105,10 @@ fn on_folder_read(model: &mut Model, report: &str) {
     };
     if let Ok(texts) = Files::deserialize(&value["texts"]) {
         drafts.texts = texts;
-        model.errands.push(SideEffect::Judge(json!([value["texts"], value["lent"]]).to_string()));
+        model.effects.push(Effect::Judge(json!([value["texts"], value["lent"]]).to_string()));
     }
     // An author who saves a file stays at the open step.
-    if model.learning.link.is_none() {
+    if model.lesson.link.is_none() {
         lesson::update(model, LessonMsg::Show);
     }
 }
@@ -148,11 +148,7 @@ fn show_preview(model: &mut Model, report: Option<&str>) {
     let only = model.drafts.as_deref().and_then(|drafts| only_lesson(drafts.file("index")?));
     if let Some(id) = only.filter(|id| {
         is_first
-            && model
-                .learning
-                .link
-                .as_ref()
-                .is_none_or(|open| open.file != *id && open.to_challenge().is_none())
+            && model.lesson.link.as_ref().is_none_or(|open| open.file != *id && open.to_challenge().is_none())
     }) {
         lesson::update(model, LessonMsg::Open(Link::lesson(&id, None)));
     }

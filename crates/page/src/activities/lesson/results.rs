@@ -13,7 +13,7 @@ use crate::model::activity::Activity;
 use crate::model::layout::Shelf;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::{LessonState, MarksMsg, Results};
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 
 pub const VERIFY_FRAGMENT: &str = "#verify";
 /// The whole table is redrawn after each batch, so a limit on the batches keeps the time linear.
@@ -23,18 +23,18 @@ const MARKS_FILE_NAME: &str = "raftarium marks.csv";
 
 /// Opens the table, in place of any open lesson. With `None`, it keeps the text that was pasted before.
 pub fn show(model: &mut Model, text: Option<String>) {
-    let is_shown = model.learning.results.is_some() && model.screen.shelf() == Some(Shelf::Teaching);
+    let is_shown = model.lesson.results.is_some() && model.screen.shelf() == Some(Shelf::Teaching);
     if !is_shown && model.activity() == Activity::Course {
         opening::leave(model);
     }
     model.screen.open_library(Shelf::Teaching);
-    if text.is_none() && model.learning.results.is_none() {
+    if text.is_none() && model.lesson.results.is_none() {
         let learning = state_mut(model);
         learning.results = learning.closed_results.take();
         load_editions(model);
     }
-    if text.is_some() || model.learning.results.is_none() {
-        let results = model.learning.results.as_deref();
+    if text.is_some() || model.lesson.results.is_none() {
+        let results = model.lesson.results.as_deref();
         let homework = results.map(|results| results.homework.clone());
         let columns =
             results.and_then(|results| results.student_columns.clone()).filter(|ids| !ids.is_empty());
@@ -68,8 +68,8 @@ pub fn read(model: &mut Model, text: String, homework: String, student_columns: 
 
 /// Requests the challenges if the table is open and lacks them.
 pub fn load_editions(model: &mut Model) {
-    if model.learning.results.is_some()
-        && matches!(model.learning.editions, LoadState::Not | LoadState::Failed(_))
+    if model.lesson.results.is_some()
+        && matches!(model.lesson.editions, LoadState::Not | LoadState::Failed(_))
     {
         state_mut(model).editions = LoadState::Coming;
         fetch(model, ALL_CHALLENGES);
@@ -110,13 +110,13 @@ pub fn judge_next(learning: &mut Rc<LessonState>) {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: MarksMsg) {
-    let Some(results) = &mut Rc::make_mut(&mut model.learning).results else { return };
+    let Some(results) = &mut Rc::make_mut(&mut model.lesson).results else { return };
     match msg {
         MarksMsg::SetHomework(homework) => {
             let results = Rc::make_mut(results);
             results.homework = homework;
             results.opened = None;
-            judge_next(&mut model.learning);
+            judge_next(&mut model.lesson);
         }
         MarksMsg::ToggleColumn(id) => {
             let results = Rc::make_mut(results);
@@ -124,7 +124,7 @@ pub fn update(model: &mut Model, msg: MarksMsg) {
             let ticked = marks.pasted_columns.iter().filter(|column| column.is_ticked != (column.id == id));
             results.student_columns = Some(ticked.map(|column| column.id.clone()).collect());
             results.opened = None;
-            judge_next(&mut model.learning);
+            judge_next(&mut model.lesson);
         }
         MarksMsg::OpenSolution(position) => {
             Rc::make_mut(results).opened = Some(position);
@@ -133,9 +133,7 @@ pub fn update(model: &mut Model, msg: MarksMsg) {
         }
         MarksMsg::Save => {
             if let Some(Ok(marks)) = &results.marks {
-                model
-                    .errands
-                    .push(SideEffect::HandOver { name: MARKS_FILE_NAME.into(), text: marks.to_csv() });
+                model.effects.push(Effect::HandOver { name: MARKS_FILE_NAME.into(), text: marks.to_csv() });
             }
         }
     }

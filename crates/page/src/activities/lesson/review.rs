@@ -15,7 +15,7 @@ use crate::model::lesson::link::Link;
 
 /// Loads the review question and the challenge for `day`. The missed questions rotate daily.
 pub fn begin_day(model: &mut Model, day: u32) {
-    if model.learning.review_state.today == Some(day) {
+    if model.lesson.review_state.today == Some(day) {
         return;
     }
     let review_state = &mut state_mut(model).review_state;
@@ -28,7 +28,7 @@ pub fn begin_day(model: &mut Model, day: u32) {
 }
 
 fn fetch_candidate(model: &mut Model) {
-    if let Some((lesson, _)) = model.learning.review_state.candidates.last().cloned() {
+    if let Some((lesson, _)) = model.lesson.review_state.candidates.last().cloned() {
         fetch(model, &lesson);
     }
 }
@@ -56,7 +56,7 @@ pub fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) {
 /// Requests the lessons in which questions were missed, unless they are there or on their way.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn load_missed(model: &mut Model) {
-    let missed: Vec<String> = model.learning.progress.missed().map(|(lesson, _)| lesson.clone()).collect();
+    let missed: Vec<String> = model.lesson.progress.missed().map(|(lesson, _)| lesson.clone()).collect();
     for lesson in missed {
         let known = state_mut(model).review_state.lessons.entry(lesson.clone()).or_default();
         if matches!(known, LoadState::Not | LoadState::Failed(_)) {
@@ -70,7 +70,7 @@ pub fn load_missed(model: &mut Model) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open_missed(model: &mut Model, lesson: &str, step: &str) {
     let is_wanted = |it: &Review| it.lesson.id == lesson && it.lesson.steps[it.step].id == step;
-    let Some(Review { lesson, step }) = model.learning.list_missed().into_iter().find(is_wanted) else {
+    let Some(Review { lesson, step }) = model.lesson.list_missed().into_iter().find(is_wanted) else {
         return;
     };
     let review_state = &mut state_mut(model).review_state;
@@ -80,7 +80,7 @@ pub fn open_missed(model: &mut Model, lesson: &str, step: &str) {
 }
 
 pub fn open_review(model: &mut Model) {
-    let Some(Review { lesson, step }) = model.learning.review_state.review.clone() else { return };
+    let Some(Review { lesson, step }) = model.lesson.review_state.review.clone() else { return };
     if model.go(Move::Open(Activity::Course)) {
         state_mut(model).lesson = Some(lesson);
         steps::open_step(model, step);
@@ -96,10 +96,10 @@ pub fn open_daily(model: &mut Model) {
 
 /// Records today's challenge once it is known, so that finishing a lesson doesn't change it.
 fn record_daily(model: &mut Model) {
-    let known = model.learning.review_state.today.zip(model.learning.daily_challenge());
+    let known = model.lesson.review_state.today.zip(model.lesson.daily_challenge());
     let daily = known.map(|(day, listed)| format!("{day} {}", listed.id));
     // A preview of somebody's own lessons has other challenges than the course.
-    if daily.is_some() && daily != model.learning.review_state.daily && model.drafts.is_none() {
+    if daily.is_some() && daily != model.lesson.review_state.daily && model.drafts.is_none() {
         let review_state = &mut state_mut(model).review_state;
         review_state.daily = daily;
         review_state.is_daily_unsaved = true;
@@ -110,7 +110,7 @@ fn record_daily(model: &mut Model) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open_daily_if_wanted(model: &mut Model) {
     record_daily(model);
-    let daily = model.learning.daily_challenge().filter(|_| model.learning.review_state.wants_daily);
+    let daily = model.lesson.daily_challenge().filter(|_| model.lesson.review_state.wants_daily);
     if let Some(link) = daily.map(|listed| Link::challenge(&listed.id)) {
         state_mut(model).review_state.wants_daily = false;
         // The list was open only while it loaded, so Back shouldn't lead there.

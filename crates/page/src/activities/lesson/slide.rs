@@ -10,7 +10,7 @@ use crate::lesson::means::parse_lines;
 use crate::model::Model;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, Explanation, SolutionState};
-use crate::model::stretch::is_note;
+use crate::model::segment::is_note;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
 use crate::script::line::Claim;
@@ -38,9 +38,9 @@ pub fn shows_reason(learning: &LessonState) -> bool {
 /// Returns whether the latest event is a caption that the slide has as its text, so that the headline needn't repeat it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn has_caption_as_text(model: &Model) -> bool {
-    let learning = &model.learning;
+    let learning = &model.lesson;
     let has_no_exercise = learning.step().is_some_and(|step| matches!(step.part, Part::Read));
-    learning.is_staged() && has_no_exercise && model.player.events().last().is_some_and(is_note)
+    learning.is_staged() && has_no_exercise && model.run.player.events().last().is_some_and(is_note)
 }
 
 /// Returns whether the summary of a plan has taken the place of its last goal.

@@ -22,26 +22,26 @@ use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, Explanation, SolutionState, StepState};
 use crate::model::lesson::progress::StepOutcome;
 use crate::model::lesson::stage::{self, StagedRun};
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
-use crate::model::stretch::Stretch;
+use crate::model::run::Run;
+use crate::model::segment::Segment;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::run::autosave;
 use crate::run::saved_run;
 use crate::story::turning::stops::{Position, moment_of};
-use crate::time::playhead::{Playhead, playhead};
-use crate::time::{notes, seek};
+use crate::time::notes;
 use crate::words::language::phrase;
 
 /// What is left to do after the state of a step has changed.
 #[must_use]
 pub enum Sequel {
     Nothing,
-    /// Load the step's run again, and play its stretch.
+    /// Load the step's run again, and play its segment.
     Play,
-    /// Load the step's run again, and skip to the end of its stretch.
+    /// Load the step's run again, and skip to the end of its segment.
     Show,
     OpenStep(usize),
     /// Go on to a step in any lesson.
@@ -65,46 +65,46 @@ pub fn carry_out(model: &mut Model, sequel: Sequel) {
 
 /// Handles a message for the open lesson or challenge.
 pub fn step(model: &mut Model, learn: LessonMsg) {
-    let has_clicker = model.screen.present || model.learning.is_in_lecture;
-    let is_missing_item = model.learning.is_in_lecture && pending_file(&model.learning).is_some();
+    let has_clicker = model.screen.present || model.lesson.is_in_lecture;
+    let is_missing_item = model.lesson.is_in_lecture && pending_file(&model.lesson).is_some();
     let find_explanation =
-        |direction| slide::find_explanation(&model.learning, direction).filter(|_| model.screen.present);
+        |direction| slide::find_explanation(&model.lesson, direction).filter(|_| model.screen.present);
     let sequel = match learn {
-        LessonMsg::Next | LessonMsg::Back if is_missing_item && model.learning.trouble.is_none() => return,
+        LessonMsg::Next | LessonMsg::Back if is_missing_item && model.lesson.trouble.is_none() => return,
         LessonMsg::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
         LessonMsg::Back if is_missing_item => Sequel::PassOn(Direction::Back),
-        _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => return show_list(model),
+        _ if model.lesson.lesson.is_none() && model.lesson.sheet.is_none() => return show_list(model),
         LessonMsg::Next if let Some(part) = find_explanation(Direction::Onward) => {
             return explain(model, part);
         }
         LessonMsg::Back if let Some(part) = find_explanation(Direction::Back) => return explain(model, part),
-        LessonMsg::Next if has_clicker || model.learning.is_staged() && model.learning.at.has_more_notes => {
-            advance_within_step(&mut playhead!(model), &mut model.learning, model.locks)
+        LessonMsg::Next if has_clicker || model.lesson.is_staged() && model.lesson.at.has_more_notes => {
+            advance_within_step(&mut model.run, &mut model.lesson, model.locks)
                 .unwrap_or_else(|| find_next(model))
         }
         LessonMsg::Next => find_next(model),
         // The clicker must find its way back from the run of a lecture's puzzle.
         LessonMsg::Back
-            if model.lecture.is_on() && model.learning.is_generated() && model.learning.at.step == 0 =>
+            if model.lecture.is_on() && model.lesson.is_generated() && model.lesson.at.step == 0 =>
         {
             Sequel::Leave
         }
         LessonMsg::Back if has_clicker => {
             let cue = notes::find(model, Direction::Back);
-            go_back_within_step(&mut playhead!(model), &mut model.learning, cue)
-                .unwrap_or_else(|| go_back(&mut model.learning))
+            go_back_within_step(&mut model.run, &mut model.lesson, cue)
+                .unwrap_or_else(|| go_back(&mut model.lesson))
         }
-        LessonMsg::Back => go_back(&mut model.learning),
+        LessonMsg::Back => go_back(&mut model.lesson),
         LessonMsg::Step(step) => Sequel::OpenStep(step),
         LessonMsg::Skip => return show::finish(model),
-        LessonMsg::Answer(choice) => answers::choose(&mut model.learning, choice),
-        LessonMsg::Number(text) => answers::type_number(&mut model.learning, &text),
-        LessonMsg::AnswerPicked => answers::answer_picked(&mut model.learning),
-        LessonMsg::Solution if !model.learning.has_solution() => Sequel::Nothing,
+        LessonMsg::Answer(choice) => answers::choose(&mut model.lesson, choice),
+        LessonMsg::Number(text) => answers::type_number(&mut model.lesson, &text),
+        LessonMsg::AnswerPicked => answers::answer_picked(&mut model.lesson),
+        LessonMsg::Solution if !model.lesson.has_solution() => Sequel::Nothing,
         LessonMsg::Solution => show_or_play_solution(&mut state_mut(model).at),
         LessonMsg::Again => return start_again(model),
         LessonMsg::TakeOver => {
-            mark_stop(&mut model.learning, &model.player);
+            mark_stop(&mut model.lesson, &model.run.player);
             return adopt_run(model);
         }
         LessonMsg::ComeBack => return return_to_step(model),
@@ -141,17 +141,13 @@ fn explain(model: &mut Model, part: Explanation) {
 
 /// Advances within a step: through its notes, and for a presenter's clicker on to its end, then to the answer or the
 /// solution. Returns `None` if nothing is left to show.
-fn advance_within_step(
-    playhead: &mut Playhead,
-    learning: &mut Rc<LessonState>,
-    locks: Locks,
-) -> Option<Sequel> {
+fn advance_within_step(run: &mut Run, learning: &mut Rc<LessonState>, locks: Locks) -> Option<Sequel> {
     let asks = matches!(learning.step().map(|step| &step.part), Some(Part::Ask(_)));
     let at = &learning.at;
     let is_unsolved = learning.has_solution() && at.reached.is_none() && at.solution != SolutionState::Played;
-    match playhead.is_within_stretch() {
-        true if playhead.playback.playing => playhead.play_on(None),
-        true => playhead.playback.play(),
+    match run.is_within_segment() {
+        true if run.playback.playing => run.play_on(None),
+        true => run.playback.play(),
         false if asks && at.answer == AnswerState::Open => return Some(answers::reveal(learning)),
         false if is_unsolved && !locks.has(Lock::Solutions) => {
             Rc::make_mut(learning).at.solution = SolutionState::Played;
@@ -165,13 +161,13 @@ fn advance_within_step(
 /// Undoes one press of a presenter's clicker: goes to the note before, or hides the answer or the solution. Returns
 /// `None` at the step's first stop. `cue` is the note before the playhead, if there is one.
 fn go_back_within_step(
-    playhead: &mut Playhead,
+    run: &mut Run,
     learning: &mut Rc<LessonState>,
     cue: Option<Position>,
 ) -> Option<Sequel> {
-    let begin = playhead.stretch.as_ref()?.begin;
+    let begin = run.segment.as_ref()?.begin;
     if let Some(cue) = cue.filter(|cue| *cue > begin) {
-        playhead.go_to_event(moment_of(cue));
+        run.go_to_event(moment_of(cue));
         return Some(Sequel::Nothing);
     }
     let at = &mut Rc::make_mut(learning).at;
@@ -184,7 +180,7 @@ fn go_back_within_step(
 
 /// Returns whether the open lesson or plan has more to show.
 pub fn has_more(model: &Model) -> bool {
-    let learning = &model.learning;
+    let learning = &model.lesson;
     match learning.is_in_lecture {
         true => !learning.has_ended_plan(),
         false => learning.lesson.as_ref().is_some_and(|lesson| learning.at.step + 1 < lesson.steps.len()),
@@ -193,7 +189,7 @@ pub fn has_more(model: &Model) -> bool {
 
 /// Returns where *Next* leads from the end of a step.
 fn find_next(model: &Model) -> Sequel {
-    let learning = &model.learning;
+    let learning = &model.lesson;
     if learning.is_in_lecture {
         Sequel::PassOn(Direction::Onward)
     } else if learning.is_review || learning.is_generated() && !has_more(model) {
@@ -239,8 +235,8 @@ pub fn next_lesson(learning: &LessonState) -> Option<String> {
 
 /// Opens a loaded lesson or challenge, if it is still wanted.
 pub fn on_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
-    let link = model.learning.link.clone();
-    let Some(link) = link.filter(|_| pending_file(&model.learning).is_some_and(|lacking| lacking == file))
+    let link = model.lesson.link.clone();
+    let Some(link) = link.filter(|_| pending_file(&model.lesson).is_some_and(|lacking| lacking == file))
     else {
         return;
     };
@@ -280,17 +276,17 @@ fn begin_challenge(learning: &mut LessonState, sheet: Sheet) -> Sequel {
 
 /// Opens a step of the current lesson.
 pub fn open_step(model: &mut Model, step: usize) {
-    let Some(lesson) = model.learning.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
+    let Some(lesson) = model.lesson.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
         return;
     };
-    if model.learning.is_review {
+    if model.lesson.is_review {
         // The other steps need the servers' original names.
         return go_on_to(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
     }
-    let begins_new_run = has_left_script(&model.player, &model.learning);
+    let begins_new_run = has_left_script(&model.run.player, &model.lesson);
     // A lesson that has only just loaded has no servers yet.
-    let is_next = step == model.learning.at.step + 1 && !model.learning.at.servers.is_empty();
-    let earlier = is_next.then(|| options::read_assumptions(&model.player.checked().cluster));
+    let is_next = step == model.lesson.at.step + 1 && !model.lesson.at.servers.is_empty();
+    let earlier = is_next.then(|| options::read_assumptions(&model.run.player.checked().cluster));
     let learning = state_mut(model);
     (learning.at, learning.sheet) =
         (StepState { step, begins_new_run, earlier, ..StepState::default() }, None);
@@ -300,7 +296,7 @@ pub fn open_step(model: &mut Model, step: usize) {
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
     if !learning.is_generated() {
         learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
-        save(&mut model.errands, &model.learning);
+        save(&mut model.effects, &model.lesson);
     }
     load_step_run(model, true);
     if let Part::Challenge(id) = &here.part {
@@ -308,10 +304,10 @@ pub fn open_step(model: &mut Model, step: usize) {
     }
 }
 
-/// Loads the step's run, and either plays its stretch or skips to the end.
+/// Loads the step's run, and either plays its segment or skips to the end.
 pub(super) fn load_step_run(model: &mut Model, play: bool) {
-    match build_step_run(&model.learning).and_then(|staged| open_staged_run(model, &staged)) {
-        Ok(()) if play && show::is_under_way(model) => model.playback.play(),
+    match build_step_run(&model.lesson).and_then(|staged| open_staged_run(model, &staged)) {
+        Ok(()) if play && show::is_under_way(model) => model.run.playback.play(),
         Ok(()) if play => {}
         Ok(()) => show::finish(model),
         Err(why) => state_mut(model).trouble = Some(why),
@@ -358,18 +354,19 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     model.load_run(player);
     model.notice = replaced_what_if.or(report);
     // The console's output belongs to the previous run.
-    Rc::make_mut(&mut model.talk).clear();
-    model.playback.end_fast_forward();
+    Rc::make_mut(&mut model.run.console).clear();
+    model.run.playback.end_fast_forward();
     model.runs.seen.set(None);
-    show::play_to(&mut model.player, staged.begin);
-    let (slowed, events) = (model.playback.slowdown(), show::preview_events(&model.player, staged.end));
-    let stretch = Stretch::of(staged, slowed).paced(staged.begin.0, &events, slowed);
-    seek::sync_with_player(model);
-    model.playback.pause(Pause::Waiting);
-    model.playback.forget_choice();
-    model.stretch = Some(stretch);
+    show::play_to(&mut model.run.player, staged.begin);
+    let (slowed, events) =
+        (model.run.playback.slowdown(), show::preview_events(&model.run.player, staged.end));
+    let segment = Segment::of(staged, slowed).paced(staged.begin.0, &events, slowed);
+    model.run.sync();
+    model.run.playback.pause(Pause::Waiting);
+    model.run.playback.forget_choice();
+    model.run.segment = Some(segment);
     let first = staged.recording.acts.len();
-    let mut at_end = model.player.clone();
+    let mut at_end = model.run.player.clone();
     show::play_to(&mut at_end, staged.end);
     let learning = state_mut(model);
     learning.at.shows_logs |= subject::needs_logs(learning, &at_end.checked().cluster);
@@ -411,15 +408,15 @@ fn show_or_play_solution(at: &mut StepState) -> Sequel {
 
 /// Begins the step again. *Undo* brings an unfinished attempt at its task back.
 fn start_again(model: &mut Model) {
-    let at = &model.learning.at;
+    let at = &model.lesson.at;
     // The actions of a played solution must not come back as the learner's own.
     let is_own = at.actions > 0 && at.reached.is_none() && at.solution != SolutionState::Played;
-    let has_attempt = is_own && model.learning.is_staged() && model.learning.task().is_some();
+    let has_attempt = is_own && model.lesson.is_staged() && model.lesson.task().is_some();
     let attempt = has_attempt.then(|| UndoStep::of(model));
     let sequel = restart(&mut state_mut(model).at);
     carry_out(model, sequel);
     if let Some(attempt) = attempt {
-        model.branches.undo_stack.push(attempt);
+        model.run.branches.undo_stack.push(attempt);
         let undo = Msg::Fork(BranchMsg::Undo);
         model.notice =
             Some(Notice::new(phrase!("task.is_reset").to_string(), phrase!("branches.undo").text(), undo));
@@ -431,13 +428,13 @@ fn restart(at: &mut StepState) -> Sequel {
     Sequel::Play
 }
 
-/// Returns to the step where the learner left it, without replaying its stretch.
+/// Returns to the step where the learner left it, without replaying its segment.
 fn return_to_step(model: &mut Model) {
-    if !model.learning.at.away {
+    if !model.lesson.at.away {
         return;
     }
     if autosave::needs_saving(model) {
-        model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+        model.effects.retain(|effect| *effect != Effect::KeepRun);
         let text = saved_run::write(model);
         autosave::save_closed_run(model, &text);
         model.runs.seen = Rc::default();
@@ -449,7 +446,7 @@ fn return_to_step(model: &mut Model) {
     }
     load_step_run(model, false);
     evidence::restore_close_up(model);
-    if let Some(stop) = stop.filter(|stop| *stop < model.player.time_and_event_count()) {
-        model.playhead().go_to_event(moment_of(stop));
+    if let Some(stop) = stop.filter(|stop| *stop < model.run.player.time_and_event_count()) {
+        model.run.go_to_event(moment_of(stop));
     }
 }

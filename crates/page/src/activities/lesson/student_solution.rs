@@ -22,7 +22,7 @@ pub(super) fn open(model: &mut Model, results: &Results, position: usize) {
     let Ok(player) = Player::open(record_with_captions(confirmed, &code)) else { return };
     if model.go(Move::Open(Activity::Story(Story::Solution))) {
         model.load_run(player);
-        model.playhead().restore(BEGINNING, code.end.0);
+        model.run.restore(BEGINNING, code.end.0);
         model.runs.name =
             model.runs.unique_name(&format!("{} · {}", student.name, confirmed.challenge.title));
         notes::open_at_first(model);

@@ -28,9 +28,9 @@ const COMMENT: &str = "# Subject";
 pub fn of(model: &Model) -> Subject {
     match model.activity() {
         Activity::Story(story) => of_story(model, story),
-        _ if model.learning.is_staged() => model.learning.at.subject,
+        _ if model.lesson.is_staged() => model.lesson.at.subject,
         // An experiment keeps its step's layout.
-        _ => Subject { has_data: true, ..model.learning.at.subject },
+        _ => Subject { has_data: true, ..model.lesson.at.subject },
     }
 }
 
@@ -39,14 +39,14 @@ fn of_story(model: &Model, story: Story) -> Subject {
     let script = match story {
         Story::Scenario(scenario) => scenario.script,
         Story::Situation(example) => example.script,
-        Story::Mistake(_) | Story::Solution | Story::Demo => &model.branches.unknown_comments,
+        Story::Mistake(_) | Story::Solution | Story::Demo => &model.run.branches.unknown_comments,
     };
-    let stop = notes::count_passed(&model.player, &model.guide).max(1);
+    let stop = notes::count_passed(&model.run.player, &model.run.guide).max(1);
     let named = script.lines().filter_map(read_comment).filter(|(first, _)| *first <= stop);
     let is_ours = matches!(story, Story::Scenario(_) | Story::Situation(_));
     let names = match named.max_by_key(|(first, _)| *first) {
         Some((_, names)) => names,
-        None if model.player.recording().setup.given.iter().any(|given| !given.log.is_empty()) => "logs",
+        None if model.run.player.recording().setup.given.iter().any(|given| !given.log.is_empty()) => "logs",
         None if is_ours => "ring",
         None => "data",
     };
@@ -69,9 +69,9 @@ fn read_comment(line: &str) -> Option<(usize, &str)> {
 /// Stores with the open run the subjects that its script names.
 pub fn keep_comments(model: &mut Model, script: &str) {
     // A run that the page has saved brings its comments along.
-    if model.branches.unknown_comments.is_empty() {
+    if model.run.branches.unknown_comments.is_empty() {
         for line in script.lines().filter(|line| read_comment(line).is_some()) {
-            model.branches.unknown_comments.extend([line.trim(), "\n"]);
+            model.run.branches.unknown_comments.extend([line.trim(), "\n"]);
         }
     }
 }

@@ -15,7 +15,8 @@ use crate::model::layout::Tool;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::lesson::progress::StepOutcome;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;
 use crate::raft::Micros;
@@ -23,65 +24,61 @@ use crate::recording::{Player, Timed};
 use crate::script::Line;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
-use crate::time::playhead::{Playhead, playhead};
 
 /// Updates the step's state from the run.
 pub fn sync_step(model: &mut Model) {
-    let is_over = model.stretch.as_ref().is_some_and(|stretch| stretch.is_over(&model.player));
-    let is_improvised = model.screen.present && model.learning.at.away;
-    if model.learning.at.is_improvised != is_improvised {
+    let is_over = model.run.segment.as_ref().is_some_and(|segment| segment.is_over(&model.run.player));
+    let is_improvised = model.screen.present && model.lesson.at.away;
+    if model.lesson.at.is_improvised != is_improvised {
         state_mut(model).at.is_improvised = is_improvised;
     }
-    if !model.learning.is_staged() {
-        // In the learner's own run, a finished stretch is not shown again.
-        model.stretch = model.stretch.take().filter(|_| !is_over);
+    if !model.lesson.is_staged() {
+        // In the learner's own run, a finished segment is not shown again.
+        model.run.segment = model.run.segment.take().filter(|_| !is_over);
         return;
     }
-    sync_staged_step(&mut playhead!(model), &mut model.learning, &mut model.screen, is_over);
+    sync_staged_step(&mut model.run, &mut model.lesson, &mut model.screen, &mut model.effects, is_over);
 }
 
 /// Not inlined, so that a first visit needn't load it.
 #[inline(never)]
 fn sync_staged_step(
-    playhead: &mut Playhead,
+    run: &mut Run,
     learning: &mut Rc<LessonState>,
     screen: &mut Screen,
+    effects: &mut Vec<Effect>,
     is_over: bool,
 ) {
-    remember_step(learning, playhead.errands);
-    evidence::hide_earlier_losses(playhead);
+    remember_step(learning, effects);
+    evidence::hide_earlier_losses(run);
     if is_over && !learning.at.shown {
-        evidence::caption_stop(playhead, learning);
+        evidence::caption_stop(run, learning);
         evidence::choose_picture(screen, learning);
     }
     let at = &learning.at;
-    let (remark, actions) =
-        (latest_note(playhead), actions(playhead.player, at.setup_statement_count).count());
+    let (remark, actions) = (latest_note(run), actions(&run.player, at.setup_statement_count).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
         let at = &mut Rc::make_mut(learning).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
-    let has_more_notes = !learning.at.shown && has_note_ahead(playhead.player);
+    let has_more_notes = !learning.at.shown && has_note_ahead(&run.player);
     if learning.at.has_more_notes != has_more_notes {
         Rc::make_mut(learning).at.has_more_notes = has_more_notes;
     }
     if is_over {
-        judge_answer(playhead, learning, screen.present);
-        check_goal(playhead, learning, screen);
+        judge_answer(run, learning, effects, screen.present);
+        check_goal(run, learning, effects, screen);
     }
-    outlook::sync_outlook(playhead, learning, is_over);
-    let unmet = if is_over && !playhead.playback.playing {
-        unmet_goals(playhead.player, learning)
-    } else {
-        Vec::new()
-    };
+    outlook::sync_outlook(run, learning, is_over);
+    let unmet =
+        if is_over && !run.playback.playing { unmet_goals(&run.player, learning) } else { Vec::new() };
     if learning.at.unmet_goals != unmet {
         Rc::make_mut(learning).at.unmet_goals = unmet;
     }
 }
 
 /// Saves the open step as the one at which the course continues. A review or a puzzle's run is no part of the course.
-fn remember_step(learning: &mut Rc<LessonState>, errands: &mut Vec<SideEffect>) {
+fn remember_step(learning: &mut Rc<LessonState>, errands: &mut Vec<Effect>) {
     let (Some(lesson), Some(step)) = (learning.lesson.clone(), learning.step()) else { return };
     let is_known = learning.progress.left_at() == Some((lesson.id.as_str(), step.id.as_str()));
     if !(is_known || learning.is_review || learning.is_generated()) {
@@ -100,12 +97,12 @@ fn unmet_goals(player: &Player, learning: &LessonState) -> Vec<usize> {
     (0..task.goals.len()).filter(|goal| !player.holds(&task.goals[*goal].condition)).collect()
 }
 
-/// Returns the latest note in the stretch, ignoring the previous step's notes at the same moment.
-fn latest_note(playhead: &Playhead) -> Option<String> {
-    let stretch = playhead.stretch.as_ref()?;
-    let events = playhead.player.events().iter().rev().take_while(|event| event.at >= stretch.begin.0);
+/// Returns the latest note in the segment, ignoring the previous step's notes at the same moment.
+fn latest_note(run: &Run) -> Option<String> {
+    let segment = run.segment.as_ref()?;
+    let events = run.player.events().iter().rev().take_while(|event| event.at >= segment.begin.0);
     let notes: Vec<&str> = events.filter_map(note_of).collect();
-    notes.first().filter(|_| notes.len() > stretch.noted).map(|note| (*note).into())
+    notes.first().filter(|_| notes.len() > segment.noted).map(|note| (*note).into())
 }
 
 fn has_note_ahead(player: &Player) -> bool {
@@ -134,10 +131,15 @@ pub(super) fn has_left_script(player: &Player, learning: &LessonState) -> bool {
 }
 
 /// Records which choices came true, once the reveal has ended. A presented answer is the class's, so it isn't graded.
-fn judge_answer(playhead: &mut Playhead, learning: &mut Rc<LessonState>, is_presented: bool) {
+fn judge_answer(
+    run: &mut Run,
+    learning: &mut Rc<LessonState>,
+    effects: &mut Vec<Effect>,
+    is_presented: bool,
+) {
     let AnswerState::Given(chosen) = learning.at.answer else { return };
     let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return };
-    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| playhead.player.holds(&goal.condition));
+    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| run.player.holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
         _ if is_presented => None,
@@ -146,32 +148,37 @@ fn judge_answer(playhead: &mut Playhead, learning: &mut Rc<LessonState>, is_pres
         None => learning.at.is_answered_freely().then_some(StepOutcome::Wrong),
     };
     Rc::make_mut(learning).at.answer = AnswerState::Told(chosen, happened);
-    mark.into_iter().for_each(|mark| record_outcome(learning, playhead.errands, mark));
+    mark.into_iter().for_each(|mark| record_outcome(learning, effects, mark));
 }
 
-fn check_goal(playhead: &mut Playhead, learning: &mut Rc<LessonState>, screen: &mut Screen) {
+fn check_goal(run: &mut Run, learning: &mut Rc<LessonState>, effects: &mut Vec<Effect>, screen: &mut Screen) {
     let Some(task) = learning.task() else { return };
     // After an attempt that didn't count, changing the past allows another one.
     let goal_reached_revision = matches!(learning.at.reached, Some(Err(_)))
-        && playhead.player.edition() != learning.at.goal_reached_revision;
-    if goal_reached_revision || !playhead.player.is_waiting() {
+        && run.player.edition() != learning.at.goal_reached_revision;
+    if goal_reached_revision || !run.player.is_waiting() {
         let goals = task.goals.iter().map(|goal| goal.condition.clone()).collect();
-        playhead.player.wait_for(goals);
+        run.player.wait_for(goals);
         Rc::make_mut(learning).at.reached = None;
     }
-    if playhead.player.conditions_met_at().is_some() && learning.at.reached.is_none() {
-        record_success(playhead, learning, screen);
+    if run.player.conditions_met_at().is_some() && learning.at.reached.is_none() {
+        record_success(run, learning, effects, screen);
     }
 }
 
-fn record_success(playhead: &mut Playhead, learning: &mut Rc<LessonState>, screen: &mut Screen) {
+fn record_success(
+    run: &mut Run,
+    learning: &mut Rc<LessonState>,
+    effects: &mut Vec<Effect>,
+    screen: &mut Screen,
+) {
     // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
     if !evidence::shows_close_up(screen) {
         screen.close_tool();
     }
-    let graded = grade(playhead.player, learning);
-    playhead.playback.pause(Pause::Waiting);
-    let edition = playhead.player.edition();
+    let graded = grade(&run.player, learning);
+    run.playback.pause(Pause::Waiting);
+    let edition = run.player.edition();
     let at = &mut Rc::make_mut(learning).at;
     (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
     if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
@@ -180,7 +187,7 @@ fn record_success(playhead: &mut Playhead, learning: &mut Rc<LessonState>, scree
             Rc::make_mut(learning).progress.solve(&sheet.challenge.id, grade.actions, code);
         }
         let mark = if screen.present { StepOutcome::Seen } else { StepOutcome::Right };
-        record_outcome(learning, playhead.errands, mark);
+        record_outcome(learning, effects, mark);
     }
 }
 
@@ -201,7 +208,7 @@ fn grade(player: &Player, learning: &LessonState) -> Result<(Grade, Option<Strin
 }
 
 /// Records and saves the step's outcome.
-fn record_outcome(learning: &mut Rc<LessonState>, errands: &mut Vec<SideEffect>, mark: StepOutcome) {
+fn record_outcome(learning: &mut Rc<LessonState>, errands: &mut Vec<Effect>, mark: StepOutcome) {
     let learning = Rc::make_mut(learning);
     if let Some(lesson) = learning.lesson.clone() {
         let step = &lesson.steps[learning.at.step].id;
@@ -219,24 +226,23 @@ fn record_outcome(learning: &mut Rc<LessonState>, errands: &mut Vec<SideEffect>,
 /// # Errors
 /// If it is not allowed.
 pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), String> {
-    if !model.learning.is_staged() {
-        consequence::prepare_for_action(&mut model.playhead());
+    if !model.lesson.is_staged() {
+        consequence::prepare_for_action(&mut model.run);
         return Ok(());
     }
     answers::reject_double_click_on_answer(model, statement)?;
     check_allowed(model, statement)?;
     if is_for_task(model, statement) {
-        consequence::prepare_for_action(&mut model.playhead());
+        consequence::prepare_for_action(&mut model.run);
     } else {
-        mark_stop(&mut model.learning, &model.player);
+        mark_stop(&mut model.lesson, &model.run.player);
     }
     Ok(())
 }
 
 /// Returns whether an action counts towards the open task, rather than beginning a "what if".
 fn is_for_task(model: &Model, statement: &Statement) -> bool {
-    model.learning.task().is_some()
-        && (!model.screen.present || slide::is_attempt(&model.learning, statement))
+    model.lesson.task().is_some() && (!model.screen.present || slide::is_attempt(&model.lesson, statement))
 }
 
 /// Checks that the open task or challenge allows a statement.
@@ -244,10 +250,10 @@ fn is_for_task(model: &Model, statement: &Statement) -> bool {
 /// # Errors
 /// Why it is not allowed.
 pub fn check_allowed(model: &Model, statement: &Statement) -> Result<(), String> {
-    if !model.learning.is_staged() || !is_for_task(model, statement) {
+    if !model.lesson.is_staged() || !is_for_task(model, statement) {
         return Ok(());
     }
-    model.learning.check_allowed(statement)
+    model.lesson.check_allowed(statement)
 }
 
 /// Returns whether the open task or challenge would refuse any of these statements, so that the page mustn't offer them.
@@ -258,7 +264,7 @@ pub fn refuses_any(model: &Model, statements: &[Statement]) -> bool {
 /// Like [`refuses_any`], for the statements of a script.
 pub fn refuses_script(model: &Model, script: &str) -> bool {
     let is_refused = |line| matches!(line, Line::Act(statement) if check_allowed(model, &statement).is_err());
-    model.learning.task().is_some() && parse_lines(script).any(is_refused)
+    model.lesson.task().is_some() && parse_lines(script).any(is_refused)
 }
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.
@@ -268,9 +274,9 @@ pub fn after_action(model: &mut Model, statement: &Statement, before: EventId) {
     }
     // A challenge may need several settings, and each control changes only one.
     let is_choosing = matches!(statement, Statement::Set(_))
-        && model.learning.sheet.is_some()
+        && model.lesson.sheet.is_some()
         && model.screen.tool() == Some(Tool::Settings);
-    if !model.runs_script() && !is_choosing {
-        consequence::show_effect(&mut playhead!(model), &model.learning, statement, before);
+    if !model.run.runs_script() && !is_choosing {
+        consequence::show_effect(&mut model.run, &model.lesson, statement, before);
     }
 }

@@ -5,8 +5,7 @@ use crate::activities::lesson::{
 };
 use crate::model::Model;
 use crate::model::lesson::LessonState;
-use crate::model::msg::SideEffect;
-use crate::time::playhead::playhead;
+use crate::model::msg::Effect;
 
 use crate::model::lesson::LessonMsg;
 
@@ -23,27 +22,27 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Hint => state_mut(model).at.hints += 1,
         LessonMsg::Import(text) => progress_file::import(model, &text),
         LessonMsg::CopyCode => {
-            model.errands.extend(result_code(&model.learning).map(SideEffect::Copy));
+            model.effects.extend(result_code(&model.lesson).map(Effect::Copy));
             state_mut(model).at.copy_status = Some("");
         }
         LessonMsg::CopyResultLink => {
-            if let Some(code) = result_code(&model.learning) {
+            if let Some(code) = result_code(&model.lesson) {
                 let fragment = format!("{}={code}", results::VERIFY_FRAGMENT);
-                model.errands.push(SideEffect::CopyAddress { fragment, frame: None });
+                model.effects.push(Effect::CopyAddress { fragment, frame: None });
                 state_mut(model).at.copy_status = Some("");
             }
         }
-        LessonMsg::Pick(id) => answers::toggle_pick(&mut model.learning, id),
-        LessonMsg::Sweep(id) => answers::add_pick(&mut model.learning, id),
+        LessonMsg::Pick(id) => answers::toggle_pick(&mut model.lesson, id),
+        LessonMsg::Sweep(id) => answers::add_pick(&mut model.lesson, id),
 
-        LessonMsg::Wait => consequence::let_time_pass(&mut playhead!(model), &model.learning),
+        LessonMsg::Wait => consequence::let_time_pass(&mut model.run, &model.lesson),
         LessonMsg::Today(day) => review::begin_day(model, day),
         LessonMsg::OpenReview => review::open_review(model),
         LessonMsg::OpenDaily => review::open_daily(model),
         LessonMsg::ShowResults(text) => results::show(model, text),
-        LessonMsg::JudgeNext => results::judge_next(&mut model.learning),
-        LessonMsg::Next if let Some(link) = homework::next(&model.learning) => opening::go_on_to(model, link),
-        LessonMsg::Back if let Some(link) = homework::previous(&model.learning) => {
+        LessonMsg::JudgeNext => results::judge_next(&mut model.lesson),
+        LessonMsg::Next if let Some(link) = homework::next(&model.lesson) => opening::go_on_to(model, link),
+        LessonMsg::Back if let Some(link) = homework::previous(&model.lesson) => {
             opening::go_on_to(model, link)
         }
         LessonMsg::Next

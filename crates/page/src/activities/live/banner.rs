@@ -74,7 +74,8 @@ pub struct Banner {
 impl Banner {
     /// Returns `None` if the page has nothing to do with real servers.
     pub fn of(model: &Model) -> Option<Banner> {
-        let is_needed = model.live.is_some() || model.player.recording().is_real() && !model.screen.embedded;
+        let is_needed =
+            model.live.is_some() || model.run.player.recording().is_real() && !model.screen.embedded;
         is_needed.then(|| describe(model))
     }
 
@@ -93,10 +94,10 @@ impl Banner {
 #[inline(never)]
 fn describe(model: &Model) -> Banner {
     let live = model.live.as_deref();
-    let tracked = live.filter(|live| live.tracking != Tracking::Off);
+    let tracked = live.filter(|_| model.run.tracks_real_time());
     let (showing, text) =
         tracked.map_or_else(|| describe_other_run(model), |live| describe_present(model, live));
-    let is_on_root = model.branches.all.first().is_none_or(|root| root.id == model.branches.open);
+    let is_on_root = model.run.branches.all.first().is_none_or(|root| root.id == model.run.branches.open);
     let can_replay =
         is_on_root && matches!(showing, DisplayMode::Live | DisplayMode::Behind | DisplayMode::Past);
     Banner {
@@ -120,11 +121,11 @@ fn describe_present(model: &Model, live: &Live) -> (DisplayMode, String) {
 }
 
 fn describe_progress(model: &Model, live: &Live) -> (DisplayMode, String) {
-    let Some(feed) = live.feed.as_ref().filter(|_| live.tracking != Tracking::Soon) else {
+    let Some(feed) = live.feed.as_ref().filter(|_| model.run.tracking != Tracking::Soon) else {
         return (DisplayMode::Connecting, phrase!("live.reading_journals").text().into());
     };
-    let delay = feed.received_until().max(model.now) - model.now;
-    if let Some((.., why)) = &model.player.timeline().refused {
+    let delay = feed.received_until().max(model.run.now) - model.run.now;
+    if let Some((.., why)) = &model.run.player.timeline().refused {
         (DisplayMode::Differs, phrase!("live.differs", why = why.to_string()).to_string())
     } else if live.silence > MAX_SILENCE {
         (DisplayMode::Waiting, phrase!("live.no_news").text().into())
@@ -133,7 +134,8 @@ fn describe_progress(model: &Model, live: &Live) -> (DisplayMode, String) {
     } else if delay >= MIN_VISIBLE_DELAY {
         (DisplayMode::Behind, phrase!("live.behind", n = delay.0 / 1_000_000).to_string())
     } else {
-        let count = model.frame.cluster.machines.values().filter(|machine| machine.host.is_some()).count();
+        let count =
+            model.run.frame.cluster.machines.values().filter(|machine| machine.host.is_some()).count();
         (DisplayMode::Live, phrase!("live.processes", n = count).to_string())
     }
 }
@@ -142,12 +144,13 @@ fn describe_other_run(model: &Model) -> (DisplayMode, String) {
     // A file from `/run` opens at its `real off`, when nothing has been simulated yet.
     let is_handover =
         |event: &Event| matches!(&event.trigger, Trigger::Act(act) if **act == RealEvent::Off.into());
-    let is_real = model.frame.cluster.is_replay() || model.frame.event.as_ref().is_some_and(is_handover);
+    let is_real =
+        model.run.frame.cluster.is_replay() || model.run.frame.event.as_ref().is_some_and(is_handover);
     let (showing, text) = match (is_real, is_of_this_cluster(model)) {
         (true, true) => (DisplayMode::Past, phrase!("live.what_real").text()),
         (true, false) => (DisplayMode::Recorded, phrase!("live.what_real_servers").text()),
         (false, true) => (DisplayMode::Simulated, phrase!("live.branch_real").text()),
-        (false, false) if model.player.recording().is_real() => {
+        (false, false) if model.run.player.recording().is_real() => {
             (DisplayMode::Simulated, phrase!("live.continues_real").text())
         }
         (false, false) => (DisplayMode::Simulated, phrase!("live.these_arent").text()),

@@ -5,6 +5,7 @@ use std::iter::successors;
 use crate::live::journal::Admin;
 use crate::live::order::Order;
 use crate::model::live::{Highlight, HighlightKind, Live};
+use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::raft::note::Note;
 use crate::raft::{Micros, Time};
@@ -13,7 +14,6 @@ use crate::recording::timeline::Category;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::statement::Statement;
 use crate::store::text;
-use crate::time::playhead::Playhead;
 use crate::why;
 use crate::words::language::phrase;
 
@@ -100,39 +100,39 @@ fn describe_change(statement: &Statement) -> Option<String> {
 }
 
 /// Plays the highlight from just before its beginning, as slowly as an audience can bear.
-pub(super) fn replay(playhead: &mut Playhead, live: &mut Live) {
+pub(super) fn replay(run: &mut Run, live: &mut Live) {
     let Some(Highlight { began, ended, .. }) = live.highlight else { return };
-    playhead.playback.slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
-    (*playhead.selection, *playhead.asked) = (None, None);
-    playhead.seek(Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(playhead.playback.slowdown()))));
-    playhead.playback.play();
+    run.playback.slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
+    (run.selection, run.explanation) = (None, None);
+    run.seek(Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(run.playback.slowdown()))));
+    run.playback.play();
     live.replays_highlight = true;
 }
 
 /// Pauses a replay at the end of the highlight.
-pub(super) fn stop_at_end(playhead: &mut Playhead, live: &mut Live) {
+pub(super) fn stop_at_end(run: &mut Run, live: &mut Live) {
     if live.replays_highlight
-        && let Some(highlight) = live.highlight.clone().filter(|highlight| *playhead.now >= highlight.ended)
+        && let Some(highlight) = live.highlight.clone().filter(|highlight| run.now >= highlight.ended)
     {
-        show_end(playhead, live, &highlight);
+        show_end(run, live, &highlight);
     }
 }
 
 /// Goes to the end of the highlight, and returns the event to explain; `None` if there is no highlight.
-pub(super) fn explain(playhead: &mut Playhead, live: &mut Live) -> Option<EventId> {
+pub(super) fn explain(run: &mut Run, live: &mut Live) -> Option<EventId> {
     let highlight = live.highlight.clone()?;
     // The events that led to it may no longer be in memory.
-    playhead.player.seek(Time(highlight.began.0.saturating_sub(1)));
-    playhead.player.run_to(highlight.ended);
-    show_end(playhead, live, &highlight);
+    run.player.seek(Time(highlight.began.0.saturating_sub(1)));
+    run.player.run_to(highlight.ended);
+    show_end(run, live, &highlight);
     Some(highlight.event)
 }
 
-fn show_end(playhead: &mut Playhead, live: &mut Live, highlight: &Highlight) {
+fn show_end(run: &mut Run, live: &mut Live, highlight: &Highlight) {
     live.replays_highlight = false;
-    playhead.playback.pause(Pause::Waiting);
-    playhead.guide.shows_events = true;
-    playhead.player.seek_event(highlight.event);
-    playhead.sync();
-    playhead.telling.show_event(highlight.event, playhead.player.events(), playhead.frame);
+    run.playback.pause(Pause::Waiting);
+    run.guide.shows_events = true;
+    run.player.seek_event(highlight.event);
+    run.sync();
+    run.caption.show_event(highlight.event, run.player.events(), &run.frame);
 }

@@ -9,9 +9,8 @@ use crate::live::order::Order;
 use crate::model::LastKey;
 use crate::model::console::line::LineContent;
 use crate::model::live::{Live, Reply, Tracking};
-use crate::recording::Player;
+use crate::model::run::Run;
 use crate::sim::statement::Statement;
-use crate::time::playhead::Playhead;
 use crate::words::language::phrase;
 
 /// How long a shortcut's statement is held back, in microseconds, because its key may begin a word.
@@ -22,8 +21,13 @@ const MAX_WAIT: f64 = 1_000_000.0;
 /// Queues a statement for the real cluster, or says why that cluster can't take it. Returns `None` if the statement is to
 /// be simulated.
 #[inline(never)]
-pub fn take(live: &mut Live, is_live: bool, statement: &Statement) -> Option<Result<(), &'static str>> {
-    if live.tracking == Tracking::Soon {
+pub fn take(
+    live: &mut Live,
+    run: &Run,
+    is_live: bool,
+    statement: &Statement,
+) -> Option<Result<(), &'static str>> {
+    if run.tracking == Tracking::Soon {
         Some(Err(phrase!("live.real_servers_arent").text()))
     } else if is_live && Order::of(statement).is_some() {
         live.outbox.queue.push_back(statement.clone());
@@ -58,13 +62,13 @@ pub fn take_due(live: &mut Live, last_key: &mut Option<LastKey>, is_live: bool) 
 }
 
 /// Keeps what the cluster has sent meanwhile, when the model from before a shortcut comes back.
-pub fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, player: &Player) {
+pub fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, run: &Run) {
     if let Some(before) = before {
-        (current.tracking, current.outbox.queue) = (before.tracking, before.outbox.queue);
+        current.outbox.queue = before.outbox.queue;
         (current.answer, current.highlight) = (before.answer, before.highlight);
     }
-    let is_other_run = current.feed.as_ref().is_some_and(|feed| !feed.continues(player.recording()));
-    if is_other_run && current.tracking != Tracking::Off {
+    let is_other_run = current.feed.as_ref().is_some_and(|feed| !feed.continues(run.player.recording()));
+    if is_other_run && run.tracks_real_time() {
         current.load();
     }
 }
@@ -80,7 +84,7 @@ pub(super) fn is_answer_to(line: &str, asked: &str) -> bool {
 
 /// Shows the cluster's answer. If only the simulator can run the statement, returns it and those queued after it.
 pub(super) fn on_reply(
-    playhead: &mut Playhead,
+    run: &mut Run,
     live: &mut Live,
     is_live: bool,
     statement: Statement,
@@ -90,33 +94,33 @@ pub(super) fn on_reply(
     let line = match reply {
         Reply::OnlySimulated(why) if is_live => {
             let rest = std::mem::take(&mut live.outbox.queue);
-            playhead.print(LineContent::Remark(why));
+            run.print(LineContent::Remark(why));
             return Some([statement].into_iter().chain(rest).collect());
         }
         Reply::Done(answer) => {
-            Rc::make_mut(playhead.talk).record_real_reply(&statement, &answer);
+            Rc::make_mut(&mut run.console).record_real_reply(&statement, &answer);
             let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
             live.answer = if is_sentence { answer } else { join_answer(&statement, &answer) };
             if is_live {
-                playhead.guide.tried.record(&statement);
+                run.guide.tried.record(&statement);
             }
             LineContent::Remark(live.answer.clone())
         }
         Reply::Failed(why) | Reply::OnlySimulated(why) => {
-            Rc::make_mut(playhead.talk).record_real_reply(&statement, &why);
+            Rc::make_mut(&mut run.console).record_real_reply(&statement, &why);
             live.answer = join_answer(&statement, &why);
             LineContent::Refused(live.answer.clone())
         }
     };
-    playhead.print(line);
+    run.print(line);
     None
 }
 
 /// Says why a statement has opened a simulated branch of a real run.
-pub fn describe_fork(playhead: &Playhead, statement: &Statement) -> String {
-    let why = match playhead.tracks_real_time {
+pub fn describe_fork(run: &Run, statement: &Statement) -> String {
+    let why = match run.tracks_real_time() {
         true => phrase!("live.impossible", statement = statement.to_string()).to_string(),
         false => phrase!("live.past_real").text().into(),
     };
-    phrase!("live.branched", why = why, time = clock::seconds(*playhead.now)).to_string()
+    phrase!("live.branched", why = why, time = clock::seconds(run.now)).to_string()
 }

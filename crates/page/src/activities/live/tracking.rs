@@ -9,7 +9,7 @@ use crate::model::activity::{Activity, Move};
 use crate::model::branches::BranchMsg;
 use crate::model::branches::UndoStep;
 use crate::model::live::{Connection, Live, Loading, Tracking};
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::time::playback::REAL_TIME;
 use crate::raft::{Micros, Time};
@@ -17,8 +17,6 @@ use crate::recording::{Feed, Player};
 use crate::run::autosave;
 use crate::run::branches;
 use crate::sim::real::RealEvent;
-use crate::time::playhead::playhead;
-use crate::time::seek::sync_with_player;
 use crate::words::language::phrase;
 
 /// The milliseconds of a frame that go into playing, on screen and off screen.
@@ -44,17 +42,12 @@ const MAX_FRAME: f64 = 100_000.0;
 impl Model {
     /// Returns whether the page shows the real cluster's present. Only then do statements go to it.
     pub fn is_live(&self) -> bool {
-        self.live.as_ref().is_some_and(|live| live.tracking == Tracking::At(self.player.now()))
-            && self.playback.playing
-            && self.playback.stop == REAL_TIME
-            && self.player.checked().cluster.is_replay()
-            && self.goal.is_none()
-            && self.learning.link.is_none()
-    }
-
-    /// Returns whether the page is live, or about to be.
-    pub fn tracks_real_time(&self) -> bool {
-        self.live.as_ref().is_some_and(|live| live.tracking != Tracking::Off)
+        self.run.tracking == Tracking::At(self.run.player.now())
+            && self.run.playback.playing
+            && self.run.playback.stop == REAL_TIME
+            && self.run.player.checked().cluster.is_replay()
+            && self.run.goal.is_none()
+            && self.lesson.link.is_none()
     }
 }
 
@@ -95,57 +88,59 @@ impl Live {
 /// Returns the feed if it continues the open run.
 fn own_feed(model: &Model) -> Option<&Feed> {
     let live = model.live.as_ref().filter(|live| live.loading.is_none())?;
-    live.feed.as_ref().filter(|feed| feed.continues(model.player.recording()))
+    live.feed.as_ref().filter(|feed| feed.continues(model.run.player.recording()))
 }
 
 /// Returns whether the open run, or the run that it branched from, is one of the watched cluster.
 pub(super) fn is_of_this_cluster(model: &Model) -> bool {
-    let (feed, run) = (model.live.as_ref().and_then(|live| live.feed.as_ref()), model.player.recording());
+    let (feed, run) = (model.live.as_ref().and_then(|live| live.feed.as_ref()), model.run.player.recording());
     run.is_real() && feed.is_some_and(|feed| feed.recording().setup.seed == run.setup.seed)
 }
 
 /// Returns whether the open run is what the watched cluster did, up to its end.
 pub(super) fn shows_real_run(model: &Model) -> bool {
-    is_of_this_cluster(model) && model.player.recording().simulated_from().is_none()
+    is_of_this_cluster(model) && model.run.player.recording().simulated_from().is_none()
 }
 
 /// Leaves whatever is open for the cluster's present.
 pub(super) fn start(model: &mut Model) {
     if !autosave::may_leave(&mut model.runs) {
         let why = model.runs.said.clone();
-        return warn(&mut model.playhead(), why);
+        return warn(&mut model.run, &mut model.notice, why);
     }
     if is_of_this_cluster(model) {
         model.go(Move::Become(Activity::Live));
     } else if model.activity() != Activity::Live {
         model.go(Move::Open(Activity::Live));
     }
-    if let Some(root) = model.branches.all.first().filter(|_| is_of_this_cluster(model)) {
+    if let Some(root) = model.run.branches.all.first().filter(|_| is_of_this_cluster(model)) {
         branches::change(model, BranchMsg::Open(root.id));
     }
     let is_continued = own_feed(model).is_some();
     if is_continued {
-        model.player.seek(model.latest);
-        model.playback.choose_speed(REAL_TIME);
+        model.run.player.seek(model.run.latest);
+        model.run.playback.choose_speed(REAL_TIME);
     }
-    (model.goal, model.stepping, model.asked, model.notice, model.selection) = Default::default();
-    model.playback.play();
+    (model.run.goal, model.run.script, model.run.explanation, model.notice, model.run.selection) =
+        Default::default();
+    model.run.playback.play();
     model.screen.dialog = None;
-    model.guide.idle_time = None;
+    model.run.guide.idle_time = None;
     let Some(live) = &mut model.live else { return };
-    live.tracking = if is_continued { Tracking::At(model.player.now()) } else { Tracking::Soon };
+    model.run.tracking = if is_continued { Tracking::At(model.run.player.now()) } else { Tracking::Soon };
     (live.answer, live.replays_highlight) = (String::new(), false);
     if !is_continued {
         live.load();
     }
-    sync_with_player(model);
+    model.run.sync();
 }
 
 /// Returns whether nothing can change until the servers send something.
 #[inline(never)]
 pub fn is_idle(model: &Model) -> bool {
     let Some(live) = &model.live else { return false };
-    let has_played_all = live.feed.as_ref().is_none_or(|feed| model.player.now() >= feed.received_until());
+    let has_played_all =
+        live.feed.as_ref().is_none_or(|feed| model.run.player.now() >= feed.received_until());
     let is_cut_off = match live.connection {
         Connection::Unreadable(_) => true,
         Connection::Lost | Connection::Waiting(_) => has_played_all,
@@ -173,15 +168,16 @@ pub fn advance(model: &mut Model, wall: f64) {
     }
     if backlog > MAX_BACKLOG_BYTES && live.connection == Connection::Open {
         live.connection = Connection::Reopening;
-        model.errands.push(SideEffect::Connect { after_millis: 0 });
+        model.effects.push(Effect::Connect { after_millis: 0 });
     }
-    let goal = (model.player.now() + Micros(wall as u64)).max(Time(received.0.saturating_sub(MAX_SLACK.0)));
-    let seen = model.player.timeline().last();
-    live.play(&mut model.player, goal.min(received), model.stopwatch, MAX_MILLIS_PER_FRAME);
-    live.tracking = Tracking::At(model.player.now());
-    live.highlight = highlight::update(&model.player, seen, live.highlight.take());
-    model.telling.age(wall);
-    sync_with_player(model);
+    let goal =
+        (model.run.player.now() + Micros(wall as u64)).max(Time(received.0.saturating_sub(MAX_SLACK.0)));
+    let seen = model.run.player.timeline().last();
+    live.play(&mut model.run.player, goal.min(received), model.stopwatch, MAX_MILLIS_PER_FRAME);
+    model.run.tracking = Tracking::At(model.run.player.now());
+    live.highlight = highlight::update(&model.run.player, seen, live.highlight.take());
+    model.run.caption.age(wall);
+    model.run.sync();
 }
 
 /// Replaces the model's player, disturbing the viewer as little as possible.
@@ -189,18 +185,18 @@ fn show_loaded(model: &mut Model, player: Player) {
     let (before, was_real) = (UndoStep::of(model), shows_real_run(model));
     let is_same_run = was_real && before.run.setup == player.recording().setup;
     let is_worth_keeping = !before.branches.is_empty() || autosave::needs_saving(model);
-    let kept = (model.notice.take(), model.selection, model.guide.tried.clone());
-    let mut branches = take(&mut model.branches);
+    let kept = (model.notice.take(), model.run.selection, model.run.guide.tried.clone());
+    let mut branches = take(&mut model.run.branches);
     model.load_run(player);
     if was_real {
-        (model.notice, model.selection, model.guide.tried) = (kept.0, kept.1, kept.2);
+        (model.notice, model.run.selection, model.run.guide.tried) = (kept.0, kept.1, kept.2);
     } else {
         model.runs.name = model.runs.unique_name(phrase!("live.run_name").text());
         model.runs.seen.set(None);
-        Rc::make_mut(&mut model.talk).clear();
+        Rc::make_mut(&mut model.run.console).clear();
     }
     if is_same_run {
-        (model.branches, model.talk) = (branches, before.console);
+        (model.run.branches, model.run.console) = (branches, before.console);
     } else {
         if was_real && is_worth_keeping {
             let text = phrase!("live.recording_has").text();
@@ -209,41 +205,41 @@ fn show_loaded(model: &mut Model, player: Player) {
             model.live.iter_mut().for_each(|live| live.answer.clear());
         }
         // Each step can hold a whole recording, so only one is kept.
-        model.branches.undo_stack.extend(if is_worth_keeping {
+        model.run.branches.undo_stack.extend(if is_worth_keeping {
             Some(before)
         } else {
             branches.undo_stack.pop()
         });
     }
-    model.playback.choose_speed(REAL_TIME);
-    model.playback.end_fast_forward();
+    model.run.playback.choose_speed(REAL_TIME);
+    model.run.playback.end_fast_forward();
     if let Some(live) = &mut model.live {
-        live.tracking = Tracking::At(model.player.now());
-        live.highlight = highlight::update(&model.player, Default::default(), None);
+        model.run.tracking = Tracking::At(model.run.player.now());
+        live.highlight = highlight::update(&model.run.player, Default::default(), None);
         if let Some(why) = live.early_difference.take() {
-            report_difference(&mut model.playhead(), &why);
+            report_difference(&mut model.run, &mut model.notice, &why);
         }
     }
-    model.telling.update(&model.frame, model.player.events(), false);
-    sync_with_player(model);
+    model.run.caption.update(&model.run.frame, model.run.player.events(), false);
+    model.run.sync();
 }
 
 /// Plays `wall` microseconds of what real servers did earlier. At the end of a recording the simulator takes over.
 #[inline(never)]
 pub fn play_past(model: &mut Model, wall: f64) {
-    if model.player.next_at().is_none() && model.now >= model.latest {
+    if model.run.player.next_at().is_none() && model.run.now >= model.run.latest {
         if shows_real_run(model) {
             return start(model);
         }
         // `real off` is never refused in a replay.
-        let _ = model.player.act(RealEvent::Off.into());
+        let _ = model.run.player.act(RealEvent::Off.into());
     }
-    model.playback.advance(&mut model.player, wall);
-    model.telling.age(wall);
-    let mut playhead = playhead!(model);
+    model.run.playback.advance(&mut model.run.player, wall);
+    model.run.caption.age(wall);
+    let playhead = &mut model.run;
     playhead.sync();
     if let Some(live) = &mut model.live {
-        highlight::stop_at_end(&mut playhead, live);
+        highlight::stop_at_end(playhead, live);
     }
 }
 
@@ -255,18 +251,18 @@ pub fn sync(model: &mut Model) {
     }
     let end = own_feed(model).map(Feed::read_until);
     let Some(live) = &mut model.live else { return };
-    if live.tracking == Tracking::Soon && model.playback.playing {
+    if model.run.tracking == Tracking::Soon && model.run.playback.playing {
         return;
     }
-    live.tracking = Tracking::Off;
+    model.run.tracking = Tracking::Off;
     let Some(end) = end else { return };
-    let is_beyond = model.player.now() > end;
+    let is_beyond = model.run.player.now() > end;
     if is_beyond {
-        model.player.seek(end);
+        model.run.player.seek(end);
     }
-    model.latest = model.latest.min(end);
-    live.supply(&mut model.player, model.now + READ_AHEAD, READ_AHEAD_LINES);
+    model.run.latest = model.run.latest.min(end);
+    live.supply(&mut model.run.player, model.run.now + READ_AHEAD, READ_AHEAD_LINES);
     if is_beyond {
-        sync_with_player(model);
+        model.run.sync();
     }
 }

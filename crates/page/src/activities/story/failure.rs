@@ -18,8 +18,8 @@ mod tests;
 use std::rc::Rc;
 
 use crate::facts::lost_entries;
-use crate::model::inside::Inside;
 use crate::model::layout::Tool;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::search::worker::list_harms;
 use crate::raft::ServerId;
@@ -30,7 +30,6 @@ use crate::sim::event::EventDetail;
 use crate::story::inside::CloseUp;
 use crate::story::inside::decisions::find_actor;
 use crate::time::inside;
-use crate::time::playhead::Playhead;
 use found_run::FoundRun;
 
 /// Returns a found run with captions, in the recording format; `None` if the run does its harm only while no time passes
@@ -57,16 +56,16 @@ fn loses_write(player: &Player) -> bool {
 /// Opens the close-up at the caption about the mistake, and where a forgetful disk then shows. Closes it at the story's
 /// other captions. Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn on_arrival(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, note_number: usize) {
-    let Some((position, server)) = mistake_caption::find(playhead.player) else { return };
-    let rule = playhead.player.recording().ever_broken().broken().next();
+pub fn on_arrival(run: &mut Run, screen: &mut Screen, note_number: usize) {
+    let Some((position, server)) = mistake_caption::find(&run.player) else { return };
+    let rule = run.player.recording().ever_broken().broken().next();
     let is_mistake = position + 1 == note_number;
     let forgets = matches!(rule, Some(Rule::PersistTerm | Rule::PersistVote | Rule::PersistEntries));
-    if is_mistake || forgets && position < note_number && has_restarted_or_voted(playhead.player, server) {
-        inside::open_at_last_input(playhead, screen, inside, server);
-        inside.mistake = rule.filter(|_| is_mistake);
+    if is_mistake || forgets && position < note_number && has_restarted_or_voted(&run.player, server) {
+        inside::open_at_last_input(run, screen, server);
+        run.inside.mistake = rule.filter(|_| is_mistake);
         if rule == Some(Rule::PersistTerm) && !is_mistake {
-            inside.shown.iter_mut().for_each(|shown| mark_new_term(Rc::make_mut(shown)));
+            run.inside.shown.iter_mut().for_each(|shown| mark_new_term(Rc::make_mut(shown)));
         }
     } else {
         screen.close_if_open(Tool::Inside);

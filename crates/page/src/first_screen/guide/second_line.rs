@@ -22,9 +22,9 @@ const READING_MS_PER_BYTE: f64 = 50.0;
 
 /// Returns the line that fits this moment. `card` is about the user's last action, and `old_tips` aren't given again.
 pub fn choose(model: &Model, narration: &Narration, card: Option<&Card>, old_tips: &[&str]) -> SecondLine {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let alarm = Alarm::of(model);
-    if model.learning.is_asking() {
+    if model.lesson.is_asking() {
         SecondLine::default()
     } else if let Alarm::Since(since) = alarm {
         SecondLine::new(Topic::BrokenGuarantee, write_red_line(model, narration, since))
@@ -36,7 +36,7 @@ pub fn choose(model: &Model, narration: &Narration, card: Option<&Card>, old_tip
         SecondLine::new(Topic::Trouble, text)
     } else if cluster.rules.are_modified() {
         SecondLine::new(Topic::Trouble, join_sentences([&narration.verdict, &narration.meaning]))
-    } else if model.guide.has_only_auto_write && model.player.executed_statement_count() == 1 {
+    } else if model.run.guide.has_only_auto_write && model.run.player.executed_statement_count() == 1 {
         SecondLine::new(Topic::Reason, phrase!("story.example").to_string())
     } else if alarm == Alarm::Shrunk {
         SecondLine::of(cluster, narration, card, &[old_tips, &SAFETY_TIPS].concat())
@@ -47,22 +47,24 @@ pub fn choose(model: &Model, narration: &Narration, card: Option<&Card>, old_tip
 
 /// Says that requests wait because nobody leads; `None` if none does. The ring has no client for them yet.
 fn describe_unsent(model: &Model) -> Option<String> {
-    let count = model.stage.queue.len();
-    let is_stuck = count > 0 && model.now >= model.latest && model.frame.cluster.leader().is_none();
+    let count = model.run.stage.queue.len();
+    let is_stuck =
+        count > 0 && model.run.now >= model.run.latest && model.run.frame.cluster.leader().is_none();
     is_stuck.then(|| phrase!("story.unsent", n = count).to_string())
 }
 
 /// Returns the red line without the sentences that the headline has already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_red_line(model: &Model, narration: &Narration, since: Time) -> String {
-    let frame = &model.frame;
-    let mut sentences = harm::list_sentences(&frame.cluster, &frame.violations, model.player.events(), since);
+    let frame = &model.run.frame;
+    let mut sentences =
+        harm::list_sentences(&frame.cluster, &frame.violations, model.run.player.events(), since);
     // A story's caption takes the headline's place.
     if model.layout().narrator != Some(Narrator::Notes) {
         let headline = if shows_headline(model) {
             write_headline(model, narration)
         } else {
-            model.reading.told.text.clone()
+            model.run.throttled_frame.told.text.clone()
         };
         sentences.retain(|sentence| !headline.contains(sentence));
     }
@@ -98,22 +100,22 @@ impl ShownLine {
     pub fn update(&mut self, model: &Model, narration: &Narration, card: Option<&Card>) {
         let clock = (model.stopwatch)();
         // A new run may take over the name of one that was never saved.
-        let is_new_run = self.run.0 != model.runs.name || model.player.recording().acts.is_empty();
+        let is_new_run = self.run.0 != model.runs.name || model.run.player.recording().acts.is_empty();
         // After a step back in time, an explanation may be about what hasn't happened.
-        if is_new_run || self.run.1 != model.branches.open || model.now < self.playback.0 {
-            self.run = (model.runs.name.clone(), model.branches.open);
+        if is_new_run || self.run.1 != model.run.branches.open || model.run.now < self.playback.0 {
+            self.run = (model.runs.name.clone(), model.run.branches.open);
             self.explanations = Rc::default();
         }
         // The recording of real servers doesn't say when a button was pressed.
-        let action = card.map(|card| match model.frame.cluster.is_replay() {
-            true => (Time(0), model.guide.tried.latest),
+        let action = card.map(|card| match model.run.frame.cluster.is_replay() {
+            true => (Time(0), model.run.guide.tried.latest),
             false => (card.since, None),
         });
         let is_new_action = std::mem::replace(&mut self.action, action) != action;
         let (seen_at, was_playing) =
-            std::mem::replace(&mut self.playback, (model.now, model.playback.playing));
-        let has_jumped =
-            model.now < seen_at || model.now != seen_at && !was_playing && !model.playback.playing;
+            std::mem::replace(&mut self.playback, (model.run.now, model.run.playback.playing));
+        let has_jumped = model.run.now < seen_at
+            || model.run.now != seen_at && !was_playing && !model.run.playback.playing;
         self.invitation.update(model, card, is_new_action);
         if is_new_action {
             self.retire_tip();
@@ -123,7 +125,7 @@ impl ShownLine {
         let may_wait =
             self.line.topic == Topic::Reason && matches!(wanted.topic, Topic::Reason | Topic::Health);
         // In a run without further events no frame comes that could end the wait.
-        let goes_on = model.player.next_at().is_some() || model.tracks_real_time();
+        let goes_on = model.run.player.next_at().is_some() || model.run.tracks_real_time();
         self.is_overtaken =
             wanted != self.line && is_same_story && may_wait && goes_on && clock < self.read_at;
         if !self.is_overtaken && (wanted != self.line || !is_same_story) {

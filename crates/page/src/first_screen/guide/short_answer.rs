@@ -28,8 +28,8 @@ impl ShortAnswer {
     /// `explanations` are those of the line under the headline, oldest first.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(model: &Model, explanations: &[String]) -> ShortAnswer {
-        let (cluster, events) = (&model.frame.cluster, model.player.events());
-        let all = harm::add_latest_repeat(cluster, &model.frame.violations);
+        let (cluster, events) = (&model.run.frame.cluster, model.run.player.events());
+        let all = harm::add_latest_repeat(cluster, &model.run.frame.violations);
         let alarm = Alarm::of(model);
         let violations = match alarm {
             Alarm::Since(since) => &all[all.partition_point(|it| it.at < since)..],
@@ -63,16 +63,16 @@ impl ShortAnswer {
 /// Returns the repairs for a diagnosis that the open activity allows.
 pub fn propose_repairs(model: &Model, diagnosis: &Diagnosis) -> Proposals {
     let is_refused = |statement: &Statement| model.is_live() && orders::is_refused(statement);
-    Proposals::of(&model.frame.cluster, diagnosis, &|statements| {
+    Proposals::of(&model.run.frame.cluster, diagnosis, &|statements| {
         are_allowed(model, statements) && !statements.iter().any(is_refused)
     })
-    .with_leaving(&model.stage.queue.leaving)
-    .with_waiting_change(model.stage.queue.statements().any(queue::is_change))
+    .with_leaving(&model.run.stage.queue.leaving)
+    .with_waiting_change(model.run.stage.queue.statements().any(queue::is_change))
 }
 
 /// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.
 pub fn offers_new_run(model: &Model, reason: &Reason) -> bool {
-    reason.needs_new_run(&model.frame.violations)
+    reason.needs_new_run(&model.run.frame.violations)
         && Alarm::of(model) != Alarm::Shrunk
         && can_manage(model)
         && !model.locks.has(Lock::Settings)

@@ -41,16 +41,16 @@ const ANY_WRITE: &str = "INCR writes";
 /// Returns the answers to the newest commands, newest first, beginning with those that still wait in the queue.
 pub fn latest(model: &Model) -> Vec<Answer> {
     let mut answers = Vec::new();
-    for waiting in model.stage.queue.commands().rev().take(MAX_ANSWERS) {
+    for waiting in model.run.stage.queue.commands().rev().take(MAX_ANSWERS) {
         answers.push(of_waiting(model, waiting));
     }
-    let commands = model.talk.issued_commands();
+    let commands = model.run.console.issued_commands();
     for (nth, command) in commands.iter().enumerate().rev() {
         // A story's captions say what its own commands do.
         if answers.len() == MAX_ANSWERS || command.details.is_reopened && notes::are_told(model) {
             break;
         }
-        if !is_by_page(&model.frame.cluster, command, &commands[..nth]) {
+        if !is_by_page(&model.run.frame.cluster, command, &commands[..nth]) {
             answers.push(of_command(model, command));
         }
     }
@@ -65,7 +65,7 @@ pub fn under_field(model: &Model) -> Vec<(Answer, bool)> {
     }
     let mut answers = latest(model).into_iter().map(|answer| (answer, false));
     let Some(newest) = answers.next() else { return Vec::new() };
-    let news = model.transcript.news.last().and_then(|line| model.transcript.find_answer(*line));
+    let news = model.run.transcript.news.last().and_then(|line| model.run.transcript.find_answer(*line));
     let older = news.map(|answer| (answer.clone(), true)).or(answers.next());
     let older = older.filter(|_| !newest.0.is_explained);
     [newest].into_iter().chain(older).collect()
@@ -76,10 +76,15 @@ pub fn under_field(model: &Model) -> Vec<(Answer, bool)> {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn list_for_class(model: &Model) -> Vec<Answer> {
     let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
-    let waiting =
-        model.stage.queue.commands().rev().map(|it| (is_request(Some(&it.statement)), of_waiting(model, it)));
-    let commands = model.talk.issued_commands();
-    let cluster = &model.frame.cluster;
+    let waiting = model
+        .run
+        .stage
+        .queue
+        .commands()
+        .rev()
+        .map(|it| (is_request(Some(&it.statement)), of_waiting(model, it)));
+    let commands = model.run.console.issued_commands();
+    let cluster = &model.run.frame.cluster;
     let issued = commands.iter().enumerate().rev();
     let issued = issued
         .take_while(|(_, command)| !(command.details.is_reopened && notes::are_told(model)))
@@ -90,7 +95,7 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
     let mut requests = 0;
     for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
         let is_notable =
-            nth == 0 && model.stage.mistake.is_none() && (answer.has_failed || !answer.detail.is_empty());
+            nth == 0 && model.run.stage.mistake.is_none() && (answer.has_failed || !answer.detail.is_empty());
         if is_request || is_notable {
             answers.push(answer);
         }
@@ -122,9 +127,9 @@ pub(super) fn is_by_page(cluster: &Cluster, command: &IssuedCommand, earlier: &[
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn of_waiting(model: &Model, Waiting { id, statement, typed, .. }: &Waiting) -> Answer {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let scene = Scene::of(cluster);
-    let detail = waiting::describe(&model.stage, cluster, statement);
+    let detail = waiting::describe(&model.run.stage, cluster, statement);
     Answer {
         command: typed.as_deref().map_or_else(|| print_statement(statement), shown::line),
         is_typed: typed.is_some(),
@@ -150,7 +155,7 @@ fn print_statement(statement: &Statement) -> String {
 /// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn of_command(model: &Model, command: &IssuedCommand) -> Answer {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let has_run = !command.is_later() && !command.is_undone();
     let mut answer = if has_run { describe_outcome(cluster, command) } else { Answer::default() };
     let typed = command.details.typed.as_deref().or(find_typed_text(command.line));

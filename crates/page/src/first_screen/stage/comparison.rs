@@ -6,7 +6,7 @@ use crate::base::selection::Selection;
 use crate::commands;
 use crate::model::Model;
 use crate::model::compare_runs::{Pressed, RunComparison, WhatIfMsg};
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::model::stage::{Mistake, Stage};
 use crate::recording::link::locks::Locks;
 use crate::run::assignment;
@@ -20,7 +20,7 @@ use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn update(model: &mut Model, msg: WhatIfMsg) {
-    let Some(both) = model.beside.as_mut().map(Rc::make_mut) else { return };
+    let Some(both) = model.run.run_comparison.as_mut().map(Rc::make_mut) else { return };
     let is_item = model.lecture.is_at_comparison();
     let pressed = both.pressed.take();
     let refusal = std::mem::take(&mut both.refusal);
@@ -37,7 +37,7 @@ pub(super) fn update(model: &mut Model, msg: WhatIfMsg) {
         // As in any other item of a lecture, the stop stays.
         WhatIfMsg::Escape if is_item && model.screen.present => {
             model.screen.set_presenting(false);
-            model.errands.push(SideEffect::Paint);
+            model.effects.push(Effect::Paint);
         }
         WhatIfMsg::Escape => model.screen.dialog = None,
         WhatIfMsg::CrashOrStart => {

@@ -25,8 +25,8 @@ type Fault = (Phrase, Vec<Statement>);
 /// Returns a button for each fault, and then for each changed setting.
 /// Returns no buttons while a story or a script is open, because those explain their faults themselves.
 pub fn list(model: &Model) -> Vec<Choice> {
-    let is_narrated = notes::are_told(model) || model.stepping.is_some();
-    let run = model.player.recording();
+    let is_narrated = notes::are_told(model) || model.run.script.is_some();
+    let run = model.run.player.recording();
     let is_fresh = run.acts.is_empty() && run.setup == Model::first_setup();
     if is_narrated || is_fresh || run.is_real() || !network::is_offered(model) {
         Vec::new()
@@ -37,12 +37,12 @@ pub fn list(model: &Model) -> Vec<Choice> {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(model: &Model) -> Vec<Choice> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let faults = others(cluster)
         .into_iter()
         .chain(machines(cluster))
         .chain(links(cluster))
-        .chain(settings(cluster, &model.player.recording().setup));
+        .chain(settings(cluster, &model.run.player.recording().setup));
     faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
 }
 

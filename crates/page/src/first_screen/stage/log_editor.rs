@@ -20,10 +20,10 @@ pub fn open(model: &mut Model) {
     if !network::is_offered(model) {
         return model.notice = Some(Notice { text: phrase!("editor.in_lesson").to_string(), offer: None });
     }
-    let logs = starting_logs::read(&model.frame.cluster);
+    let logs = starting_logs::read(&model.run.frame.cluster);
     let text = print(&logs.table);
-    if model.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {
-        model.stage.log_editor =
+    if model.run.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {
+        model.run.stage.log_editor =
             Some(Rc::new(LogEditor { first_text: text.clone(), text, logs, error: None }));
     }
     model.screen.open_tool(Tool::Editor);
@@ -33,7 +33,7 @@ pub fn open(model: &mut Model) {
 pub fn reopen(model: &mut Model, text: Option<String>) {
     open(model);
     if let Some((editor, text)) =
-        model.stage.log_editor.as_mut().zip(text).filter(|(it, text)| it.text != *text)
+        model.run.stage.log_editor.as_mut().zip(text).filter(|(it, text)| it.text != *text)
     {
         retype(Rc::make_mut(editor), text);
     }
@@ -48,14 +48,14 @@ pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
     edit(Rc::make_mut(&mut editor), msg);
     match model.shows_puzzles() {
         true => puzzles::update(model, PuzzleMsg::Type(editor.text.clone())),
-        false => model.stage.log_editor = Some(editor),
+        false => model.run.stage.log_editor = Some(editor),
     }
 }
 
 /// Returns what the editor shows: the typed table of the open log puzzle, or else its own copy of the run's logs.
 pub fn current(model: &Model) -> Option<Rc<LogEditor>> {
     let Some(Mode::Own { text, .. }) = model.puzzles.as_ref().map(|open| &open.mode) else {
-        return model.stage.log_editor.clone();
+        return model.run.stage.log_editor.clone();
     };
     let mut editor = LogEditor::default();
     retype(&mut editor, text.clone());
@@ -111,7 +111,7 @@ fn start(model: &mut Model, editor: &LogEditor) {
         if model.shows_puzzles() {
             model.notice = Some(Notice { text, offer: None });
         } else {
-            model.stage.log_editor = Some(Rc::new(LogEditor { error: Some(text), ..editor.clone() }));
+            model.run.stage.log_editor = Some(Rc::new(LogEditor { error: Some(text), ..editor.clone() }));
         }
     }
 }

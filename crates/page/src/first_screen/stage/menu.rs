@@ -42,10 +42,10 @@ pub struct MenuItem {
 
 /// Returns the open menu, if there is one.
 pub fn open(model: &Model) -> Option<Menu> {
-    let subject = model.selection.filter(|_| model.has_menu())?;
+    let subject = model.run.selection.filter(|_| model.has_menu())?;
     let mut menu = match subject {
         Selection::Client(id) => of_client(model, id)?,
-        _ => of_part(&model.frame.cluster, subject)?,
+        _ => of_part(&model.run.frame.cluster, subject)?,
     };
     menu.items.retain(|item| !matches!(&item.action, StageMsg::Run(lines) if refuses_script(model, lines)));
     if let Selection::Server(_) = subject {
@@ -66,16 +66,16 @@ pub fn of_part(cluster: &Cluster, subject: Selection) -> Option<Menu> {
 
 /// Says what a message refuses, and why. Returns `None` if it is no refusal, or if a lesson's question is open.
 pub fn explain_refusal(model: &Model, packet: &Packet) -> Option<String> {
-    let refusal = find_refusal(model.player.events(), packet).filter(|_| !model.learning.is_asking())?;
+    let refusal = find_refusal(model.run.player.events(), packet).filter(|_| !model.lesson.is_asking())?;
     Some(words::explain_refusal(refusal).in_selected_words().to_string())
 }
 
 /// Says why the votes that are drawn on a link were refused. Returns `None` if it has none, or if a lesson's question is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn explain_refused_votes(model: &Model, Ends { from, to, .. }: Ends) -> Option<String> {
-    let tallies = Tallies::of(&model.frame.cluster, model.player.events());
+    let tallies = Tallies::of(&model.run.frame.cluster, model.run.player.events());
     let mut sentences = Vec::new();
-    for ballot in tallies.ballots.iter().filter(|it| it.denial.is_some() && !model.learning.is_asking()) {
+    for ballot in tallies.ballots.iter().filter(|it| it.denial.is_some() && !model.lesson.is_asking()) {
         if [ballot.voter, ballot.candidate].iter().all(|id| [from, to].contains(&(*id).into())) {
             sentences.push(phrase!("menu.refusal", s = ballot.voter, answer = ballot.describe()));
         }
@@ -158,7 +158,7 @@ fn of_client(model: &Model, id: ClientId) -> Option<Menu> {
     };
     let write = NextSetCommand::of(model).statement();
     let mut items = vec![item(Symbol::Log, write.to_string(), write)];
-    if model.frame.cluster.clients.get(&id)?.open.is_some() {
+    if model.run.frame.cluster.clients.get(&id)?.open.is_some() {
         items.push(item(Symbol::Slow, phrase!("bar.ask_next").to_string(), Statement::Timeout(id.into())));
     }
     Some(Menu { subject: Selection::Client(id), title: id.to_string(), state: String::new(), items })

@@ -56,13 +56,13 @@ impl Choice {
 /// Returns whether the stage offers *Network and size*. An embedded page doesn't, and neither does a lesson,
 /// where the task decides what may be changed.
 pub fn is_offered(model: &Model) -> bool {
-    model.learning.link.is_none() && !model.screen.embedded
+    model.lesson.link.is_none() && !model.screen.embedded
 }
 
 /// Returns the rows of buttons, which come below the part where the user chooses servers to split off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn rows(model: &Model) -> Vec<Row> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let setting = |label: String, setting: Setting| Choice {
         is_current: Some(
             link_values(&cluster.settings.link).contains(&setting)
@@ -84,7 +84,7 @@ pub fn rows(model: &Model) -> Vec<Row> {
     let row = |title: &'static str, choices: &[Choice]| Row { title, choices: choices.to_vec() };
     // A new cluster would end a lesson or a challenge.
     let mut rows = Vec::from_iter(
-        model.learning.link.is_none().then(|| row(phrase!("network.size").text(), &SIZES.map(size))),
+        model.lesson.link.is_none().then(|| row(phrase!("network.size").text(), &SIZES.map(size))),
     );
     rows.extend([
         row(phrase!("network.loss").text(), &LOSS_PERCENTS.map(|percent| share(percent, Setting::Loss))),
@@ -108,7 +108,7 @@ pub fn edit_logs(model: &Model) -> Choice {
 
 /// Returns the servers that can be split off. The list is empty if splitting is forbidden.
 pub fn separable_servers(model: &Model) -> Vec<ServerId> {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let servers: Vec<ServerId> =
         cluster.machines.keys().copied().filter(|id| !is_gone(cluster, *id)).collect();
     if are_allowed(model, &[Statement::Partition(vec![servers.clone()])]) { servers } else { Vec::new() }

@@ -13,7 +13,6 @@ use crate::sim::event::{Event, EventId};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::time::notes;
-use crate::time::seek::sync_with_player;
 
 /// The number of events after a jump of nextIndex during which the replay is offered.
 const MAX_EVENTS_SINCE_JUMP: usize = 150;
@@ -21,8 +20,8 @@ const MAX_EVENTS_SINCE_JUMP: usize = 150;
 /// Returns the first of the recent events in which nextIndex went back by several entries. Ignores servers that were
 /// added during the run, because filling their empty logs is not a repair.
 fn first_jump(model: &Model) -> Option<EventId> {
-    let events = model.player.events();
-    let is_joining = |id: ServerId| id.0 > model.player.recording().setup.servers;
+    let events = model.run.player.events();
+    let is_joining = |id: ServerId| id.0 > model.run.player.recording().setup.servers;
     let jumps = |event: &&Event| {
         event.notes().any(|(_, note)| matches!(note, Note::BackedUp { follower, from, to } if from.0 > to.0 + 1 && !is_joining(*follower)))
     };
@@ -35,8 +34,8 @@ fn first_jump(model: &Model) -> Option<EventId> {
 pub fn is_offered(model: &Model) -> bool {
     (model.has_paper_words() || notes::are_told(model))
         && network::is_offered(model)
-        && !model.player.recording().is_real()
-        && model.frame.cluster.settings.server.back_up == BackUp::Term
+        && !model.run.player.recording().is_real()
+        && model.run.frame.cluster.settings.server.back_up == BackUp::Term
         && assignment::lock_against(model, &Msg::Stage(StageMsg::RepairByEntry)).is_none()
         && first_jump(model).is_some()
 }
@@ -46,8 +45,8 @@ pub fn is_offered(model: &Model) -> bool {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn replay_by_entry(model: &mut Model) {
     let Some(jump) = first_jump(model) else { return };
-    model.player.seek_event(EventId(jump.0 - 1));
-    sync_with_player(model);
+    model.run.player.seek_event(EventId(jump.0 - 1));
+    model.run.sync();
     apply_from_ui(model, Statement::Set(vec![Setting::BackUp(BackUp::Entry)]));
-    model.playback.play();
+    model.run.playback.play();
 }

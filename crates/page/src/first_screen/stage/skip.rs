@@ -14,7 +14,6 @@ use crate::raft::{Micros, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::time::notes;
-use crate::time::seek::sync_with_player;
 use crate::words::language::phrase;
 use crate::words::{join_sentences, span};
 
@@ -26,25 +25,25 @@ const MAX_SEARCHED_CALLS: usize = 16;
 
 /// Returns whether there is an answer to skip to. Real servers and stories keep their own pace.
 pub fn is_offered(model: &Model) -> bool {
-    !model.guide.has_only_auto_write
+    !model.run.guide.has_only_auto_write
         && is_waiting(model)
         && is_free_play(model)
         && !notes::are_told(model)
-        && !model.frame.cluster.is_replay()
+        && !model.run.frame.cluster.is_replay()
 }
 
 /// Returns the number of commands that a skip to the answers still waits for; `None` unless such a skip is under way.
 pub fn count_remaining(model: &Model) -> Option<usize> {
-    model.stage.skip.filter(|skip| skip.target == SkipTarget::Answers)?;
-    let open = own_clients(&model.frame.cluster).filter(|client| client.open.is_some()).count();
-    Some((model.stage.queue.len() + open).max(1))
+    model.run.stage.skip.filter(|skip| skip.target == SkipTarget::Answers)?;
+    let open = own_clients(&model.run.frame.cluster).filter(|client| client.open.is_some()).count();
+    Some((model.run.stage.queue.len() + open).max(1))
 }
 
 /// Begins a skip. Playback stays paused or playing, as it was.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn start(model: &mut Model, target: SkipTarget) {
-    model.playhead().finish_seek();
-    let now = model.player.now();
+    model.run.finish_seek();
+    let now = model.run.player.now();
     let has_way_to_go = match target {
         SkipTarget::Answers => is_offered(model),
         SkipTarget::Deadline(deadline) => deadline > now,
@@ -52,7 +51,7 @@ pub(super) fn start(model: &mut Model, target: SkipTarget) {
     if has_way_to_go {
         // An earlier skip may have said that no answer comes.
         model.notice.take_if(|notice| matches!(notice.offer, Some((_, Msg::Explain))));
-        model.stage.skip = Some(Skip { target, began_at: now, reached: now });
+        model.run.stage.skip = Some(Skip { target, began_at: now, reached: now });
         run_slice(model);
     }
 }
@@ -60,7 +59,7 @@ pub(super) fn start(model: &mut Model, target: SkipTarget) {
 /// Does one frame's part of the skip that is under way.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_slice(model: &mut Model) {
-    let Some(skip) = model.stage.skip.take().filter(|skip| skip.reached == model.player.now()) else {
+    let Some(skip) = model.run.stage.skip.take().filter(|skip| skip.reached == model.run.player.now()) else {
         return;
     };
     let until = (model.stopwatch)() + MAX_SLICE_MILLIS;
@@ -71,20 +70,20 @@ pub fn run_slice(model: &mut Model) {
             break;
         }
     }
-    model.telling.allow_replacement();
-    sync_with_player(model);
+    model.run.caption.allow_replacement();
+    model.run.sync();
     match skip.target {
-        _ if !has_ended => model.stage.skip = Some(Skip { reached: model.player.now(), ..skip }),
+        _ if !has_ended => model.run.stage.skip = Some(Skip { reached: model.run.player.now(), ..skip }),
         SkipTarget::Answers => report_missing_answer(model, skip.began_at),
         // The visitor now sees the entry being replicated.
-        SkipTarget::Deadline(_) => model.playback.resume(),
+        SkipTarget::Deadline(_) => model.run.playback.resume(),
     }
 }
 
 /// Plays the next event of a skip, and returns false if the skip has ended instead. A skip to the answers ends when nothing
 /// waits for one, or when none has come for too long.
 fn advance(model: &mut Model, skip: Skip) -> bool {
-    let cluster = &model.player.checked().cluster;
+    let cluster = &model.run.player.checked().cluster;
     let end = match skip.target {
         SkipTarget::Answers if !is_waiting(model) => return false,
         SkipTarget::Answers => skip.began_at.max(find_latest_answer(cluster)) + find_longest_wait(cluster),
@@ -94,7 +93,7 @@ fn advance(model: &mut Model, skip: Skip) -> bool {
     if has_advanced {
         commands::release_during_jump(model);
     } else if skip.target != SkipTarget::Answers {
-        model.player.run_to(end);
+        model.run.player.run_to(end);
     }
     has_advanced
 }
@@ -107,8 +106,8 @@ fn find_longest_wait(cluster: &Cluster) -> Micros {
 
 /// Returns whether a command of the visitor's can still take effect, or still lacks its answer.
 fn is_waiting(model: &Model) -> bool {
-    let cluster = &model.player.checked().cluster;
-    !model.stage.queue.is_empty()
+    let cluster = &model.run.player.checked().cluster;
+    !model.run.stage.queue.is_empty()
         || own_clients(cluster).any(|client| client.open.is_some())
         || facts::recent_changes(cluster).any(|change| change.state.is_open())
         || own_clients(cluster).any(|client| find_undecided_write(cluster, client).is_some())
@@ -138,14 +137,14 @@ fn has_timed_out(call: &Call) -> bool {
 
 /// Says why the skip that began at `start` has ended without an answer, if it has.
 fn report_missing_answer(model: &mut Model, start: Time) {
-    let cluster = &model.frame.cluster;
+    let cluster = &model.run.frame.cluster;
     let is_unanswered =
         |call: &&Call| call.end.as_ref().is_none_or(|end| end.at > start && has_timed_out(call));
     let unanswered = own_clients(cluster).find_map(|client| {
         let call = client.latest().filter(is_unanswered).or_else(|| find_undecided_write(cluster, client))?;
         Some((client.id, call))
     });
-    let cause = match (unanswered, model.stage.queue.commands().next()) {
+    let cause = match (unanswered, model.run.stage.queue.commands().next()) {
         (Some((client, call)), _) => {
             answers::describe_obstacle(cluster, client, call).map(|it| it.to_string())
         }

@@ -27,18 +27,18 @@ pub fn start_if_needed(model: &mut Model) -> bool {
         return model.comparison_shown().is_some_and(|both| both.refusal.is_empty());
     }
     // After Undo, a step is as its lesson left it, and starting the timers would begin another "what if".
-    if find_way_back(model).is_none() || model.branches.is_step_again || !is_stuck(&model.player) {
+    if find_way_back(model).is_none() || model.run.branches.is_step_again || !is_stuck(&model.run.player) {
         return false;
     }
     apply_from_ui(model, start);
     // A lock may have refused the statement, and must not trap the clicker.
-    let has_started = model.player.checked().cluster.settings.timers;
+    let has_started = model.run.player.checked().cluster.settings.timers;
     if has_started {
-        model.stretch = None;
+        model.run.segment = None;
         // A pause that counts as chosen would show its own hint in place of the remark.
-        model.playback.forget_choice();
-        model.playback.pause(Pause::Waiting);
-        model.telling.remark(model.now, phrase!("stops.timers_started").to_string());
+        model.run.playback.forget_choice();
+        model.run.playback.pause(Pause::Waiting);
+        model.run.caption.remark(model.run.now, phrase!("stops.timers_started").to_string());
     }
     has_started
 }

@@ -15,7 +15,10 @@ use crate::words::language::current::has_paper_words;
 
 /// Updates the transcript. `is_tick` says that only time has passed since the last message.
 pub fn sync(model: &mut Model, is_tick: bool) {
-    if !(model.talk.lines.is_empty() && model.stage.queue.is_empty() && model.transcript.items.is_empty()) {
+    if !(model.run.console.lines.is_empty()
+        && model.run.stage.queue.is_empty()
+        && model.run.transcript.items.is_empty())
+    {
         update(model, is_tick);
     }
 }
@@ -23,24 +26,26 @@ pub fn sync(model: &mut Model, is_tick: bool) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(model: &mut Model, is_tick: bool) {
     let outline = Outline {
-        total_lines: model.talk.total_lines(),
-        past_lines: model.talk.lines.iter().filter(|line| !line.later).count(),
-        waiting_commands: model.stage.queue.len(),
+        total_lines: model.run.console.total_lines(),
+        past_lines: model.run.console.lines.iter().filter(|line| !line.later).count(),
+        waiting_commands: model.run.stage.queue.len(),
         won_elections: items::count_elections(model),
-        latest_expiry: facts::recent_expiries(&model.frame.cluster).next_back().map(|expiry| expiry.event),
+        latest_expiry: facts::recent_expiries(&model.run.frame.cluster)
+            .next_back()
+            .map(|expiry| expiry.event),
         has_paper_words: has_paper_words(),
         is_story: notes::are_told(model),
     };
-    let source = model.transcript.source.replace((model.frame.clone(), outline));
+    let source = model.run.transcript.source.replace((model.run.frame.clone(), outline));
     let items = match source.as_ref().filter(|(_, earlier)| *earlier == outline) {
-        Some((frame, _)) if Rc::ptr_eq(frame, &model.frame) => return,
-        Some((frame, _)) if is_tick && frame.cluster.now <= model.frame.cluster.now => refresh(model),
+        Some((frame, _)) if Rc::ptr_eq(frame, &model.run.frame) => return,
+        Some((frame, _)) if is_tick && frame.cluster.now <= model.run.frame.cluster.now => refresh(model),
         Some(_) | None => items::list(model).into_iter().map(Rc::new).collect(),
     };
-    let before = model.transcript.items.clone();
+    let before = model.run.transcript.items.clone();
     let is_same = |(new, old): (&Rc<Item>, &Rc<Item>)| Rc::ptr_eq(new, old) || new == old;
     if items.len() != before.len() || !items.iter().zip(before.iter()).all(is_same) {
-        model.transcript.items = Rc::new(items);
+        model.run.transcript.items = Rc::new(items);
         let earlier = source.map_or(Outline { total_lines: 0, ..outline }, |(_, outline)| outline);
         // The same answers in other words are no news.
         if earlier.has_paper_words == outline.has_paper_words {
@@ -51,7 +56,7 @@ fn update(model: &mut Model, is_tick: bool) {
 
 /// Returns the same items, with the answers that can still change described again.
 fn refresh(model: &Model) -> Vec<Rc<Item>> {
-    let mut items = model.transcript.items.to_vec();
+    let mut items = model.run.transcript.items.to_vec();
     for item in &mut items {
         if item.answer().is_some_and(|answer| answer.is_pending || answer.can_change)
             && let Some(new) = items::find_command(model, item.key).filter(|new| *new != **item)

@@ -46,7 +46,7 @@ pub(super) fn list_items(model: &Model) -> Vec<Stop<Msg>> {
 
 /// Lists the headings between the items of a plan; empty outside a plan.
 pub(super) fn list_topics(model: &Model) -> Vec<(usize, String)> {
-    let lessons = if let LoadState::Here(index) = &model.learning.index { &index.lessons[..] } else { &[] };
+    let lessons = if let LoadState::Here(index) = &model.lesson.index { &index.lessons[..] } else { &[] };
     model.lecture.plan().map(|minutes| plan::list_topics(minutes, lessons)).unwrap_or_default()
 }
 
@@ -58,7 +58,7 @@ pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
         None => phrase!("lecture.counter", n = position + 1, all = all),
     };
     // A step shows its own title.
-    let is_step = model.learning.is_in_lecture;
+    let is_step = model.lesson.is_in_lecture;
     stops.title = if is_step { counter.to_string() } else { format!("{counter} · {}", stops.title) };
     stops.summary.clear();
     if let Some(both) = model.comparison_shown() {
@@ -98,13 +98,13 @@ pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
 
 /// Lists the two stops of a question, a task, a case or a puzzle; empty for a step that asks nothing.
 fn list_question_and_answer(model: &Model, position: usize) -> Vec<Stop<Msg>> {
-    if model.learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
+    if model.lesson.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         return Vec::new();
     }
-    let of_case = model.round.as_ref().and_then(|round| round.asked()).map(|asked| asked.disclosure);
+    let of_case = model.practice.as_ref().and_then(|round| round.asked()).map(|asked| asked.disclosure);
     let is_answered = match of_case.or(model.puzzles.as_ref().map(|open| open.progress)) {
         Some(disclosure) => disclosure != Disclosure::Hidden,
-        None => model.learning.at.answer != AnswerState::Open || model.learning.at.reached.is_some(),
+        None => model.lesson.at.answer != AnswerState::Open || model.lesson.at.reached.is_some(),
     };
     vec![
         stop(phrase!("lecture.question").text(), !is_answered, LectureMsg::Jump(position, Direction::Onward)),

@@ -16,11 +16,11 @@ pub type Moment = (Time, u32);
 #[derive(Clone, Debug, PartialEq)]
 pub struct StagedRun {
     pub recording: Recording,
-    /// Where the stretch begins.
+    /// Where the segment begins.
     pub begin: Moment,
     /// Where it ends.
     pub end: Moment,
-    /// The number of earlier notes at the time at which the stretch begins.
+    /// The number of earlier notes at the time at which the segment begins.
     pub noted: usize,
     /// When each of its events happens.
     pub events: Vec<Time>,

@@ -341,10 +341,10 @@ impl Playback {
 
     /// Returns the current pace.
     pub fn pace(&self, player: &Player) -> Pace {
-        match quiet_stretch(player) {
+        match quiet_segment(player) {
             _ if self.awaits_first_leader(player) => Pace::UntilLeader,
             _ if self.still => Pace::Still,
-            Some(stretch) if stretch / QUIET_DURATION > self.chosen_rate() => Pace::Quiet,
+            Some(segment) if segment / QUIET_DURATION > self.chosen_rate() => Pace::Quiet,
             _ if self.fast_forwards && self.slowdown() >= MIN_ANIMATED_SLOWDOWN => Pace::Quiet,
             _ => Pace::Chosen,
         }
@@ -356,7 +356,7 @@ impl Playback {
             Pace::UntilLeader => self.until_leader.map_or(1.0, |(rate, _)| rate),
             Pace::Quiet => {
                 let min = if self.fast_forwards { FAST_FORWARD_FACTOR * self.chosen_rate() } else { 0.0 };
-                min.max(quiet_stretch(player).unwrap_or_default() / QUIET_DURATION)
+                min.max(quiet_segment(player).unwrap_or_default() / QUIET_DURATION)
             }
             Pace::Chosen | Pace::Still | Pace::Toward(_) => self.chosen_rate(),
         }
@@ -373,7 +373,7 @@ fn violation_count(player: &Player) -> usize {
 }
 
 /// Returns the time between the last event and the next, or `None` if a message or disk write is in progress.
-fn quiet_stretch(player: &Player) -> Option<f64> {
+fn quiet_segment(player: &Player) -> Option<f64> {
     let cluster = &player.checked().cluster;
     let flies = cluster.network.in_flight.values().any(|flight| !flight.held);
     let writes = cluster.machines.values().any(|machine| !machine.disk.pending.is_empty());

@@ -4,7 +4,7 @@
 //! time, and the two runs may have different numbers of events at that time.
 
 use crate::base::direction::Direction;
-use crate::model::stretch::is_note;
+use crate::model::segment::is_note;
 use crate::raft::Time;
 use crate::recording::Player;
 use crate::sim::statement::Statement;

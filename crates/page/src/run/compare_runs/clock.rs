@@ -9,8 +9,8 @@ use crate::model::last_statement::last_event_id;
 use crate::model::layout::Tool;
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
+use crate::model::segment::Segment;
 use crate::model::stage::StageMsg;
-use crate::model::stretch::Stretch;
 use crate::model::time::playback::Playback;
 use crate::model::time::stop_search::StopSearch;
 use crate::raft::Time;
@@ -71,14 +71,14 @@ impl RunComparison {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn advance(&mut self, wall: f64, playback: &Playback) {
         let before = self.players.each_ref().map(last_event_id);
-        let Some(Leg { side, stretch, stop }) = &mut self.leg else {
+        let Some(Leg { side, segment, stop }) = &mut self.leg else {
             let searched = self.searches.as_ref().map(|searches| searches[0].direction);
             if let Some(direction) = searched.or(self.plays_on.then_some(Direction::Onward)) {
                 self.head_for_stop(direction, playback);
             }
             return;
         };
-        if stretch.advance(&mut self.players[*side], Some(wall), playback.slowdown()) {
+        if segment.advance(&mut self.players[*side], Some(wall), playback.slowdown()) {
             let stop = stop.clone();
             return self.arrive(stop);
         }
@@ -149,10 +149,10 @@ impl RunComparison {
             return self.resume();
         }
         let jumps = direction == Direction::Back || playback.still && !self.plays_on || self.at >= self.end;
-        let stretch =
-            if jumps { None } else { Stretch::to_stop(&self.players[side], position, playback.slowdown()) };
-        match stretch {
-            Some(stretch) => self.leg = Some(Leg { side, stretch, stop }),
+        let segment =
+            if jumps { None } else { Segment::to_stop(&self.players[side], position, playback.slowdown()) };
+        match segment {
+            Some(segment) => self.leg = Some(Leg { side, segment, stop }),
             None => self.arrive(stop),
         }
     }

@@ -16,10 +16,11 @@ const MAX_COMMAND_LETTERS: usize = 60;
 
 /// Returns a comment for each branch in which commands wait.
 pub(super) fn write(model: &Model) -> String {
-    let open = model.branches.open;
-    let others = model.branches.all.iter().filter(|branch| branch.id != open);
+    let open = model.run.branches.open;
+    let others = model.run.branches.all.iter().filter(|branch| branch.id != open);
     let mut text = String::new();
-    for (id, queue) in [(open, &model.stage.queue)].into_iter().chain(others.map(|it| (it.id, &it.queue))) {
+    for (id, queue) in [(open, &model.run.stage.queue)].into_iter().chain(others.map(|it| (it.id, &it.queue)))
+    {
         if let Some(first) = queue.statements().next() {
             let first = shown::cut(&first.to_string(), MAX_COMMAND_LETTERS);
             text += &format!("{PREFIX}{id}, {} from {first}\n", queue.len());

@@ -8,7 +8,7 @@ use crate::model::Model;
 use crate::model::activity::Activity;
 use crate::model::lecture::{LectureMsg, NamedRun};
 use crate::model::lesson::effects::LessonEffect;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::runs::{RunsMsg, is_numbered};
 use crate::model::stage::StageMsg;
 use crate::model::storage::{Request, StorageMsg};
@@ -18,21 +18,21 @@ use crate::words::language::phrase;
 
 /// Runs a side effect. One that doesn't concern the storage does nothing.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn run_effect(storage: &dyn Storage, model: &Model, effect: &SideEffect) -> Vec<Msg> {
+pub fn run_effect(storage: &dyn Storage, model: &Model, effect: &Effect) -> Vec<Msg> {
     let mut access = Access::new(storage, model);
     match effect {
-        SideEffect::FetchRun(name) => return vec![access.fetch_run(name)],
-        SideEffect::Learn(LessonEffect::Keep(text)) => access.work.save_progress(text),
+        Effect::FetchRun(name) => return vec![access.fetch_run(name)],
+        Effect::Learn(LessonEffect::Keep(text)) => access.work.save_progress(text),
         // An embed neither restores nor saves the visitor's runs.
         _ if model.screen.embedded => return Vec::new(),
-        SideEffect::KeepRun => access.save_open_run(),
-        SideEffect::KeepText { name, text } => access.save_closed_run(name, text),
-        SideEffect::RenameRun(old) => access.rename_open_run(old),
-        SideEffect::ForgetRun(name) => access.work.delete_run(name),
-        SideEffect::DeleteRun { name, was_open } => {
+        Effect::KeepRun => access.save_open_run(),
+        Effect::KeepText { name, text } => access.save_closed_run(name, text),
+        Effect::RenameRun(old) => access.rename_open_run(old),
+        Effect::ForgetRun(name) => access.work.delete_run(name),
+        Effect::DeleteRun { name, was_open } => {
             access.work.delete_for_undo(name, *was_open, undo::find_position(model));
         }
-        SideEffect::OpenNoRun => access.work.set_open(""),
+        Effect::OpenNoRun => access.work.set_open(""),
         _ => return Vec::new(),
     }
     access.finish()

@@ -31,7 +31,7 @@ use crate::tools::sharing;
 pub fn derive(model: &Model) -> String {
     let is_own = model.activity().is_own() && model.drafts.is_none() && model.visit.here.link.is_empty();
     match model.screen.shelf() {
-        Some(Shelf::Teaching) if model.learning.results.is_some() => VERIFY_FRAGMENT.into(),
+        Some(Shelf::Teaching) if model.lesson.results.is_some() => VERIFY_FRAGMENT.into(),
         Some(Shelf::Figure2(marked)) => append_locks(&figure_2::fragment(marked), model.locks),
         Some(Shelf::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, model.locks),
         _ => of_place(model),
@@ -45,13 +45,13 @@ pub(super) fn of_place(model: &Model) -> String {
     let fragment = match model.activity() {
         Activity::Live => return live::FRAGMENT.into(),
         Activity::Puzzles => return puzzle.unwrap_or_default(),
-        Activity::Decide => model.round.as_ref().map(|round| round.source.fragment()).unwrap_or_default(),
+        Activity::Decide => model.practice.as_ref().map(|round| round.source.fragment()).unwrap_or_default(),
         Activity::Story(Story::Mistake(number)) => Source::Single(number).fragment() + "&watch",
         Activity::Course if let Some(puzzle) = puzzle => return puzzle + "&watch",
         Activity::Course => {
-            let Some(link) = &model.learning.link else { return String::new() };
+            let Some(link) = &model.lesson.link else { return String::new() };
             let plan = model.lecture.plan().map(|minutes| format!("#plan={minutes}"));
-            let route = parcel.or(plan).or_else(|| homework::fragment(&model.learning));
+            let route = parcel.or(plan).or_else(|| homework::fragment(&model.lesson));
             route.map_or_else(|| link.fragment(), |route| link.append_to(&route))
         }
         Activity::Story(Story::Scenario(scenario)) => scenario.fragment(),
@@ -190,7 +190,7 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
 /// Closes the covers that this entry doesn't stand for, because no further press of Back would close them.
 fn close_covers_beyond(model: &mut Model, entry: HistoryEntry) {
     for _ in entry.covers()..count_covers(model) {
-        close_cover(&mut model.visit, &mut model.screen, &mut model.selection);
+        close_cover(&mut model.visit, &mut model.screen, &mut model.run.selection);
     }
 }
 

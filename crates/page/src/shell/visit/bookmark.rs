@@ -28,7 +28,6 @@ use crate::run::{compare_runs, loading, saved_run};
 use crate::shell::visit::{address, named_run};
 use crate::story::turning::stops::moment_of;
 use crate::time::notes;
-use crate::time::seek::sync_with_player;
 use crate::tools::history;
 use crate::tools::scenario::find_situation;
 use crate::tools::sharing;
@@ -44,12 +43,13 @@ pub(super) fn write(model: &Model) -> Bookmark {
         Activity::FreePlay | Activity::Story(_) => true,
         Activity::Course => lesson::bookmark::has_own_run(model),
         Activity::Puzzles | Activity::Decide => false,
-        Activity::Live => !model.branches.all.is_empty(),
+        Activity::Live => !model.run.branches.all.is_empty(),
     };
-    let is_in_real_past =
-        here.activity == Activity::Live && model.player.recording().is_real() && !model.tracks_real_time();
-    let results = model.learning.results.as_ref();
-    let Moment { at, after } = model.moment();
+    let is_in_real_past = here.activity == Activity::Live
+        && model.run.player.recording().is_real()
+        && !model.run.tracks_real_time();
+    let results = model.lesson.results.as_ref();
+    let Moment { at, after } = model.run.moment();
     Bookmark {
         id: here.id,
         came_from: here.came_from,
@@ -66,20 +66,26 @@ pub(super) fn write(model: &Model) -> Bookmark {
         is_saved: has_run && autosave::needs_saving(model),
         is_claimed: model.visit.is_claimed(&model.runs.name),
         seen: model.runs.seen.get(),
-        playhead: Some(PlayheadBookmark { branch: model.branches.open, at, after, latest: model.latest }),
-        has_only_auto_write: model.guide.has_only_auto_write,
-        waiting: queue::write_waiting(&model.stage),
-        typed: model.talk.input.clone(),
-        script: model.stepping.as_deref().map(write_script),
+        playhead: Some(PlayheadBookmark {
+            branch: model.run.branches.open,
+            at,
+            after,
+            latest: model.run.latest,
+        }),
+        has_only_auto_write: model.run.guide.has_only_auto_write,
+        waiting: queue::write_waiting(&model.run.stage),
+        typed: model.run.console.input.clone(),
+        script: model.run.script.as_deref().map(write_script),
         step: lesson::bookmark::write(model),
-        puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.learning.at.step)),
-        round: model.round.as_ref().map(|round| round.state.clone()),
+        puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.lesson.at.step)),
+        round: model.practice.as_ref().map(|round| round.state.clone()),
         comparison: model.comparison_shown().map(compare_runs::bookmark::write),
         result_codes: results.map(|results| results.text.clone()),
         marked_homework: results.map(|results| results.homework.clone()).unwrap_or_default(),
         student_columns: results.and_then(|results| results.student_columns.clone()),
         shows_result_codes: model.screen.shelf() == Some(Shelf::Teaching),
-        real_past: is_in_real_past.then(|| (model.player.time_and_event_count(), hash_setup(&model.player))),
+        real_past: is_in_real_past
+            .then(|| (model.run.player.time_and_event_count(), hash_setup(&model.run.player))),
         view: Some(write_view(model)),
     }
 }
@@ -133,21 +139,21 @@ fn write_script(script: &ScriptRunner) -> ScriptBookmark {
 }
 
 fn write_view(model: &Model) -> ViewBookmark {
-    let stop = model.stretch.as_ref().filter(|_| story::is_under_way(model)).map(|stretch| stretch.end);
+    let stop = model.run.segment.as_ref().filter(|_| story::is_under_way(model)).map(|segment| segment.end);
     let sentence = match stop {
-        Some(_) => model.guide.upcoming_sentence.clone(),
-        None => model.guide.shows_events.then(|| model.telling.told.text.clone()),
+        Some(_) => model.run.guide.upcoming_sentence.clone(),
+        None => model.run.guide.shows_events.then(|| model.run.caption.told.text.clone()),
     };
     ViewBookmark {
         tool: model.screen.tool().map(|tool| tool.id().into()),
-        inside: model.inside.server,
-        edited_logs: model.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
-        guesses_first: model.inside.guesses_first,
+        inside: model.run.inside.server,
+        edited_logs: model.run.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
+        guesses_first: model.run.inside.guesses_first,
         has_history: model.screen.open.has(Pane::History),
         prefers_logs: model.screen.prefers_logs,
-        speed: model.playback.stop,
-        is_playing: model.playback.plays_without_panels() && stop.is_none(),
-        is_pause_chosen: model.playback.is_pause_chosen() || stop.is_some(),
+        speed: model.run.playback.stop,
+        is_playing: model.run.playback.plays_without_panels() && stop.is_none(),
+        is_pause_chosen: model.run.playback.is_pause_chosen() || stop.is_some(),
         stop,
         sentence,
     }
@@ -182,7 +188,7 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
             bookmark.student_columns.clone(),
         );
     }
-    if bookmark.shows_result_codes && model.learning.results.is_some() && activity != Activity::Course {
+    if bookmark.shows_result_codes && model.lesson.results.is_some() && activity != Activity::Course {
         lesson::results::show(model, None);
     }
 }
@@ -192,9 +198,9 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
     let visit = take(&mut model.visit);
     sharing::open(model, &bookmark.address);
     bookmark.puzzle.iter().for_each(|puzzle| puzzles::restore(model, puzzle));
-    if let Some((round, state)) = model.round.as_mut().map(Rc::make_mut).zip(bookmark.round.clone()) {
+    if let Some((round, state)) = model.practice.as_mut().map(Rc::make_mut).zip(bookmark.round.clone()) {
         round.state = state;
-        round.sync(&model.learning);
+        round.sync(&model.lesson);
     }
     let Visit { here, .. } = std::mem::replace(&mut model.visit, visit);
     here.activity
@@ -221,13 +227,13 @@ fn open_run(model: &mut Model, bookmark: &Bookmark) {
     if notes::are_told(model) {
         notes::show_as_story(model);
     }
-    model.guide.has_only_auto_write = bookmark.has_only_auto_write;
-    queue::restore_waiting(&mut model.stage, &bookmark.waiting);
-    model.stepping = bookmark.script.clone().map(|script| {
+    model.run.guide.has_only_auto_write = bookmark.has_only_auto_write;
+    queue::restore_waiting(&mut model.run.stage, &bookmark.waiting);
+    model.run.script = bookmark.script.clone().map(|script| {
         let said = script.done.min(script.lines.len());
         let cases = script.cases.filter(|(names, _, open)| *open < names.len());
         let cases = cases.map(|(names, text, open)| (Rc::new(Cases { names, text }), open));
-        let fresh = ScriptRunner::of(model.player.recording().setup.clone(), script.lines);
+        let fresh = ScriptRunner::of(model.run.player.recording().setup.clone(), script.lines);
         Rc::new(ScriptRunner { said, failed: script.failed, cases, ..fresh })
     });
 }
@@ -237,15 +243,15 @@ fn restore_playhead(model: &mut Model, bookmark: &Bookmark) {
     if let Some(PlayheadBookmark { branch, at, after, latest }) = bookmark.playhead {
         branches::change(model, BranchMsg::Open(branch));
         let now = Moment { at, after };
-        let latest = latest.max(model.latest);
-        if (now, latest) != (model.moment(), model.latest) {
-            model.playhead().restore(now, latest);
-            sync_with_player(model);
+        let latest = latest.max(model.run.latest);
+        if (now, latest) != (model.run.moment(), model.run.latest) {
+            model.run.restore(now, latest);
+            model.run.sync();
         }
     } else {
         open_story(model);
     }
-    model.branches.clear_undo_stack();
+    model.run.branches.clear_undo_stack();
 }
 
 /// Returns to the stop of a bookmark once its lesson, or the recording of the real servers, has loaded.
@@ -254,10 +260,10 @@ pub(super) fn finish(model: &mut Model) {
     if model.activity() != Activity::Course {
         return return_to_real_past(model);
     }
-    let is_loaded = model.learning.is_staged() && lesson::steps::pending_file(&model.learning).is_none();
+    let is_loaded = model.lesson.is_staged() && lesson::steps::pending_file(&model.lesson).is_none();
     let Some(bookmark) = model.visit.here.pending.take_if(|_| is_loaded) else { return };
     let bookmark = named_run::catch_up(model, bookmark);
-    let fragment = model.learning.link.as_ref().map(|link| link.fragment());
+    let fragment = model.lesson.link.as_ref().map(|link| link.fragment());
     let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
         return;
     };
@@ -269,8 +275,8 @@ pub(super) fn finish(model: &mut Model) {
     } else if let Some(text) = named_run::find_text(model, &bookmark) {
         lesson::bookmark::restore_attempt(model, &text);
     }
-    if let Some((shows, end)) = step.effect.filter(|_| model.goal.is_none()) {
-        lesson::consequence::resume(&mut model.playhead(), shows, end);
+    if let Some((shows, end)) = step.effect.filter(|_| model.run.goal.is_none()) {
+        lesson::consequence::resume(&mut model.run, shows, end);
     }
     // The step chooses its picture first, so that the visitor's choice wins.
     lesson::sync::sync_step(model);
@@ -281,18 +287,18 @@ pub(super) fn finish(model: &mut Model) {
 /// Goes back to the moment at which the real servers were left. If their recording no longer has that moment, or the
 /// visitor has done something else meanwhile, the present stays.
 fn return_to_real_past(model: &mut Model) {
-    let is_loading = model.tracks_real_time() && !model.is_live();
+    let is_loading = model.run.tracks_real_time() && !model.is_live();
     let Some(bookmark) = model.visit.here.pending.take_if(|_| !is_loading) else { return };
     let (Some((position, setup)), Some(view)) = (bookmark.real_past, &bookmark.view) else { return };
-    if model.is_live() && position.0 <= model.latest && setup == hash_setup(&model.player) {
-        model.playhead().go_to_event(moment_of(position));
+    if model.is_live() && position.0 <= model.run.latest && setup == hash_setup(&model.run.player) {
+        model.run.go_to_event(moment_of(position));
         restore_view(model, view);
         tracking::sync(model);
     }
 }
 
 fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
-    Rc::make_mut(&mut model.talk).input.clone_from(&bookmark.typed);
+    Rc::make_mut(&mut model.run.console).input.clone_from(&bookmark.typed);
     if let Some(view) = &bookmark.view {
         restore_view(model, view);
     }
@@ -304,17 +310,17 @@ fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
 fn restore_view(model: &mut Model, view: &ViewBookmark) {
     // The tools come first, because the stop that *Next* was playing to may open or close one.
     restore_tools(model, view);
-    let here = model.player.time_and_event_count();
+    let here = model.run.player.time_and_event_count();
     match view.stop {
-        _ if model.goal.is_some() => {}
+        _ if model.run.goal.is_some() => {}
         Some(stop) => model.navigator().arrive(stop, view.sentence.clone()),
-        None if view.sentence.is_some() => model.playhead().go_to_stop(here, view.sentence.clone()),
+        None if view.sentence.is_some() => model.run.go_to_stop(here, view.sentence.clone()),
         None => {}
     }
-    model.playback.choose_speed(view.speed);
-    model.playback.play();
+    model.run.playback.choose_speed(view.speed);
+    model.run.playback.play();
     if !view.is_playing {
-        model.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
+        model.run.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
     }
 }
 
@@ -324,8 +330,8 @@ fn restore_tools(model: &mut Model, view: &ViewBookmark) {
         Some(tool) => model.screen.open_tool(tool),
         None => model.screen.close_tool(),
     }
-    model.inside.server = view.inside;
-    model.inside.guesses_first = view.guesses_first;
+    model.run.inside.server = view.inside;
+    model.run.inside.guesses_first = view.guesses_first;
     model.screen.open.set(Pane::History, view.has_history);
     model.screen.prefers_logs = view.prefers_logs;
 }

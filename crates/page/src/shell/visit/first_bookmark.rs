@@ -45,12 +45,12 @@ pub(super) fn restore(model: &mut Model, text: &str) {
     if let Some(example) = first.situation.as_deref().and_then(scenario::find_situation) {
         scenario::open_situation(model, example, &translate(example.title));
     }
-    if model.player.recording().acts.len() != first.statements || model.activity() == Activity::Live {
+    if model.run.player.recording().acts.len() != first.statements || model.activity() == Activity::Live {
         return;
     }
-    model.playhead().go_to_stop(first.position, first.sentence);
+    model.run.go_to_stop(first.position, first.sentence);
     if first.is_playing {
-        model.playback.play();
+        model.run.playback.play();
     }
     if first.has_left_script && model.activity() == Activity::Story(Story::Demo) && notes::are_told(model) {
         model.go(Move::Become(Activity::FreePlay));

@@ -10,7 +10,7 @@ use crate::model::activity::{Activity, Move, PlaceId, Story};
 use crate::model::bookmark::{Bookmark, Kind};
 use crate::model::figure_2;
 use crate::model::layout::Shelf;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::stage::StageMsg;
 use crate::model::storage::StorageMsg;
@@ -140,8 +140,7 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
             exchange(model, left, Rc::unwrap_or_clone(kept));
             model.runs.seen = Rc::new(Cell::new(bookmark.seen));
             // The file that the lesson was waiting for may have arrived meanwhile, and was then ignored.
-            if let Some(file) =
-                steps::pending_file(&model.learning).filter(|_| model.learning.trouble.is_none())
+            if let Some(file) = steps::pending_file(&model.lesson).filter(|_| model.lesson.trouble.is_none())
             {
                 loading::fetch(model, &file);
             }
@@ -159,15 +158,15 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
 
 /// Makes `next` the model, and remembers the snapshot of the place that was open.
 fn exchange(model: &mut Model, snapshot: Snapshot, mut next: Model) {
-    let memory_limit = model.player.bound();
+    let memory_limit = model.run.player.bound();
     visitor::carry_over(model, &mut next);
     *model = next;
     // The limit reserves memory, so it is set only after the previous run has been dropped.
-    memory_limit.into_iter().for_each(|limit| model.set_memory_limit(limit));
+    memory_limit.into_iter().for_each(|limit| model.run.player.set_memory_limit(limit));
     model.visit.undone = None;
     model.visit.left.push(snapshot);
     forget_oldest(&mut model.visit);
-    model.errands.extend([SideEffect::FillLine, SideEffect::Paint]);
+    model.effects.extend([Effect::FillLine, Effect::Paint]);
 }
 
 fn take_snapshot(model: &mut Model) -> Snapshot {
@@ -178,20 +177,20 @@ fn take_snapshot(model: &mut Model) -> Snapshot {
         autosave::save_closed_run(model, &text);
     }
     // A save that is still to come would save the next run.
-    model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+    model.effects.retain(|effect| *effect != Effect::KeepRun);
     let rejoins = bookmark.kind == Kind::Live && !bookmark.has_run();
-    let is_kept = model.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT && !rejoins;
+    let is_kept = model.run.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT && !rejoins;
     Snapshot { bookmark: Rc::new(bookmark), model: is_kept.then(|| copy(model)) }
 }
 
 /// Ends what lasts only for a moment, and so shouldn't come back with the place.
 fn end_moment(model: &mut Model) {
-    model.pointed = None;
+    model.run.hovered = None;
     model.notice = None;
     model.last_key = None;
-    model.hurries = false;
+    model.run.is_batching = false;
     model.is_blank = false;
-    model.playback.held = false;
+    model.run.playback.held = false;
     model.screen.parting = false;
     model.palette = Rc::default();
     if model.screen.shelf().is_none() && model.comparison_shown().is_none() {
@@ -205,7 +204,7 @@ fn copy(model: &mut Model) -> Rc<Model> {
     let mut copy = model.clone();
     model.live = live;
     copy.visit = Visit { here: copy.visit.here, ..Visit::default() };
-    copy.errands.clear();
+    copy.effects.clear();
     Rc::new(copy)
 }
 

@@ -57,7 +57,7 @@ pub struct TabMemory {
 /// The caller must first save the open run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn write(model: &Model) -> Option<String> {
-    if model.screen.embedded || model.guide.idle_time.is_some() && model.visit.left.is_empty() {
+    if model.screen.embedded || model.run.guide.idle_time.is_some() && model.visit.left.is_empty() {
         return None;
     }
     let mut room = MAX_STORED_BYTES;

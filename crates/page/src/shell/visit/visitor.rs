@@ -16,71 +16,38 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         // These belong to the visitor.
         locks,
         drafts,
-        searching,
+        search,
         article,
         stopwatch,
-        errands,
+        effects,
         pending,
         live,
         // Parts of these belong to the visitor.
         visit,
         screen,
-        learning,
+        lesson,
         lecture,
         runs,
-        talk,
-        guide,
-        playback,
-        reading,
-        viewport,
+        run,
         // These belong to the activity.
-        player: _,
-        frame: _,
-        now: _,
-        latest: _,
-        telling: _,
-        lost: _,
-        heard: _,
-        selection: _,
-        listing: _,
-        found: _,
-        pointed: _,
-        asked: _,
-        trails: _,
-        comparison: _,
         palette: _,
-        branches: _,
-        beside: _,
-        said_beside: _,
         sharing: _,
-        stretch: _,
-        stepping: _,
-        script: _,
-        hurries: _,
-        step_scope: _,
         notice: _,
-        goal: _,
-        told_of_origin: _,
         unknown_lock: _,
-        is_large: _,
         is_blank: _,
-        stage: _,
-        transcript: _,
-        demo: _,
-        inside: _,
         puzzles: _,
-        round: _,
+        practice: _,
         last_key: _,
     } = from;
     to.locks = *locks;
     to.drafts = drafts.take();
-    to.searching = searching.clone();
+    to.search = search.clone();
     to.article = take(article);
     to.stopwatch = *stopwatch;
-    to.errands = take(errands);
+    to.effects = take(effects);
+    to.run.tracking = Tracking::Off;
     to.live = live.take();
     if let Some(live) = &mut to.live {
-        live.tracking = Tracking::Off;
         live.highlight = None;
     }
     to.visit = Visit { here: take(&mut to.visit.here), ..take(visit) };
@@ -89,19 +56,19 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     if screen.embedded && screen.lesson_view.is_none() {
         to.screen.open.set(Pane::History, screen.open.has(Pane::History));
     }
-    carry_course(learning, Rc::make_mut(&mut to.learning));
+    carry_course(lesson, Rc::make_mut(&mut to.lesson));
     to.lecture.items = take(&mut lecture.items);
     to.lecture.removals = take(&mut lecture.removals);
     to.lecture.is_requested = lecture.is_requested;
     to.lecture.titles = lecture.titles.clone();
     to.pending = pending.clone();
     to.runs.kept = take(&mut runs.kept);
-    Rc::make_mut(&mut to.talk).history.clone_from(&talk.history);
-    to.guide.tried.scenarios = take(&mut guide.tried.scenarios);
-    to.playback.still = playback.still;
+    Rc::make_mut(&mut to.run.console).history.clone_from(&run.console.history);
+    to.run.guide.tried.scenarios = take(&mut run.guide.tried.scenarios);
+    to.run.playback.still = run.playback.still;
     // The views are drawn again when this number changes, so it must never repeat.
-    to.reading.edition = reading.edition + 1;
-    to.viewport.keep_size_of(viewport);
+    to.run.throttled_frame.edition = run.throttled_frame.edition + 1;
+    to.run.viewport.keep_size_of(&run.viewport);
 }
 
 /// Copies the progress, the loaded lists and the pasted result codes.

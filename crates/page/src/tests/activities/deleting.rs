@@ -51,12 +51,12 @@ fn a_deleted_open_run_opens_again_with_its_waiting_commands() {
             enter(&mut tab.model, line);
             tab.send(Msg::Tick(1.0));
         }
-        assert_eq!(queue::write_waiting(&tab.model.stage), ["SET x 1"]);
+        assert_eq!(queue::write_waiting(&tab.model.run.stage), ["SET x 1"]);
         delete(&mut tab, "Run 1");
         assert!(tab.storage.runs().is_empty());
         tab.send(undo);
         assert_eq!((&*tab.model.runs.name, statements(&tab.model)), ("Run 1", vec!["kill S1".into()]));
-        assert_eq!(queue::write_waiting(&tab.model.stage), ["SET x 1"]);
+        assert_eq!(queue::write_waiting(&tab.model.run.stage), ["SET x 1"]);
         assert_eq!(Vec::from_iter(tab.storage.runs().into_keys()), ["Run 1"]);
     }
 }
@@ -128,9 +128,9 @@ fn the_discarded_text_of_a_script_comes_back_with_its_corrections() {
     drop_file(&mut tab, "a.raft", "kill S9");
     tell(&mut tab, StorageMsg::DraftEdited(Some("kill S1\nkill S9".into())));
     tell(&mut tab, StorageMsg::DraftEdited(None));
-    assert!(tab.model.script.draft.is_none());
+    assert!(tab.model.run.script_progress.draft.is_none());
     press_offer(&mut tab);
-    assert_eq!(tab.model.script.draft.as_ref().unwrap().text, "kill S1\nkill S9");
+    assert_eq!(tab.model.run.script_progress.draft.as_ref().unwrap().text, "kill S1\nkill S9");
 }
 
 #[test]
@@ -140,10 +140,10 @@ fn pasted_result_codes_outlast_their_tables_closing() {
         let mut tab = Tab::open("");
         tab.send(Msg::Learn(LessonMsg::ShowResults(Some("Ann: elect-s3.AQ".into()))));
         tab.send(close);
-        assert!(tab.model.learning.results.is_none());
+        assert!(tab.model.lesson.results.is_none());
         tab.click_link(QUESTION);
         tab.send(Msg::Learn(LessonMsg::ShowResults(None)));
-        assert_eq!(tab.model.learning.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
+        assert_eq!(tab.model.lesson.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
     }
 }
 
@@ -154,7 +154,7 @@ fn edited_logs_outlast_a_look_at_another_tool() {
     tab.send(Msg::Stage(StageMsg::LogEditor(LogEditorMsg::Type("S1: 1 2\nS2: 1".into()))));
     tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Commands)));
     tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Editor)));
-    assert_eq!(tab.model.stage.log_editor.as_ref().unwrap().text, "S1: 1 2\nS2: 1");
+    assert_eq!(tab.model.run.stage.log_editor.as_ref().unwrap().text, "S1: 1 2\nS2: 1");
 }
 
 #[test]
@@ -165,13 +165,13 @@ fn an_attempt_comes_back_after_reset_and_still_earns_its_code() {
         type_line(&mut tab, line);
     }
     tab.send(Msg::Learn(LessonMsg::Again));
-    assert_eq!(tab.model.learning.at.actions, 0);
+    assert_eq!(tab.model.lesson.at.actions, 0);
     press_offer(&mut tab);
-    assert_eq!(tab.model.learning.at.actions, 3);
+    assert_eq!(tab.model.lesson.at.actions, 3);
     type_line(&mut tab, "SET x 2");
     type_line(&mut tab, "run 3s");
     tab.send(Msg::Learn(LessonMsg::Skip));
-    assert!(matches!(tab.model.learning.at.reached, Some(Ok((_, Some(_))))), "{:?}", tab.model.learning.at);
+    assert!(matches!(tab.model.lesson.at.reached, Some(Ok((_, Some(_))))), "{:?}", tab.model.lesson.at);
 }
 
 #[test]
@@ -181,5 +181,5 @@ fn a_played_solution_does_not_come_back_after_reset() {
         tab.send(Msg::Learn(msg));
     }
     tab.send(UNDO_KEY);
-    assert_eq!(tab.model.learning.at.actions, 0);
+    assert_eq!(tab.model.lesson.at.actions, 0);
 }

@@ -136,7 +136,7 @@ fn a_run_that_is_too_long_for_a_snapshot_comes_back_from_its_bookmark() {
     }
     tab.send(Msg::Speed(0));
     let own = describe(&tab.model);
-    assert!(tab.model.player.timeline().last().0 > 3_000);
+    assert!(tab.model.run.player.timeline().last().0 > 3_000);
     tab.click_link("#scenario=crash");
     tab.go_back();
     assert_eq!(describe(&tab.model), own);
@@ -163,6 +163,6 @@ fn undo_and_redo_go_between_a_new_run_and_the_one_before() {
     tab.send(Msg::Stage(StageMsg::FreshCluster(3)));
     for (step, servers) in [(BranchMsg::Undo, 5), (BranchMsg::Redo, 3), (BranchMsg::Undo, 5)] {
         tab.send(Msg::Fork(step));
-        assert_eq!(tab.model.frame.cluster.machines.len(), servers);
+        assert_eq!(tab.model.run.frame.cluster.machines.len(), servers);
     }
 }

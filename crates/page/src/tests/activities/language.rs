@@ -14,8 +14,8 @@ fn unfinished_texts_are_kept() {
     tab.send(Msg::Stage(StageMsg::EditLogs));
     tab.send(Msg::Stage(StageMsg::LogEditor(LogEditorMsg::Type("S1: 1 2\nS2: 1".into()))));
     tab.change_language();
-    assert_eq!(tab.model.talk.input, "SET half");
-    assert_eq!(tab.model.stage.log_editor.unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
+    assert_eq!(tab.model.run.console.input, "SET half");
+    assert_eq!(tab.model.run.stage.log_editor.unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
 }
 
 #[test]
@@ -23,9 +23,9 @@ fn only_a_reload_in_the_same_language_keeps_the_sentence() {
     let mut tab = Tab::open("");
     tab.send(Msg::Step(Direction::Onward));
     tab.reload();
-    assert!(tab.model.guide.shows_events);
-    let moment = tab.model.moment();
+    assert!(tab.model.run.guide.shows_events);
+    let moment = tab.model.run.moment();
     tab.change_language();
-    assert!(!tab.model.guide.shows_events);
-    assert_eq!(tab.model.moment(), moment);
+    assert!(!tab.model.run.guide.shows_events);
+    assert_eq!(tab.model.run.moment(), moment);
 }

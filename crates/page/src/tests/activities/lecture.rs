@@ -387,13 +387,13 @@ fn the_place_to_resume_follows_a_renamed_run() {
 fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
     let mut tab = Tab::open("#plan=45");
     edit_lecture(&mut tab, LectureMsg::Jump(22, Onward));
-    press_until(&mut tab, Onward, |tab| tab.model.learning.has_ended_plan());
-    assert!(!slide::shows_summary(&tab.model.learning));
+    press_until(&mut tab, Onward, |tab| tab.model.lesson.has_ended_plan());
+    assert!(!slide::shows_summary(&tab.model.lesson));
     tab.send(Msg::Page(Onward));
-    assert!(slide::shows_summary(&tab.model.learning));
+    assert!(slide::shows_summary(&tab.model.lesson));
     let finish = heading::of(&tab.model).unwrap().stops.next.msg.unwrap();
     tab.send(Msg::Page(Back));
-    assert!(tab.model.learning.has_ended_plan() && !slide::shows_summary(&tab.model.learning));
+    assert!(tab.model.lesson.has_ended_plan() && !slide::shows_summary(&tab.model.lesson));
     tab.send(finish);
     assert!(!tab.model.lecture.is_on() && !tab.model.screen.present);
 }
@@ -409,8 +409,8 @@ fn the_clicker_lets_an_election_finish_and_says_when_it_will_return() {
         if find_way_back(&tab.model).is_none() {
             break;
         }
-        assert!(!tab.model.frame.cluster.settings.timers);
-        said.clone_from(&tab.model.telling.told.text);
+        assert!(!tab.model.run.frame.cluster.settings.timers);
+        said.clone_from(&tab.model.run.caption.told.text);
         tab.send(Msg::Page(Onward));
     }
     assert!(find_way_back(&tab.model).is_none() && said.contains("The next press returns"), "{said}");

@@ -13,7 +13,7 @@ const CODES: &str = include_str!("../../../../../tests/specimens/codes.txt");
 
 fn send(tab: &mut Tab, msg: MarksMsg) {
     // In the page, the open table asks for the verdicts.
-    while tab.model.learning.results.as_ref().unwrap().marks.is_none() {
+    while tab.model.lesson.results.as_ref().unwrap().marks.is_none() {
         tab.send(Msg::Learn(LessonMsg::JudgeNext));
     }
     tab.send(Msg::Stage(StageMsg::Marks(msg)));
@@ -52,7 +52,7 @@ fn the_marks_are_still_there_after_a_solution() {
             send(&mut tab, MarksMsg::Save);
             assert!(tab.download.ends_with("\nAda,1,0,1,Outlive two,\r\n"), "{}", tab.download);
             assert!(tab.storage.runs().is_empty());
-            assert!(tab.model.learning.progress.solution("elect-s3").is_none());
+            assert!(tab.model.lesson.progress.solution("elect-s3").is_none());
         }
     }
 }
@@ -82,7 +82,7 @@ fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
     let mut tab = paste(&format!("Ann {code}"));
     send(&mut tab, MarksMsg::Save);
     assert!(tab.download.ends_with("\nAnn,1,1,,\r\n"), "{}", tab.download);
-    let LoadState::Here(sheets) = &mut Rc::make_mut(&mut tab.model.learning).editions else { panic!() };
+    let LoadState::Here(sheets) = &mut Rc::make_mut(&mut tab.model.lesson).editions else { panic!() };
     let mut today = sheets.iter().find(|sheet| sheet.challenge.id == "elect-s3").unwrap().clone();
     today.challenge.goals = vec![Passage::from("leader S2".to_owned()).try_into().unwrap()];
     Rc::make_mut(sheets).insert(0, today);
@@ -95,7 +95,7 @@ fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
 fn a_solution_with_captions_has_the_events_that_were_graded() {
     let mut tab = paste(CODES);
     send(&mut tab, MarksMsg::Save);
-    let results = tab.model.learning.results.clone().unwrap();
+    let results = tab.model.lesson.results.clone().unwrap();
     for (position, submission) in results.submissions.iter().enumerate() {
         let code = Code::read(&submission.code).unwrap();
         let challenge = &(*results.verdicts[position]).as_ref().unwrap().challenge;
@@ -103,7 +103,7 @@ fn a_solution_with_captions_has_the_events_that_were_graded() {
         send(&mut tab, MarksMsg::OpenSolution(position));
         let captions = grade.actions + 2;
         tab.send(Msg::Stage(StageMsg::GoToStop(captions)));
-        tab.model.playhead().finish_seek();
-        assert_eq!(tab.model.player.events().len(), graded.events().len() + captions, "{}", challenge.id);
+        tab.model.run.finish_seek();
+        assert_eq!(tab.model.run.player.events().len(), graded.events().len() + captions, "{}", challenge.id);
     }
 }

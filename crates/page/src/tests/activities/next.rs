@@ -24,8 +24,8 @@ fn find_next_button(model: &Model) -> Option<Msg> {
     let is_playing = crate::activities::lesson::show::is_under_way(model);
     match model.layout().narrator? {
         Narrator::Notes => stops::of_notes(model).0.next.msg,
-        Narrator::Lesson => stops::lesson::of(&model.learning, is_playing, model.screen.present).next.msg,
-        Narrator::Script => stops::of_script(model.stepping.as_ref()?).next.msg,
+        Narrator::Lesson => stops::lesson::of(&model.lesson, is_playing, model.screen.present).next.msg,
+        Narrator::Script => stops::of_script(model.run.script.as_ref()?).next.msg,
         Narrator::Puzzle => stops::of_puzzles(model.puzzles.as_ref()?, false).next.msg,
         Narrator::Card | Narrator::Case => None,
     }
@@ -45,7 +45,7 @@ fn opening_and_closing_panels_in_any_order_keeps_play_or_pause() {
                 }
                 let played = order.map(|msg| {
                     update(&mut model, msg.clone());
-                    model.playback.playing
+                    model.run.playback.playing
                 });
                 assert_eq!(played, [false, false, false, is_playing], "{order:?}");
             }
@@ -105,11 +105,12 @@ fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
             tab.model.screen.present |= is_presenting;
             tab.send(Msg::Dismiss);
             let stop = describe(&tab.model);
-            let acted_at = tab.model.now;
-            let running = *tab.model.frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
+            let acted_at = tab.model.run.now;
+            let running =
+                *tab.model.run.frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
             tab.send(Msg::Say(Statement::Kill(running)));
             assert_eq!(find_way_back(&tab.model), Some(acted_at), "{name}");
-            assert!(!(is_presenting && tab.model.playback.playing), "{name}: the class can predict");
+            assert!(!(is_presenting && tab.model.run.playback.playing), "{name}: the class can predict");
             let mut reloaded = tab.clone();
             reloaded.reload();
             reloaded.send(Msg::Still(true));

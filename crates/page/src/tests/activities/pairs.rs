@@ -44,7 +44,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
             // The presenter view is the visitor's, so it stays.
             assert!(tab.model.screen.present || !used.model.screen.present, "{pair}");
             tab.model.screen.present = fresh_tab.model.screen.present;
-            let servers = |tab: &Tab| tab.model.frame.cluster.machines.len();
+            let servers = |tab: &Tab| tab.model.run.frame.cluster.machines.len();
             assert_eq!(servers(&tab), servers(fresh_tab), "{pair}");
             assert_eq!(&describe_fully(&tab), expected, "{pair}");
 
@@ -114,20 +114,20 @@ fn a_reload_restores_every_activity_and_the_way_back() {
 #[test]
 fn a_reload_keeps_each_stop_of_a_lesson() {
     let stop = |it: &Model| {
-        let at = &it.learning.at;
+        let at = &it.lesson.at;
         (describe(it), at.remark.clone(), at.picked.clone(), at.solution)
     };
     let mut seen = Vec::new();
     for id in ["02-leader-election", "08-repairing-logs"] {
         let mut tab = Tab::open(&format!("#lesson={id}"));
         tab.send(Msg::Present);
-        while tab.model.learning.link.as_ref().is_some_and(|link| link.file == id) {
-            play_until(&mut tab.model, |model| !model.playback.playing);
+        while tab.model.lesson.link.as_ref().is_some_and(|link| link.file == id) {
+            play_until(&mut tab.model, |model| !model.run.playback.playing);
             tab.send(Msg::Learn(LessonMsg::Pick(ServerId(4))));
             let mut reloaded = tab.clone();
             reloaded.reload();
             assert_eq!(stop(&reloaded.model), stop(&tab.model), "{id}");
-            seen.push((show::is_under_way(&tab.model), tab.model.learning.at.clone()));
+            seen.push((show::is_under_way(&tab.model), tab.model.lesson.at.clone()));
             tab.send(NEXT);
         }
     }
@@ -143,10 +143,10 @@ fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
     for line in ["timeout S1", "timeout S2"] {
         tab.send(Msg::Try(line.into()));
     }
-    let solved = tab.model.learning.at.reached.clone();
+    let solved = tab.model.lesson.at.reached.clone();
     assert!(matches!(solved, Some(Ok((_, Some(_))))), "{solved:?}");
     tab.reload();
-    assert_eq!(tab.model.learning.at.reached, solved);
+    assert_eq!(tab.model.lesson.at.reached, solved);
 }
 
 #[test]
@@ -167,8 +167,10 @@ fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation
         reloaded.reload();
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}");
 
-        play_until(&mut tab.model, |model| !model.playback.playing);
-        play_until(&mut reloaded.model, |model| !model.playback.playing || model.now > tab.model.now);
+        play_until(&mut tab.model, |model| !model.run.playback.playing);
+        play_until(&mut reloaded.model, |model| {
+            !model.run.playback.playing || model.run.now > tab.model.run.now
+        });
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, played on");
         reloaded.reload();
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, at the pause");
@@ -180,9 +182,9 @@ fn a_reload_keeps_pasted_result_codes_whether_their_table_is_open_or_not() {
     let mut tab = Tab::open("");
     tab.send(Msg::Learn(LessonMsg::ShowResults(Some("first code\nsecond code".into()))));
     for address in ["#verify", ""] {
-        let before = (describe(&tab.model), tab.model.learning.results.clone());
+        let before = (describe(&tab.model), tab.model.lesson.results.clone());
         tab.reload();
-        assert_eq!((describe(&tab.model), tab.model.learning.results.clone()), before);
+        assert_eq!((describe(&tab.model), tab.model.lesson.results.clone()), before);
         assert_eq!(tab.address(), address);
         tab.go_back();
     }

@@ -70,7 +70,7 @@ fn a_rehearsal_offers_to_keep_a_what_if_and_marks_the_stops_that_it_changes() {
     let marked = list(&tab).list.into_iter().filter(|stop| !stop.result.0.is_empty());
     assert_eq!(Vec::from_iter(marked.map(|stop| stop.title)), ["two"]);
     tab.send(find(&tab, "Edit the demo").unwrap());
-    assert!(tab.model.demo.is_list_requested && !tab.model.screen.present && tab.model.lecture.is_on());
+    assert!(tab.model.run.demo.is_list_requested && !tab.model.screen.present && tab.model.lecture.is_on());
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn a_what_if_returns_to_a_run_without_captions_and_leaves_it_unchanged() {
         if direction == Direction::Onward {
             tab.send(NEXT);
         }
-        let stop = tab.model.player.time_and_event_count();
+        let stop = tab.model.run.player.time_and_event_count();
         type_line(&mut tab, "kill S3");
         assert_eq!(statements(&tab.clone().open_beside().model), ["kill S1"]);
         // The other tab saves the run at its story.
@@ -145,7 +145,7 @@ fn a_what_if_returns_to_a_run_without_captions_and_leaves_it_unchanged() {
         assert!(find_way_back(&tab.model).is_some());
         press_until(&mut tab, Direction::Onward, |tab| find_way_back(&tab.model).is_none());
         assert_eq!(statements(&tab.model), ["kill S1"]);
-        assert_eq!(tab.model.player.time_and_event_count(), stop);
+        assert_eq!(tab.model.run.player.time_and_event_count(), stop);
         assert_eq!(stored_names(&tab), ["Run 1"]);
     }
 }
@@ -158,7 +158,7 @@ fn a_what_if_before_the_fork_of_a_demo_leads_back_to_the_demo() {
     tab.send(Msg::Start);
     type_line(&mut tab, "kill S3");
     edit_lecture(&mut tab, LectureMsg::Finish);
-    assert_eq!((statements(&tab.model), tab.model.branches.all.len()), (demo, 3));
+    assert_eq!((statements(&tab.model), tab.model.run.branches.all.len()), (demo, 3));
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn the_clicker_starts_the_timers_of_a_step_only_until_its_what_if_is_undone() {
         }
         tab.send(Msg::Still(true));
         tab.send(Msg::Page(Direction::Onward));
-        assert_eq!(tab.model.player.checked().cluster.settings.timers, !is_undone);
+        assert_eq!(tab.model.run.player.checked().cluster.settings.timers, !is_undone);
         assert_eq!(stored_names(&tab).is_empty(), is_undone);
     }
 }

@@ -21,8 +21,8 @@ pub(super) fn type_line(tab: &mut Tab, line: &str) {
 }
 
 pub(super) fn solve(tab: &mut Tab, challenge: &str) {
-    Rc::make_mut(&mut tab.model.learning).progress.solve(challenge, 1, format!("{challenge}.AQ"));
-    progress_file::save(&mut tab.model.errands, &tab.model.learning);
+    Rc::make_mut(&mut tab.model.lesson).progress.solve(challenge, 1, format!("{challenge}.AQ"));
+    progress_file::save(&mut tab.model.effects, &tab.model.lesson);
     tab.send(Msg::Still(false));
 }
 
@@ -86,7 +86,7 @@ fn an_unchanged_file_opens_as_the_run_that_it_made_before() {
     ] {
         let open = |tab: &mut Tab| {
             drop_file(tab, file, text);
-            while tab.model.runs_script() {
+            while tab.model.run.runs_script() {
                 tab.send(Msg::Tick(16.0));
             }
             tab.model.runs.name.clone()
@@ -194,11 +194,11 @@ fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_line
         Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)),
         ["Élection", "Run 1"]
     );
-    assert_eq!(tab.model.learning.progress.solution("hand-over").map(|it| it.0), Some(2));
+    assert_eq!(tab.model.lesson.progress.solution("hand-over").map(|it| it.0), Some(2));
     tell(&mut tab, StorageMsg::SaveBackup);
     assert_eq!(tab.download, SPECIMEN);
     tab.send(Msg::Runs(RunsMsg::Open("Run 1".into())));
-    assert_eq!(tab.model.branches.all.len(), 3);
+    assert_eq!(tab.model.run.branches.all.len(), 3);
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
             Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)),
             ["Run 1", "Élection", "Run 1 2"]
         );
-        assert_eq!(tab.model.learning.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
+        assert_eq!(tab.model.lesson.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
     }
     edit_lecture(&mut tab, LectureMsg::Move(Item::of_run("Élection"), Direction::Onward));
     tab.send(Msg::Runs(RunsMsg::Name("Mine".into())));
@@ -250,7 +250,7 @@ fn a_refused_backup_names_its_cause_and_changes_nothing() {
         drop_file(&mut tab, "a.txt", &text);
         assert!(notice(&tab).contains(cause), "{cause}: {}", notice(&tab));
         assert_eq!(tab.storage.items, before);
-        assert!(tab.model.learning.progress.is_empty());
+        assert!(tab.model.lesson.progress.is_empty());
     }
 }
 

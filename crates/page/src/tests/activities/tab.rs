@@ -7,7 +7,7 @@ use crate::activities::lesson::LessonMsg;
 use crate::activities::lesson::LoadState;
 use crate::model::activity::{HistoryChange, HistoryEntry, PlaceId};
 use crate::model::lesson::effects::LessonEffect;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::stage::StageMsg;
 use crate::model::{Model, StartupInput};
 use crate::run::autosave::needs_saving;
@@ -34,7 +34,7 @@ pub(super) struct Tab {
     /// The lessons' files that have been asked for; `None` if the server answers at once.
     pub unanswered: Option<Vec<String>>,
     /// What the page has asked of the search's worker, of real servers and of the file picker, oldest first.
-    pub requests: Vec<SideEffect>,
+    pub requests: Vec<Effect>,
     is_embedded: bool,
     loads: u64,
     chained_replies: usize,
@@ -46,8 +46,8 @@ impl Clone for Tab {
         // Copies of a model share these three.
         model.pending = Rc::new((*self.model.pending).clone());
         model.runs.seen = std::cell::Cell::new(self.model.runs.seen.get()).into();
-        model.trails = Default::default();
-        model.trails.0.borrow_mut().sync(model.player.events());
+        model.run.operation_log = Default::default();
+        model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
         Tab {
             model,
             storage: Rc::new((*self.storage).clone()),
@@ -126,7 +126,7 @@ impl Tab {
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
         if needs_saving(&self.model) {
             // A page that is closing handles no replies.
-            effects::run_effect(&*self.storage, &self.model, &SideEffect::KeepRun);
+            effects::run_effect(&*self.storage, &self.model, &Effect::KeepRun);
         }
         let entry = self.history[self.position].1;
         let text = reload::write(&self.model).map(change);
@@ -189,7 +189,7 @@ impl Tab {
             }
         }
         // As in the page, all side effects see the same model, and their replies come afterwards.
-        let errands = std::mem::take(&mut self.model.errands);
+        let errands = std::mem::take(&mut self.model.effects);
         let mut replies = Vec::new();
         for effect in &errands {
             replies.extend(effects::run_effect(&*self.storage, &self.model, effect));
@@ -206,21 +206,21 @@ impl Tab {
 
     /// Returns whether a round of *Be a server* waits for its cases.
     pub fn needs_cases(&self) -> bool {
-        self.model.round.is_some() && matches!(self.model.learning.bank, LoadState::Not)
+        self.model.practice.is_some() && matches!(self.model.lesson.bank, LoadState::Not)
     }
 
-    fn run_effect(&mut self, effect: SideEffect) {
+    fn run_effect(&mut self, effect: Effect) {
         match effect {
-            SideEffect::Learn(LessonEffect::Fetch(file)) => match &mut self.unanswered {
+            Effect::Learn(LessonEffect::Fetch(file)) => match &mut self.unanswered {
                 Some(files) => files.push(file),
                 None => self.serve(file),
             },
-            SideEffect::HandOver { text, .. } => self.download = text,
-            SideEffect::Search(_)
-            | SideEffect::EndSearch
-            | SideEffect::Connect { .. }
-            | SideEffect::Order(_)
-            | SideEffect::Import => self.requests.push(effect),
+            Effect::HandOver { text, .. } => self.download = text,
+            Effect::Search(_)
+            | Effect::EndSearch
+            | Effect::Connect { .. }
+            | Effect::Order(_)
+            | Effect::Import => self.requests.push(effect),
             _ => {}
         }
     }

@@ -199,7 +199,7 @@ impl RandomVisit {
         let had_trouble = tab.model.runs.trouble.is_some();
         let is_asking = lectures::is_asking(&tab.model);
         perform(tab, act.clone());
-        self.shown.push(tab.model.player.recording().clone());
+        self.shown.push(tab.model.run.player.recording().clone());
         let after = Holdings::of(&self.tabs);
         check_nothing_is_overwritten(&before, &after, &act, &open_before);
         check_nothing_comes_back(&before, &after, &act);
@@ -225,7 +225,7 @@ impl RandomVisit {
             assert_eq!(saved_run::is_modified(&text), rules.are_modified(), "{text}");
             reader.send(Msg::Runs(RunsMsg::Open(name.clone())));
             assert_eq!(reader.model.runs.said, format!("{name} is open."), "{text}");
-            assert!(self.shown.contains(reader.model.player.recording()), "{text}");
+            assert!(self.shown.contains(reader.model.run.player.recording()), "{text}");
             assert_eq!(find_tags(&saved_run::write(&reader.model)), find_tags(&text), "a branch is lost");
             assert_eq!(
                 saved_run::hash_content(&reader.storage.runs()[&name]),
@@ -306,7 +306,7 @@ fn check_nothing_comes_back(before: &Holdings, after: &Holdings, act: &Act) {
 fn check_unsaved_work(before: &Holdings, after: &Holdings, act: &Act, nth: usize, tab: &Tab) {
     let is_held = |tags: &BTreeSet<String>| after.all_runs().any(|it| it.is_superset(tags));
     let open = find_tags(&saved_run::write(&tab.model));
-    if matches!(act, Act::Type(line) if find_tags(line).is_subset(&open)) && !tab.model.learning.is_staged() {
+    if matches!(act, Act::Type(line) if find_tags(line).is_subset(&open)) && !tab.model.lesson.is_staged() {
         assert!(is_held(&open), "the typed line is nowhere");
     }
     for (name, tags) in &before.unsaved[nth] {
@@ -332,7 +332,7 @@ fn check_stored_work_is_shown(tab: &mut Tab) {
         let playable: Vec<_> = stored.lines().filter(|name| runs.contains_key(*name)).collect();
         assert_eq!(Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)), playable);
         let progress = Progress::read(&tab.storage.get("progress").unwrap_or_default());
-        assert!(tab.model.learning.progress.has_same_codes(&progress));
+        assert!(tab.model.lesson.progress.has_same_codes(&progress));
     }
 }
 

@@ -6,14 +6,14 @@ use super::*;
 fn doing_the_task_reaches_the_goal() {
     let mut model = lesson("make-one-lead");
     learn(&mut model, LessonMsg::Skip);
-    assert_eq!(model.learning.at.reached, None);
+    assert_eq!(model.lesson.at.reached, None);
     enter_line(&mut model, "timeout S4");
-    assert_eq!(model.learning.at.actions, 1);
-    assert!(!model.learning.at.away, "this is what the step asks for");
+    assert_eq!(model.lesson.at.actions, 1);
+    assert!(!model.lesson.at.away, "this is what the step asks for");
     enter_line(&mut model, "run until leader S4");
-    assert!(matches!(model.learning.at.reached, Some(Ok((grade, None))) if grade.actions == 1));
+    assert!(matches!(model.lesson.at.reached, Some(Ok((grade, None))) if grade.actions == 1));
     assert_eq!(step_outcome(&model, "make-one-lead"), Some(StepOutcome::Right));
-    assert!(!model.playback.playing, "play stops where the goal is reached");
+    assert!(!model.run.playback.playing, "play stops where the goal is reached");
 }
 
 #[test]
@@ -25,29 +25,29 @@ fn the_next_step_continues_from_the_solution() {
     enter_line(&mut model, "kill S2");
     learn(&mut model, LessonMsg::Next);
     learn(&mut model, LessonMsg::Skip);
-    assert_eq!(model.now, straight.now);
-    assert_eq!(model.player.recording(), straight.player.recording());
+    assert_eq!(model.run.now, straight.run.now);
+    assert_eq!(model.run.player.recording(), straight.run.player.recording());
     learn(&mut model, LessonMsg::Back);
-    assert_eq!(model.learning.at.step, 3);
+    assert_eq!(model.lesson.at.step, 3);
     learn(&mut model, LessonMsg::Skip);
-    assert!(model.frame.cluster.machines.values().all(|machine| machine.host.is_some()));
+    assert!(model.run.frame.cluster.machines.values().all(|machine| machine.host.is_some()));
 }
 
 #[test]
 fn acting_outside_a_task_takes_over_the_run_until_the_learner_returns() {
     let mut model = lesson("a-candidate-asks-for-votes");
     learn(&mut model, LessonMsg::Skip);
-    let there = model.now;
+    let there = model.run.now;
     enter_line(&mut model, "kill S1");
-    assert!(model.learning.at.away);
+    assert!(model.lesson.at.away);
     assert_eq!(model.runs.name, "Leader election, step 2");
-    assert!(model.errands.contains(&SideEffect::KeepRun), "the run is the reader's own, and is kept");
+    assert!(model.effects.contains(&Effect::KeepRun), "the run is the reader's own, and is kept");
     learn(&mut model, LessonMsg::ComeBack);
-    assert!(!model.learning.at.away && model.learning.at.shown);
-    assert_eq!(model.now, there);
-    assert!(model.frame.cluster.machines.values().all(|machine| machine.host.is_some()));
+    assert!(!model.lesson.at.away && model.lesson.at.shown);
+    assert_eq!(model.run.now, there);
+    assert!(model.run.frame.cluster.machines.values().all(|machine| machine.host.is_some()));
     learn(&mut model, LessonMsg::TakeOver);
-    assert!(model.learning.at.away && model.now == there);
+    assert!(model.lesson.at.away && model.run.now == there);
 }
 
 #[test]
@@ -61,14 +61,14 @@ fn a_solved_challenge_gives_a_code_that_can_be_verified() {
         console_lines(&model)
     );
     enter_line(&mut model, "timeout S3");
-    play_until(&mut model, |model| model.learning.at.reached.is_some());
-    let Some(Ok((grade, Some(code)))) = &model.learning.at.reached else { panic!("{:?}", model.learning.at) };
+    play_until(&mut model, |model| model.lesson.at.reached.is_some());
+    let Some(Ok((grade, Some(code)))) = &model.lesson.at.reached else { panic!("{:?}", model.lesson.at) };
     assert_eq!(grade.actions, 1);
     let code = crate::lesson::code::Code::read(code).unwrap();
-    let challenge = &model.learning.sheet.as_ref().unwrap().challenge;
+    let challenge = &model.lesson.sheet.as_ref().unwrap().challenge;
     assert!(code.is_for(challenge));
     assert_eq!(challenge.grade(&code.acts, code.end).map(|grade| grade.actions), Ok(1));
-    assert!(model.learning.progress.solution("elect-s3").is_some());
+    assert!(model.lesson.progress.solution("elect-s3").is_some());
 }
 
 #[test]
@@ -78,19 +78,19 @@ fn too_many_actions_fail_a_goal_until_the_past_is_changed() {
     for _ in 0..6 {
         enter_line(&mut model, "heal");
     }
-    let solution = model.learning.sheet.as_ref().unwrap().task.solution.clone();
+    let solution = model.lesson.sheet.as_ref().unwrap().task.solution.clone();
     solution.lines().for_each(|line| enter_line(&mut model, line));
     learn(&mut model, LessonMsg::Skip);
     assert!(
-        matches!(&model.learning.at.reached, Some(Err(why)) if why.contains("are allowed")),
+        matches!(&model.lesson.at.reached, Some(Err(why)) if why.contains("are allowed")),
         "{:?}",
-        model.learning.at
+        model.lesson.at
     );
     learn(&mut model, LessonMsg::Again);
     learn(&mut model, LessonMsg::Skip);
     solution.lines().for_each(|line| enter_line(&mut model, line));
     learn(&mut model, LessonMsg::Skip);
-    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
+    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
 }
 
 #[test]

@@ -5,8 +5,8 @@ use crate::shell::update::{PageTurn, find_page_turn};
 
 /// Runs frames until playback pauses, and returns the time that took.
 fn watch_answer(model: &mut Model) -> f64 {
-    assert!(model.playback.playing, "time runs by itself");
-    play_until(model, |model| !model.playback.playing)
+    assert!(model.run.playback.playing, "time runs by itself");
+    play_until(model, |model| !model.run.playback.playing)
 }
 
 #[test]
@@ -14,11 +14,11 @@ fn a_request_is_answered_without_play() {
     let mut model = open(Link::lesson("01-one-server", Some("one-server-one-store")));
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "SET x 1");
-    assert_eq!(model.learning.at.reached, None);
+    assert_eq!(model.lesson.at.reached, None);
     let wall = watch_answer(&mut model);
     assert!((300_000.0..8_000_000.0).contains(&wall), "{wall} µs");
-    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
-    assert!(model.learning.task().unwrap().then.as_ref().unwrap().contains("S1 did what you asked"));
+    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
+    assert!(model.lesson.task().unwrap().then.as_ref().unwrap().contains("S1 did what you asked"));
 }
 
 #[test]
@@ -27,12 +27,12 @@ fn playback_pauses_after_the_reply_even_if_the_goal_is_unmet() {
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "GET x");
     watch_answer(&mut model);
-    assert!(model.frame.cluster.clients.values().all(|client| client.open.is_none()));
-    assert_eq!(model.learning.at.reached, None);
-    let leader = model.frame.cluster.leader().unwrap();
+    assert!(model.run.frame.cluster.clients.values().all(|client| client.open.is_none()));
+    assert_eq!(model.lesson.at.reached, None);
+    let leader = model.run.frame.cluster.leader().unwrap();
     enter_line(&mut model, &format!("kill {leader}"));
     watch_answer(&mut model);
-    assert!(model.frame.cluster.leader().is_some_and(|next| next != leader), "another one leads");
+    assert!(model.run.frame.cluster.leader().is_some_and(|next| next != leader), "another one leads");
 }
 
 #[test]
@@ -40,14 +40,14 @@ fn an_action_during_playback_applies_at_the_displayed_time() {
     let mut model = lesson("make-one-lead");
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "timeout S4");
-    let begin = model.now;
+    let begin = model.run.now;
     update(&mut model, Msg::Tick(50_000.0));
-    let there = model.now;
+    let there = model.run.now;
     enter_line(&mut model, "timeout S5");
-    assert_eq!(model.now, there, "nothing is skipped");
+    assert_eq!(model.run.now, there, "nothing is skipped");
     assert!(there.0 < begin.0 + 10_000, "{there:?}");
     assert_eq!(model.notice, None, "no other future was seen, so none is left behind");
-    assert_eq!(model.learning.at.actions, 2);
+    assert_eq!(model.lesson.at.actions, 2);
 }
 
 #[test]
@@ -56,11 +56,11 @@ fn a_manual_delivery_is_animated() {
     learn(&mut model, LessonMsg::Skip);
     learn(&mut model, LessonMsg::Answer(Some(0)));
     let mut shares = Vec::new();
-    while model.playback.playing {
+    while model.run.playback.playing {
         update(&mut model, Msg::Tick(50_000.0));
-        let travelling = model.stretch.as_ref().and_then(|stretch| stretch.travelling(&model.player));
+        let travelling = model.run.segment.as_ref().and_then(|segment| segment.travelling(&model.run.player));
         shares.extend(travelling.map(|(id, share)| {
-            assert!(model.frame.cluster.network.in_flight.contains_key(&id), "it is on its way");
+            assert!(model.run.frame.cluster.network.in_flight.contains_key(&id), "it is on its way");
             share
         }));
     }
@@ -73,16 +73,16 @@ fn manual_deliveries_animate_in_turn_and_finish_before_the_next_line() {
     let mut model = open(Link::lesson("08-repairing-logs", Some("until-they-agree")));
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "settle");
-    assert_eq!(model.learning.at.reached, None, "the messages are still on their way");
+    assert_eq!(model.lesson.at.reached, None, "the messages are still on their way");
     let wall = watch_answer(&mut model);
     assert!(wall > 1_000_000.0, "{wall} µs");
-    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
+    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
 
     learn(&mut model, LessonMsg::Again);
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "settle");
     enter_line(&mut model, "expect all log=1*3,4,4,5,5,6*3,8");
-    assert!(model.talk.latest_error().is_none(), "{:?}", console_lines(&model));
+    assert!(model.run.console.latest_error().is_none(), "{:?}", console_lines(&model));
 }
 
 #[test]
@@ -90,11 +90,11 @@ fn a_challenge_stays_paused_between_simultaneous_actions() {
     let mut model = open(Link::challenge("outlive-two"));
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "kill S1");
-    assert!(!model.playback.playing);
+    assert!(!model.run.playback.playing);
     enter_line(&mut model, "kill S2");
-    assert!(!model.playback.playing);
+    assert!(!model.run.playback.playing);
     enter_line(&mut model, "SET x 2");
-    assert!(model.playback.playing);
+    assert!(model.run.playback.playing);
 }
 
 #[test]
@@ -117,43 +117,43 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     press(&mut model, 1);
     press(&mut model, 1);
     update(&mut model, Msg::Say(Statement::Kill(ServerId(1))));
-    assert_eq!(model.learning.at.answer, AnswerState::Given(Some(1)));
-    assert!(!model.learning.at.away);
+    assert_eq!(model.lesson.at.answer, AnswerState::Given(Some(1)));
+    assert!(!model.lesson.at.away);
     watch(&mut model);
-    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
+    assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
 
     let mut model = lesson("nobody-leads-yet");
     learn(&mut model, LessonMsg::Skip);
     press(&mut model, 5);
-    assert!(model.learning.is_asking());
-    assert_eq!(model.telling.told.text, "S5 isn't one of the options.");
+    assert!(model.lesson.is_asking());
+    assert_eq!(model.run.caption.told.text, "S5 isn't one of the options.");
 }
 
 #[test]
 fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
-    let question = |model: &Model| match model.learning.step().map(|step| &step.part) {
+    let question = |model: &Model| match model.lesson.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) if ask.by == AnswerMethod::Number => Some(ask.clone()),
         _ => None,
     };
     let mut model = open(Link::lesson("14-snapshots", None));
-    let steps = model.learning.lesson.as_ref().unwrap().steps.len();
+    let steps = model.lesson.lesson.as_ref().unwrap().steps.len();
     let step = (0..steps).find(|step| {
         learn(&mut model, LessonMsg::Step(*step));
         question(&model).is_some()
     });
     let ask = question(&model).unwrap();
-    let id = model.learning.step().unwrap().id.clone();
-    let step_outcome = |model: &Model| model.learning.progress.of("14-snapshots", &id);
+    let id = model.lesson.step().unwrap().id.clone();
+    let step_outcome = |model: &Model| model.lesson.progress.of("14-snapshots", &id);
 
     learn(&mut model, LessonMsg::Number("two".into()));
     assert_eq!(
-        (&model.learning.at.answer, step_outcome(&model)),
+        (&model.lesson.at.answer, step_outcome(&model)),
         (&AnswerState::Open, Some(StepOutcome::Seen))
     );
     learn(&mut model, LessonMsg::Number("977".into()));
     watch(&mut model);
-    let AnswerState::Told(None, happened) = model.learning.at.answer.clone() else {
-        panic!("{:?}", model.learning.at)
+    let AnswerState::Told(None, happened) = model.lesson.at.answer.clone() else {
+        panic!("{:?}", model.lesson.at)
     };
     assert_eq!(step_outcome(&model), Some(StepOutcome::Wrong));
 
@@ -162,7 +162,7 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
     learn(&mut model, LessonMsg::Step(step.unwrap()));
     learn(&mut model, LessonMsg::Number(format!(" {number} ")));
     watch(&mut model);
-    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(right), happened));
+    assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(right), happened));
 }
 
 #[test]
@@ -171,10 +171,10 @@ fn requests_are_answered_after_taking_over_a_run() {
     learn(&mut model, LessonMsg::Skip);
     for line in ["SET x 1", "GET x"] {
         enter_line(&mut model, line);
-        assert!(model.learning.at.away);
+        assert!(model.lesson.at.away);
         watch_answer(&mut model);
-        assert!(model.frame.cluster.clients.values().all(|client| client.open.is_none()));
-        assert_eq!(model.stretch, None);
+        assert!(model.run.frame.cluster.clients.values().all(|client| client.open.is_none()));
+        assert_eq!(model.run.segment, None);
     }
     assert!(console_lines(&model).iter().any(|line| line == "\"1\""), "{:?}", console_lines(&model));
 }
@@ -183,13 +183,13 @@ fn requests_are_answered_after_taking_over_a_run() {
 fn every_task_can_be_solved_without_pressing_play() {
     let mut model = new_model();
     learn(&mut model, LessonMsg::Show);
-    let LoadState::Here(index) = model.learning.index.clone() else { panic!("the list did not come") };
+    let LoadState::Here(index) = model.lesson.index.clone() else { panic!("the list did not come") };
     let mut tasks = 0;
     for listed in index.lessons.iter().step_by(crate::long_runs::sized(5, 1)) {
         let mut model = open(Link::lesson(&listed.id, None));
         for step in 0..listed.steps.len() {
             learn(&mut model, LessonMsg::Step(step));
-            let Some(Part::Do(task)) = model.learning.step().map(|step| step.part.clone()) else { continue };
+            let Some(Part::Do(task)) = model.lesson.step().map(|step| step.part.clone()) else { continue };
             let acts: Vec<&str> = task
                 .solution
                 .lines()
@@ -202,10 +202,10 @@ fn every_task_can_be_solved_without_pressing_play() {
             }
             for line in &acts {
                 enter_line(&mut model, line);
-                play_until(&mut model, |model| !model.playback.playing);
+                play_until(&mut model, |model| !model.run.playback.playing);
             }
             let context = format!("{}, {}: {acts:?}", listed.id, listed.steps[step]);
-            assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{context}: {:?}", model.learning.at);
+            assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{context}: {:?}", model.lesson.at);
             tasks += 1;
         }
     }
@@ -224,7 +224,7 @@ fn picked_servers_are_right_only_if_they_are_exactly_the_answer() {
         for id in presses {
             update(&mut model, Msg::Select(Some(Selection::Server(ServerId(*id)))));
         }
-        assert!(model.learning.is_asking());
+        assert!(model.lesson.is_asking());
         learn(&mut model, LessonMsg::AnswerPicked);
         watch(&mut model);
         assert_eq!(step_outcome(&model, "question-1"), Some(expected), "{presses:?}");
@@ -234,22 +234,22 @@ fn picked_servers_are_right_only_if_they_are_exactly_the_answer() {
 #[test]
 fn a_dial_that_is_turned_too_little_leaves_its_goal_unmet() {
     let mut model = open(Link::lesson("03-split-votes", Some("turn-the-dial")));
-    let dial = model.learning.task().unwrap().dial.clone().unwrap();
-    assert!(model.learning.at.unmet_goals.is_empty(), "nothing was tried yet");
+    let dial = model.lesson.task().unwrap().dial.clone().unwrap();
+    assert!(model.lesson.at.unmet_goals.is_empty(), "nothing was tried yet");
     enter_line(&mut model, &dial.line(&dial.values[1]));
     watch_answer(&mut model);
-    assert_eq!(model.learning.at.unmet_goals, [0]);
+    assert_eq!(model.lesson.at.unmet_goals, [0]);
     enter_line(&mut model, &dial.line(dial.values.last().unwrap()));
     watch_answer(&mut model);
-    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
+    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
 }
 
 #[test]
 fn the_picture_matches_the_text_without_a_wait_for_the_setup() {
     let mut model = open(Link::lesson("01-one-server", Some("question-1")));
-    assert_eq!(model.frame.cluster.leader(), Some(ServerId(1)));
+    assert_eq!(model.run.frame.cluster.leader(), Some(ServerId(1)));
     assert!(watch_answer(&mut model) < 1_000_000.0);
-    assert_eq!(model.frame.cluster.machines.values().filter(|machine| machine.is_running()).count(), 1);
+    assert_eq!(model.run.frame.cluster.machines.values().filter(|machine| machine.is_running()).count(), 1);
 }
 
 #[test]
@@ -258,6 +258,6 @@ fn a_request_in_a_challenge_is_answered_even_if_it_comes_too_early() {
     enter_line(&mut model, "kill S1");
     enter_line(&mut model, "SET x 2");
     watch_answer(&mut model);
-    assert!(model.frame.cluster.clients.values().all(|client| client.open.is_none()));
-    assert_eq!(model.learning.at.reached, None);
+    assert!(model.run.frame.cluster.clients.values().all(|client| client.open.is_none()));
+    assert_eq!(model.lesson.at.reached, None);
 }

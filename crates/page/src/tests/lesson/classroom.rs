@@ -21,14 +21,14 @@ const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n
     ```show\ncluster 3\n```\n## Second\n```challenge\n/../../kv/x\n```\n";
 
 /// Sends a message, and does what the page asks of the worker and the server. Returns the other side effects.
-fn send(model: &mut Model, msg: Msg) -> Vec<SideEffect> {
+fn send(model: &mut Model, msg: Msg) -> Vec<Effect> {
     update(model, msg);
     let mut all = Vec::new();
-    for effect in std::mem::take(&mut model.errands) {
+    for effect in std::mem::take(&mut model.effects) {
         all.push(effect.clone());
-        if let SideEffect::Judge(texts) = effect {
+        if let Effect::Judge(texts) = effect {
             all.extend(send(model, Msg::Draft(PreviewMsg::Judged(Some(json::preview(&texts))))));
-        } else if let SideEffect::Learn(LessonEffect::Fetch(file)) = effect {
+        } else if let Effect::Learn(LessonEffect::Fetch(file)) = effect {
             let text = files().get(&format!("{file}.json")).cloned().ok_or("404".to_string());
             all.extend(send(model, Msg::Learn(LessonMsg::Loaded { file, text })));
         }
@@ -37,7 +37,7 @@ fn send(model: &mut Model, msg: Msg) -> Vec<SideEffect> {
 }
 
 /// Presses a key while the command field has the focus.
-fn press_in_field(model: &mut Model, key: &str) -> Vec<SideEffect> {
+fn press_in_field(model: &mut Model, key: &str) -> Vec<Effect> {
     let press = KeyPress { key: key.into(), shift: false, command: false, on: Focus::Text, letters: true };
     send(model, message_for(&press).expect("the page takes it"))
 }
@@ -82,23 +82,19 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
     assert!(model.screen.present);
     let stops = stops(90);
     for (position, stop) in stops.iter().enumerate() {
-        assert_eq!(
-            (model.learning.link.as_ref(), &model.learning.trouble),
-            (Some(stop), &None),
-            "it must exist"
-        );
+        assert_eq!((model.lesson.link.as_ref(), &model.lesson.trouble), (Some(stop), &None), "it must exist");
         assert_eq!(model.lecture.position(), Some(position));
-        let mut last = model.learning.clone();
+        let mut last = model.lesson.clone();
         for _ in 0..8 {
-            if model.learning.link.as_ref() == Some(stop) {
-                last = model.learning.clone();
+            if model.lesson.link.as_ref() == Some(stop) {
+                last = model.lesson.clone();
                 press_in_field(&mut model, "PageDown");
             }
         }
         assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
     }
     assert_eq!(
-        (&model.learning.link, model.screen.present),
+        (&model.lesson.link, model.screen.present),
         (&None, false),
         "the last press finishes the plan"
     );
@@ -108,8 +104,8 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
 fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
     let mut model = new_model();
     send(&mut model, Msg::linked(stops(45)[12].append_to("#plan=45")));
-    let offered = |model: &Model| (model.learning.at.is_improvised, way_on(model).map(|(label, _)| label));
-    while model.learning.is_asking() {
+    let offered = |model: &Model| (model.lesson.at.is_improvised, way_on(model).map(|(label, _)| label));
+    while model.lesson.is_asking() {
         press_in_field(&mut model, "PageDown");
     }
     assert_eq!(offered(&model), (false, None));
@@ -121,29 +117,29 @@ fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
 fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
     let crash_and_press = |server: &str| {
         let mut model = new_model();
-        model.playback.still = true;
+        model.run.playback.still = true;
         send(&mut model, Msg::linked(stops(45)[11].append_to("#plan=45")));
         learn(&mut model, LessonMsg::Skip);
         enter_line(&mut model, &format!("kill {server}"));
         press_in_field(&mut model, "PageDown");
         model
     };
-    assert!(!crash_and_press("S5").frame.cluster.settings.timers);
+    assert!(!crash_and_press("S5").run.frame.cluster.settings.timers);
 
     let mut model = crash_and_press("S1");
-    assert!(model.frame.cluster.settings.timers && !model.playback.playing && !awaits_play(&model));
+    assert!(model.run.frame.cluster.settings.timers && !model.run.playback.playing && !awaits_play(&model));
     assert_eq!(
-        model.telling.told.text,
+        model.run.caption.told.text,
         "The timers were off, so nobody could take over. They are running now."
     );
     let mut has_elected = false;
     for _ in 0..60 {
-        if model.learning.at.away {
-            has_elected |= model.frame.cluster.leader().is_some();
+        if model.lesson.at.away {
+            has_elected |= model.run.frame.cluster.leader().is_some();
             press_in_field(&mut model, "PageDown");
         }
     }
-    assert!(has_elected && !model.learning.at.away);
+    assert!(has_elected && !model.lesson.at.away);
 }
 
 #[test]
@@ -168,7 +164,7 @@ fn a_plan_survives_a_reload_and_a_detour() {
     send(&mut model, Msg::linked("#lesson=03-split-votes".into()));
     for stop in [&stops[5], &stops[4]] {
         press_in_field(&mut model, "PageUp");
-        assert_eq!(model.learning.link.as_ref(), Some(stop));
+        assert_eq!(model.lesson.link.as_ref(), Some(stop));
     }
     send(&mut model, Msg::linked("#plan=60".into()));
     assert!(model.notice.unwrap().text.contains("#plan=45"));
@@ -189,11 +185,11 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
         let address = address::derive(&model);
         assert_eq!(address, own_link() + "&lesson=01-one-server&step=first");
         assert_eq!(
-            (&*model.learning.lesson.as_ref().unwrap().title, model.frame.cluster.machines.len()),
+            (&*model.lesson.lesson.as_ref().unwrap().title, model.run.frame.cluster.machines.len()),
             ("Mine", 3)
         );
         send(&mut model, Msg::Learn(LessonMsg::Explain("glossary", "term".into())));
-        assert!(matches!(&model.learning.glossary, LoadState::Here(words) if words.contains_key("term")));
+        assert!(matches!(&model.lesson.glossary, LoadState::Here(words) if words.contains_key("term")));
         send(&mut model, Msg::Share(ShareMsg::Show));
         assert_eq!(model.sharing.fragment, address);
     }
@@ -203,21 +199,21 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
 fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addresses() {
     let mut model = new_model();
     send(&mut model, Msg::linked("#lesson=02-leader-election".into()));
-    let progress = model.learning.progress.write();
+    let progress = model.lesson.progress.write();
     send(&mut model, Msg::linked("#live".into()));
     assert!(model.live.is_some());
     let effects = send(&mut model, Msg::linked(own_link() + "&lesson=01-one-server&step=second"));
-    assert_eq!((model.live.is_none(), model.learning.at.step), (true, 1));
+    assert_eq!((model.live.is_none(), model.lesson.at.step), (true, 1));
     for effect in effects {
-        assert!(!matches!(&effect, SideEffect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
+        assert!(!matches!(&effect, Effect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
         assert!(
-            !matches!(&effect, SideEffect::Learn(LessonEffect::Keep(text)) if *text != progress),
+            !matches!(&effect, Effect::Learn(LessonEffect::Keep(text)) if *text != progress),
             "{effect:?}"
         );
     }
     send(&mut model, Msg::linked("#live".into()));
-    assert!(model.drafts.is_none() && model.learning.lesson.is_none());
-    assert_eq!(model.learning.progress.write(), progress);
+    assert!(model.drafts.is_none() && model.lesson.lesson.is_none());
+    assert_eq!(model.lesson.progress.write(), progress);
 }
 
 #[test]
@@ -232,7 +228,7 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
         RunLink::decode(&model.sharing.fragment).unwrap().0.now.at
     );
     let mut reader = new_model();
-    reader.playback.still = true;
+    reader.run.playback.still = true;
     send(&mut reader, Msg::linked(model.sharing.fragment));
     for text in ["one", "two"] {
         assert_eq!((notes::slide(&reader).text.as_deref(), notes::are_told(&reader)), (Some(text), true));
@@ -245,7 +241,8 @@ fn back_hides_the_answer_that_next_has_shown() {
     let mut model = open(Link::lesson("08-repairing-logs", None));
     model.screen.set_presenting(true);
     learn(&mut model, LessonMsg::Skip);
-    let stop = |it: &Model| (it.player.time_and_event_count(), it.learning.is_asking(), it.playback.playing);
+    let stop =
+        |it: &Model| (it.run.player.time_and_event_count(), it.lesson.is_asking(), it.run.playback.playing);
     let question = stop(&model);
     press_in_field(&mut model, "PageDown");
     assert_ne!(stop(&model), question);
@@ -262,8 +259,8 @@ fn the_clicker_submits_the_servers_that_are_picked() {
         picks.iter().for_each(|id| learn(&mut model, LessonMsg::Pick(ServerId(*id))));
         press_in_field(&mut model, "PageDown");
         learn(&mut model, LessonMsg::Skip);
-        assert_eq!(model.learning.at.answer, AnswerState::Told(choice, vec![false, false, true]));
-        assert_eq!(model.learning.at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
+        assert_eq!(model.lesson.at.answer, AnswerState::Told(choice, vec![false, false, true]));
+        assert_eq!(model.lesson.at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
     }
 }
 
@@ -295,6 +292,6 @@ fn a_link_finds_a_step_in_any_script() {
     for (name, step) in
         [("elecci%C3%B3n", 1), ("cafe%CC%81-noir", 2), ("cafenoir", 2), ("%E9%80%89%E4%B8%BE", 3)]
     {
-        assert_eq!(open_own(&[steps], &format!("&lesson=l0&step={name}")).learning.at.step, step, "{name}");
+        assert_eq!(open_own(&[steps], &format!("&lesson=l0&step={name}")).lesson.at.step, step, "{name}");
     }
 }

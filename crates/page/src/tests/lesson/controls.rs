@@ -16,7 +16,7 @@ fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
     let mut model = open(Link::challenge(id));
     learn(&mut model, LessonMsg::Skip);
     for (label, target) in presses {
-        let controls = model.learning.at.outlook.controls.clone();
+        let controls = model.lesson.at.outlook.controls.clone();
         let mut targets = controls.iter().filter(|it| it.label == *label).flat_map(|it| &it.targets);
         let found = targets.find(|(name, _)| name.starts_with(target));
         for statement in &found.unwrap_or_else(|| panic!("{label} {target}: {controls:?}")).1 {
@@ -24,7 +24,7 @@ fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
         }
         learn(&mut model, LessonMsg::Skip);
     }
-    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{id}: {:?}", model.learning.at);
+    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{id}: {:?}", model.lesson.at);
 }
 
 #[test]
@@ -55,10 +55,10 @@ fn a_refused_action_lets_the_effect_of_the_earlier_one_play_on() {
     enter_line(&mut model, "add S4");
     enter_line(&mut model, "add S5");
     assert_eq!(answers::latest(&model)[0].result, "Not done:");
-    play_until(&mut model, |model| !model.playback.playing);
+    play_until(&mut model, |model| !model.run.playback.playing);
     enter_line(&mut model, "add S5");
     watch(&mut model);
-    assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{:?}", model.learning.at);
+    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
 }
 
 #[test]
@@ -95,13 +95,14 @@ fn a_task_offers_no_action_that_it_would_refuse() {
 fn a_solved_challenge_still_disables_the_buttons_that_its_front_matter_forbids() {
     let mut model = open(Link::challenge("two-leaders"));
     assert_solution_reaches_goal(&mut model, "two-leaders");
-    let offers = crate::story::offers(&model.frame.cluster).map(|offer| guide::adapt_offer(&model, offer));
+    let offers =
+        crate::story::offers(&model.run.frame.cluster).map(|offer| guide::adapt_offer(&model, offer));
     assert_eq!(offers.map(|offer| offer.statements.is_empty()), [false, true, false]);
 }
 
 #[test]
 fn only_a_task_whose_solution_writes_crashes_or_splits_has_the_action_buttons() {
-    let has_buttons = |id| needs_action_buttons(&open(Link::challenge(id)).learning.task().unwrap().solution);
+    let has_buttons = |id| needs_action_buttons(&open(Link::challenge(id)).lesson.task().unwrap().solution);
     assert_eq!(["unknown-but-happened", "vote-twice", "two-leaders"].map(has_buttons), [true; 3]);
     assert_eq!(["grow-to-five", "lose-an-uncommitted-write", "do-it-twice"].map(has_buttons), [false; 3]);
 }
@@ -109,12 +110,12 @@ fn only_a_task_whose_solution_writes_crashes_or_splits_has_the_action_buttons() 
 #[test]
 fn next_plays_the_remaining_notes_before_it_leaves_the_step() {
     let mut model = open(Link::lesson("08-repairing-logs", Some("one-entry-back")));
-    let step = model.learning.at.step;
-    let notes = model.learning.step().unwrap().cues.clone().unwrap();
+    let step = model.lesson.at.step;
+    let notes = model.lesson.step().unwrap().cues.clone().unwrap();
     let mut seen = Vec::new();
-    while model.learning.at.step == step {
-        play_until(&mut model, |model| !model.playback.playing);
-        seen.extend(model.learning.at.remark.clone());
+    while model.lesson.at.step == step {
+        play_until(&mut model, |model| !model.run.playback.playing);
+        seen.extend(model.lesson.at.remark.clone());
         update(&mut model, Msg::Page(Direction::Onward));
     }
     assert!(notes.len() > 1);
@@ -126,9 +127,9 @@ fn the_close_up_waits_for_the_learner_after_an_answer() {
     let mut model = open(Link::lesson("13-reads", None));
     learn(&mut model, LessonMsg::Answer(None));
     learn(&mut model, LessonMsg::Skip);
-    assert_eq!((model.screen.tool(), model.learning.offered_close_up()), (None, Some(ServerId(3))));
+    assert_eq!((model.screen.tool(), model.lesson.offered_close_up()), (None, Some(ServerId(3))));
     update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
-    assert_eq!((model.screen.tool(), model.inside.server), (Some(Tool::Inside), Some(ServerId(3))));
+    assert_eq!((model.screen.tool(), model.run.inside.server), (Some(Tool::Inside), Some(ServerId(3))));
     learn(&mut model, LessonMsg::Step(1));
     assert_eq!(model.screen.tool(), None, "it would give the next answer away");
 }
@@ -142,7 +143,7 @@ fn help_explains_each_statement_that_a_task_is_limited_to() {
     }
     let mut topics = std::collections::BTreeSet::new();
     for link in links {
-        topics.extend(open(link).learning.list_help_topics().into_iter().map(String::from));
+        topics.extend(open(link).lesson.list_help_topics().into_iter().map(String::from));
     }
     for topic in &topics {
         assert!(crate::script::help(Some(topic)).is_ok(), "help {topic}");
@@ -172,7 +173,7 @@ fn open_without_solution(id: &str) -> Model {
 /// Describes all that the page derives from a challenge's solution.
 fn describe_derived(model: &mut Model) -> String {
     learn(model, LessonMsg::Skip);
-    let (learning, task) = (&model.learning, model.learning.task().unwrap());
+    let (learning, task) = (&model.lesson, model.lesson.task().unwrap());
     let has_line = |is_wanted: fn(Line) -> bool| parse_lines(task.actions()).any(is_wanted);
     let waits = has_line(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
     let sets = has_line(|line| matches!(line, Line::Act(Statement::Set(_))));
@@ -187,7 +188,7 @@ fn every_challenge_has_the_same_buttons_and_layout_without_its_solution() {
     for sheet in course().challenges {
         let id = &sheet.challenge.id;
         let mut withheld = open_without_solution(id);
-        assert_eq!(withheld.learning.task().unwrap().solution, "", "{id}");
+        assert_eq!(withheld.lesson.task().unwrap().solution, "", "{id}");
         assert_eq!(describe_derived(&mut withheld), describe_derived(&mut open(Link::challenge(id))), "{id}");
     }
 }
@@ -199,10 +200,10 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
         learn(&mut model, msg);
     }
     lesson::steps::show_outcome(&mut model);
-    assert_eq!(model.learning.at.solution, SolutionState::Closed);
+    assert_eq!(model.lesson.at.solution, SolutionState::Closed);
     enter_line(&mut model, "timeout S3");
     watch(&mut model);
-    let Some(Ok((_, Some(code)))) = &model.learning.at.reached else { panic!("{:?}", model.learning.at) };
+    let Some(Ok((_, Some(code)))) = &model.lesson.at.reached else { panic!("{:?}", model.lesson.at) };
     let mut withheld = course();
     withheld.withhold_solutions();
     assert!(verify_code(withheld.editions(), code).is_ok());
@@ -212,5 +213,5 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
     for msg in [LessonMsg::Skip, LessonMsg::Next] {
         learn(&mut presented, msg);
     }
-    assert_eq!(presented.learning.at.solution, SolutionState::Closed);
+    assert_eq!(presented.lesson.at.solution, SolutionState::Closed);
 }

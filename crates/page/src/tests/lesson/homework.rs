@@ -10,10 +10,10 @@ use crate::model::sharing::ShareMsg;
 const LINK: &str = "#homework=everybody-wins,vote-for-both";
 
 fn press_next(model: &mut Model) -> Option<usize> {
-    let msg = stops::lesson::of(&model.learning, false, false).next.msg?;
+    let msg = stops::lesson::of(&model.lesson, false, false).next.msg?;
     update(model, msg);
     serve_requested_files(model);
-    model.learning.homework_position()
+    model.lesson.homework_position()
 }
 
 #[test]
@@ -25,17 +25,17 @@ fn homework_leads_through_its_challenges_and_back_to_a_skipped_one() {
     enter_line(&mut model, "timeout S2");
     assert_eq!(press_next(&mut model), Some(1));
     assert_eq!(press_next(&mut model), None);
-    let codes = homework::list_codes(&model.learning);
+    let codes = homework::list_codes(&model.lesson);
     assert!(matches!(codes[..], [code] if code.starts_with("everybody-wins.")), "{codes:?}");
     update(&mut model, Msg::linked("#challenge=everybody-wins".into()));
-    assert_eq!(model.learning.homework_position(), None);
+    assert_eq!(model.lesson.homework_position(), None);
 }
 
 #[test]
 fn the_address_and_a_shared_link_keep_the_homework() {
     let address = format!("{LINK}&challenge=vote-for-both&locks=hints");
     let mut model = open_address(&address);
-    assert_eq!(model.learning.homework_position(), Some(1));
+    assert_eq!(model.lesson.homework_position(), Some(1));
     assert_eq!(crate::shell::visit::address::derive(&model), address);
     update(&mut model, Msg::Share(ShareMsg::Show));
     assert_eq!(model.sharing.fragment, LINK);
@@ -45,7 +45,7 @@ fn the_address_and_a_shared_link_keep_the_homework() {
 fn a_faulty_name_does_not_block_the_other_challenges() {
     assert_eq!(read_homework(&Parameters::parse("#homework=a%2Cb,%20c,,a,../d,e).")), ["a", "b", "c", "e"]);
     let mut model = open_address("#homework=no-such,elect-s3");
-    assert!(model.learning.trouble.is_some());
+    assert!(model.lesson.trouble.is_some());
     assert_eq!(press_next(&mut model), Some(1));
-    assert_eq!(model.learning.trouble, None);
+    assert_eq!(model.lesson.trouble, None);
 }

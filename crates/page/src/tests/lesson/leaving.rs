@@ -39,7 +39,7 @@ fn escape_never_leaves_a_lesson() {
     for is_presenting in [true, false, false] {
         press_escape(&mut model, Focus::Page);
         assert_eq!((model.shows_only_course(), model.screen.present), (true, is_presenting));
-        assert!(model.learning.is_staged());
+        assert!(model.lesson.is_staged());
     }
 }
 
@@ -85,7 +85,7 @@ fn back_returns_to_a_shared_run_with_the_visitors_changes() {
     }
     go_to_address(&mut model, &link);
     assert_eq!(statements(&model), ["kill S1", "kill S2"]);
-    assert_eq!(model.learning.link, None);
+    assert_eq!(model.lesson.link, None);
     assert!(!model.rewritten_addresses().contains(&""));
 }
 
@@ -95,7 +95,7 @@ fn back_ends_a_lecture_plan_and_shows_the_list() {
     for address in ["#lessons", "#plan=45", "#lessons"] {
         go_to_address(&mut model, address);
     }
-    assert_eq!((&model.learning.link, model.screen.present, model.shows_only_course()), (&None, false, true));
+    assert_eq!((&model.lesson.link, model.screen.present, model.shows_only_course()), (&None, false, true));
 }
 
 #[test]

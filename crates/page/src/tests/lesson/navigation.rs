@@ -8,21 +8,21 @@ use crate::run::autosave::needs_saving;
 fn leaving_a_lesson_restores_the_previous_run() {
     let (mut model, leader) = with_a_leader();
     enter_line(&mut model, &format!("kill {leader}"));
-    let (name, now) = (model.runs.name.clone(), model.now);
-    model.errands.clear();
+    let (name, now) = (model.runs.name.clone(), model.run.now);
+    model.effects.clear();
     update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("05-replication", None))));
     assert!(
         model
-            .errands
+            .effects
             .iter()
-            .any(|effect| matches!(effect, SideEffect::KeepText { name: kept, .. } if *kept == name))
+            .any(|effect| matches!(effect, Effect::KeepText { name: kept, .. } if *kept == name))
     );
     serve_requested_files(&mut model);
     assert_ne!(model.runs.name, name);
     assert!(!needs_saving(&model), "a lesson's run is not kept as anybody's");
     learn(&mut model, LessonMsg::Leave);
-    assert_eq!((model.runs.name.clone(), model.now), (name, now));
-    assert!(model.frame.cluster.machines[&leader].host.is_none());
+    assert_eq!((model.runs.name.clone(), model.run.now), (name, now));
+    assert!(model.run.frame.cluster.machines[&leader].host.is_none());
 }
 
 #[test]
@@ -32,40 +32,40 @@ fn a_failed_load_can_be_retried() {
     let file = "05-replication".to_string();
     for text in [Err("the network does not answer".into()), Ok("<!doctype html>".into()), Ok("{}".into())] {
         update(&mut model, Msg::Learn(LessonMsg::Loaded { file: file.clone(), text }));
-        assert!(model.learning.trouble.is_some() && model.learning.lesson.is_none());
-        model.errands.clear();
+        assert!(model.lesson.trouble.is_some() && model.lesson.lesson.is_none());
+        model.effects.clear();
         update(&mut model, Msg::Learn(LessonMsg::Retry));
-        assert!(model.errands.contains(&SideEffect::Learn(LessonEffect::Fetch(file.clone()))));
+        assert!(model.effects.contains(&Effect::Learn(LessonEffect::Fetch(file.clone()))));
     }
     serve_requested_files(&mut model);
-    assert!(model.learning.lesson.is_some());
+    assert!(model.lesson.lesson.is_some());
     learn(&mut model, LessonMsg::Leave);
-    assert_eq!(model.learning.link, None);
+    assert_eq!(model.lesson.link, None);
 }
 
 #[test]
 fn lesson_keys_open_the_list_if_no_lesson_is_open() {
     let (mut model, _) = with_a_leader();
-    let run = model.player.recording().clone();
+    let run = model.run.player.recording().clone();
     for learn in [LessonMsg::Next, LessonMsg::Back] {
         update(&mut model, Msg::Escape);
         update(&mut model, Msg::Learn(learn));
-        assert_eq!((model.shows_only_course(), model.player.recording()), (true, &run));
+        assert_eq!((model.shows_only_course(), model.run.player.recording()), (true, &run));
     }
 }
 
 #[test]
 fn page_keys_move_by_lesson_step_or_else_by_event() {
     let (mut model, _) = with_a_leader();
-    model.playback.still = true;
-    let before = model.frame.event.clone();
+    model.run.playback.still = true;
+    let before = model.run.frame.event.clone();
     update(&mut model, Msg::Page(Direction::Onward));
-    assert_ne!(model.frame.event, before);
+    assert_ne!(model.run.frame.event, before);
     let mut model = lesson("nobody-leads-yet");
     update(&mut model, Msg::Page(Direction::Onward));
-    assert_eq!(model.learning.at.step, 1);
+    assert_eq!(model.lesson.at.step, 1);
     update(&mut model, Msg::Page(Direction::Back));
-    assert_eq!(model.learning.at.step, 0);
+    assert_eq!(model.lesson.at.step, 0);
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn one_key_presents_a_whole_step() {
     let mut model = lesson("nobody-leads-yet");
     update(&mut model, Msg::Present);
     let mut turns = 0;
-    while model.learning.at.step == 0 {
+    while model.lesson.at.step == 0 {
         update(&mut model, Msg::Page(Direction::Onward));
         turns += 1;
     }
@@ -84,12 +84,12 @@ fn one_key_presents_a_whole_step() {
 fn a_link_opens_its_step_and_an_empty_one_leaves() {
     let fragment = "#lesson=02-leader-election&step=why-a-majority".to_string();
     let mut model = open_address(&fragment);
-    assert_eq!(model.learning.at.step, 2);
+    assert_eq!(model.lesson.at.step, 2);
     assert!(model.shows_only_course());
     update(&mut model, Msg::linked("#lesson=02-leader-election&step=question-1".into()));
-    assert_eq!(model.learning.at.step, 5);
+    assert_eq!(model.lesson.at.step, 5);
     update(&mut model, Msg::linked(String::new()));
-    assert_eq!(model.learning.link, None);
+    assert_eq!(model.lesson.link, None);
 }
 
 #[test]
@@ -127,6 +127,6 @@ fn only_a_link_that_is_not_in_the_list_counts_as_unknown() {
         learn(&mut model, LessonMsg::Show);
         update(&mut model, Msg::Learn(LessonMsg::Open(link.clone())));
         update(&mut model, Msg::Learn(LessonMsg::Loaded { file: link.file, text: Err("it failed".into()) }));
-        assert_eq!(lesson::loading::is_unknown_link(&model.learning), is_unknown);
+        assert_eq!(lesson::loading::is_unknown_link(&model.lesson), is_unknown);
     }
 }

@@ -19,7 +19,7 @@ fn open_step(lesson: &str, step: &str) -> Model {
 fn logs_are_folded_unless_they_are_evidence() {
     let folded = |lesson, step| {
         let model = open_step(lesson, step);
-        folds_logs(&model.learning).then(|| summarize_logs(&model.frame.cluster))
+        folds_logs(&model.lesson).then(|| summarize_logs(&model.run.frame.cluster))
     };
     assert_eq!(folded("02-leader-election", "nobody-leads-yet"), Some(LogSummary::Empty));
     assert_eq!(folded("13-reads", "whom-to-ask"), None, "the logs differ");
@@ -35,14 +35,14 @@ fn logs_are_folded_unless_they_are_evidence() {
 fn folded_logs_open_for_an_answer_that_writes_or_on_request_and_fold_again_in_the_next_step() {
     let mut model = open_step("01-one-server", "more-than-half");
     learn(&mut model, LessonMsg::Answer(None));
-    assert!(!folds_logs(&model.learning));
+    assert!(!folds_logs(&model.lesson));
 
     let mut model = open_step("02-leader-election", "nobody-leads-yet");
     update(&mut model, Msg::Stage(StageMsg::UnfoldLogs));
     learn(&mut model, LessonMsg::Answer(None));
-    assert!(!folds_logs(&model.learning));
+    assert!(!folds_logs(&model.lesson));
     learn(&mut model, LessonMsg::Step(1));
-    assert!(folds_logs(&model.learning));
+    assert!(folds_logs(&model.lesson));
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn a_step_finds_its_subject_unless_its_author_names_one() {
 fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
     let list = |step| {
         let model = open_step("16-pre-vote", step);
-        let options = lesson::options::list(&model.learning, &model.frame.cluster);
+        let options = lesson::options::list(&model.lesson, &model.run.frame.cluster);
         Vec::from_iter(options.iter().map(ToString::to_string)).join(" ")
     };
     assert_eq!(list("back-from-the-desert"), "");
@@ -75,7 +75,7 @@ fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
 #[test]
 fn clients_are_shown_before_they_ask() {
     let shown = |model: &Model| -> Vec<_> {
-        upcoming(&model.learning, &model.frame.cluster)
+        upcoming(&model.lesson, &model.run.frame.cluster)
             .iter()
             .map(|request| (request.client.0, request.server))
             .collect()
@@ -116,9 +116,9 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
                 } else {
                     enter_line(&mut model, line);
                 }
-                play_until(&mut model, |model| !model.playback.playing);
+                play_until(&mut model, |model| !model.run.playback.playing);
             }
-            assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
+            assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
             solved += 1;
         }
     }
@@ -131,7 +131,7 @@ fn a_paused_lesson_still_reports_harm_after_later_events() {
     learn(&mut model, LessonMsg::Answer(None));
     learn(&mut model, LessonMsg::Skip);
     enter_line(&mut model, "run 50ms");
-    assert!(!model.reading.told.broken && shows_headline(&model));
+    assert!(!model.run.throttled_frame.told.broken && shows_headline(&model));
     assert_eq!(write_headline(&model, &alarm::narrate(&model)), "S1 and S3 both became leader of term 1.");
 }
 
@@ -143,7 +143,7 @@ fn only_beginner_tasks_keep_the_plain_headline() {
         let mut model = open_step(lesson, step);
         assert!(shows_headline(&model), "{step}");
         enter_line(&mut model, "timeout S2");
-        play_until(&mut model, |model| !model.playback.playing);
+        play_until(&mut model, |model| !model.run.playback.playing);
         assert_eq!(shows_headline(&model), keeps, "{step}");
     }
 }
@@ -160,7 +160,7 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
                     update(&mut model, Msg::Say(statement));
                 }
                 watch(&mut model);
-                assert!(matches!(model.learning.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
+                assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
                 solutions.push(task.solution.clone());
             }
         }
@@ -197,12 +197,12 @@ fn a_step_ends_on_its_last_event_without_the_losses_of_earlier_steps() {
         Msg::Learn(LessonMsg::Loaded { file: "a".into(), text: Ok(rendered["a.json"].clone()) }),
     );
     watch(&mut model);
-    assert_eq!(model.lost.len(), 1);
-    model.playback.still = true;
+    assert_eq!(model.run.lost.len(), 1);
+    model.run.playback.still = true;
     learn(&mut model, LessonMsg::Step(1));
     watch(&mut model);
-    assert!(model.lost.is_empty());
-    assert_eq!(model.telling.event(), model.player.events().last().map(|event| event.id));
+    assert!(model.run.lost.is_empty());
+    assert_eq!(model.run.caption.event(), model.run.player.events().last().map(|event| event.id));
 }
 
 /// Returns the receivers of the messages that are marked as lost after each of the `lines`.
@@ -212,7 +212,7 @@ fn list_marked_losses(setup: &[&str], lines: &[&str]) -> Vec<String> {
     let mut marked = Vec::new();
     for line in lines {
         enter_line(&mut model, line);
-        marked.push(model.lost.iter().map(|it| it.packet.to.to_string()).collect::<Vec<_>>().join(" "));
+        marked.push(model.run.lost.iter().map(|it| it.packet.to.to_string()).collect::<Vec<_>>().join(" "));
     }
     marked
 }
@@ -250,7 +250,11 @@ fn the_caption_of_a_returning_leader_names_the_term_that_it_adopts() {
     let mut model = open_step("04-heartbeats", "an-old-leader-returns");
     enter_line(&mut model, "start S1");
     watch(&mut model);
-    assert!(model.telling.told.text.starts_with("S1 learns of term 2"), "{}", model.telling.told.text);
+    assert!(
+        model.run.caption.told.text.starts_with("S1 learns of term 2"),
+        "{}",
+        model.run.caption.told.text
+    );
 }
 
 #[test]
@@ -260,7 +264,8 @@ fn a_vote_that_was_sent_too_early_is_marked_until_the_disk_has_it() {
         enter_line(&mut model, line);
         learn(&mut model, LessonMsg::Skip);
         let unsaved = crate::facts::Activity::HasUnsavedVote { term: crate::raft::Term(1), vote: None };
-        crate::facts::list_activities(&model.frame.cluster, model.now, true).contains(&(ServerId(2), unsaved))
+        crate::facts::list_activities(&model.run.frame.cluster, model.run.now, true)
+            .contains(&(ServerId(2), unsaved))
     };
     let lines = ["timeout S1", "sync S1", "deliver S1 -> S2", "sync S2", "sync S2"];
     assert_eq!(lines.map(&mut is_marked_after), [false, false, false, true, false]);

@@ -8,10 +8,10 @@ use crate::tools::console::command::run_command_line;
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {
     serve_requested_files(model);
-    for _ in 0..model.learning.results.as_ref().unwrap().submissions.len() {
+    for _ in 0..model.lesson.results.as_ref().unwrap().submissions.len() {
         learn(model, LessonMsg::JudgeNext);
     }
-    let results = model.learning.results.as_ref().unwrap();
+    let results = model.lesson.results.as_ref().unwrap();
     results
         .submissions
         .iter()
@@ -58,7 +58,7 @@ fn copying_a_code_says_whether_it_worked() {
     }
     update(&mut model, Msg::Learn(LessonMsg::CopyCode));
     update(&mut model, Msg::Share(ShareMsg::Copied(true)));
-    assert_eq!(model.learning.at.copy_status, Some("Copied."));
+    assert_eq!(model.lesson.at.copy_status, Some("Copied."));
 }
 
 #[test]
@@ -67,11 +67,11 @@ fn a_shared_link_checks_its_code() {
     enter_line(&mut model, "timeout S1");
     enter_line(&mut model, "timeout S3");
     update(&mut model, Msg::Learn(LessonMsg::CopyResultLink));
-    let fragment = model.errands.iter().find_map(|effect| {
-        if let SideEffect::CopyAddress { fragment, .. } = effect { Some(fragment.clone()) } else { None }
+    let fragment = model.effects.iter().find_map(|effect| {
+        if let Effect::CopyAddress { fragment, .. } = effect { Some(fragment.clone()) } else { None }
     });
     let mut friend = page_fixture::at_address(&fragment.unwrap());
     assert_eq!(table(&mut friend), [(String::new(), true)]);
     learn(&mut friend, LessonMsg::Leave);
-    assert!(friend.learning.results.is_none());
+    assert!(friend.lesson.results.is_none());
 }

@@ -29,24 +29,24 @@ fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     let mut first = open(Link::lesson("03-split-votes", Some("question-2")));
     press(&mut first, 1);
     learn(&mut first, LessonMsg::Today(1));
-    assert!(first.learning.review_state.review.is_none(), "not in the same visit");
+    assert!(first.lesson.review_state.review.is_none(), "not in the same visit");
 
-    let mut second = visit(first.learning.progress.write(), 1);
+    let mut second = visit(first.lesson.progress.write(), 1);
     learn(&mut second, LessonMsg::OpenReview);
-    assert!(second.learning.step().unwrap().html.contains("S4 voted for S3"));
+    assert!(second.lesson.step().unwrap().html.contains("S4 voted for S3"));
     press(&mut second, 3); // The first visit's wrong answer, under its new name.
     learn(&mut second, LessonMsg::Again);
     press(&mut second, 2); // Right, but only at the second attempt.
 
-    let mut third = visit(second.learning.progress.write(), 2);
+    let mut third = visit(second.lesson.progress.write(), 2);
     learn(&mut third, LessonMsg::OpenReview);
-    assert!(third.learning.is_asking());
+    assert!(third.lesson.is_asking());
     press(&mut third, 3);
-    assert!(visit(third.learning.progress.write(), 3).learning.review_state.review.is_none());
+    assert!(visit(third.lesson.progress.write(), 3).lesson.review_state.review.is_none());
 
-    let step = third.learning.at.step;
+    let step = third.lesson.at.step;
     learn(&mut third, LessonMsg::Step(step));
-    assert!(third.learning.step().unwrap().html.contains("S2 voted for S1"), "the lesson keeps its names");
+    assert!(third.lesson.step().unwrap().html.contains("S2 voted for S1"), "the lesson keeps its names");
 }
 
 #[test]
@@ -61,26 +61,26 @@ fn all_missed_questions_are_listed_and_asked_in_the_order_of_the_course() {
     let mut model = page_fixture::in_new_tab(StartupInput { progress, ..StartupInput::default() });
     update(&mut model, Msg::Stage(StageMsg::Practice(PracticeMsg::LoadMissed)));
     serve_requested_files(&mut model);
-    let first = model.learning.list_missed()[0].ask_again();
+    let first = model.lesson.list_missed()[0].ask_again();
     update(&mut model, Msg::Stage(StageMsg::Practice(first)));
     let mut asked = Vec::new();
-    while model.learning.is_asking() {
-        asked.push(model.learning.step().unwrap().id.clone());
+    while model.lesson.is_asking() {
+        asked.push(model.lesson.step().unwrap().id.clone());
         if asked.len() == 3 {
             press(&mut model, 1); // Right, under the names that a review has while the date is unknown.
         }
-        let next = stops::lesson::of(&model.learning, false, false).next.msg.unwrap();
+        let next = stops::lesson::of(&model.lesson, false, false).next.msg.unwrap();
         update(&mut model, next);
     }
     assert_eq!(asked, ["why-a-majority", "question-1", "question-2"]);
-    assert_eq!((model.screen.shelf(), model.learning.list_missed().len()), (Some(Shelf::Practice), 2));
+    assert_eq!((model.screen.shelf(), model.lesson.list_missed().len()), (Some(Shelf::Practice), 2));
 }
 
 /// Returns the address of the step that *Continue the course* opens in a later visit.
 fn continuation(progress: String) -> String {
     let model = visit(progress, 1);
     let index = data::index(&files()["index.json"]).unwrap();
-    let (lesson, step) = index.step_to_continue(&model.learning.progress).unwrap();
+    let (lesson, step) = index.step_to_continue(&model.lesson.progress).unwrap();
     format!("{} {step}", lesson.id)
 }
 
@@ -89,16 +89,16 @@ fn the_course_continues_at_the_step_that_was_left() {
     let mut model = lesson("nobody-leads-yet");
     for (step, id) in [(2, "why-a-majority"), (1, "a-candidate-asks-for-votes")] {
         update(&mut model, Msg::Learn(LessonMsg::Step(step)));
-        let saved = model.errands.iter().rev().find_map(|effect| {
-            if let SideEffect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
+        let saved = model.effects.iter().rev().find_map(|effect| {
+            if let Effect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
         });
         assert_eq!(continuation(saved.unwrap()), format!("02-leader-election {id}"));
     }
 
-    let mut later = visit(model.learning.progress.write() + "step 03-split-votes question-2 wrong\n", 1);
+    let mut later = visit(model.lesson.progress.write() + "step 03-split-votes question-2 wrong\n", 1);
     learn(&mut later, LessonMsg::OpenReview);
-    assert!(later.learning.is_asking());
-    let after_review = continuation(later.learning.progress.write());
+    assert!(later.lesson.is_asking());
+    let after_review = continuation(later.lesson.progress.write());
     assert_eq!(after_review, "02-leader-election a-candidate-asks-for-votes");
 }
 
@@ -128,8 +128,8 @@ fn questions_that_no_longer_exist_are_passed_over() {
         steps.iter().fold(format!("{FILE_HEADER}\n"), |text, step| text + &format!("step {step} wrong\n"));
     for day in 0..3 {
         let model = visit(progress.clone(), day);
-        assert_eq!(model.learning.progress.missed().count(), 3);
-        assert_eq!(model.learning.review_state.review.as_ref().map(|review| review.step), Some(2));
+        assert_eq!(model.lesson.progress.missed().count(), 3);
+        assert_eq!(model.lesson.review_state.review.as_ref().map(|review| review.step), Some(2));
     }
 }
 
@@ -143,12 +143,12 @@ fn renaming_keeps_the_right_answer_of_every_question() {
             let Some(lesson) = rename_servers(&lesson, step, all) else { continue };
             renamed += 1;
             let mut model = new_model();
-            std::rc::Rc::make_mut(&mut model.learning).lesson = Some(lesson.into());
+            std::rc::Rc::make_mut(&mut model.lesson).lesson = Some(lesson.into());
             [LessonMsg::Step(step), LessonMsg::Answer(None), LessonMsg::Skip]
                 .into_iter()
                 .for_each(|next| learn(&mut model, next));
             let right = ask.choices.iter().map(|choice| choice.is_right).collect();
-            assert_eq!(model.learning.at.answer, AnswerState::Told(None, right), "{}", original.title);
+            assert_eq!(model.lesson.at.answer, AnswerState::Told(None, right), "{}", original.title);
         }
     }
     println!("{renamed} of {all} questions are renamed");
@@ -167,7 +167,7 @@ fn the_daily_challenge_comes_from_the_finished_lessons() {
             let mut model =
                 page_fixture::in_new_tab(StartupInput { fragment, progress, ..StartupInput::default() });
             learn(&mut model, LessonMsg::Today(day));
-            model.learning.sheet.as_ref().expect("it opens").challenge.id.clone()
+            model.lesson.sheet.as_ref().expect("it opens").challenge.id.clone()
         };
         (20_000..20_007).map(of_day).collect::<BTreeSet<_>>().into_iter().collect()
     };
@@ -179,11 +179,11 @@ fn the_daily_challenge_comes_from_the_finished_lessons() {
 
 #[test]
 fn finishing_lessons_changes_the_daily_challenge_only_on_the_next_day() {
-    let daily = |model: &Model| model.learning.daily_challenge().unwrap().id.clone();
+    let daily = |model: &Model| model.lesson.daily_challenge().unwrap().id.clone();
     let mut model = visit(String::new(), 20_000);
     for lesson in ["01-one-server", "02-leader-election"] {
         let finished = format!("{FILE_HEADER}\nstep {lesson} challenge seen\n");
-        std::rc::Rc::make_mut(&mut model.learning).progress.take(&finished).unwrap();
+        std::rc::Rc::make_mut(&mut model.lesson).progress.take(&finished).unwrap();
         assert_eq!(daily(&model), "outlive-two");
     }
     learn(&mut model, LessonMsg::Today(20_001));

@@ -49,7 +49,7 @@ fn a_demo_reopens_at_its_stop_with_the_way_back() {
 fn a_round_reopens_with_its_answers() {
     let mut model = reload("round");
     update(&mut model, decide::deliver_bank());
-    let round = model.round.as_ref().unwrap();
+    let round = model.practice.as_ref().unwrap();
     let answered = round.state.cases.iter().filter_map(|asked| Some((asked.number, asked.given?.is_right)));
     assert_eq!(Vec::from_iter(answered), [(555, false), (322, false), (465, false)]);
     assert_eq!(round.shown.as_ref().unwrap().case.number, 465);
@@ -60,7 +60,7 @@ fn progress_from_practice_is_read_from_its_file_and_from_the_browser() {
     let mut imported = new_model();
     update(&mut imported, open_file("progress.txt"));
     for model in [imported, reload("round")] {
-        assert_ne!(model.learning.practice().mastery, new_model().learning.practice().mastery);
-        assert_eq!(model.learning.progress.write(), specimen("f4a55bbd/progress.txt"));
+        assert_ne!(model.lesson.practice().mastery, new_model().lesson.practice().mastery);
+        assert_eq!(model.lesson.progress.write(), specimen("f4a55bbd/progress.txt"));
     }
 }

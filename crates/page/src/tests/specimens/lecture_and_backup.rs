@@ -33,6 +33,6 @@ fn a_lecture_arrives_from_its_link_and_from_its_file() {
 fn progress_keeps_its_answers_about_timers_the_disk_and_replies() {
     let mut model = new_model();
     update(&mut model, open_file("progress.txt"));
-    assert_ne!(model.learning.practice().mastery, new_model().learning.practice().mastery);
-    assert_eq!(model.learning.progress.write(), specimen("f4dc7ca0/progress.txt"));
+    assert_ne!(model.lesson.practice().mastery, new_model().lesson.practice().mastery);
+    assert_eq!(model.lesson.progress.write(), specimen("f4dc7ca0/progress.txt"));
 }

@@ -24,10 +24,10 @@ fn check_run(name: &str, text: String) {
     let second = open("run.raft", saved_run::write(&first));
     for mut model in [first, second] {
         update(&mut model, Msg::Latest);
-        model.player.seek(model.latest);
-        assert_eq!(model.player.digest().to_string(), find_digest(name), "{name}");
-        assert!(!model.player.is_foreign());
-        for branch in model.branches.all.iter().filter(|branch| branch.id != model.branches.open) {
+        model.run.player.seek(model.run.latest);
+        assert_eq!(model.run.player.digest().to_string(), find_digest(name), "{name}");
+        assert!(!model.run.player.is_foreign());
+        for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
             let mut player = Player::open((*branch.run).clone()).unwrap();
             player.run_to(branch.latest);
             assert_eq!(player.digest().to_string(), find_digest(&format!("{name}#{}", branch.id)));
@@ -58,10 +58,10 @@ fn the_runs_of_a_lecture_keep_their_digests() {
 #[test]
 fn waiting_commands_do_what_they_would_have_done() {
     let mut model = reload("branches");
-    assert_eq!(model.player.digest().to_string(), find_digest("stored/Run-2"));
+    assert_eq!(model.run.player.digest().to_string(), find_digest("stored/Run-2"));
     enter(&mut model, "heal");
     enter(&mut model, "run 3s");
-    assert_eq!(model.player.digest().to_string(), find_digest("runs/waiting-sent.raft"));
+    assert_eq!(model.run.player.digest().to_string(), find_digest("runs/waiting-sent.raft"));
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn lines_that_are_added_to_an_old_run_have_the_new_meanings() {
         enter(&mut model, line);
     }
     assert_eq!(statements(&model).last().unwrap(), "partition S1 | S2 S3");
-    assert!(model.transcript.to_text().contains("lock has expired"));
+    assert!(model.run.transcript.to_text().contains("lock has expired"));
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn a_converted_run_is_a_copy_of_the_old_one_and_keeps_its_deleted_ending() {
     let ending = format!("# No stop after: {}\n", hash_text("partition S1"));
     let old = format!("{header}{ending}cluster 3\nseed 1\nat 1s/0 partition S1\nat 2s\n");
     let model = open("old.raft", old.clone());
-    assert_eq!(model.demo.no_ending_after, Some(hash_text("partition S1 | S2 | S3")));
+    assert_eq!(model.run.demo.no_ending_after, Some(hash_text("partition S1 | S2 | S3")));
     let converted = saved_run::write(&model);
     assert!(saved_run::is_copy_of(&old, &converted));
     assert!(!saved_run::is_copy_of(&old.replace("S1", "S2"), &converted));
@@ -91,8 +91,8 @@ fn links_keep_their_digests() {
     for name in ["commands", "deadline", "demo", "locked", "partition"] {
         let name = format!("links/{name}.txt");
         let mut model = page_fixture::at_address(specimen(&format!("1884b4c1/{name}")).trim());
-        model.player.run_to(model.latest);
-        assert_eq!(model.player.digest().to_string(), find_digest(&name), "{name}");
+        model.run.player.run_to(model.run.latest);
+        assert_eq!(model.run.player.digest().to_string(), find_digest(&name), "{name}");
     }
 }
 
@@ -117,8 +117,8 @@ fn a_tab_reopens_with_its_other_branch() {
 #[test]
 fn an_own_lesson_plays_as_its_author_saw_it() {
     let mut model = page_fixture::at_address(specimen("1884b4c1/own-lesson.txt").trim());
-    for effect in std::mem::take(&mut model.errands) {
-        if let SideEffect::Judge(texts) = effect {
+    for effect in std::mem::take(&mut model.effects) {
+        if let Effect::Judge(texts) = effect {
             update(&mut model, Msg::Draft(PreviewMsg::Judged(Some(json::preview(&texts)))));
         }
     }
@@ -130,7 +130,7 @@ fn an_own_lesson_plays_as_its_author_saw_it() {
     for msg in [question, LessonMsg::Skip, LessonMsg::Answer(Some(0)), LessonMsg::Skip] {
         update(&mut model, Msg::Learn(msg));
     }
-    assert_eq!(model.learning.at.answer, AnswerState::Told(Some(0), vec![true, false]));
+    assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(0), vec![true, false]));
 }
 
 #[test]
@@ -138,9 +138,9 @@ fn the_links_for_homework_a_result_and_a_puzzle_open() {
     let addresses = specimen("1884b4c1/addresses.txt");
     let visit =
         |name| open_address(addresses.lines().find_map(|line| line.strip_prefix(name)).unwrap().trim());
-    assert_eq!(visit("homework").learning.homework, ["elect-s3", "stop-the-service"]);
+    assert_eq!(visit("homework").lesson.homework, ["elect-s3", "stop-the-service"]);
     let mut result = visit("result");
     update(&mut result, Msg::Learn(LessonMsg::JudgeNext));
-    assert!(result.learning.results.as_ref().unwrap().verdicts[0].is_ok());
+    assert!(result.lesson.results.as_ref().unwrap().verdicts[0].is_ok());
     assert_eq!(visit("puzzle").puzzles.unwrap().solution().table.logs, [&[1, 2, 4][..], &[1, 2], &[1, 3]]);
 }

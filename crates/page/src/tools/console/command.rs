@@ -26,7 +26,6 @@ use crate::script::parse::parse_lines;
 use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
-use crate::time::seek::sync_with_player;
 use crate::tools::console::mistakes;
 use crate::tools::find::palette;
 use crate::words::language::phrase;
@@ -40,14 +39,14 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
     if let Some(succeeded) = page_commands::run(model, text) {
         return succeeded;
     }
-    match parse(&model.player.checked().cluster, text) {
+    match parse(&model.run.player.checked().cluster, text) {
         Ok(lines) => lines.is_empty() || run_parsed(model, text, lines),
         Err(error) => {
-            let number = model.talk.total_lines();
+            let number = model.run.console.total_lines();
             let fault = ErrorSpan { column: error.column, length: error.length };
             print_line(model, LineContent::Typed { text: text.into(), fault: Some(fault) });
             report_mistake(model, text, error);
-            Rc::make_mut(&mut model.talk).record_command(number, None);
+            Rc::make_mut(&mut model.run.console).record_command(number, None);
             false
         }
     }
@@ -57,35 +56,39 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
 fn run_parsed(model: &mut Model, text: &str, mut lines: Vec<Line>) -> bool {
     // The commands that run before this line's statement also come before it in the transcript.
     if let [Line::At { time, line: Some(_), .. }] = lines[..]
-        && !model.stage.is_idle()
+        && !model.run.stage.is_idle()
     {
         commands::release_until(model, time);
-        sync_with_player(model);
+        model.run.sync();
     }
-    let number = model.talk.total_lines();
+    let number = model.run.console.total_lines();
     print_line(model, LineContent::Typed { text: text.into(), fault: None });
-    let executed_before = model.player.executed_statement_count();
+    let executed_before = model.run.player.executed_statement_count();
     for line in &mut lines {
-        requests::fit_typed(&model.learning, &model.player.checked().cluster, text, line);
+        requests::fit_typed(&model.lesson, &model.run.player.checked().cluster, text, line);
         let mistake =
-            if let Line::Act(it) = line { mistakes::of_type(&model.frame.cluster, it) } else { None };
+            if let Line::Act(it) = line { mistakes::of_type(&model.run.frame.cluster, it) } else { None };
         execute(model, line.clone());
         if let Some(correction) = mistake.and_then(describe_correction) {
             print_line(model, LineContent::Remark(correction));
         }
     }
     script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
-    let succeeded = model.talk.has_succeeded(number);
+    let succeeded = model.run.console.has_succeeded(number);
     // A line that only lets time pass needs no answer, because the clock shows the result.
     let passes_time = matches!(
         lines[..],
         [Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { line: None, .. }]
     );
     if !(passes_time && succeeded) {
-        let has_executed = model.player.executed_statement_count() > executed_before;
+        let has_executed = model.run.player.executed_statement_count() > executed_before;
         let is_partly_done = !succeeded && lines.len() > 1 && has_executed;
         let details = CommandDetails { is_partly_done, ..CommandDetails::default() };
-        Rc::make_mut(&mut model.talk).record_with_details(number, find_only_statement(&lines), details);
+        Rc::make_mut(&mut model.run.console).record_with_details(
+            number,
+            find_only_statement(&lines),
+            details,
+        );
     }
     succeeded
 }
@@ -103,12 +106,13 @@ fn find_only_statement(lines: &[Line]) -> Option<Statement> {
 /// unknown command, also names the palette item that best matches the text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn report_mistake(model: &mut Model, text: &str, error: Error) {
-    let correction = describe_correction(mistakes::of_syntax(&model.player.checked().cluster, text, &error));
+    let correction =
+        describe_correction(mistakes::of_syntax(&model.run.player.checked().cluster, text, &error));
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
     let similar = (is_unknown && correction.is_none()).then(|| palette::best_match(model, text)).flatten();
     let message = correction.unwrap_or_else(|| error.translate(text));
     if model.screen.tool() != Some(Tool::Commands) {
-        model.telling.refuse(model.now, &message);
+        model.run.caption.refuse(model.run.now, &message);
     }
     print_line(model, LineContent::Error(message));
     if let Some(name) = similar {
@@ -143,28 +147,31 @@ pub(super) fn expects_refusal(text: &str) -> bool {
 }
 
 fn execute(model: &mut Model, line: Line) {
-    lesson::consequence::finish_delivery(&mut model.playhead());
+    lesson::consequence::finish_delivery(&mut model.run);
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
-        model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
+        model.run.last_statement = LastStatement {
+            asker: model.run.last_statement.asker,
+            ..LastStatement::since(&model.run.player)
+        };
     }
     match line {
         Line::Act(statement) => commands::submit(model, statement, Manner::Scripted),
         Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if model.is_live() => {
             print_line(model, LineContent::Refused(phrase!("console.real_time").text().into()))
         }
-        Line::Run(span) => go_to(model, model.goal.unwrap_or(model.now) + span),
+        Line::Run(span) => go_to(model, model.run.goal.unwrap_or(model.run.now) + span),
         Line::RunUntil { condition, within } => {
             run_until(model, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))
         }
         Line::Step(events) => step(model, events),
-        Line::At { time, .. } if time < model.now => {
+        Line::At { time, .. } if time < model.run.now => {
             let back = clock::seconds(time);
             print_line(model, LineContent::Refused(phrase!("console.past", time = back).to_string()));
         }
         Line::At { time, line, .. } => {
             go_to(model, time);
             match line {
-                Some(_) if model.goal.is_some() => {
+                Some(_) if model.run.goal.is_some() => {
                     let far = phrase!("console.far").text();
                     print_line(model, LineContent::Refused(far.into()));
                 }
@@ -176,44 +183,46 @@ fn execute(model: &mut Model, line: Line) {
         Line::Case(_) => drop(start_new_run(model, setup_for_new_run(model))),
         Line::Given(given) => set_initial_state(model, given),
         Line::Saved(_) => print_line(model, LineContent::Refused(phrase!("console.real_run").text().into())),
-        Line::Expect(condition) => print_line(model, expect(&model.heard, &model.player, &condition)),
+        Line::Expect(condition) => {
+            print_line(model, expect(&model.run.last_statement, &model.run.player, &condition))
+        }
         Line::Help(topic) => print_line(model, help(topic.as_deref())),
     }
 }
 
 pub(super) fn print_line(model: &mut Model, words: LineContent) {
-    Rc::make_mut(&mut model.talk).append(model.now, words);
+    Rc::make_mut(&mut model.run.console).append(model.run.now, words);
 }
 
 fn go_to(model: &mut Model, time: Time) {
     commands::release_until(model, time);
-    model.playhead().seek_towards(Moment::end_of(time));
-    model.telling.allow_replacement();
-    sync_with_player(model);
+    model.run.seek_towards(Moment::end_of(time));
+    model.run.caption.allow_replacement();
+    model.run.sync();
 }
 
 fn step(model: &mut Model, events: u64) {
-    model.playhead().pause_to_look();
+    model.run.pause_to_look();
     let mut left = events.min(MAX_STATEMENT_EVENTS);
-    while left > 0 && model.player.step() {
+    while left > 0 && model.run.player.step() {
         commands::release_during_jump(model);
         left -= 1;
     }
-    sync_with_player(model);
+    model.run.sync();
 }
 
 fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
-    let end = model.now + within;
+    let end = model.run.now + within;
     let mut left = MAX_STATEMENT_EVENTS;
-    let mut found = model.heard.check(&model.player, condition);
-    while found.is_err() && left > 0 && model.player.next_at().is_some_and(|at| at <= end) {
-        model.player.step();
+    let mut found = model.run.last_statement.check(&model.run.player, condition);
+    while found.is_err() && left > 0 && model.run.player.next_at().is_some_and(|at| at <= end) {
+        model.run.player.step();
         commands::release_during_jump(model);
         left -= 1;
-        found = model.heard.check(&model.player, condition);
+        found = model.run.last_statement.check(&model.run.player, condition);
     }
-    model.telling.allow_replacement();
-    sync_with_player(model);
+    model.run.caption.allow_replacement();
+    model.run.sync();
     if let Err(found) = found {
         print_line(model, LineContent::Refused(phrase!("console.late", found = found).to_string()));
     }
@@ -232,9 +241,9 @@ fn set_initial_state(model: &mut Model, given: Given) {
     if assignment::forbids(model, &Msg::Stage(StageMsg::EditLogs)) {
         return;
     }
-    let present = starting_logs::read(&model.frame.cluster);
+    let present = starting_logs::read(&model.run.frame.cluster);
     let given = starting_logs::with_known_commands(given, &present);
-    if model.now > Time(0) && model.learning.link.is_none() && model.stepping.is_none() {
+    if model.run.now > Time(0) && model.lesson.link.is_none() && model.run.script.is_none() {
         let setup = starting_logs::setup(model, &present, Some(given));
         let refusal = starting_logs::start(model, setup, &present.table.down).err();
         return refusal.into_iter().for_each(|why| print_line(model, LineContent::Refused(why)));
@@ -244,12 +253,12 @@ fn set_initial_state(model: &mut Model, given: Given) {
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
     let earlier: Vec<Statement> =
-        model.player.recording().acts.iter().map(|act| act.statement.clone()).collect();
-    let is_at_beginning = model.latest == Time(0) && !model.player.recording().is_real();
+        model.run.player.recording().acts.iter().map(|act| act.statement.clone()).collect();
+    let is_at_beginning = model.run.latest == Time(0) && !model.run.player.recording().is_real();
     if start_new_run(model, setup) && is_at_beginning {
         // Apply the earlier statements again, and skip any that the new initial state refuses.
-        earlier.into_iter().for_each(|statement| drop(model.player.act(statement)));
-        sync_with_player(model);
+        earlier.into_iter().for_each(|statement| drop(model.run.player.act(statement)));
+        model.run.sync();
     }
 }
 
@@ -257,7 +266,7 @@ fn set_initial_state(model: &mut Model, given: Given) {
 /// if time has passed in the run, or if the cluster shrinks.
 fn resized_setup(model: &Model, servers: u16) -> Setup {
     let mut setup = setup_for_new_run(model);
-    if model.latest > Time(0) || servers < setup.servers {
+    if model.run.latest > Time(0) || servers < setup.servers {
         setup.given.clear();
     }
     Setup { servers, ..setup }
@@ -265,20 +274,20 @@ fn resized_setup(model: &Model, servers: u16) -> Setup {
 
 /// Returns the set-up from which a new run starts. That of real servers only fits their own run.
 fn setup_for_new_run(model: &Model) -> Setup {
-    let run = model.player.recording();
+    let run = model.run.player.recording();
     if run.is_real() { Setup { servers: run.setup.servers, ..Setup::default() } } else { run.setup.clone() }
 }
 
 /// Replaces the run with a new one, keeping the console and the layout. Returns false if the set-up is refused.
 fn start_new_run(model: &mut Model, setup: Setup) -> bool {
-    let was_real = model.player.recording().is_real();
+    let was_real = model.run.player.recording().is_real();
     // At time 0, the lines of one set-up are still arriving.
-    let is_worth_keeping = model.latest > Time(0)
-        && model.stepping.is_none()
+    let is_worth_keeping = model.run.latest > Time(0)
+        && model.run.script.is_none()
         && autosave::has_own_statements(model)
         && autosave::needs_saving(model);
     let earlier_run = is_worth_keeping.then(|| saved_run::write(model));
-    let dropped = model.stage.queue.describe_dropping();
+    let dropped = model.run.stage.queue.describe_dropping();
     if let Err(refused) = branches::replace_run(model, |model| model.begin(setup)) {
         print_line(model, LineContent::Refused(refused.to_string()));
         return false;

@@ -6,7 +6,7 @@ use crate::base::direction::Direction;
 use crate::model::Model;
 use crate::model::console::ConsoleState;
 use crate::model::console::suggestions::Suggestions;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::script::{self, KnownNames};
 use crate::sim::cluster::Cluster;
 use crate::tools::console::command::{self, page_commands};
@@ -18,17 +18,17 @@ use crate::model::editing::Edit;
 
 /// Applies an edit to the command line. Lines that it runs are run exactly as they are written.
 pub fn edit(model: &mut Model, edit: Edit) {
-    let cluster = &model.frame.cluster;
-    let console = Rc::make_mut(&mut model.talk);
+    let cluster = &model.run.frame.cluster;
+    let console = Rc::make_mut(&mut model.run.console);
     match edit {
         Edit::Type(text) => {
             // A fast typist has begun the next line before the field was released.
-            model.errands.retain(|effect| text.is_empty() || !matches!(effect, SideEffect::LeaveLine));
+            model.effects.retain(|effect| text.is_empty() || !matches!(effect, Effect::LeaveLine));
             console.type_in(text);
             update_suggestions(console, cluster);
         }
         Edit::Enter => match console.offers.chosen {
-            Some(index) => accept_suggestion(console, cluster, &mut model.errands, index),
+            Some(index) => accept_suggestion(console, cluster, &mut model.effects, index),
             None => {
                 let text = take_text(console);
                 run_text(model, &text);
@@ -38,30 +38,30 @@ pub fn edit(model: &mut Model, edit: Edit) {
             console.offers.choose(direction)
         }
         Edit::Walk(direction) => console.recall(direction),
-        Edit::Complete => complete(console, cluster, &mut model.errands),
-        Edit::Take(index) => accept_suggestion(console, cluster, &mut model.errands, index),
+        Edit::Complete => complete(console, cluster, &mut model.effects),
+        Edit::Take(index) => accept_suggestion(console, cluster, &mut model.effects, index),
         Edit::Close => console.offers = Suggestions::default(),
         Edit::Search => console.offers = Suggestions::of_history(&console.input, &console.history),
         Edit::Paste(text) => run_text(model, &text),
         Edit::Draft(text) => {
             console.type_in(text);
             update_suggestions(console, cluster);
-            go_to_command(&mut model.errands, &model.screen, &model.learning);
+            go_to_command(&mut model.effects, &model.screen, &model.lesson);
         }
         Edit::Hear(text) => {
             command::run_command_line(model, &text);
-            go_to_console(&mut model.screen, &mut model.errands, &model.learning);
+            go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
         }
-        Edit::Copy => copy(model, &model.talk.text()),
+        Edit::Copy => copy(model, &model.run.console.text()),
         Edit::Clear => console.clear(),
     }
 }
 
 /// Copies a transcript to the clipboard, under a line that names the rules that are off.
 pub fn copy(model: &mut Model, text: &str) {
-    Rc::make_mut(&mut model.talk).copied = true;
-    let mark = words::modified(model.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
-    model.errands.push(SideEffect::Copy(mark.unwrap_or_default() + text));
+    Rc::make_mut(&mut model.run.console).copied = true;
+    let mark = words::modified(model.run.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
+    model.effects.push(Effect::Copy(mark.unwrap_or_default() + text));
 }
 
 /// Recomputes the suggestions for the current input.
@@ -81,12 +81,7 @@ fn update_suggestions(console: &mut ConsoleState, cluster: &Cluster) {
     };
 }
 
-fn accept_suggestion(
-    console: &mut ConsoleState,
-    cluster: &Cluster,
-    effects: &mut Vec<SideEffect>,
-    index: usize,
-) {
+fn accept_suggestion(console: &mut ConsoleState, cluster: &Cluster, effects: &mut Vec<Effect>, index: usize) {
     if let Some(line) = console.offers.apply(&console.input, index) {
         let of_history = console.offers.of_history;
         console.type_in(line);
@@ -95,11 +90,11 @@ fn accept_suggestion(
             update_suggestions(console, cluster);
         }
     }
-    effects.push(SideEffect::FocusCommand);
+    effects.push(Effect::FocusCommand);
 }
 
 /// Completes the last word as far as it is unambiguous, or else selects the first suggestion.
-fn complete(console: &mut ConsoleState, cluster: &Cluster, effects: &mut Vec<SideEffect>) {
+fn complete(console: &mut ConsoleState, cluster: &Cluster, effects: &mut Vec<Effect>) {
     // The suggestions may be stale, because the run continues while the user types.
     if console.offers.chosen.is_none() {
         update_suggestions(console, cluster);
@@ -128,5 +123,5 @@ fn take_text(console: &mut ConsoleState) -> String {
 
 fn run_text(model: &mut Model, text: &str) {
     pasting::run(model, text, command::run_command_line);
-    model.errands.push(SideEffect::KeepHistory);
+    model.effects.push(Effect::KeepHistory);
 }

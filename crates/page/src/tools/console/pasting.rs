@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::commands::queue;
 use crate::model::Model;
 use crate::model::console::line::LineContent;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::model::stage::{Mistake, PlannedLine, RunnableLines};
 use crate::run::branches::undo;
 use crate::script::Error;
@@ -32,8 +32,8 @@ type LineRunner = fn(&mut Model, &str) -> bool;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run(model: &mut Model, text: &str, run_line: LineRunner) {
     let text = text.trim_end();
-    model.stage.mistake = None;
-    Rc::make_mut(&mut model.talk).take_input();
+    model.run.stage.mistake = None;
+    Rc::make_mut(&mut model.run.console).take_input();
     let paste = paste::read_all(command::without_slash(text));
     let answers = paste.answers;
     let is_one_line = paste.lines.len() + paste.problems.len() <= 1 && !text.contains('\n');
@@ -51,17 +51,18 @@ pub fn run(model: &mut Model, text: &str, run_line: LineRunner) {
 
 /// Runs the lines that the stage's mistake offers in place of the text on the command line.
 pub fn run_rest(model: &mut Model, run_line: LineRunner) {
-    let Some((_, rest)) = model.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
+    let Some((_, rest)) = model.run.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
     // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
-    let text = model.talk.input.clone();
-    Rc::make_mut(&mut model.talk).take_input();
-    model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+    let text = model.run.console.input.clone();
+    Rc::make_mut(&mut model.run.console).take_input();
+    model.effects.extend([Effect::FillLine, Effect::KeepHistory]);
     run_lines(model, &text, &rest.lines, 0, run_line);
     // After a refusal, the whole text is back on the command line. After a failed `expect`, a part of it is.
-    if let Some(first) = rest.kept_from.filter(|_| model.talk.input != text) {
-        let kept = Vec::from_iter(model.talk.input.lines().chain(text.lines().skip(first - 1))).join("\n");
+    if let Some(first) = rest.kept_from.filter(|_| model.run.console.input != text) {
+        let kept =
+            Vec::from_iter(model.run.console.input.lines().chain(text.lines().skip(first - 1))).join("\n");
         let remark = || Mistake::new(None, phrase!("paste.kept", n = first).to_string());
-        let mistake = model.stage.mistake.take().unwrap_or_else(remark);
+        let mistake = model.run.stage.mistake.take().unwrap_or_else(remark);
         keep(model, kept, mistake);
     }
 }
@@ -69,7 +70,7 @@ pub fn run_rest(model: &mut Model, run_line: LineRunner) {
 /// Returns the mistake of a line that names an unknown server or client. Which ones exist depends on the lines before
 /// it, and on the commands that were waiting, so this is checked just before the line runs.
 fn find_unknown_name(model: &Model, text: &str) -> Option<Mistake> {
-    let cluster = &model.player.checked().cluster;
+    let cluster = &model.run.player.checked().cluster;
     let text = command::without_slash(text);
     let error = parse_after_queue(model, text).err().filter(|_| page_commands::check(text).is_none())?;
     Some(mistakes::of_syntax(cluster, text, &error))
@@ -77,11 +78,11 @@ fn find_unknown_name(model: &Model, text: &str) -> Option<Mistake> {
 
 /// Like [`command::parse`], but a change of members may also name the servers that the changes before it will add.
 pub fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, Error> {
-    let cluster = &model.player.checked().cluster;
+    let cluster = &model.run.player.checked().cluster;
     command::parse(cluster, text).or_else(|error| {
         let lines = crate::script::parse_typed(text)?;
         let mut names = command::known_names(cluster);
-        for change in model.stage.queue.statements().filter(|it| queue::is_change(it)) {
+        for change in model.run.stage.queue.statements().filter(|it| queue::is_change(it)) {
             names.learn(&Line::Act(change.clone()));
         }
         for line in &lines {
@@ -165,9 +166,9 @@ fn describe_problems(text: &str, problems: &[Problem]) -> String {
 
 /// Puts a text back on the command line, and shows the mistake under it.
 fn keep(model: &mut Model, text: String, mistake: Mistake) {
-    Rc::make_mut(&mut model.talk).type_in(text);
-    model.stage.mistake = Some(mistake);
-    model.errands.push(SideEffect::FillLine);
+    Rc::make_mut(&mut model.run.console).type_in(text);
+    model.run.stage.mistake = Some(mistake);
+    model.effects.push(Effect::FillLine);
 }
 
 /// Runs lines that parse. If a line names an unknown server or client, or the cluster refuses a statement, everything is
@@ -182,8 +183,8 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
         if has_undo {
             undo::end_step(model);
         }
-        let first_id = model.stage.queue.next_id();
-        Rc::make_mut(&mut model.talk).add_to_history(&line.text);
+        let first_id = model.run.stage.queue.next_id();
+        Rc::make_mut(&mut model.run.console).add_to_history(&line.text);
         if let Some(note) = &line.note {
             print_note(model, &line.text, note);
             continue;
@@ -191,25 +192,25 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
         let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));
         let unknown_name = find_unknown_name(model, &line.text);
         if unknown_name.is_none()
-            && (run_line(model, &line.text) || is_expected && model.heard.refused.is_some())
+            && (run_line(model, &line.text) || is_expected && model.run.last_statement.refused.is_some())
         {
             // After another branch or run was opened, the ids begin again.
-            let next_id = model.stage.queue.next_id();
+            let next_id = model.run.stage.queue.next_id();
             last_ids.truncate(last_ids.partition_point(|id| *id < next_id));
             last_ids.extend((first_id..next_id).next_back());
             continue;
         }
-        let mistake = unknown_name.or_else(|| model.stage.mistake.take());
+        let mistake = unknown_name.or_else(|| model.run.stage.mistake.take());
         if mistake.is_none() && !is_statement(&line.text) {
             return stop(model, &lines[index..], text.lines().count());
         }
-        let refusal = || Mistake::new(None, model.talk.latest_error().unwrap_or_default().into());
+        let refusal = || Mistake::new(None, model.run.console.latest_error().unwrap_or_default().into());
         let Mistake { offer, reason, .. } = mistake.unwrap_or_else(refusal);
         take_back(model, before);
         let offers = Vec::from_iter(offer);
         return refuse(model, text, Problem { number: line.number, reason, offers, ..Problem::default() });
     }
-    if lines.len() != 1 && !model.stage.queue.add_paste(lines.len(), &last_ids) {
+    if lines.len() != 1 && !model.run.stage.queue.add_paste(lines.len(), &last_ids) {
         print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
     }
     if answers > 0 {
@@ -219,10 +220,10 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
 
 /// Prints a line that isn't run, with the page's own answer.
 fn print_note(model: &mut Model, text: &str, note: &str) {
-    let number = model.talk.total_lines();
+    let number = model.run.console.total_lines();
     print_line(model, LineContent::Asked(text.into()));
     print_line(model, LineContent::Remark(note.into()));
-    Rc::make_mut(&mut model.talk).record_command(number, None);
+    Rc::make_mut(&mut model.run.console).record_command(number, None);
 }
 
 fn is_statement(text: &str) -> bool {
@@ -234,7 +235,7 @@ fn is_statement(text: &str) -> bool {
 fn take_back(model: &mut Model, before: Model) {
     *model = before;
     // Copies of the model share this log, so it has the steps that were taken back.
-    model.trails.0.borrow_mut().sync(model.player.events());
+    model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
 }
 
 /// Reports that the first of the lines that are `left` has failed, in a text of `all` lines.
@@ -244,7 +245,7 @@ fn stop(model: &mut Model, left: &[PlannedLine], all: usize) {
         1 => phrase!("console.stopped.one"),
         more => phrase!("console.stopped.more", n = more),
     };
-    let cause = translate(model.talk.latest_error().unwrap_or_default());
+    let cause = translate(model.run.console.latest_error().unwrap_or_default());
     let place = phrase!("console.stopped", n = left[0].number, all = all, line = &left[0].text, rest = rest)
         .to_string();
     print_line(model, LineContent::Error(place.clone()));

@@ -18,7 +18,6 @@ use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
 use crate::time::notes;
-use crate::time::seek::sync_with_player;
 use crate::tools::script_link::describe_wrong_lines;
 use crate::words::language::phrase;
 
@@ -37,12 +36,12 @@ const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
 pub fn update(model: &mut Model, lines: ScriptMsg) {
-    let Some(stepping) = model.stepping.clone() else { return };
+    let Some(stepping) = model.run.script.clone() else { return };
     match lines {
         ScriptMsg::Close => {
             stop(model);
-            model.stepping = None;
-            model.script = Rc::default();
+            model.run.script = None;
+            model.run.script_progress = Rc::default();
         }
         ScriptMsg::Stop => stop(model),
         ScriptMsg::Case(place) => {
@@ -56,10 +55,10 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
                 let _ = branches::replace_run(model, |model| open_case(model, case));
             }
         }
-        ScriptMsg::Next if model.goal.is_some() => {} // Wait until the current seek has finished.
+        ScriptMsg::Next if model.run.goal.is_some() => {} // Wait until the current seek has finished.
         ScriptMsg::Next => {
             line::run_next(model);
-            if model.script.unfinished.is_some() {
+            if model.run.script_progress.unfinished.is_some() {
                 start(model, true);
             }
         }
@@ -107,22 +106,23 @@ fn spell_statement(sources: &[Source], at: usize) -> String {
 /// Opens the run as a story once the script has ended, if it has captions.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open_story_at_end(model: &mut Model) {
-    let has_ended = model.stepping.as_ref().is_some_and(|script| script.next().is_none() && !script.goes);
+    let has_ended = model.run.script.as_ref().is_some_and(|script| script.next().is_none() && !script.goes);
     let has_story = has_ended && notes::exist(model);
-    let progress = Rc::make_mut(&mut model.script);
+    let progress = Rc::make_mut(&mut model.run.script_progress);
     progress.opens_story = !has_ended;
     if has_story {
-        model.stepping = None;
+        model.run.script = None;
         notes::open_at_first(model);
-        model.notice = describe_wrong_lines(&model.script.failures).map(|text| Notice { text, offer: None });
+        model.notice = describe_wrong_lines(&model.run.script_progress.failures)
+            .map(|text| Notice { text, offer: None });
     }
 }
 
 /// Replaces the run with the script's cluster, and runs the script line by line.
 pub fn open_case(model: &mut Model, script: ScriptRunner) -> Result<(), String> {
     model.begin(script.setup.clone()).map_err(|refused| refused.to_string())?;
-    Rc::make_mut(&mut model.talk).clear();
-    model.playback.pause(Pause::Waiting);
+    Rc::make_mut(&mut model.run.console).clear();
+    model.run.playback.pause(Pause::Waiting);
     // A script that only sets the cluster up has no lines to step through.
     if !script.lines.is_empty() || script.cases.is_some() || script.failed.is_some() {
         open_and_run(model, script);
@@ -133,7 +133,7 @@ pub fn open_case(model: &mut Model, script: ScriptRunner) -> Result<(), String> 
 /// Opens a script and runs it. Asks first if it is very long.
 pub fn open_and_run(model: &mut Model, stepping: ScriptRunner) {
     let count = stepping.lines.len();
-    model.stepping = Some(Rc::new(stepping));
+    model.run.script = Some(Rc::new(stepping));
     if count <= MAX_AUTORUN_LINES {
         return run_remaining(model);
     }
@@ -151,19 +151,19 @@ fn run_remaining(model: &mut Model) {
 
 /// Lets the script go on in the next frames.
 fn start(model: &mut Model, stops_after_line: bool) {
-    model.stepping.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = true);
-    Rc::make_mut(&mut model.script).stops_after_line = stops_after_line;
+    model.run.script.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = true);
+    Rc::make_mut(&mut model.run.script_progress).stops_after_line = stops_after_line;
 }
 
 /// Returns whether a script is running.
 pub fn is_running(model: &Model) -> bool {
-    model.runs_script()
+    model.run.runs_script()
 }
 
 /// Stops the running script, if there is one.
 pub fn stop(model: &mut Model) {
     if is_running(model) {
-        model.stepping.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = false);
+        model.run.script.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = false);
         autosave::schedule_save(model);
     }
 }
@@ -176,24 +176,26 @@ pub fn run_batch(model: &mut Model) {
     while lines < MAX_LINES_PER_FRAME
         && last_event_id(model).saturating_sub(first) < MAX_EVENTS_PER_FRAME
         && is_running(model)
-        && model.goal.is_none()
+        && model.run.goal.is_none()
     {
-        let left = model.stepping.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
-        model.hurries = left > UNBATCHED_LINES;
+        let left = model.run.script.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
+        model.run.is_batching = left > UNBATCHED_LINES;
         undo::end_step(model);
-        if !line::run_next(model) || model.script.stops_after_line && model.script.unfinished.is_none() {
+        if !line::run_next(model)
+            || model.run.script_progress.stops_after_line && model.run.script_progress.unfinished.is_none()
+        {
             stop(model);
         }
         lines += 1;
     }
-    model.hurries = false;
-    sync_with_player(model);
-    if model.script.opens_story {
+    model.run.is_batching = false;
+    model.run.sync();
+    if model.run.script_progress.opens_story {
         open_story_at_end(model);
     }
 }
 
 /// Returns the id of the latest event.
 fn last_event_id(model: &Model) -> u64 {
-    model.player.events().last().map_or(0, |event| event.id.0)
+    model.run.player.events().last().map_or(0, |event| event.id.0)
 }

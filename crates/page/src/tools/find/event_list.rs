@@ -11,7 +11,7 @@ use crate::commands::statements::apply_from_ui;
 use crate::model::Model;
 use crate::model::explain::ExplainMsg;
 use crate::model::layout::Tool;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::run::notes;
 use crate::sim::statement::Statement;
 use crate::tools::find::explain;
@@ -22,30 +22,35 @@ use crate::model::event_list::{EventList, EventListMsg, ScanStatus};
 pub fn update(model: &mut Model, browse: EventListMsg) {
     match browse {
         EventListMsg::Filter(filter) => {
-            model.listing = Rc::new(EventList { filter, ..EventList::default() });
-            model.found = EventMatches::default();
+            model.run.event_list = Rc::new(EventList { filter, ..EventList::default() });
+            model.run.event_matches = EventMatches::default();
         }
-        EventListMsg::Earlier => model.found.page(-1),
-        EventListMsg::Later => model.found.page(1),
+        EventListMsg::Earlier => model.run.event_matches.page(-1),
+        EventListMsg::Later => model.run.event_matches.page(1),
         EventListMsg::Choose(event) => {
             explain::update(model, ExplainMsg::Go(event));
             // The list stays open. The headline describes the event, and its *Why?* explains it.
-            model.guide.shows_events = true;
+            model.run.guide.shows_events = true;
         }
         EventListMsg::Note(text) => pause_and_add(model, text.trim()),
         EventListMsg::Forget(event) => notes::delete(model, event),
         EventListMsg::Write => {
-            model.playhead().pause_to_look();
+            model.run.pause_to_look();
             model.screen.open_tool(Tool::Events);
-            model.errands.push(SideEffect::FocusNote);
+            model.effects.push(Effect::FocusNote);
         }
     }
 }
 
 /// Pauses and adds a note at the playhead, in place of one that is exactly there. An empty note is a bookmark.
 fn pause_and_add(model: &mut Model, text: &str) {
-    model.playhead().pause_to_look();
-    let here = model.player.events().last().filter(|event| event.at == model.now && note_of(event).is_some());
+    model.run.pause_to_look();
+    let here = model
+        .run
+        .player
+        .events()
+        .last()
+        .filter(|event| event.at == model.run.now && note_of(event).is_some());
     if let Some(event) = here.map(|event| event.id) {
         if text.is_empty() {
             return;
@@ -60,13 +65,16 @@ pub fn sync(model: &mut Model) {
     if model.screen.tool() != Some(Tool::Events) {
         return;
     }
-    let is_paused = !model.playback.is_advancing() && model.goal.is_none() && !model.viewport.is_scrubbing();
-    if let Some(listing) = model.found.sync(&model.player, &model.listing.filter, is_paused) {
-        model.listing = Rc::new(listing);
+    let is_paused =
+        !model.run.playback.is_advancing() && model.run.goal.is_none() && !model.run.viewport.is_scrubbing();
+    if let Some(listing) =
+        model.run.event_matches.sync(&model.run.player, &model.run.event_list.filter, is_paused)
+    {
+        model.run.event_list = Rc::new(listing);
     }
 }
 
 /// Returns whether the list is still scanning the run and needs more animation frames.
 pub fn is_scanning(model: &Model) -> bool {
-    model.screen.tool() == Some(Tool::Events) && model.listing.farther == ScanStatus::Looks
+    model.screen.tool() == Some(Tool::Events) && model.run.event_list.farther == ScanStatus::Looks
 }

@@ -7,7 +7,8 @@ use crate::commands::statements;
 use crate::model::Model;
 use crate::model::console::line::LineContent;
 use crate::model::layout::Tool;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;
 use crate::raft::rules::Rule;
@@ -15,8 +16,6 @@ use crate::run::autosave;
 use crate::run::branches;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
-use crate::time::playhead::{Playhead, playhead};
-use crate::time::seek::sync_with_player;
 use crate::why::{self, Subject};
 use crate::words;
 use crate::words::language::{Slot, name_rule, phrase};
@@ -26,40 +25,40 @@ use crate::model::explain::{ExplainMsg, OpenExplanation};
 /// Applies a user action to the "Why?" view.
 pub fn update(model: &mut Model, msg: ExplainMsg) {
     match msg {
-        ExplainMsg::Selected => match model.selection.and_then(subject).or(caption_subject(model)) {
+        ExplainMsg::Selected => match model.run.selection.and_then(subject).or(caption_subject(model)) {
             Some(subject) if !is_being_explained(model, subject) => {
-                show_explanation(&mut playhead!(model), &mut model.screen, subject)
+                show_explanation(&mut model.run, &mut model.screen, subject)
             }
             // The inspector shows nothing else for an event, so keep the answer open.
             Some(Subject::Event(_)) => {}
-            Some(_) => close(&mut model.screen, &mut model.asked, &mut model.selection),
+            Some(_) => close(&mut model.screen, &mut model.run.explanation, &mut model.run.selection),
             None => {}
         },
         ExplainMsg::Told => {
             if let Some(subject) = caption_subject(model) {
-                show_explanation(&mut playhead!(model), &mut model.screen, subject);
+                show_explanation(&mut model.run, &mut model.screen, subject);
             }
         }
-        ExplainMsg::Of(subject) => show_explanation(&mut playhead!(model), &mut model.screen, subject),
-        ExplainMsg::Go(event) => seek_to_cause(&mut model.playhead(), event),
+        ExplainMsg::Of(subject) => show_explanation(&mut model.run, &mut model.screen, subject),
+        ExplainMsg::Go(event) => seek_to_cause(&mut model.run, event),
         ExplainMsg::WhatIfNot(rule) => replay_without_rule(model, rule),
     }
 }
 
 fn is_being_explained(model: &Model, subject: Subject) -> bool {
-    model.asked.as_ref().is_some_and(|asked| asked.why.subject == subject)
+    model.run.explanation.as_ref().is_some_and(|asked| asked.why.subject == subject)
 }
 
 fn caption_subject(model: &Model) -> Option<Subject> {
-    selected_message(model).or(model.telling.event().map(Subject::Event))
+    selected_message(model).or(model.run.caption.event().map(Subject::Event))
 }
 
 /// Returns the selected message as the subject of *Why?*; `None` also if the answer could give a lesson's away.
 pub fn selected_message(model: &Model) -> Option<Subject> {
-    let Some(Selection::Message(id)) = model.selection else { return None };
+    let Some(Selection::Message(id)) = model.run.selection else { return None };
     // A held message stays selected while the run plays on.
-    let is_looked_at = model.has_menu() || !model.playback.playing;
-    (is_looked_at && !model.learning.is_asking()).then_some(Subject::Message(id))
+    let is_looked_at = model.has_menu() || !model.run.playback.playing;
+    (is_looked_at && !model.lesson.is_asking()).then_some(Subject::Message(id))
 }
 
 /// Returns the subject of "Why?" for a selected item.
@@ -75,23 +74,22 @@ pub fn subject(selection: Selection) -> Option<Subject> {
 }
 
 /// Explains `subject`, pauses the run and brings the answer into view.
-pub fn show_explanation(playhead: &mut Playhead, screen: &mut Screen, subject: Subject) {
+pub fn show_explanation(run: &mut Run, screen: &mut Screen, subject: Subject) {
     let events = match subject {
-        Subject::Event(_) => playhead.player.kept_events(),
-        _ => playhead.player.events(),
+        Subject::Event(_) => run.player.kept_events(),
+        _ => run.player.events(),
     };
-    let Some(why) = why::why_among(&playhead.frame.cluster, &playhead.frame.violations, events, subject)
-    else {
+    let Some(why) = why::why_among(&run.frame.cluster, &run.frame.violations, events, subject) else {
         return;
     };
     let event = why.event.and_then(|id| why::find(events, id));
     let news = event
         .map_or_else(Vec::new, |event| event.news.iter().map(|news| words::sentence(news).text).collect());
-    *playhead.asked = Some(Rc::new(OpenExplanation { why, news }));
+    run.explanation = Some(Rc::new(OpenExplanation { why, news }));
     if let Subject::Event(id) = subject {
-        *playhead.selection = Some(Selection::Event(id));
+        run.selection = Some(Selection::Event(id));
     }
-    playhead.playback.pause(Pause::Why);
+    run.playback.pause(Pause::Why);
     screen.open_tool(Tool::Why);
 }
 
@@ -104,49 +102,50 @@ fn close(screen: &mut Screen, asked: &mut Option<Rc<OpenExplanation>>, selection
 }
 
 /// Seeks to an event while keeping the answer open.
-fn seek_to_cause(playhead: &mut Playhead, event: EventId) {
-    playhead.playback.pause(Pause::Why);
-    let asked = playhead.asked.clone();
-    playhead.player.seek_event(event);
-    playhead.sync();
-    *playhead.asked = asked;
+fn seek_to_cause(run: &mut Run, event: EventId) {
+    run.playback.pause(Pause::Why);
+    let asked = run.explanation.clone();
+    run.player.seek_event(event);
+    run.sync();
+    run.explanation = asked;
 }
 
 /// Saves the run and opens a copy in which `rule` is switched off just before the explained event. A real run gets a
 /// simulated branch instead.
 fn replay_without_rule(model: &mut Model, rule: Rule) {
-    let Some(event) = model.asked.as_ref().and_then(|asked| asked.why.event) else { return };
+    let Some(event) = model.run.explanation.as_ref().and_then(|asked| asked.why.event) else { return };
     if rule.info().breaks.is_none() {
         return model
-            .telling
-            .refuse(model.now, &phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
+            .run
+            .caption
+            .refuse(model.run.now, &phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
     }
-    model.playback.pause(Pause::Waiting);
+    model.run.playback.pause(Pause::Waiting);
     model.screen.close_tool();
-    if model.player.recording().is_real() {
-        model.player.seek_event(EventId(event.0.saturating_sub(1)));
-        sync_with_player(model);
+    if model.run.player.recording().is_real() {
+        model.run.player.seek_event(EventId(event.0.saturating_sub(1)));
+        model.run.sync();
         return statements::apply_from_ui(model, Statement::Break(vec![rule]));
     }
-    let latest = model.latest;
+    let latest = model.run.latest;
     if !autosave::branch_off(model, &phrase!("why.without.name", rule = name_rule(rule)).to_string()) {
         return;
     }
     // The captions no longer hold without the rule.
     model.end_story();
     branches::push_step(model);
-    model.player.seek_event(EventId(event.0.saturating_sub(1)));
-    if let Err(refused) = model.player.insert_statement(Statement::Break(vec![rule])) {
-        model.telling.refuse(model.now, &refused.to_string());
+    model.run.player.seek_event(EventId(event.0.saturating_sub(1)));
+    if let Err(refused) = model.run.player.insert_statement(Statement::Break(vec![rule])) {
+        model.run.caption.refuse(model.run.now, &refused.to_string());
     }
-    (model.selection, model.asked) = (None, None);
-    model.telling = Default::default();
-    sync_with_player(model);
-    model.latest = latest.max(model.now);
-    let console = Rc::make_mut(&mut model.talk);
-    console.undo_after(model.now);
+    (model.run.selection, model.run.explanation) = (None, None);
+    model.run.caption = Default::default();
+    model.run.sync();
+    model.run.latest = latest.max(model.run.now);
+    let console = Rc::make_mut(&mut model.run.console);
+    console.undo_after(model.run.now);
     let remark =
         phrase!("open.without", name = &model.runs.name, rule = Slot::rule_names(&[rule])).to_string();
-    console.append(model.now, LineContent::Remark(remark));
-    model.errands.push(SideEffect::KeepRun);
+    console.append(model.run.now, LineContent::Remark(remark));
+    model.effects.push(Effect::KeepRun);
 }

@@ -25,8 +25,8 @@ const MAX_SCANNED_EVENTS: usize = 5_000;
 /// Returns the CSS selectors of everything to highlight.
 pub fn highlighted(model: &Model) -> Vec<String> {
     let mut lit: Vec<String> = Vec::new();
-    let selected = model.selection.filter(|selection| !is_future_event(model, *selection));
-    for selection in [selected, model.pointed].into_iter().flatten() {
+    let selected = model.run.selection.filter(|selection| !is_future_event(model, *selection));
+    for selection in [selected, model.run.hovered].into_iter().flatten() {
         lit.extend(selectors_for(model, selection));
     }
     lit.sort();
@@ -37,7 +37,7 @@ pub fn highlighted(model: &Model) -> Vec<String> {
 
 /// Returns whether the selection is an event after the playhead. It stays selected but is not highlighted.
 fn is_future_event(model: &Model, selection: Selection) -> bool {
-    let latest = model.frame.event.as_ref().map_or(EventId(0), |event| event.id);
+    let latest = model.run.frame.event.as_ref().map_or(EventId(0), |event| event.id);
     matches!(selection, Selection::Event(id) if id > latest)
 }
 
@@ -50,13 +50,13 @@ fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
             let about = events_of_entry(model, index).into_iter().flat_map(|event| event_selectors(event.id));
             std::iter::once(entry_selector(index)).chain(about).collect()
         }
-        Selection::Message(id) => match model.frame.cluster.network.in_flight.get(&id) {
+        Selection::Message(id) => match model.run.frame.cluster.network.in_flight.get(&id) {
             Some(flight) => {
                 [message_selectors(&flight.packet), event_selectors(flight.packet.sent_in)].concat()
             }
             None => vec![],
         },
-        Selection::Event(id) => match why::find(model.player.kept_events(), id) {
+        Selection::Event(id) => match why::find(model.run.player.kept_events(), id) {
             Some(found) => {
                 [related_selectors(found), write_selectors(model, id).unwrap_or_default()].concat()
             }
@@ -68,8 +68,8 @@ fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
 /// Returns selectors for the copies of the write that was sent in an event; `None` if the transcript has no such write.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn write_selectors(model: &Model, event: EventId) -> Option<Vec<String>> {
-    let cluster = &model.frame.cluster;
-    let mut items = model.transcript.items.iter().filter(|item| item.event == Some(event));
+    let cluster = &model.run.frame.cluster;
+    let mut items = model.run.transcript.items.iter().filter(|item| item.event == Some(event));
     let (client, sequence) = items.find_map(|item| item.answer().filter(|it| it.entry.is_some())?.call)?;
     let write = Trace::of(cluster, client, cluster.clients.get(&client)?.call(sequence)?);
     Some(write.copies().iter().map(|(server, index)| cell_selector(*server, *index)).collect())
@@ -83,7 +83,7 @@ pub fn events_of_entry(model: &Model, wanted: Index) -> Vec<&Event> {
         EventDetail::Applied { index, .. } => *index == wanted,
         _ => false,
     };
-    let latest = model.player.events().iter().rev().take(MAX_SCANNED_EVENTS);
+    let latest = model.run.player.events().iter().rev().take(MAX_SCANNED_EVENTS);
     let about = latest.filter(|event| event.news.iter().any(is_about));
     if model.needs_frames() { vec![] } else { about.take(MAX_SELECTORS / 4).collect() }
 }
@@ -187,7 +187,7 @@ pub fn parse_attribute(model: &Model, attribute: &str, value: &str) -> Option<Se
             Some(Selection::Entry(ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
         }
         "data-said" => {
-            let event = why::find(model.player.kept_events(), EventId(value.parse().ok()?))?;
+            let event = why::find(model.run.player.kept_events(), EventId(value.parse().ok()?))?;
             matches!(event.trigger, Trigger::Act(_)).then_some(Selection::Event(event.id))
         }
         _ => match value.split_at_checked(1)? {
@@ -213,7 +213,7 @@ pub fn format_attribute(selection: Selection) -> Option<String> {
 impl Selection {
     /// Returns whether the selected item exists at the current time.
     pub fn exists(self, model: &Model) -> bool {
-        self.exists_in(&model.frame, &model.player)
+        self.exists_in(&model.run.frame, &model.run.player)
     }
 
     /// Returns whether the selected item exists in a frame of the player's run.

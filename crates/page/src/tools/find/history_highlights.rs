@@ -20,11 +20,12 @@ pub struct Highlights {
 
 pub fn collect(model: &Model) -> Highlights {
     let mut found = Highlights::default();
-    let Some(figure) = model.viewport.figure() else { return found };
-    let find = |id: EventId| why::find(model.player.kept_events(), id);
-    let causes = model.asked.iter().flat_map(|asked| &asked.why.steps).filter_map(|step| find(step.event));
+    let Some(figure) = model.run.viewport.figure() else { return found };
+    let find = |id: EventId| why::find(model.run.player.kept_events(), id);
+    let causes =
+        model.run.explanation.iter().flat_map(|asked| &asked.why.steps).filter_map(|step| find(step.event));
     causes.for_each(|event| found.add_event(figure, event));
-    for selection in [model.selection, model.pointed].into_iter().flatten() {
+    for selection in [model.run.selection, model.run.hovered].into_iter().flatten() {
         match selection {
             Selection::Event(id) => find(id).into_iter().for_each(|event| found.add_event(figure, event)),
             Selection::Message(id) => found.lines.extend(figure.line_of(id)),
@@ -34,7 +35,7 @@ pub fn collect(model: &Model) -> Highlights {
             Selection::Server(_) | Selection::Link(_) | Selection::Client(_) => {}
         }
     }
-    if let Some(Selection::Event(id)) = model.pointed {
+    if let Some(Selection::Event(id)) = model.run.hovered {
         found.words =
             find(id).map(|event| format!("{}: {}", clock::seconds(event.at), words::caption(event).text));
     }

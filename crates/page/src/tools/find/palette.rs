@@ -14,7 +14,7 @@ pub use crate::model::palette::items::Item;
 use crate::activities::lesson;
 use crate::base::direction::Direction;
 use crate::model::Model;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::screen::Dialog;
 use crate::model::screen::Screen;
 use crate::model::stage::StageMsg;
@@ -85,7 +85,7 @@ pub fn rebuild(model: &mut Model) {
 pub struct ChosenAction {
     pub msg: Msg,
     /// Where to move the focus, or `None` to restore it.
-    pub focus: Option<SideEffect>,
+    pub focus: Option<Effect>,
 }
 
 /// Applies input to the palette. Returns the chosen action, if there is one.
@@ -106,9 +106,7 @@ pub fn apply_input(
             // Move the focus into a panel that was opened from the keyboard.
             let focus = match item.does {
                 Msg::Stage(StageMsg::OpenSection(_))
-                | Msg::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => {
-                    Some(SideEffect::FocusRail)
-                }
+                | Msg::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => Some(Effect::FocusRail),
                 _ => None,
             };
             return Some(ChosenAction { msg: item.does, focus });

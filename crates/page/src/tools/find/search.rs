@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::activities::story::failure::write_story;
 use crate::model::Model;
 use crate::model::layout::Tool;
-use crate::model::msg::SideEffect;
+use crate::model::msg::Effect;
 use crate::model::runs::RunsMsg;
 use crate::model::search::worker::{SearchRequest, WorkerReport};
 use crate::raft::rules::Rule;
@@ -20,7 +20,7 @@ use crate::model::search::{SearchMsg, SearchStatus};
 
 /// Applies a user action or a worker's report to the search.
 pub fn update(model: &mut Model, step: SearchMsg) {
-    let searching = Rc::make_mut(&mut model.searching);
+    let searching = Rc::make_mut(&mut model.search);
     match step {
         SearchMsg::Filter(text) => searching.filter = text,
         SearchMsg::Servers(servers) => searching.servers = servers,
@@ -32,7 +32,7 @@ pub fn update(model: &mut Model, step: SearchMsg) {
                 let runs = if let SearchStatus::Tries { runs, .. } = status { *runs } else { 0 };
                 *status = SearchStatus::Cancelled(runs);
             }
-            model.errands.push(SideEffect::EndSearch);
+            model.effects.push(Effect::EndSearch);
         }
         SearchMsg::Take => open_result(model),
         SearchMsg::Told(message) => on_worker_message(model, message),
@@ -40,7 +40,7 @@ pub fn update(model: &mut Model, step: SearchMsg) {
 }
 
 fn start_search(model: &mut Model, rule: Rule) {
-    let searching = Rc::make_mut(&mut model.searching);
+    let searching = Rc::make_mut(&mut model.search);
     searching.searches += 1;
     searching.latest = Some((rule, SearchStatus::Tries { runs: 0, best: None }));
     let order = SearchRequest {
@@ -50,13 +50,13 @@ fn start_search(model: &mut Model, rule: Rule) {
         budget: searching.runs,
         seed: searching.searches,
     };
-    model.errands.push(SideEffect::Search(order));
+    model.effects.push(Effect::Search(order));
     model.screen.open_tool(Tool::Rules);
-    model.guide.awaits_search = model.learning.task().is_none();
+    model.run.guide.awaits_search = model.lesson.task().is_none();
 }
 
 fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
-    let Some((_, status)) = &mut Rc::make_mut(&mut model.searching).latest else { return };
+    let Some((_, status)) = &mut Rc::make_mut(&mut model.search).latest else { return };
     let SearchStatus::Tries { runs, best } = status else { return };
     match message {
         Some(WorkerReport::Ready) => {}
@@ -65,16 +65,16 @@ fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
         Some(WorkerReport::Over(tried)) => {
             *runs = tried;
             match best {
-                Some(_) if model.guide.awaits_search => return open_result(model),
+                Some(_) if model.run.guide.awaits_search => return open_result(model),
                 // The visitor is in a task or has gone elsewhere, so the result waits in the tool *Rules*.
                 Some(best) => *status = SearchStatus::Waits { runs: tried, best: best.clone() },
                 None => *status = SearchStatus::Nothing(tried),
             }
-            model.errands.push(SideEffect::EndSearch);
+            model.effects.push(Effect::EndSearch);
         }
         None => {
             *status = SearchStatus::Failed;
-            model.errands.push(SideEffect::EndSearch);
+            model.effects.push(Effect::EndSearch);
         }
     }
 }
@@ -82,7 +82,7 @@ fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
 /// Opens the best run found and stops the worker.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn open_result(model: &mut Model) {
-    let Some((rule, status)) = model.searching.latest.clone() else { return };
+    let Some((rule, status)) = model.search.latest.clone() else { return };
     let (runs, best) = match status {
         SearchStatus::Tries { runs, best: Some(best) } | SearchStatus::Waits { runs, best } => (runs, best),
         _ => return,
@@ -97,12 +97,12 @@ fn open_result(model: &mut Model) {
         Some(_) => {
             notes::open_at_first(model);
         }
-        None => model.playhead().go_before_violation(),
+        None => model.run.go_before_violation(),
     }
     let status = match opened {
         true => SearchStatus::Opened { runs, events: best.events },
         false => SearchStatus::Waits { runs, best },
     };
-    Rc::make_mut(&mut model.searching).latest = Some((rule, status));
-    model.errands.push(SideEffect::EndSearch);
+    Rc::make_mut(&mut model.search).latest = Some((rule, status));
+    model.effects.push(Effect::EndSearch);
 }

@@ -67,7 +67,7 @@ fn name_target(model: &Model, target: Target) -> Option<String> {
         Target::Lesson { link, .. } => titles.get(&link.fragment()).cloned(),
         Target::Round(Source::Single(number)) => {
             let is_unknown =
-                matches!(&model.learning.bank, LoadState::Here(bank) if bank.get(number).is_none());
+                matches!(&model.lesson.bank, LoadState::Here(bank) if bank.get(number).is_none());
             (!is_unknown).then(|| phrase!("lecture.case", n = number).to_string())
         }
         Target::Puzzle(number) => number.map(|number| phrase!("puzzle.number", n = number).to_string()),
@@ -80,7 +80,7 @@ fn name_target(model: &Model, target: Target) -> Option<String> {
 /// Returns the item that would open what is on the screen; `None` if there can be no such item.
 pub fn find_shown(model: &Model) -> Option<Item> {
     let Some(both) = model.comparison_shown() else { return find_open(model) };
-    let change = both.other.to_change(model.branches.open);
+    let change = both.other.to_change(model.run.branches.open);
     let item = match both.other {
         // Only a saved run keeps its branches.
         OtherRun::Branch(_) | OtherRun::Branches(..) => {
@@ -111,11 +111,11 @@ fn find_open(model: &Model) -> Option<Item> {
         }
         Activity::Story(Story::Mistake(number)) => Item::of_address(&Source::Single(number).fragment()),
         Activity::Decide => {
-            Item::of_address(&Source::Single(model.round.as_ref()?.shown.as_ref()?.case.number).fragment())
+            Item::of_address(&Source::Single(model.practice.as_ref()?.shown.as_ref()?.case.number).fragment())
         }
         // The steps of a draft are only in this browser.
         Activity::Course if model.drafts.is_none() => {
-            Item::of_address(&model.learning.link.as_ref()?.fragment())
+            Item::of_address(&model.lesson.link.as_ref()?.fragment())
         }
         Activity::Story(Story::Solution) | Activity::Course | Activity::Puzzles | Activity::Live => {
             return None;

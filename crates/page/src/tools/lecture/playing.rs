@@ -14,8 +14,8 @@ use crate::model::compare_runs::{ComparedStop, ComparedView, ComparisonBookmark,
 use crate::model::lecture::item::Item;
 use crate::model::lecture::{Arrival, Cursor, LectureMsg};
 use crate::model::lesson::link::Link;
+use crate::model::msg::Effect;
 use crate::model::msg::Msg;
-use crate::model::msg::SideEffect;
 use crate::model::notice::Notice;
 use crate::model::stage::StageMsg;
 use crate::model::storage::Request;
@@ -118,7 +118,7 @@ fn open(model: &mut Model, arrival: Arrival) {
         open_target(model, target, arrival);
     } else if let Some(name) = arrival.cursor.item.run_name() {
         autosave::schedule_save(model);
-        model.errands.push(SideEffect::FetchRun(name.into()));
+        model.effects.push(Effect::FetchRun(name.into()));
         model.lecture.fetching = Some(arrival);
     }
 }
@@ -127,13 +127,13 @@ fn open_target(model: &mut Model, target: Target, arrival: Arrival) {
     preview::close(model);
     // From step to step, the loaded lesson stays. All else begins afresh, even a case or a puzzle that is open already.
     let stays = matches!(target, Target::Lesson { .. })
-        && model.learning.is_in_lecture
+        && model.lesson.is_in_lecture
         && model.lecture.plan() == arrival.cursor.plan;
     let previous = model.visit.place();
     if !stays && !model.go(Move::Open(Activity::Course)) {
         return;
     }
-    model.playback.pause(Pause::Waiting);
+    model.run.playback.pause(Pause::Waiting);
     arrive(model, arrival.clone(), previous);
     if let Target::Lesson { link, .. } = target {
         return opening::go_on_to(model, link);
@@ -157,7 +157,7 @@ pub fn arrive(model: &mut Model, Arrival { cursor, direction, is_start }: Arriva
     inform_lesson(model);
     if is_start {
         model.screen.set_presenting(true);
-        model.errands.push(SideEffect::Paint);
+        model.effects.push(Effect::Paint);
     }
 }
 
@@ -178,8 +178,8 @@ fn sync_cursor(model: &mut Model) {
     if let Some(direction) = model.lecture.passed_press.take() {
         turn(model, direction);
     }
-    let is_loading = steps::pending_file(&model.learning).is_some()
-        || model.round.as_ref().is_some_and(|round| round.shown.is_none());
+    let is_loading = steps::pending_file(&model.lesson).is_some()
+        || model.practice.as_ref().is_some_and(|round| round.shown.is_none());
     if let Some(direction) = model.lecture.entering.take_if(|_| !is_loading) {
         enter(model, direction);
     }
@@ -200,7 +200,7 @@ fn move_to_shown(model: &mut Model) {
         None => model.screen.present && shown.run_name().is_some(),
     };
     if has_moved && shown.find_in(&lecture.list()).is_some() {
-        let recorded_until = shown.run_name().map(|_| model.latest);
+        let recorded_until = shown.run_name().map(|_| model.run.latest);
         lecture.cursor = Some(Cursor { recorded_until, ..Cursor::new(lecture.plan(), shown) });
     }
 }
@@ -210,8 +210,8 @@ fn inform_lesson(model: &mut Model) {
     let lecture = &model.lecture;
     let is_item = lecture.is_on() && model.activity() == Activity::Course && model.puzzles.is_none();
     let ends_plan = lecture.plan().is_some() && lecture.position() == Some(lecture.list().len() - 1);
-    if (model.learning.is_in_lecture, model.learning.ends_plan) != (is_item, ends_plan) {
-        let learning = Rc::make_mut(&mut model.learning);
+    if (model.lesson.is_in_lecture, model.lesson.ends_plan) != (is_item, ends_plan) {
+        let learning = Rc::make_mut(&mut model.lesson);
         learning.is_in_lecture = is_item;
         learning.ends_plan = ends_plan;
     }
@@ -245,11 +245,11 @@ fn enter(model: &mut Model, direction: Direction) {
 
 fn enter_run(model: &mut Model, direction: Direction) {
     if let Some(cursor) = &mut model.lecture.cursor {
-        cursor.recorded_until = Some(model.latest);
+        cursor.recorded_until = Some(model.run.latest);
     }
     match (direction, notes::slide(model).count) {
-        (Direction::Onward, 0) => notes::go_to_number(&mut model.playhead(), 0),
-        (Direction::Back, 0) => model.playhead().go_to_latest(),
+        (Direction::Onward, 0) => notes::go_to_number(&mut model.run, 0),
+        (Direction::Back, 0) => model.run.go_to_latest(),
         (Direction::Onward, _) => story::go_to_stop(model, notes::first_stop(model)),
         (Direction::Back, count) => story::go_to_stop(model, count),
     }

@@ -39,7 +39,7 @@ impl SpeakerNotes {
                 .iter()
                 .find_map(|item| items::find_title(model, item))
                 .unwrap_or_default(),
-            playing: model.comparison_shown().map_or(model.playback.playing, |both| both.is_moving()),
+            playing: model.comparison_shown().map_or(model.run.playback.playing, |both| both.is_moving()),
         }
     }
 }

@@ -159,12 +159,12 @@ fn per_command(
     print: fn(u64) -> String,
     total: &Bucket,
 ) -> Chart {
-    let stretches = merge_buckets_without_commits(figures);
+    let segments = merge_buckets_without_commits(figures);
     let whole = cost(total);
     let value = whole.map_or("–".into(), print);
-    let max = stretches.iter().filter_map(|(.., bucket)| cost(bucket)).chain(whole).max();
+    let max = segments.iter().filter_map(|(.., bucket)| cost(bucket)).chain(whole).max();
     let top = round_up(max.unwrap_or(0));
-    let levels = stretches.iter().map(|(x, breadth, bucket)| (*x, *breadth, cost(bucket)));
+    let levels = segments.iter().map(|(x, breadth, bucket)| (*x, *breadth, cost(bucket)));
     Chart {
         name,
         title,
@@ -404,17 +404,17 @@ mod tests {
     fn a_commands_cost_counts_from_the_previous_commit() {
         let lines =
             ["set timers=off", "timeout S1", "run 200ms", "c1: SET x 1", "run 1s", "c1: SET x 2", "run 1s"];
-        let stretches = merge_buckets_without_commits(play_lines(3, lines).figures());
-        assert_eq!(stretches.iter().map(|(.., sum)| sum.commands).sum::<u32>(), 2);
+        let segments = merge_buckets_without_commits(play_lines(3, lines).figures());
+        assert_eq!(segments.iter().map(|(.., sum)| sum.commands).sum::<u32>(), 2);
         let idle =
             |(_, _, sum): &&(f64, f64, Bucket)| sum.time.iter().map(|time| time.0).sum::<u64>() > 500_000;
         assert!(
-            stretches.iter().any(|one| idle(&one)),
-            "the second has the quiet second before it: {stretches:?}"
+            segments.iter().any(|one| idle(&one)),
+            "the second has the quiet second before it: {segments:?}"
         );
         let end = |(x, breadth, _): &(f64, f64, Bucket)| x + breadth;
         assert!(
-            stretches.windows(2).all(|two| (end(&two[0]) - two[1].0).abs() < 1e-9),
+            segments.windows(2).all(|two| (end(&two[0]) - two[1].0).abs() < 1e-9),
             "they lie side by side"
         );
     }

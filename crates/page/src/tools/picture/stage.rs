@@ -33,8 +33,8 @@ pub fn for_projector(ring: &Drawing, model: &Model, palette: &Palette) -> Drawin
 }
 
 fn draw(ring: &Drawing, model: &Model, palette: &Palette, log_letters: usize) -> Drawing {
-    let logs = logs::draw_within(log_letters, &model.frame.cluster, palette, model.has_paper_words());
-    let data = data_table(&model.frame, palette);
+    let logs = logs::draw_within(log_letters, &model.run.frame.cluster, palette, model.has_paper_words());
+    let data = data_table(&model.run.frame, palette);
     let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
     let height = ring.height.max(data_top + data.height);
     let place = |part: &Drawing, x: f64, y: f64| {
@@ -59,7 +59,7 @@ fn draw(ring: &Drawing, model: &Model, palette: &Palette, log_letters: usize) ->
         place(&data, ring.width, data_top),
     ];
     let stage = Drawing { marks: marks.concat(), width: ring.width + logs.width.max(data.width), height };
-    match write_red_line(&model.frame.cluster, &model.frame.violations, model.player.events()) {
+    match write_red_line(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events()) {
         Some(line) => slide::with_red_line(&stage, &line, palette),
         None => stage,
     }

@@ -4,7 +4,7 @@ use super::{NewPace, start_new_run};
 use crate::model::Model;
 use crate::model::activity::Move;
 use crate::model::lecture::item::LectureEdit;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::runs::RunsMsg;
 use crate::model::storage::{DeletedRun, Reopening, Request};
@@ -23,7 +23,7 @@ pub(super) fn delete(model: &mut Model, name: String) {
         false => phrase!("runs.deleted", name = translate(&name)).to_string(),
     };
     let had_no_room = model.runs.trouble.is_some();
-    model.errands.push(SideEffect::DeleteRun { name, was_open });
+    model.effects.push(Effect::DeleteRun { name, was_open });
     // Try saving the open run again, because there may be space now.
     if had_no_room {
         schedule_save(model);
@@ -66,12 +66,12 @@ fn close_without_saving(model: &mut Model, name: &str) {
         model.runs.trouble = None;
         start_new_run(model, Model::first_setup(), NewPace::AsBefore);
         model
-            .errands
-            .retain(|effect| !matches!(effect, SideEffect::KeepText { name: saved, .. } if *saved == name));
+            .effects
+            .retain(|effect| !matches!(effect, Effect::KeepText { name: saved, .. } if *saved == name));
         model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
         model.screen.dialog = dialog;
     }
     model.pending.borrow_mut().texts.remove(name);
-    model.branches.undo_stack.retain(|step| step.run_name != name);
-    model.branches.redo_stack.retain(|step| step.run_name != name);
+    model.run.branches.undo_stack.retain(|step| step.run_name != name);
+    model.run.branches.redo_stack.retain(|step| step.run_name != name);
 }

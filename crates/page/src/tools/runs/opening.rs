@@ -43,8 +43,8 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
         }
         Err(why) => {
             let why = phrase!("open.unreadable", name = name, why = why).to_string();
-            model.telling.refuse(model.now, &why);
-            model.playhead().print(LineContent::Refused(why.clone()));
+            model.run.caption.refuse(model.run.now, &why);
+            model.run.print(LineContent::Refused(why.clone()));
             model.runs.said = why;
         }
     }
@@ -55,7 +55,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
 pub fn leave_abandoned_what_if(model: &mut Model) {
     if notes::find_story(model).is_some() {
         open_story(model);
-        model.branches.clear_undo_stack();
+        model.run.branches.clear_undo_stack();
         notes::open_at_first(model);
     }
 }
@@ -72,7 +72,7 @@ pub fn start_from_script(model: &mut Model, name: Option<String>, script: &str, 
     if has_opened {
         model.runs.said = format!("{} has begun.", model.runs.name);
         if play {
-            model.playback.resume();
+            model.run.playback.resume();
         }
         schedule_save(model);
     }
@@ -91,7 +91,7 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
     match name {
         Some(name) => model.runs.name = model.runs.unique_name(&name),
         // The user chose the settings in a form, and has never seen the script that was made from them.
-        None => drop(model.stepping.take_if(|script| script.next().is_none())),
+        None => drop(model.run.script.take_if(|script| script.next().is_none())),
     }
     Ok(true)
 }
@@ -130,17 +130,17 @@ pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String
             editable.filter(|_| !wrong_lines.is_empty()).map(|text| ScriptDraft { name: name.into(), text });
         let offer = draft.is_some().then(|| (phrase!("open.correct").text(), Msg::Show(Dialog::Runs)));
         if draft.is_some() {
-            Rc::make_mut(&mut model.script).draft = draft;
+            Rc::make_mut(&mut model.run.script_progress).draft = draft;
         }
         let text = model.runs.said.clone();
         model.notice = Some(Notice { text: text.clone(), offer });
-        model.playhead().print(LineContent::Refused(text));
+        model.run.print(LineContent::Refused(text));
     }
 }
 
 /// Replaces the text of the script that is being corrected, or with `None` closes it.
 pub(super) fn edit_draft(model: &mut Model, text: Option<String>) {
-    let draft = &mut Rc::make_mut(&mut model.script).draft;
+    let draft = &mut Rc::make_mut(&mut model.run.script_progress).draft;
     match (draft.take(), text) {
         (Some(old), Some(text)) => *draft = Some(ScriptDraft { text, ..old }),
         (Some(ScriptDraft { name, text }), None) => {
@@ -157,7 +157,7 @@ pub(super) fn edit_draft(model: &mut Model, text: Option<String>) {
 
 /// Goes on with the correction of a script that was closed.
 pub(super) fn restore_draft(model: &mut Model, name: String, text: String) {
-    Rc::make_mut(&mut model.script).draft = Some(ScriptDraft { name, text });
+    Rc::make_mut(&mut model.run.script_progress).draft = Some(ScriptDraft { name, text });
     model.notice = None;
     model.screen.open_library(Shelf::Runs);
 }
@@ -184,7 +184,7 @@ fn open_text(
             model.runs.unique_name(name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name));
     }
     model.runs.said = format!("{} is open.", model.runs.name);
-    if model.stepping.is_none() {
+    if model.run.script.is_none() {
         open_story(model);
         notes::open_at_first(model);
     } else {

@@ -6,13 +6,12 @@ use crate::activities::lesson::progress_file;
 use crate::model::Model;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::progress::Progress;
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::notice::Notice;
 use crate::model::runs::RunsMsg;
 use crate::model::storage::{Request, StorageMsg};
 use crate::run::autosave;
 use crate::run::storage::{backup, is_seen};
-use crate::time::playhead::playhead;
 use crate::tools::lecture::playing;
 use crate::tools::runs::{deleting, set_trouble};
 use crate::words::language::{phrase, translate};
@@ -28,10 +27,10 @@ pub fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
             model.lecture.is_requested = true;
             autosave::claim_if_listed(model);
             playing::sync(model);
-            adopt_progress(&mut model.learning, &progress);
+            adopt_progress(&mut model.lesson, &progress);
             autosave::give_up_taken_name(model);
             let trouble = describe_trouble(model, is_available);
-            set_trouble(&mut playhead!(model), &mut model.runs, trouble);
+            set_trouble(&mut model.run, &mut model.runs, trouble);
         }
         StorageMsg::Closed(name) => model.notice = announce_closed(model, &name).or(model.notice.take()),
         // An outdated run is no loss, so the warning about an unsaved run stays.
@@ -48,7 +47,7 @@ pub fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
         StorageMsg::Restored { name, reopening } => return deleting::show_restored(model, name, reopening),
         StorageMsg::SaveBackup => model.request_storage(Request::SaveBackup),
         StorageMsg::BackupWritten(Ok(text)) => {
-            model.errands.push(SideEffect::HandOver { name: backup::FILE_NAME.into(), text });
+            model.effects.push(Effect::HandOver { name: backup::FILE_NAME.into(), text });
             progress_file::report(model, phrase!("backup.saved").to_string());
         }
         StorageMsg::BackupWritten(Err(why)) => {
@@ -64,7 +63,7 @@ pub fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
 
 fn continue_as_saved_run(model: &mut Model, name: String) {
     // Undoing the file's lines would take them out of a run that was there before.
-    model.branches.clear_undo_stack();
+    model.run.branches.clear_undo_stack();
     model.notice.take_if(|notice| *notice == autosave::announce_set_aside(&name));
     model.runs.said = format!("{name} is open.");
     model.runs.name = name;

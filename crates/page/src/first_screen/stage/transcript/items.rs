@@ -27,8 +27,8 @@ type Position = (Time, EventId);
 
 /// Returns all items, oldest first.
 pub(super) fn list(model: &Model) -> Vec<Item> {
-    let talk = &model.talk;
-    let playhead = (model.now, last_event_id(&model.player));
+    let talk = &model.run.console;
+    let playhead = (model.run.now, last_event_id(&model.run.player));
     let is_story = notes::are_told(model);
     let hidden = list_hidden_lines(model);
     let mut items = Vec::new();
@@ -55,7 +55,7 @@ pub(super) fn list(model: &Model) -> Vec<Item> {
 
 /// Returns the items of the waiting commands. The count of a paste's lines comes after them all.
 fn list_waiting(model: &Model) -> Vec<Item> {
-    let queue = &model.stage.queue;
+    let queue = &model.run.stage.queue;
     let listed = queue.commands().take(MAX_WAITING_ITEMS);
     let mut items: Vec<Item> = listed.filter_map(|it| find_command(model, ItemKey::Waiting(it.id))).collect();
     let unlisted = queue.len() - items.len();
@@ -72,14 +72,15 @@ fn list_waiting(model: &Model) -> Vec<Item> {
 
 /// Returns the numbers of the lines that get no item: those of earlier runs, answers, and the page's own statements.
 fn list_hidden_lines(model: &Model) -> BTreeSet<usize> {
-    let talk = &model.talk;
+    let talk = &model.run.console;
     let mut hidden = BTreeSet::from_iter(talk.gone..talk.first_line_of_run);
     let commands: Vec<_> =
         (talk.gone..talk.total_lines()).filter_map(|line| talk.find_command(line)).collect();
     for (nth, command) in commands.iter().enumerate() {
         hidden.extend(answers::find_answer_line(command));
         hidden.extend(
-            answers::is_by_page(&model.frame.cluster, command, &commands[..nth]).then_some(command.number),
+            answers::is_by_page(&model.run.frame.cluster, command, &commands[..nth])
+                .then_some(command.number),
         );
     }
     hidden
@@ -88,9 +89,9 @@ fn list_hidden_lines(model: &Model) -> BTreeSet<usize> {
 /// Returns the item of a command that has an answer; `None` if the key names anything else.
 pub(super) fn find_command(model: &Model, key: ItemKey) -> Option<Item> {
     match key {
-        ItemKey::Line(number) => Some(of_command(model, &model.talk.find_command(number)?)),
+        ItemKey::Line(number) => Some(of_command(model, &model.run.console.find_command(number)?)),
         ItemKey::Waiting(id) => {
-            let answer = answers::of_waiting(model, model.stage.queue.get(id)?);
+            let answer = answers::of_waiting(model, model.run.stage.queue.get(id)?);
             Some(new_item(key, Content::Command(Box::new(answer))))
         }
         ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
@@ -168,14 +169,14 @@ fn describe_press(statement: &Statement) -> Option<Phrase> {
 
 /// Counts the elections that were won up to the playhead.
 pub(super) fn count_elections(model: &Model) -> usize {
-    let last = last_event_id(&model.player);
-    let lanes = model.player.timeline().lanes.values();
+    let last = last_event_id(&model.run.player);
+    let lanes = model.run.player.timeline().lanes.values();
     lanes.map(|lane| lane.crowns.partition_point(|(event, _)| *event <= last)).sum()
 }
 
 /// Returns the items for what happened by itself after `from` and up to `to`, in the order of their events.
 fn describe_interval(model: &Model, from: Position, to: Position, next_line: usize) -> Vec<Item> {
-    let elections = describe_elections(model.player.timeline(), from, to, next_line);
+    let elections = describe_elections(model.run.player.timeline(), from, to, next_line);
     let mut items =
         Vec::from_iter(elections.into_iter().chain(describe_expiries(model, from, to, next_line)));
     items.sort_by_key(
@@ -187,7 +188,7 @@ fn describe_interval(model: &Model, from: Position, to: Position, next_line: usi
 /// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
 fn describe_expiries(model: &Model, from: Position, to: Position, next_line: usize) -> Option<Item> {
     let later =
-        facts::recent_expiries(&model.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
+        facts::recent_expiries(&model.run.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
     let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
     let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
     let sentence = effects::describe_expiries(&expiries).to_string();

@@ -23,7 +23,7 @@ pub(super) fn report_changes(model: &mut Model, before: &[Rc<Item>], known_lines
         .rev()
         .find(|it| it.answer().is_some_and(|answer| !answer.result.is_empty() || answer.press.is_some()));
     let newest_answered = newest_answered.map(|item| item.key);
-    let transcript = &mut model.transcript;
+    let transcript = &mut model.run.transcript;
     let mut news = Vec::new();
     for item in transcript.items.iter() {
         let old = earlier.get(&item.key).copied();
@@ -32,7 +32,7 @@ pub(super) fn report_changes(model: &mut Model, before: &[Rc<Item>], known_lines
             transcript.unspoken.extend(stuck.map(read_answer));
             continue;
         };
-        let command = model.talk.find_command(line);
+        let command = model.run.console.find_command(line);
         let is_new = line >= known_lines && command.is_none_or(|it| !it.details.is_reopened);
         if let Content::Output(output) = &item.content {
             let is_shown = is_new && model.screen.tool() == Some(Tool::Commands);

@@ -130,25 +130,25 @@ fn add_buttons(offers: &mut Offers, model: &Model) {
         add_transcript_buttons(offers, model);
         add_task_buttons(offers, model);
     }
-    let has_result = matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. })));
+    let has_result = matches!(model.search.latest, Some((_, SearchStatus::Waits { .. })));
     offers.add_if(has_result, "Open the found run", Msg::Search(SearchMsg::Take));
-    offers.add_if(model.searching.is_running(), "Cancel the search", Msg::Search(SearchMsg::Cancel));
+    offers.add_if(model.search.is_running(), "Cancel the search", Msg::Search(SearchMsg::Cancel));
 }
 
 fn add_activity_buttons(offers: &mut Offers, model: &Model) {
     offers.add("Next", Msg::Page(Direction::Onward));
     offers.add("Back", Msg::Page(Direction::Back));
-    let is_in_course = model.learning.link.is_some() || model.shows_puzzles();
+    let is_in_course = model.lesson.link.is_some() || model.shows_puzzles();
     offers.add_if(is_in_course, "Leave", Msg::Stage(StageMsg::LeaveCourse));
     offers.add_if(model.activity().is_built_in_story(), "Leave", Msg::LeaveScenario);
-    offers.add_if(model.learning.is_asking(), "Answer", Msg::Learn(LessonMsg::Answer(Some(0))));
-    offers.add_if(model.learning.trouble.is_some(), "Try again", Msg::Learn(LessonMsg::Retry));
-    offers.add_if(model.learning.at.away, "Return to the step", Msg::Learn(LessonMsg::ComeBack));
-    offers.add_if(model.round.is_some(), "Yes", Msg::Stage(StageMsg::Practice(PracticeMsg::Answer(true))));
-    offers.add_if(model.stepping.is_some(), "Run the rest", Msg::Lines(ScriptMsg::Rest));
-    offers.add_if(model.stepping.is_some(), "Close the script", Msg::Lines(ScriptMsg::Close));
+    offers.add_if(model.lesson.is_asking(), "Answer", Msg::Learn(LessonMsg::Answer(Some(0))));
+    offers.add_if(model.lesson.trouble.is_some(), "Try again", Msg::Learn(LessonMsg::Retry));
+    offers.add_if(model.lesson.at.away, "Return to the step", Msg::Learn(LessonMsg::ComeBack));
+    offers.add_if(model.practice.is_some(), "Yes", Msg::Stage(StageMsg::Practice(PracticeMsg::Answer(true))));
+    offers.add_if(model.run.script.is_some(), "Run the rest", Msg::Lines(ScriptMsg::Rest));
+    offers.add_if(model.run.script.is_some(), "Close the script", Msg::Lines(ScriptMsg::Close));
     let has_left_servers =
-        model.live.is_some() && !model.tracks_real_time() && model.player.recording().is_real();
+        model.live.is_some() && !model.run.tracks_real_time() && model.run.player.recording().is_real();
     offers.add_if(has_left_servers, "Back to the real servers", Msg::Live(LiveMsg::Return));
 }
 
@@ -163,9 +163,9 @@ fn add_lecture_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_action_buttons(offers: &mut Offers, model: &Model) {
-    let cluster = &model.frame.cluster;
-    let is_in_task = model.learning.task().is_some_and(|task| needs_action_buttons(&task.solution));
-    if model.learning.link.is_none() || is_in_task {
+    let cluster = &model.run.frame.cluster;
+    let is_in_task = model.lesson.task().is_some_and(|task| needs_action_buttons(&task.solution));
+    if model.lesson.link.is_none() || is_in_task {
         for offer in story::offers(cluster).map(|offer| guide::adapt_offer(model, offer)) {
             offers.add_if(
                 !offer.statements.is_empty(),
@@ -200,19 +200,19 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_time_buttons(offers: &mut Offers, model: &Model) {
-    offers.add(if model.playback.playing { "Pause" } else { "Play" }, Msg::PlayOrPause);
+    offers.add(if model.run.playback.playing { "Pause" } else { "Play" }, Msg::PlayOrPause);
     offers.add("Next event", Msg::Step(Direction::Onward));
-    offers.add("Halfway back", Msg::Seek(Time(model.now.0 / 2)));
-    let (can_undo, can_redo) = model.branches.can_undo_and_redo();
+    offers.add("Halfway back", Msg::Seek(Time(model.run.now.0 / 2)));
+    let (can_undo, can_redo) = model.run.branches.can_undo_and_redo();
     offers.add_if(can_undo, "Undo", Msg::Fork(BranchMsg::Undo));
     offers.add_if(can_redo, "Redo", Msg::Fork(BranchMsg::Redo));
-    for branch in model.branches.all.iter().filter(|branch| branch.id != model.branches.open) {
+    for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
         offers.add(format!("Branch {}", branch.name), Msg::Fork(BranchMsg::Open(branch.id)));
     }
     offers.add_if(skip::is_offered(model), "Skip to the answers", Msg::Stage(StageMsg::SkipToAnswers));
-    if facts::has_deadlines(&model.frame.cluster) && model.is_visitors_run() {
-        let sight = Sight { lines: 8, now: model.player.now(), ..Sight::default() };
-        for line in Data::of(&model.frame.cluster, false, &sight).lines {
+    if facts::has_deadlines(&model.run.frame.cluster) && model.is_visitors_run() {
+        let sight = Sight { lines: 8, now: model.run.player.now(), ..Sight::default() };
+        for line in Data::of(&model.run.frame.cluster, false, &sight).lines {
             if let Some(TimeLeft::Until(deadline)) = line.countdown {
                 offers.add("Skip ahead", Msg::Stage(StageMsg::SkipToDeadline(deadline)));
             }
@@ -221,7 +221,7 @@ fn add_time_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
-    for item in model.transcript.items.iter() {
+    for item in model.run.transcript.items.iter() {
         let Some(answer) = item.answer() else { continue };
         if let Some(moment) = &item.moment {
             offers.add(format!("Clock of {}", answer.command), Msg::GoTo(*moment));
@@ -233,15 +233,15 @@ fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
             offers.add(format!("Send {} now", answer.command), Msg::Stage(msg.clone()));
         }
     }
-    let has_rest = model.stage.mistake.as_ref().is_some_and(|mistake| mistake.rest.is_some());
+    let has_rest = model.run.stage.mistake.as_ref().is_some_and(|mistake| mistake.rest.is_some());
     offers.add_if(has_rest, "Run the corrected lines", Msg::Stage(StageMsg::RunRest));
     let has_options = model.screen.tool() == Some(Tool::Commands) && !model.locks.has(Lock::Console);
     offers.add_if(has_options, "Run lines exactly", Msg::Stage(StageMsg::SwitchExactness));
 }
 
 fn add_task_buttons(offers: &mut Offers, model: &Model) {
-    let at = &model.learning.at;
-    let Some(task) = model.learning.task().filter(|_| model.learning.is_staged()) else { return };
+    let at = &model.lesson.at;
+    let Some(task) = model.lesson.task().filter(|_| model.lesson.is_staged()) else { return };
     for control in at.outlook.controls.iter() {
         for (target, statements) in control.targets.iter().filter(|(_, statements)| !statements.is_empty()) {
             let label = format!("{} {target}", control.label).trim_end().to_string();
@@ -261,7 +261,9 @@ fn find_intent(model: &Model, msg: &Msg) -> Intent {
         Msg::Say(statement) => vec![statement.clone()],
         Msg::Remedy(statements) => statements.clone(),
         Msg::Do(action) => actions::statements(model, *action).unwrap_or_default(),
-        Msg::Act(action) => guide::adapt_offer(model, story::offer(&model.frame.cluster, *action)).statements,
+        Msg::Act(action) => {
+            guide::adapt_offer(model, story::offer(&model.run.frame.cluster, *action)).statements
+        }
         Msg::Stage(StageMsg::AddServer) => {
             actions::statements(model, UserAction::AddServer).unwrap_or_default()
         }

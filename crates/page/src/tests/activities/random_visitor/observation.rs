@@ -45,10 +45,12 @@ impl Activity {
     };
 
     fn of(model: &Model) -> Activity {
-        let learning = &model.learning;
-        let awaits_servers = model.live.as_ref().is_some_and(|live| live.tracking == Tracking::Soon);
+        let learning = &model.lesson;
+        let awaits_servers = model.run.tracking == Tracking::Soon;
         match model.activity() {
-            PageActivity::Live if awaits_servers || !model.player.recording().is_real() => Activity::Loading,
+            PageActivity::Live if awaits_servers || !model.run.player.recording().is_real() => {
+                Activity::Loading
+            }
             PageActivity::Live => Activity::Live,
             PageActivity::Course if learning.lesson.is_none() && learning.sheet.is_none() => {
                 Activity::Loading
@@ -57,7 +59,7 @@ impl Activity {
             PageActivity::Course => Activity::Lesson,
             PageActivity::Puzzles => Activity::Puzzle,
             PageActivity::Decide => Activity::Practice,
-            PageActivity::FreePlay | PageActivity::Story(_) if model.stepping.is_some() => Activity::Script,
+            PageActivity::FreePlay | PageActivity::Story(_) if model.run.script.is_some() => Activity::Script,
             PageActivity::FreePlay => Activity::FreePlay,
             PageActivity::Story(_) => Activity::Story,
         }
@@ -94,10 +96,10 @@ pub enum Job {
 impl Job {
     fn of(model: &Model) -> Option<Job> {
         let jobs = [
-            (model.stage.skip.is_some(), Job::Skip),
-            (model.runs_script(), Job::Script),
-            (model.goal.is_some(), Job::Seek),
-            (model.guide.waiting_press.is_some(), Job::FindStop),
+            (model.run.stage.skip.is_some(), Job::Skip),
+            (model.run.runs_script(), Job::Script),
+            (model.run.goal.is_some(), Job::Seek),
+            (model.run.guide.waiting_press.is_some(), Job::FindStop),
         ];
         jobs.into_iter().find(|(is_under_way, _)| *is_under_way).map(|(_, job)| job)
     }
@@ -153,7 +155,7 @@ impl Status {
 
     fn list(model: &Model) -> Vec<Status> {
         let mut all = Vec::new();
-        for (line, number) in model.talk.lines.iter().zip(model.talk.gone..) {
+        for (line, number) in model.run.console.lines.iter().zip(model.run.console.gone..) {
             match &line.words {
                 LineContent::Refused(text) | LineContent::Error(text) => {
                     // Trouble with the storage looks like a refusal, but the command has run.
@@ -166,7 +168,12 @@ impl Status {
         }
         all.extend(model.notice.iter().map(|notice| Status::new(Spot::Notice, &notice.text, false)));
         all.extend(
-            model.stage.mistake.iter().map(|mistake| Status::new(Spot::UnderField, &mistake.reason, true)),
+            model
+                .run
+                .stage
+                .mistake
+                .iter()
+                .map(|mistake| Status::new(Spot::UnderField, &mistake.reason, true)),
         );
         all
     }
@@ -219,17 +226,17 @@ pub struct Run {
 impl Run {
     fn of(model: &Model) -> Run {
         let mut other_branches = BTreeMap::new();
-        for branch in model.branches.all.iter().filter(|branch| branch.id != model.branches.open) {
+        for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
             other_branches.insert(branch.id, Branch::new(&branch.run, &branch.queue, &branch.console));
         }
         let outbox = model.live.as_ref().map(|live| live.outbox.clone()).unwrap_or_default();
         Run {
-            branch: Branch::new(model.player.recording(), &model.stage.queue, &model.talk),
-            branch_id: model.branches.open,
+            branch: Branch::new(model.run.player.recording(), &model.run.stage.queue, &model.run.console),
+            branch_id: model.run.branches.open,
             other_branches,
             sent: outbox.sent.into_iter().chain(outbox.queue).collect(),
-            moment: model.player.moment(),
-            frame: model.frame.clone(),
+            moment: model.run.player.moment(),
+            frame: model.run.frame.clone(),
         }
     }
 
@@ -254,7 +261,7 @@ pub struct Task {
 
 impl Task {
     fn of(model: &Model) -> Option<Task> {
-        let learning = &model.learning;
+        let learning = &model.lesson;
         Some(Task {
             means: learning.task().filter(|_| learning.is_staged())?.means.clone(),
             challenge: learning.sheet.as_ref().map(|sheet| sheet.challenge.clone()),
@@ -304,7 +311,7 @@ impl Observation {
         let activity = Activity::of(model);
         let layout = model.layout();
         Observation {
-            place: Place { id: model.visit.place().0, step: model.learning.at.step },
+            place: Place { id: model.visit.place().0, step: model.lesson.at.step },
             activity,
             surface: match layout.host {
                 Host::Page => Surface::Page,
@@ -314,17 +321,17 @@ impl Observation {
             locks: model.locks,
             task: Task::of(model),
             run: activity.shows_run().then(|| Run::of(model)),
-            now: model.now,
-            is_playing: model.playback.playing,
+            now: model.run.now,
+            is_playing: model.run.playback.playing,
             is_between_stops: story::is_under_way(model) || lesson::show::is_under_way(model),
             job: Job::of(model),
-            field: model.talk.input.clone(),
+            field: model.run.console.input.clone(),
             runs_lines_exactly: model.screen.runs_lines_exactly,
             statuses: Status::list(model),
             is_covered: layout.sheet.is_some() || model.is_blank,
             is_in_lecture: model.lecture.is_on(),
             is_grouping: model.screen.parting,
-            lacks_cases: model.round.is_some() && !matches!(model.learning.bank, LoadState::Here(_)),
+            lacks_cases: model.practice.is_some() && !matches!(model.lesson.bank, LoadState::Here(_)),
             stored_runs: tab.storage.runs().into_values().collect(),
             has_unsaved_work: model.has_unsaved_work(),
             description: describe(model),

@@ -9,7 +9,7 @@ use crate::live::settings::ClusterInfo;
 use crate::model::decide::PracticeMsg;
 use crate::model::lesson::LessonMsg;
 use crate::model::live::{self, LiveMsg};
-use crate::model::msg::{Msg, SideEffect};
+use crate::model::msg::{Effect, Msg};
 use crate::model::search::SearchMsg;
 use crate::model::search::worker::{SearchRequest, WorkerReport};
 use crate::model::stage::StageMsg;
@@ -110,13 +110,13 @@ impl Replies {
         }
         for request in std::mem::take(&mut tab.requests) {
             match request {
-                SideEffect::Search(_) => self.replace(&[Reply::Search], Some(Reply::Search)),
-                SideEffect::EndSearch => self.replace(&[Reply::Search], None),
-                SideEffect::Connect { .. } => {
+                Effect::Search(_) => self.replace(&[Reply::Search], Some(Reply::Search)),
+                Effect::EndSearch => self.replace(&[Reply::Search], None),
+                Effect::Connect { .. } => {
                     self.replace(&[Reply::Connection, Reply::News], Some(Reply::Connection))
                 }
-                SideEffect::Import => self.replace(&[Reply::PickedFile], Some(Reply::PickedFile)),
-                SideEffect::Order(statement) => self.pending.push(Reply::Answer(statement)),
+                Effect::Import => self.replace(&[Reply::PickedFile], Some(Reply::PickedFile)),
+                Effect::Order(statement) => self.pending.push(Reply::Answer(statement)),
                 other => panic!("nothing answers {other:?}"),
             }
         }

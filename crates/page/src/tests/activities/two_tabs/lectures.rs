@@ -60,7 +60,7 @@ pub(super) fn perform(tab: &mut Tab, act: LectureAct) {
 /// Returns whether the next action is a "what if" in the run of an item that is being presented.
 pub(super) fn is_asking(model: &Model) -> bool {
     let run_name = model.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
-    model.screen.present && run_name == Some(model.runs.name.as_str()) && !model.guide.extends_demo
+    model.screen.present && run_name == Some(model.runs.name.as_str()) && !model.run.guide.extends_demo
 }
 
 impl RandomVisit {
@@ -148,8 +148,8 @@ impl RandomVisit {
                 );
                 if !tab.model.activity().is_own()
                     && played.is_empty()
-                    && tab.model.branches.all.is_empty()
-                    && !tab.model.player.recording().ever_broken().are_modified()
+                    && tab.model.run.branches.all.is_empty()
+                    && !tab.model.run.player.recording().ever_broken().are_modified()
                 {
                     assert!(
                         after.all_runs().count() <= before.all_runs().count(),

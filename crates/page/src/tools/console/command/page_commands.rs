@@ -9,6 +9,7 @@ use crate::model::Model;
 use crate::model::branches::BranchMsg;
 use crate::model::console::line::LineContent;
 use crate::model::explain::ExplainMsg;
+use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
 use crate::raft::ServerId;
@@ -18,7 +19,6 @@ use crate::run::rewiring;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
 use crate::time::places::{self, Destination};
-use crate::time::playhead::Playhead;
 use crate::tools::console::command::{print_line, status};
 use crate::tools::find::explain;
 use crate::tools::find::highlight;
@@ -33,7 +33,7 @@ pub fn run(model: &mut Model, text: &str) -> Option<bool> {
     }
     let succeeded = execute(model, text)?;
     // The line is looked for only now, because `undo` replaces the transcript.
-    let console = Rc::make_mut(&mut model.talk);
+    let console = Rc::make_mut(&mut model.run.console);
     if let Some(index) = console.lines.iter().rposition(|line| matches!(line.words, LineContent::Asked(_))) {
         console.record_command(console.gone + index, None);
     }
@@ -42,20 +42,20 @@ pub fn run(model: &mut Model, text: &str) -> Option<bool> {
 
 fn execute(model: &mut Model, text: &str) -> Option<bool> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-    let is_playing = model.playback.playing;
+    let is_playing = model.run.playback.playing;
     match (word.to_ascii_lowercase().as_str(), rest) {
         ("clear", "") => {
-            Rc::make_mut(&mut model.talk).clear();
+            Rc::make_mut(&mut model.run.console).clear();
             return Some(true);
         }
-        ("go", target) => return Some(run_go(&mut model.playhead(), text, target)),
+        ("go", target) => return Some(run_go(&mut model.run, text, target)),
         ("why", subject) => return Some(run_why(model, text, subject)),
         ("isolate", server) => return isolate(model, text, server),
         ("undo", "") => branches::change(model, BranchMsg::Undo),
         ("redo", "") => branches::change(model, BranchMsg::Redo),
         ("play", "") if is_playing => {}
-        ("pause" | "stop", "") if !is_playing => model.playback.pause(Pause::Chosen),
-        ("play" | "pause" | "stop", "") => model.playhead().play_or_pause(),
+        ("pause" | "stop", "") if !is_playing => model.run.playback.pause(Pause::Chosen),
+        ("play" | "pause" | "stop", "") => model.run.play_or_pause(),
         ("?", "") => screen::open_dialog(model, Dialog::Keys),
         ("exit" | "quit", "") => {
             print_line(model, LineContent::Asked(text.into()));
@@ -88,7 +88,7 @@ pub fn check(text: &str) -> Option<Result<(), &'static str>> {
 fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
     print_line(model, LineContent::Asked(text.into()));
-    for statement in rewiring::split_off(&model.frame.cluster, &[id]) {
+    for statement in rewiring::split_off(&model.run.frame.cluster, &[id]) {
         statements::apply_from_ui(model, statement);
     }
     Some(true)
@@ -104,7 +104,8 @@ fn run_why(model: &mut Model, text: &str, name: &str) -> bool {
     let subject =
         name.split_whitespace().find_map(|word| parse_selection(model, word)).and_then(explain::subject);
     subject.into_iter().for_each(|subject| explain::update(model, ExplainMsg::Of(subject)));
-    let is_answered = subject.is_some() && model.asked.as_ref().map(|asked| asked.why.subject) == subject;
+    let is_answered =
+        subject.is_some() && model.run.explanation.as_ref().map(|asked| asked.why.subject) == subject;
     if !is_answered {
         print_line(model, LineContent::Error(phrase!("help.why").to_string()));
     }
@@ -118,19 +119,19 @@ fn parse_selection(model: &Model, word: &str) -> Option<Selection> {
     highlight::parse_attribute(model, attribute, &name)
 }
 
-fn run_go(playhead: &mut Playhead, text: &str, place: &str) -> bool {
+fn run_go(run: &mut Run, text: &str, place: &str) -> bool {
     let target = places::parse_destination(place);
     match target {
-        Some(Destination::To(place)) => playhead.go_to(place),
-        Some(Destination::Step(direction)) => playhead.step(direction),
-        Some(Destination::TurningPoint(direction)) => playhead.go_to_turning_point(direction),
-        Some(Destination::Start) => playhead.go_to_start(),
-        Some(Destination::Latest) => playhead.go_to_latest(),
+        Some(Destination::To(place)) => run.go_to(place),
+        Some(Destination::Step(direction)) => run.step(direction),
+        Some(Destination::TurningPoint(direction)) => run.go_to_turning_point(direction),
+        Some(Destination::Start) => run.go_to_start(),
+        Some(Destination::Latest) => run.go_to_latest(),
         None => {}
     }
-    playhead.print(LineContent::Asked(text.into()));
+    run.print(LineContent::Asked(text.into()));
     if target.is_none() {
-        playhead.print(LineContent::Error(phrase!("help.go").to_string()));
+        run.print(LineContent::Error(phrase!("help.go").to_string()));
     }
     target.is_some()
 }

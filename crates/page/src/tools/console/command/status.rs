@@ -25,17 +25,18 @@ pub(super) fn is_question(text: &str) -> bool {
 /// Prints the question and its answer, and opens the transcript, because the field has no room for a table.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn answer(model: &mut Model, text: &str) {
-    let number = model.talk.total_lines();
-    let mut details = CommandDetails { typed: model.stage.submitted.clone(), ..CommandDetails::default() };
+    let number = model.run.console.total_lines();
+    let mut details =
+        CommandDetails { typed: model.run.stage.submitted.clone(), ..CommandDetails::default() };
     print_line(model, LineContent::Asked(text.into()));
-    if model.learning.is_asking() {
+    if model.lesson.is_asking() {
         print_line(model, LineContent::Remark(phrase!("inside.all.hidden").to_string()));
     } else {
-        details.table = list_rows(&model.player.checked().cluster);
+        details.table = list_rows(&model.run.player.checked().cluster);
         print_line(model, LineContent::Remark(read_aloud(&details.table)));
         model.screen.open_section(Section::Transcript);
     }
-    Rc::make_mut(&mut model.talk).record_with_details(number, None, details);
+    Rc::make_mut(&mut model.run.console).record_with_details(number, None, details);
 }
 
 /// Returns the headings, and a row for each member.

@@ -35,7 +35,7 @@ impl Plan {
         for line in lines {
             let note =
                 greetings::answer(&line.text).filter(|_| is_greeting(&line)).map(|answer| answer.to_string());
-            match check_syntax(&model.frame.cluster, &line) {
+            match check_syntax(&model.run.frame.cluster, &line) {
                 Err(problem) if note.is_none() => plan.problems.push(problem),
                 Ok(()) | Err(_) => plan.lines.push(PlannedLine {
                     number: line.number,
@@ -49,10 +49,10 @@ impl Plan {
             }
         }
         let is_complete = problems.len() < MAX_PROBLEMS;
-        let mut unused = model.stage.unused_server(&model.frame.cluster);
+        let mut unused = model.run.stage.unused_server(&model.run.frame.cluster);
         for mut problem in problems {
             match problem.wanted_server {
-                Some(WantedServer::Answering) => problem.name_server(choose_reader(&model.frame.cluster)),
+                Some(WantedServer::Answering) => problem.name_server(choose_reader(&model.run.frame.cluster)),
                 Some(WantedServer::New) => {
                     problem.name_server(unused);
                     unused.0 += 1;
@@ -93,7 +93,7 @@ impl Plan {
     /// Returns the keys with this prefix that may exist when the line of `problem` runs. Returns `None` if no running
     /// server has the latest data.
     fn list_keys(&self, model: &Model, prefix: &[u8], problem: &Problem) -> Option<Vec<Bytes>> {
-        let cluster = &model.frame.cluster;
+        let cluster = &model.run.frame.cluster;
         let stores = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
         let store =
             stores.max_by_key(|it| it.applied()).filter(|it| it.applied() >= cluster.highest_applied().0)?;
@@ -116,7 +116,7 @@ impl Plan {
             Ok(Some(Line::Act(statement))) => Some(statement),
             _ => None,
         });
-        for statement in model.stage.queue.statements().cloned().chain(earlier) {
+        for statement in model.run.stage.queue.statements().cloned().chain(earlier) {
             if let Statement::Ask { operation, .. } = statement {
                 add_written(&operation.command);
             }

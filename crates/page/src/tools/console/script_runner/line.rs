@@ -14,7 +14,6 @@ use crate::model::time::playback::Pause;
 use crate::recording::{Moment, Player, Timed};
 use crate::script::session::LineProgress;
 use crate::script::{self, Error, Line, LineResult, Session};
-use crate::time::seek::sync_with_player;
 use crate::tools::console::command::{self, expects_refusal, print_line};
 use crate::tools::console::script_runner::MAX_EVENTS_PER_FRAME;
 use crate::words::language::phrase;
@@ -22,15 +21,18 @@ use crate::words::language::phrase;
 /// Runs the next line, or the next part of a long one. Returns false if there is none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn run_next(model: &mut Model) -> bool {
-    let Some(script) = model.stepping.clone() else { return false };
-    if !model.script.lines.as_ref().is_some_and(|lines| Rc::ptr_eq(lines, &script.lines)) {
-        model.script = Rc::new(ScriptProgress { opens_story: model.script.opens_story, ..restore(&script) });
+    let Some(script) = model.run.script.clone() else { return false };
+    if !model.run.script_progress.lines.as_ref().is_some_and(|lines| Rc::ptr_eq(lines, &script.lines)) {
+        model.run.script_progress = Rc::new(ScriptProgress {
+            opens_story: model.run.script_progress.opens_story,
+            ..restore(&script)
+        });
     }
-    let index = script.said.saturating_sub(usize::from(model.script.unfinished.is_some()));
+    let index = script.said.saturating_sub(usize::from(model.run.script_progress.unfinished.is_some()));
     let Some((number, text)) = script.lines.get(index) else { return false };
     // Until the line has run, the run is the script's, even if this is its last line.
-    model.stepping = Some(Rc::new(ScriptRunner { said: index, ..(*script).clone() }));
-    model.playback.pause(Pause::Waiting);
+    model.run.script = Some(Rc::new(ScriptRunner { said: index, ..(*script).clone() }));
+    model.run.playback.pause(Pause::Waiting);
     let is_refusal_expected = || script.lines.get(index + 1).is_some_and(|(_, next)| expects_refusal(next));
     let failure = match script::parse_line(text) {
         Ok(Some(line)) if !line.is_set_up() && !matches!(line, Line::Help(_) | Line::Case(_)) => {
@@ -39,15 +41,15 @@ pub(super) fn run_next(model: &mut Model) -> bool {
         Err(error) if is_refusal_expected() => run(model, text, Err(error), true),
         // No file has such a line, but a program may give the runner anything that can be typed.
         Ok(_) | Err(_) => {
-            Rc::make_mut(&mut model.script).position = None;
+            Rc::make_mut(&mut model.run.script_progress).position = None;
             let has_failed = !command::run_command_line(model, text);
-            has_failed.then(|| model.talk.latest_error().unwrap_or_default().to_string())
+            has_failed.then(|| model.run.console.latest_error().unwrap_or_default().to_string())
         }
     };
-    model.stepping.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
-    if let (Some(why), Some(script)) = (failure, &mut model.stepping) {
+    model.run.script.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
+    if let (Some(why), Some(script)) = (failure, &mut model.run.script) {
         Rc::make_mut(script).failed.get_or_insert_with(|| (*number, why.clone()));
-        Rc::make_mut(&mut model.script).failures.push((*number, why));
+        Rc::make_mut(&mut model.run.script_progress).failures.push((*number, why));
     }
     true
 }
@@ -79,10 +81,11 @@ fn run(
     line: Result<Line, Error>,
     is_refusal_expected: bool,
 ) -> Option<String> {
-    let progress = Rc::make_mut(&mut model.script);
-    return_to_script(&mut model.player, progress);
-    let mut statements = model.player.executed_statement_count();
-    model.heard = LastStatement { asker: progress.session.asker, ..LastStatement::since(&model.player) };
+    let progress = Rc::make_mut(&mut model.run.script_progress);
+    return_to_script(&mut model.run.player, progress);
+    let mut statements = model.run.player.executed_statement_count();
+    model.run.last_statement =
+        LastStatement { asker: progress.session.asker, ..LastStatement::since(&model.run.player) };
     let mut acts = Vec::new();
     let result = advance_session(progress, text, line, &mut acts);
     let end = position_of(&progress.session);
@@ -92,14 +95,15 @@ fn run(
 
     go_to(model, new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }));
     if let Some(result) = result {
-        statements = if new_act.is_some() { model.player.executed_statement_count() + 1 } else { statements };
+        statements =
+            if new_act.is_some() { model.run.player.executed_statement_count() + 1 } else { statements };
         print_and_record(model, text, result, new_act);
         // An assignment's locks may refuse what the session has done.
-        failure = failure.or(model.heard.refused.clone());
+        failure = failure.or(model.run.last_statement.refused.clone());
     }
 
-    let player = &model.player;
-    let progress = Rc::make_mut(&mut model.script);
+    let player = &model.run.player;
+    let progress = Rc::make_mut(&mut model.run.script_progress);
     let (at, after) = player.time_and_event_count();
     let moment = Moment { at, after: Some(after) };
     progress.position = Some(ScriptPosition { edition: player.edition(), moment });
@@ -148,18 +152,18 @@ fn position_of(session: &Session) -> Moment {
 }
 
 fn go_to(model: &mut Model, moment: Moment) {
-    model.player.go_to(moment);
+    model.run.player.go_to(moment);
     // Only this extends the timeline beyond the latest event.
-    if model.player.moment().after.is_none() {
-        model.player.run_to(moment.at);
+    if model.run.player.moment().after.is_none() {
+        model.run.player.run_to(moment.at);
     }
-    model.telling.allow_replacement();
-    sync_with_player(model);
+    model.run.caption.allow_replacement();
+    model.run.sync();
 }
 
 /// Prints a line with its result, and adds its statement to the recording.
 fn print_and_record(model: &mut Model, text: &str, result: LineResult, act: Option<Timed>) {
-    let number = model.talk.total_lines();
+    let number = model.run.console.total_lines();
     print_line(model, LineContent::Typed { text: text.into(), fault: None });
     let statement = act.map(|act| act.statement);
     let has_answer = statement.is_some() || result != LineResult::Done;
@@ -174,6 +178,6 @@ fn print_and_record(model: &mut Model, text: &str, result: LineResult, act: Opti
     }
     script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
     if has_answer {
-        Rc::make_mut(&mut model.talk).record_command(number, statement);
+        Rc::make_mut(&mut model.run.console).record_command(number, statement);
     }
 }

@@ -10,7 +10,7 @@ use crate::words::language::phrase;
 /// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has
 /// loaded.
 pub(super) fn all(model: &Model) -> Vec<Item> {
-    let LoadState::Here(glossary) = &model.learning.glossary else { return Vec::new() };
+    let LoadState::Here(glossary) = &model.lesson.glossary else { return Vec::new() };
     let item = |(title, html): &(String, String)| {
         let (name, text) = (phrase!("palette.glossary", word = title.clone()).to_string(), plain_text(html));
         let define = StageMsg::Define(

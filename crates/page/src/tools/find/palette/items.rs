@@ -34,8 +34,8 @@ use crate::model::palette::items::Item;
 
 /// Returns all items. Their order breaks ties between equally good matches.
 pub fn all(model: &Model) -> Vec<Item> {
-    let cluster = &model.frame.cluster;
-    let is_selected = matches!(model.selection, Some(Selection::Server(_) | Selection::Entry(..)));
+    let cluster = &model.run.frame.cluster;
+    let is_selected = matches!(model.run.selection, Some(Selection::Server(_) | Selection::Entry(..)));
     let actions = ACTIONS.iter().filter(|action| is_selected || action.group != Group::Servers);
     let mut items: Vec<Item> = actions.map(action_item).collect();
     items.extend(go_to_prompts());
@@ -165,7 +165,7 @@ fn what_if_items(model: &Model) -> impl Iterator<Item = Item> {
         (phrase!("network.title"), phrase!("palette.network.hint"), StageMsg::ShowNetwork),
         (phrase!("editor.title"), phrase!("palette.editor.hint"), StageMsg::EditLogs),
     ];
-    let items = items.into_iter().filter(|_| model.learning.link.is_none() && !model.screen.embedded);
+    let items = items.into_iter().filter(|_| model.lesson.link.is_none() && !model.screen.embedded);
     items.map(|(name, hint, msg)| Item::new("Settings", name.text(), hint.text(), Msg::Stage(msg)))
 }
 

@@ -81,7 +81,7 @@ pub fn all(model: &Model) -> Vec<Item> {
 }
 
 fn lessons(model: &Model) -> Vec<Item> {
-    let LoadState::Here(index) = &model.learning.index else { return Vec::new() };
+    let LoadState::Here(index) = &model.lesson.index else { return Vec::new() };
     let item = |name: Phrase, link: Link| {
         Item::new("Lessons", name.to_string(), "", Msg::Learn(LessonMsg::Open(link)))
     };
@@ -148,7 +148,7 @@ fn presets() -> impl Iterator<Item = Item> {
 }
 
 fn branches(model: &Model) -> Vec<Item> {
-    let others = model.branches.all.iter().filter(|branch| branch.id != model.branches.open);
+    let others = model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open);
     let both = |(id, name): (u32, &String)| {
         let name = &translate(name);
         [

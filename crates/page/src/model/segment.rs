@@ -1,4 +1,4 @@
-//! A stretch of a run that plays up to a stop, and its pace.
+//! A segment of a run that plays up to a stop, and its pace.
 
 use std::collections::BTreeMap;
 
@@ -28,19 +28,19 @@ const MIN_ROUTINE_DURATION: f64 = 700_000.0;
 const MAX_FRAME_TIME: f64 = 250_000.0;
 /// Of a longer flight, only the end counts as worth watching.
 const MAX_WATCHED_FLIGHT: u64 = 30_000;
-/// A story jumps over a stretch with more events, because nobody could follow them.
+/// A story jumps over a segment with more events, because nobody could follow them.
 const MAX_PLAYED_EVENTS: usize = 20_000;
 
 /// A part of a run that plays by itself, and waits at each note and at its end.
 ///
-/// All motion between two stops is a stretch: in lessons, in stories, in free play and in a comparison.
+/// All motion between two stops is a segment: in lessons, in stories, in free play and in a comparison.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Stretch {
+pub struct Segment {
     /// Where it begins.
     pub begin: Moment,
     /// Where it ends.
     pub end: Moment,
-    /// The number of earlier notes at the time at which the stretch begins.
+    /// The number of earlier notes at the time at which the segment begins.
     pub noted: usize,
     /// The factor, at most 1, by which pauses are shortened.
     pub pause_factor: f64,
@@ -48,7 +48,7 @@ pub struct Stretch {
     pub factors: BTreeMap<EventId, f64>,
     /// Real time since the last event, in microseconds.
     pub time_since_event: f64,
-    pub kind: StretchKind,
+    pub kind: SegmentKind,
     /// The messages that are delivered by hand, by the events in which they arrive.
     pub manual_deliveries: BTreeMap<EventId, MessageId>,
     /// The message that is being delivered by hand, and its progress from 0 to 1.
@@ -57,7 +57,7 @@ pub struct Stretch {
 
 /// What is being played.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum StretchKind {
+pub enum SegmentKind {
     /// The script of a step.
     #[default]
     Script,
@@ -69,42 +69,42 @@ pub enum StretchKind {
     Story,
 }
 
-impl Stretch {
-    /// Returns a step's stretch, slowed down by the factor `slowed`.
-    pub fn of(staged: &StagedRun, slowed: u32) -> Stretch {
+impl Segment {
+    /// Returns a step's segment, slowed down by the factor `slowed`.
+    pub fn of(staged: &StagedRun, slowed: u32) -> Segment {
         let from = std::iter::once(staged.begin.0).chain(staged.events.iter().copied());
         let to = staged.events.iter().copied().chain([staged.end.0]);
         let whole: f64 = from.zip(to).map(|(from, to)| pause_between(from, to, slowed)).sum();
         let pause_factor = (MAX_DURATION / whole).min(1.0);
-        Stretch { end: staged.end, noted: staged.noted, pause_factor, ..Stretch::empty(staged.begin) }
+        Segment { end: staged.end, noted: staged.noted, pause_factor, ..Segment::empty(staged.begin) }
     }
 
-    /// Returns an empty stretch at `here`.
-    pub fn empty(here: Moment) -> Stretch {
-        Stretch {
+    /// Returns an empty segment at `here`.
+    pub fn empty(here: Moment) -> Segment {
+        Segment {
             begin: here,
             end: here,
             noted: 0,
             pause_factor: 1.0,
             factors: BTreeMap::new(),
             time_since_event: 0.0,
-            kind: StretchKind::Script,
+            kind: SegmentKind::Script,
             manual_deliveries: BTreeMap::new(),
             travelling: None,
         }
     }
 
-    /// Returns the stretch from the player's position to a stop; `None` if it is too long to be played.
-    pub fn to_stop(player: &Player, end: Moment, slowed: u32) -> Option<Stretch> {
+    /// Returns the segment from the player's position to a stop; `None` if it is too long to be played.
+    pub fn to_stop(player: &Player, end: Moment, slowed: u32) -> Option<Segment> {
         let events = preview_events(player, end, MAX_PLAYED_EVENTS);
-        let stretch =
-            Stretch { end, kind: StretchKind::Story, ..Stretch::empty(player.time_and_event_count()) };
-        (events.len() < MAX_PLAYED_EVENTS).then(|| stretch.paced(player.now(), &events, slowed))
+        let segment =
+            Segment { end, kind: SegmentKind::Story, ..Segment::empty(player.time_and_event_count()) };
+        (events.len() < MAX_PLAYED_EVENTS).then(|| segment.paced(player.now(), &events, slowed))
     }
 
-    /// Returns the stretch with its pace fitted to `events`, which start after `from`. Manual deliveries get time for
+    /// Returns the segment with its pace fitted to `events`, which start after `from`. Manual deliveries get time for
     /// an animation.
-    pub fn paced(self, mut from: Time, events: &[Event], slowed: u32) -> Stretch {
+    pub fn paced(self, mut from: Time, events: &[Event], slowed: u32) -> Segment {
         let manual_deliveries =
             events.iter().filter_map(|event| Some((event.id, delivered_by_hand(event)?))).collect();
         let mut factors = BTreeMap::new();
@@ -112,7 +112,7 @@ impl Stretch {
             factors.extend(fit_pauses(from, leg, slowed));
             from = leg.last().map_or(from, |event| event.at);
         }
-        Stretch {
+        Segment {
             pause_factor: 1.0,
             factors,
             time_since_event: 0.0,
@@ -145,8 +145,8 @@ impl Stretch {
             }
             self.time_since_event -= due;
             step_towards(player, self.end);
-            // A story's notes are ends of stretches already, unless the user has asked for a turning point.
-            let is_cue = self.kind != StretchKind::Story && player.events().last().is_some_and(is_note);
+            // A story's notes are ends of segments already, unless the user has asked for a turning point.
+            let is_cue = self.kind != SegmentKind::Story && player.events().last().is_some_and(is_note);
             if self.is_over(player) || is_cue {
                 self.time_since_event = 0.0;
                 return true;
@@ -154,9 +154,9 @@ impl Stretch {
         }
     }
 
-    /// Returns the stretch shortened to `end`.
-    pub fn cut_at(self, end: Moment) -> Stretch {
-        Stretch { end, travelling: None, ..self }
+    /// Returns the segment shortened to `end`.
+    pub fn cut_at(self, end: Moment) -> Segment {
+        Segment { end, travelling: None, ..self }
     }
 
     /// Returns the message that the next event delivers by hand, if it does that.
@@ -169,7 +169,7 @@ impl Stretch {
         self.travelling.filter(|(id, _)| self.delivered_next(player) == Some(*id))
     }
 
-    /// Returns whether the player has reached the end of the stretch.
+    /// Returns whether the player has reached the end of the segment.
     pub fn is_over(&self, player: &Player) -> bool {
         player.time_and_event_count() >= self.end
     }

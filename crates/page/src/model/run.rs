@@ -1,0 +1,188 @@
+//! A run, the position in it, and all that the page knows about it.
+
+use crate::base::selection::Selection;
+use crate::model::branches::{Branches, StepScope};
+use crate::model::caption::CaptionState;
+use crate::model::compare_runs::RunComparison;
+use crate::model::console::ConsoleState;
+use crate::model::console::line::LineContent;
+use crate::model::demo::Demo;
+use crate::model::event_list::EventList;
+use crate::model::event_list::found::EventMatches;
+use crate::model::explain::OpenExplanation;
+use crate::model::guide::Guide;
+use crate::model::inside::Inside;
+use crate::model::last_statement::LastStatement;
+use crate::model::live::Tracking;
+use crate::model::operation_log;
+use crate::model::reads::Comparison;
+use crate::model::script_runner::{ScriptProgress, ScriptRunner};
+use crate::model::segment::Segment;
+use crate::model::stage::Stage;
+use crate::model::time::lost::LostMark;
+use crate::model::time::playback::Playback;
+use crate::model::time::throttled_frame::ThrottledFrame;
+use crate::model::time::viewport::Viewport;
+use crate::model::transcript::Transcript;
+use crate::raft::{ServerId, Time};
+use crate::recording::{Frame, Moment, Player};
+use std::rc::Rc;
+
+/// A run with its playhead, its branches, and the state of the tools that look into it.
+///
+/// The methods that move the playhead, in `time/seek.rs`, keep `frame`, `now` and the captions in step with `player`.
+#[derive(Clone)]
+pub struct Run {
+    /// The run.
+    pub player: Player,
+    /// The cluster at the playhead. The `Rc` changes only when an event happens.
+    pub frame: Rc<Frame>,
+    /// A throttled copy of `frame` for text, tables and the history.
+    pub throttled_frame: ThrottledFrame,
+    /// The time shown, which moves from frame to frame while playing.
+    pub now: Time,
+    /// The latest time the run has reached. Seeking back does not reduce it.
+    pub latest: Time,
+    /// Whether and how fast time moves.
+    pub playback: Playback,
+    /// The caption.
+    pub caption: CaptionState,
+    /// The console.
+    pub console: Rc<ConsoleState>,
+    /// Recently lost messages.
+    pub lost: Rc<Vec<LostMark>>,
+    /// The outcome of the latest statement, for `expect`.
+    pub last_statement: LastStatement,
+    pub selection: Option<Selection>,
+    /// The visible page of the event list.
+    pub event_list: Rc<EventList>,
+    /// The events that match the list's filter.
+    pub event_matches: EventMatches,
+    /// The hovered or focused item.
+    pub hovered: Option<Selection>,
+    /// The open answer to "Why?", if there is one.
+    pub explanation: Option<Rc<OpenExplanation>>,
+    /// The steps of each client operation.
+    pub operation_log: operation_log::SharedOperationLog,
+    /// The latest comparison of the four read modes.
+    pub read_comparison: Rc<Comparison>,
+    /// What the History shows.
+    pub viewport: Viewport,
+    /// The run's branches and the undo stack.
+    pub branches: Branches,
+    /// Whether the message that is being applied has its undo step yet.
+    pub step_scope: StepScope,
+    /// Two runs that are compared.
+    pub run_comparison: Option<Rc<RunComparison>>,
+    /// Why two runs could not be compared.
+    pub comparison_error: String,
+    /// The part of the run that a lesson is playing.
+    pub segment: Option<Segment>,
+    /// The open script file.
+    pub script: Option<Rc<ScriptRunner>>,
+    pub script_progress: Rc<ScriptProgress>,
+    /// Whether a script is running a batch. The views are refreshed after its last line.
+    pub is_batching: bool,
+    /// The target of a seek that takes several frames.
+    pub goal: Option<Time>,
+    /// Whether the user has been warned that this version plays the run differently.
+    pub told_of_origin: bool,
+    /// Whether the user has been warned about the run's memory use.
+    pub is_large: bool,
+    pub guide: Guide,
+    pub demo: Demo,
+    pub stage: Stage,
+    pub transcript: Transcript,
+    pub inside: Inside,
+    /// Whether the playhead keeps up with real servers.
+    pub tracking: Tracking,
+    /// Whether a lesson has set the run up.
+    pub is_in_lesson: bool,
+}
+
+impl Run {
+    /// Creates a run whose playhead is where the player is.
+    pub fn new(player: Player) -> Run {
+        let frame = player.frame();
+        let mut caption = CaptionState::default();
+        caption.update(&frame, &[], true);
+        Run {
+            playback: Playback::new(&player, false),
+            caption,
+            console: Rc::default(),
+            last_statement: LastStatement::default(),
+            selection: None,
+            event_list: Rc::default(),
+            event_matches: EventMatches::default(),
+            hovered: None,
+            explanation: None,
+            lost: Rc::default(),
+            operation_log: operation_log::SharedOperationLog::default(),
+            read_comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
+            viewport: Viewport::default(),
+            branches: Branches::default(),
+            run_comparison: None,
+            comparison_error: String::new(),
+            segment: None,
+            script: None,
+            script_progress: Rc::default(),
+            is_batching: false,
+            step_scope: StepScope::default(),
+            goal: None,
+            is_large: false,
+            told_of_origin: false,
+            guide: Guide::default(),
+            demo: Demo::default(),
+            stage: Stage::default(),
+            inside: Inside::default(),
+            transcript: Transcript::default(),
+            tracking: Tracking::Off,
+            is_in_lesson: false,
+            now: player.now(),
+            latest: player.now(),
+            throttled_frame: ThrottledFrame::new(frame.clone()),
+            frame,
+            player,
+        }
+    }
+
+    /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
+    /// playhead moves with the player instead.
+    pub fn dragged_to(&self) -> Option<Time> {
+        self.goal.filter(|goal| *goal <= self.player.timeline().until())
+    }
+
+    /// Returns the playhead's exact position, even if the player has not caught up with a drag yet.
+    pub fn moment(&self) -> Moment {
+        self.dragged_to().map_or_else(|| self.player.moment(), Moment::end_of)
+    }
+
+    /// Returns whether the open script is running its remaining lines.
+    pub fn runs_script(&self) -> bool {
+        self.script.as_ref().is_some_and(|script| script.goes)
+    }
+
+    /// Returns whether the page is live, or about to be.
+    pub fn tracks_real_time(&self) -> bool {
+        self.tracking != Tracking::Off
+    }
+
+    /// Returns the selected server, or the owner of the selected entry.
+    pub fn selected_server(&self) -> Option<ServerId> {
+        if let Some(Selection::Server(id) | Selection::Entry(id, _)) = self.selection {
+            Some(id)
+        } else {
+            None
+        }
+    }
+
+    /// Returns whether there is a segment that has not ended yet.
+    pub fn is_within_segment(&self) -> bool {
+        self.segment.as_ref().is_some_and(|segment| !segment.is_over(&self.player))
+    }
+
+    /// Adds a line to the console's transcript.
+    pub fn print(&mut self, line: LineContent) {
+        Rc::make_mut(&mut self.console).append(self.now, line);
+    }
+}
