@@ -176,6 +176,6 @@ impl FuzzRun {
         self.coverage.record_statement(&statement, &self.checked.cluster);
         self.waived.record_statement(&statement, &self.checked.cluster);
         done.iter().flatten().for_each(|event: &Event| self.record_event(event));
-        self.recording.acts.push(Timed { at, nth, statement });
+        self.recording.acts.push(Timed::new(at, nth, statement));
     }
 }

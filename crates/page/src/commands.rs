@@ -112,8 +112,8 @@ pub fn cancel(model: &mut Model, id: WaitingId) {
 
 /// Runs a waiting command.
 fn release(model: &mut Model, id: WaitingId) {
-    if let Some(Waiting { statement, typed, .. }) = model.run.stage.queue.remove(id, true) {
-        continue_branch(model, statement, typed);
+    if let Some(Waiting { statement, line, .. }) = model.run.stage.queue.remove(id, true) {
+        continue_branch(model, statement, line.text);
         report_finished_paste(model);
     }
 }

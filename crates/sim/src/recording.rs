@@ -35,6 +35,7 @@ use crate::script::settings::changed_settings;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{Setup, Statement};
 
+pub use crate::script::command_line::{Author, CommandLine};
 pub use crate::script::session::Timed;
 pub use digest::Digest;
 pub use digest_trail::{DigestTrail, Divergence, EventPosition};
@@ -88,7 +89,7 @@ impl Recording {
     }
 }
 
-fn timed_line(Timed { at, nth, statement }: &Timed) -> Line {
+fn timed_line(Timed { at, nth, statement, .. }: &Timed) -> Line {
     let line = Some(Box::new(Line::Act(statement.clone())));
     Line::At { time: *at, nth: Some(*nth), line }
 }

@@ -16,6 +16,7 @@ mod synonyms;
 mod text;
 mod values;
 
+pub mod command_line;
 pub mod line;
 pub mod meanings;
 

@@ -180,7 +180,7 @@ fn parse_recording(text: &str, meanings: Meanings) -> Option<(Vec<Timed>, (Time,
             (None, None) => return Some((acts, (at, nth))),
             (Some(source), Some(_)) => {
                 let Ok(Some(Line::Act(statement))) = parse_line_in(source, meanings) else { return None };
-                acts.push(Timed { at, nth, statement });
+                acts.push(Timed::new(at, nth, statement));
             }
             _ => return None,
         }

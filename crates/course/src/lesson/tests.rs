@@ -108,7 +108,7 @@ fn a_forged_code_is_played_and_does_not_reach_the_goal() {
     let code = forged(&later, end_moment(&["timeout S2", "settle"]));
     assert!(challenge.grade(&code.acts, code.end).unwrap_err().contains("cannot be done"));
     let Ok(Some(Line::Act(statement))) = parse_line("timeout S9") else { unreachable!() };
-    let code = forged(&[Timed { at: Time(0), nth: 0, statement }], (Time(0), 0));
+    let code = forged(&[Timed::new(Time(0), 0, statement)], (Time(0), 0));
     assert!(challenge.grade(&code.acts, code.end).unwrap_err().contains("unknown server S9"));
 }
 

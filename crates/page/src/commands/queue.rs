@@ -14,6 +14,7 @@ use crate::model::queue::{Waiting, WaitingId};
 use crate::model::stage::Stage;
 use crate::raft::server::Server;
 use crate::raft::{ServerId, Time};
+use crate::recording::CommandLine;
 use crate::script::{self, Line};
 use crate::sim::client::Client;
 use crate::sim::cluster::Cluster;
@@ -216,11 +217,15 @@ pub fn write_waiting(stage: &Stage) -> Vec<String> {
 
 /// Lets the commands of [`write_waiting`] wait again, after their run has been reopened. Ignores damaged lines.
 pub fn restore_waiting(stage: &mut Stage, lines: &[String]) {
+    let end = stage.reopened_at.unwrap_or_default();
     let read = |line: &String| match script::parse_line(line) {
         Ok(Some(Line::Act(statement))) if is_request(&statement) || is_change(&statement) => Some(statement),
         _ => None,
     };
-    lines.iter().filter_map(read).for_each(|statement| stage.queue.push(statement, None));
+    lines
+        .iter()
+        .filter_map(read)
+        .for_each(|statement| stage.queue.push(statement, CommandLine::default(), end));
 }
 
 #[cfg(test)]
@@ -230,7 +235,7 @@ mod tests {
     #[test]
     fn only_the_warning_about_waiting_commands_is_withdrawn() {
         let mut stage = Stage::default();
-        stage.queue.push(Statement::Heal(None), None);
+        stage.queue.push(Statement::Heal(None), CommandLine::default(), Time(0));
         let other = Some(Notice { text: "Saved.".into(), offer: None });
         let mut notices = [warn_of_unrecorded(&stage), other.clone()];
         notices.iter_mut().for_each(|notice| withdraw_warning(&stage, notice));

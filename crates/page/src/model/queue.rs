@@ -5,7 +5,8 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use crate::raft::ServerId;
+use crate::raft::{ServerId, Time};
+use crate::recording::CommandLine;
 use crate::sim::statement::Statement;
 use crate::store::shown;
 use crate::words::language::phrase;
@@ -18,8 +19,9 @@ pub type WaitingId = usize;
 pub struct Waiting {
     pub id: WaitingId,
     pub statement: Statement,
-    /// The text that was typed; `None` for a press, and after a reload.
-    pub typed: Option<String>,
+    /// Who made the command, and how it was spelt.
+    pub line: CommandLine,
+    pub entered_at: Time,
     /// The paste of which this command completes a line; `None` for any other command.
     paste: Option<WaitingId>,
 }
@@ -71,11 +73,12 @@ impl Queue {
         self.next_id
     }
 
-    pub fn push(&mut self, statement: Statement, typed: Option<String>) {
+    pub fn push(&mut self, statement: Statement, line: CommandLine, entered_at: Time) {
         Rc::make_mut(&mut self.commands).push_back(Waiting {
             id: self.next_id,
             statement,
-            typed,
+            line,
+            entered_at,
             paste: None,
         });
         self.next_id += 1;

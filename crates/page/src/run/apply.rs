@@ -7,6 +7,7 @@ use crate::model::branches::{StepScope, UndoStep};
 use crate::model::console::line::LineContent;
 use crate::model::last_statement::last_event_id;
 use crate::model::run::Run;
+use crate::recording::{Author, CommandLine};
 use crate::run::autosave;
 use crate::run::{branches, notes};
 use crate::sim::event::{EventId, Trigger};
@@ -73,7 +74,9 @@ pub fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) 
         model.notice = None;
         departure.fork(model, statement)
     });
-    model.run.stage.queue.push(statement.clone(), typed);
+    let author = if typed.is_some() { Author::Typed } else { Author::Pressed };
+    let line = CommandLine { text: typed, ..CommandLine::by(author) };
+    model.run.stage.queue.push(statement.clone(), line, model.run.now);
     branches::record_playhead(model);
     fork
 }

@@ -28,7 +28,7 @@ pub struct Slide {
 
 /// Returns each note with the position just after it.
 pub fn in_run(player: &Player) -> impl DoubleEndedIterator<Item = (Position, &str)> {
-    player.recording().acts.iter().filter_map(|Timed { at, nth, statement }| {
+    player.recording().acts.iter().filter_map(|Timed { at, nth, statement, .. }| {
         let Statement::Note(text) = statement else { return None };
         Some(((*at, nth + 1), text.as_str()))
     })

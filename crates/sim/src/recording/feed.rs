@@ -133,5 +133,5 @@ fn into_timed(line: Line) -> Option<(Time, Option<Timed>)> {
     let Line::At { time: at, nth, line } = line else { return None };
     let Some(line) = line else { return Some((at, None)) };
     let Line::Act(statement) = *line else { return None };
-    Some((at, Some(Timed { at, nth: nth?, statement })))
+    Some((at, Some(Timed::new(at, nth?, statement))))
 }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::Recording;
 use super::forward::MAX_EVENTS_PER_MICROSECOND;
 use super::player::Player;
 use crate::raft::Time;
@@ -48,7 +49,22 @@ impl fmt::Display for Moment {
     }
 }
 
+impl Recording {
+    /// Returns whether a moment lies between two statements of one line, such as those of `kill S4 S5`.
+    pub fn is_inside_line(&self, moment: Moment) -> bool {
+        let simultaneous = self.acts.iter().rev().skip_while(|act| act.at > moment.at);
+        let mut simultaneous = simultaneous.take_while(|act| act.at == moment.at);
+        simultaneous.any(|act| act.line.continues && Some(act.nth) == moment.after)
+    }
+}
+
 impl Player {
+    /// Returns whether the player is between two statements of one line.
+    pub fn is_inside_line(&self) -> bool {
+        let next = self.recording.acts.get(self.executed_statements);
+        next.is_some_and(|act| act.line.continues && (act.at, act.nth) == self.time_and_event_count())
+    }
+
     /// Returns the exact current position.
     pub fn moment(&self) -> Moment {
         let at = self.now();
@@ -82,6 +98,7 @@ impl Player {
 mod tests {
     use super::*;
     use crate::raft::ServerId;
+    use crate::recording::{Author, CommandLine};
     use crate::sim::statement::{Setup, Statement};
 
     /// Returns a run in which many events share a microsecond.
@@ -114,6 +131,28 @@ mod tests {
                 assert_eq!(player.moment(), *moment);
             }
         }
+    }
+
+    #[test]
+    fn a_line_stays_with_its_statement_and_changes_no_event() {
+        let mut player = run_with_simultaneous_events();
+        let mut plain = player.clone();
+        let first = CommandLine { text: Some("kill S1 S2".into()), ..CommandLine::by(Author::Typed) };
+        let second = CommandLine { continues: true, ..CommandLine::by(Author::Typed) };
+        for (id, line) in [(1, first), (2, second)] {
+            player.act_as(Statement::Kill(ServerId(id)), line).unwrap();
+            plain.act(Statement::Kill(ServerId(id))).unwrap();
+        }
+        assert_eq!((player.recording(), player.events()), (plain.recording(), plain.events()));
+        let mut inside = Vec::new();
+        for _ in 0..3 {
+            assert_eq!(player.recording().is_inside_line(player.moment()), player.is_inside_line());
+            inside.push(player.is_inside_line());
+            player.back();
+        }
+        assert_eq!(inside, [false, true, false]);
+        player.note("Earlier").unwrap();
+        assert_eq!(player.recording().acts[4].line.text.as_deref(), Some("kill S1 S2"));
     }
 
     #[test]

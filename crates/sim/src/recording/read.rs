@@ -53,7 +53,7 @@ impl Recording {
                 Line::At { time, .. } if *time < end => return Err(only_script),
                 Line::At { time, nth: Some(nth), line: Some(inner) } => {
                     let Line::Act(statement) = &**inner else { return Err(only_script) };
-                    recording.acts.push(Timed { at: *time, nth: *nth, statement: statement.clone() });
+                    recording.acts.push(Timed::new(*time, *nth, statement.clone()));
                     end = *time;
                 }
                 Line::At { time, nth: None, line: None } => end = *time,

@@ -8,7 +8,7 @@ use super::keyframes::{Keyframe, Keyframes, PackedCluster};
 use super::player::{Player, SettleProgress};
 use super::timeline::Timeline;
 use super::wait_condition::WaitConditions;
-use super::{Moment, Recording, Timed};
+use super::{CommandLine, Moment, Recording, Timed};
 use crate::check::MAX_SETTLE_STEPS;
 use crate::raft::Time;
 use crate::raft::chunked_vec::ChunkedVec;
@@ -185,7 +185,7 @@ impl Player {
         self.expand_settle();
         self.discard_future();
         let (at, nth) = (self.now(), self.checked.cluster.events_now());
-        self.recording.acts.push(Timed { at, nth, statement });
+        self.recording.acts.push(Timed::new(at, nth, statement));
         self.execute_next_statement();
         while self.settling.is_some() && self.step() {}
         match &self.recording.acts[self.executed_statements - 1].statement {
@@ -214,9 +214,26 @@ impl Player {
         for act in later.iter_mut().filter(|act| act.at == at) {
             act.nth = act.nth.max(nth) + 1;
         }
-        self.recording.acts.push(Timed { at, nth, statement });
+        self.recording.acts.push(Timed::new(at, nth, statement));
         self.recording.acts.extend(later);
         self.execute_next_statement();
+        Ok(())
+    }
+
+    /// Says how the statement at this position in the recording was entered. The run stays the same.
+    pub fn set_line(&mut self, position: usize, line: CommandLine) {
+        if let Some(act) = self.recording.acts.get_mut(position) {
+            act.line = line;
+        }
+    }
+
+    /// Like [`Player::act`], for a statement that was entered by this line.
+    ///
+    /// # Errors
+    /// As for [`Player::act`].
+    pub fn act_as(&mut self, statement: Statement, line: CommandLine) -> Result<(), Refused> {
+        self.act(statement)?;
+        self.set_line(self.executed_statements - 1, line);
         Ok(())
     }
 
@@ -276,9 +293,9 @@ impl Player {
         let Some(SettleProgress { since, .. }) = self.settling else { return };
         let (settle, last) = (self.recording.acts[self.executed_statements].clone(), self.last_event_id());
         let done = self.events().iter().filter(|event| event.id > since);
-        let spelt_out = done.zip(settle.nth..).filter_map(|(event, nth)| {
-            Some(Timed { at: settle.at, nth, statement: statement_for(&event.trigger)? })
-        });
+        let spelt_out = done
+            .zip(settle.nth..)
+            .filter_map(|(event, nth)| Some(Timed::new(settle.at, nth, statement_for(&event.trigger)?)));
         let spelt_out: Vec<Timed> = spelt_out.collect();
         self.go_back_to_event(since);
         self.discard_future();

@@ -5,6 +5,7 @@
 mod parts;
 mod time;
 
+use super::command_line::CommandLine;
 use super::condition::{Scene, StatementEffects};
 use super::line::{Condition, DEFAULT_TIME_LIMIT, Line};
 use super::names::Names;
@@ -32,13 +33,27 @@ pub struct Session {
     pub violations_expected: usize,
 }
 
-/// A statement and the moment at which it ran.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A statement and the moment at which it ran. Two are equal if they play alike, whatever their lines.
+#[derive(Clone, Debug, Eq)]
 pub struct Timed {
     pub at: Time,
     /// Number of events at that time that came before it.
     pub nth: u32,
     pub statement: Statement,
+    pub line: CommandLine,
+}
+
+impl Timed {
+    /// Creates a statement with the default line.
+    pub fn new(at: Time, nth: u32, statement: Statement) -> Timed {
+        Timed { at, nth, statement, line: CommandLine::default() }
+    }
+}
+
+impl PartialEq for Timed {
+    fn eq(&self, other: &Timed) -> bool {
+        (self.at, self.nth, &self.statement) == (other.at, other.nth, &other.statement)
+    }
 }
 
 /// The result of a line.
@@ -290,7 +305,7 @@ impl Session {
         let result = self.act(&statement, observer);
         let is_replayed = matches!(statement, Statement::Real(_)) && result == LineResult::Done;
         if is_replayed || (self.now(), self.checked().cluster.events_now()) != (at, nth) {
-            acts.push(Timed { at, nth, statement });
+            acts.push(Timed::new(at, nth, statement));
         }
         result
     }

@@ -68,7 +68,7 @@ fn reaches_goal(challenge: &Challenge, code: &Code, took: Micros) -> bool {
         // After another start, the action's exact moment may not exist. A refused action changes nothing.
         let _ = stage.advance_to(shift(act.at), act.nth);
         let (at, nth) = stage.now();
-        let _ = stage.act(&Timed { at, nth, statement: act.statement.clone() });
+        let _ = stage.act(&Timed::new(at, nth, act.statement.clone()));
     }
     wait_for_goal(challenge, &mut stage, shift(code.end.0) + MAX_WAIT)
 }

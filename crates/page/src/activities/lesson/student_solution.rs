@@ -30,7 +30,7 @@ pub(super) fn open(model: &mut Model, results: &Results, position: usize) {
 }
 
 fn record_with_captions(Confirmed { challenge, grade }: &Confirmed, code: &Code) -> Recording {
-    let caption = |(at, nth), text: Phrase| Timed { at, nth, statement: Statement::Note(text.to_string()) };
+    let caption = |(at, nth), text: Phrase| Timed::new(at, nth, Statement::Note(text.to_string()));
     let (challenge, own_acts) = code.prepare(challenge);
     let mut stage = Stage::default();
     stage.play(&challenge.start);

@@ -126,7 +126,8 @@ pub(super) fn is_by_page(cluster: &Cluster, command: &IssuedCommand, earlier: &[
 
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn of_waiting(model: &Model, Waiting { id, statement, typed, .. }: &Waiting) -> Answer {
+pub fn of_waiting(model: &Model, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
+    let typed = &line.text;
     let cluster = &model.run.frame.cluster;
     let scene = Scene::of(cluster);
     let detail = waiting::describe(&model.run.stage, cluster, statement);

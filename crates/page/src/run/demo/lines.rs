@@ -50,7 +50,7 @@ impl Take {
     /// Plays a recording. Returns `None` if it has too many events.
     pub fn of_recording(recording: &Recording) -> Option<Take> {
         let mut take = Take::of_lines(&recording.setup, &[])?;
-        for Timed { at, nth, statement } in recording.acts.iter() {
+        for Timed { at, nth, statement, .. } in recording.acts.iter() {
             let events_before = nth.saturating_sub(take.count_events_at(*at));
             take.play(Line { at: *at, events_before, statement: statement.clone() })?;
         }
@@ -97,7 +97,7 @@ impl Take {
             let earlier = self.captions.values().filter(|((other, _), _)| *other == hash).count();
             self.captions.insert(position, ((hash, earlier), find_backdrop(self.cluster())));
         }
-        self.acts.push(Timed { at, nth, statement: line.statement.clone() });
+        self.acts.push(Timed::new(at, nth, line.statement.clone()));
         self.lines.push(line);
         Some(())
     }
