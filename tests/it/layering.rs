@@ -54,8 +54,8 @@ const UI_LAYERS: &[(&str, &[&str])] = &[
 ];
 
 /// The folders of `crates/page` in their order. A folder may use only itself and earlier ones.
-const STATE_FOLDERS: [&str; 9] =
-    ["base", "model", "time", "run", "activities", "commands", "tools", "first_screen", "shell"];
+const STATE_FOLDERS: [&str; 10] =
+    ["stored", "base", "model", "time", "run", "activities", "commands", "tools", "first_screen", "shell"];
 
 /// The maximum number of files that may all reach each other through their imports.
 const MAX_CYCLE_FILES: usize = 20;

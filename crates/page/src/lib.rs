@@ -2,6 +2,7 @@
 //!
 //! | folder | what it holds |
 //! |---|---|
+//! | `stored` | The forms in which things are stored, whose names never change |
 //! | `model` | The data and the messages |
 //! | `time` | Playing, seeking and stepping |
 //! | `run` | Changing a run: statements, branches, undo and saving |
@@ -34,6 +35,7 @@ pub mod first_screen;
 pub mod model;
 pub mod run;
 pub mod shell;
+pub mod stored;
 #[cfg(test)]
 mod tests;
 pub mod time;

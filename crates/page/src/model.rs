@@ -4,11 +4,11 @@
 pub mod activity;
 pub mod announcements;
 pub mod article;
-pub mod bookmark;
 pub mod branches;
 pub mod caption;
 pub mod compare_runs;
 pub mod console;
+mod conversions;
 pub mod decide;
 pub mod demo;
 pub mod editing;

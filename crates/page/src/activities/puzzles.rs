@@ -9,7 +9,6 @@ use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::html::escape_text;
 use crate::model::Model;
 use crate::model::activity::{Activity, Move};
-use crate::model::bookmark::PuzzleBookmark;
 use crate::model::keys;
 use crate::model::msg::Msg;
 use crate::model::notice::Notice;
@@ -20,6 +19,7 @@ use crate::model::stage::StageMsg;
 use crate::model::time::playback::Pause;
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
+use crate::stored::exercises::PuzzleBookmark;
 use crate::words::language::{Slot, phrase};
 
 /// The table of `#logs`.
@@ -101,13 +101,13 @@ impl Puzzles {
             Mode::Own { text, .. } => (Some(text.clone()), Vec::new()),
             Mode::Practice { picked, .. } => (None, picked.clone()),
         };
-        let watched = self.watched.map(|run| (run, step));
+        let watched = self.watched.map(|run| (run.into(), step));
         PuzzleBookmark {
             text,
             question: self.question,
-            progress: self.progress,
+            progress: self.progress.into(),
             picked,
-            guess: self.guess.clone(),
+            guess: self.guess.clone().map(Into::into),
             watched,
         }
     }
@@ -117,19 +117,19 @@ impl Puzzles {
 pub fn restore(model: &mut Model, bookmark: &PuzzleBookmark) {
     let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
     bookmark.text.iter().for_each(|text| retype(open, text.clone()));
+    open.progress = bookmark.progress.into();
+    open.guess = bookmark.guess.clone().map(Into::into);
     let servers = open.solution().table.logs.len();
     match &mut open.mode {
         Mode::Own { answers, .. } => open.question = bookmark.question.min(answers.len().saturating_sub(1)),
         Mode::Practice { picked, puzzle, feedback, .. } => {
             *picked = bookmark.picked.iter().copied().filter(|server| *server < servers).collect();
-            let is_answered = bookmark.progress != Disclosure::Hidden;
-            *feedback = is_answered.then(|| Rc::new(puzzle.judge(bookmark.guess.as_ref())));
+            let is_answered = open.progress != Disclosure::Hidden;
+            *feedback = is_answered.then(|| Rc::new(puzzle.judge(open.guess.as_ref())));
         }
     }
-    open.progress = bookmark.progress;
-    open.guess.clone_from(&bookmark.guess);
     if let Some((run, step)) = bookmark.watched {
-        watch(model, run);
+        watch(model, run.into());
         steps::open_step(model, step);
     }
 }

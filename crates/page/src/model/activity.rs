@@ -1,9 +1,9 @@
 //! What a visitor can be doing, and the moves from one activity to another.
 
-use serde::{Deserialize, Serialize};
-
 use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
+
+pub use crate::stored::tab::{HistoryEntry, PlaceId};
 
 /// What the visitor is doing. The activity's own state, such as the open lesson, is in its feature's part of the model.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -61,10 +61,6 @@ impl Activity {
     }
 }
 
-/// Identifies a place: one activity from the moment when it was opened. Opening a scenario twice makes two places.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct PlaceId(pub u64);
-
 /// A change of what the visitor is doing.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Move {
@@ -84,32 +80,6 @@ pub enum Move {
     Redo,
     /// Stays at the same place, which is now another activity. For example, a scenario that gets a caption becomes a demo.
     Become(Activity),
-}
-
-/// What the page stores in an entry of the browser's history.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct HistoryEntry {
-    pub place: PlaceId,
-    /// Whether the entry was added for a *cover*: a dialog, or a tool that takes the picture's room on a small screen.
-    /// The place's ordinary entry comes before it.
-    pub is_cover: bool,
-    /// Whether that cover is a dialog over a tool, whose entry comes right before it.
-    #[serde(default)]
-    is_second_cover: bool,
-    /// A number that grows along the history, and so tells Back from Forward. It is 0 in entries of earlier releases.
-    #[serde(default)]
-    pub position: u32,
-}
-
-impl HistoryEntry {
-    /// Creates the entry of a place with none, one or two covers.
-    pub fn new(place: PlaceId, covers: usize) -> HistoryEntry {
-        HistoryEntry { place, is_cover: covers > 0, is_second_cover: covers > 1, position: 0 }
-    }
-
-    pub fn covers(self) -> usize {
-        usize::from(self.is_cover) + usize::from(self.is_second_cover)
-    }
 }
 
 /// A change that the browser layer makes to the browser's history. An address of `None` keeps the current address.

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::compare::Comparison;
@@ -64,7 +62,7 @@ pub struct WhatIf {
 }
 
 /// One action of a "what if", as each run got it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug)]
 pub struct ComparedAction {
     pub positions: [Position; 2],
     /// The statements; empty for a run that refused them.
@@ -80,18 +78,8 @@ pub struct Pressed {
     pub is_expanded: bool,
 }
 
-/// A comparison without its runs, which come from the open run and its branches.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct ComparisonBookmark {
-    pub other: OtherRun,
-    pub stop: ComparedStop,
-    pub view: ComparedView,
-    /// The stop at which a "what if" began, and its actions; `None` outside a "what if".
-    pub what_if: Option<(ComparedStop, Vec<ComparedAction>)>,
-}
-
 /// The run with which the open run is compared.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug)]
 pub enum OtherRun {
     /// The branch with this id.
     Branch(u32),
@@ -122,7 +110,7 @@ impl OtherRun {
 }
 
 /// A place at which both runs wait.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug)]
 pub enum ComparedStop {
     /// Before the first event.
     Beginning,
@@ -139,7 +127,7 @@ impl ComparedStop {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ComparedView {
     Rings,
     Histories,

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
 use crate::decide::{Case, Decision, Skill, ValueQuestion};
 use crate::model::figure_2::{ROWS, Row};
 use crate::model::puzzles::Disclosure;
@@ -95,8 +93,8 @@ pub struct Round {
     pub compared: Option<Rc<Replayed>>,
 }
 
-/// How far a round has come. A bookmark stores it.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+/// How far a round has come.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct RoundState {
     /// Empty until the bank has loaded.
     pub cases: Vec<Asked>,
@@ -104,12 +102,11 @@ pub struct RoundState {
     pub position: usize,
     pub shows_twin: bool,
     /// Whether the case was opened from the round's end, and so leads back there.
-    #[serde(default)]
     pub is_reopened: bool,
 }
 
 /// One case of a round.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Asked {
     pub number: u32,
     pub disclosure: Disclosure,
@@ -124,13 +121,12 @@ impl Asked {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Given {
     pub answer: bool,
     /// Whether the yes or no is right.
     pub is_right: bool,
     /// The number that was chosen for the value; `None` unless it was wrong.
-    #[serde(default)]
     pub wrong_value: Option<u64>,
 }
 

@@ -6,8 +6,6 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
 use crate::base::direction::Direction;
 use crate::model::lecture::item::Item;
 use crate::model::msg::Msg;
@@ -67,7 +65,7 @@ impl Removal {
 }
 
 /// The current item. It is named rather than counted, because the list may change meanwhile.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cursor {
     /// The minutes of the plan; `None` for the visitor's own lecture.
     pub plan: Option<u8>,

@@ -11,8 +11,6 @@ pub mod stage;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
 use crate::decide::Bank;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
@@ -28,8 +26,6 @@ use crate::model::lesson::data::{Definitions, Index};
 use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, StepState};
 use crate::model::lesson::progress::{Practice, Progress};
-use crate::model::lesson::stage::Moment;
-use crate::model::segment::SegmentKind;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
@@ -77,33 +73,6 @@ pub struct LessonState {
     pub course_progress: Option<Progress>,
     /// The cases of *Be a server*.
     pub bank: LoadState<Bank>,
-}
-
-/// The stop within a step, as far as the step's address doesn't name it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct StepBookmark {
-    /// The step's address.
-    pub fragment: String,
-    pub is_answered: bool,
-    /// The chosen option; `None` if the answer matched no option, or was shown without a guess.
-    pub choice: Option<usize>,
-    pub typed: Option<String>,
-    pub pressed_server: Option<ServerId>,
-    pub picked: Option<Vec<ServerId>>,
-    pub hints: usize,
-    pub has_played_solution: bool,
-    /// The position in the step's segment; `None` for its end.
-    pub position: Option<Moment>,
-    pub is_playing: bool,
-    /// Whether the learner had taken over the step's run.
-    #[serde(default)]
-    pub is_away: bool,
-    /// The position at which they took it over.
-    #[serde(default)]
-    pub left_at: Option<Moment>,
-    /// What was being played after an action or a wait, and where that ends; `None` if nothing was.
-    #[serde(default)]
-    pub effect: Option<(SegmentKind, Moment)>,
 }
 
 /// What a returning learner is offered.

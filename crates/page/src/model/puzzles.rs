@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
 use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution, Table};
 
 /// How the addresses of a typed table and of a numbered puzzle begin.
@@ -35,7 +33,7 @@ pub enum Mode {
 }
 
 /// How much of an answer has been shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Disclosure {
     Hidden,
     Revealed,

@@ -6,6 +6,8 @@ use std::rc::Rc;
 use crate::export::Form;
 use crate::store::fnv;
 
+pub use crate::stored::TextHash;
+
 /// The saved runs and the status of the open one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Runs {
@@ -23,9 +25,6 @@ pub struct Runs {
     /// if the run was never saved.
     pub seen: Rc<Cell<Option<TextHash>>>,
 }
-
-/// The hash of a saved text.
-pub type TextHash = u64;
 
 /// Hashes a text with FNV-1a.
 pub fn hash_text(text: &str) -> TextHash {

@@ -2,8 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-
 use crate::model::lesson::stage::{Moment, StagedRun};
 use crate::raft::Time;
 use crate::raft::message::Message;
@@ -56,7 +54,7 @@ pub struct Segment {
 }
 
 /// What is being played.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SegmentKind {
     /// The script of a step.
     #[default]

@@ -2,8 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-
 use crate::model::activity::PlaceId;
 use crate::model::lecture::item::{Item, LectureEdit};
 use crate::model::lecture::{Cursor, NamedRun};
@@ -37,7 +35,7 @@ pub struct Pending {
     pub has_code: bool,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug)]
 pub struct UnsavedRun {
     pub text: String,
     /// The content hash of the stored run that `text` may replace; `None` if the run was never stored.

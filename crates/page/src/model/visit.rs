@@ -12,9 +12,9 @@ use std::rc::Rc;
 use crate::examples::scenarios::Scenario;
 use crate::model::Model;
 use crate::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId, Story};
-use crate::model::bookmark::{Bookmark, Kind};
-use crate::model::lecture::item::Subject;
+use crate::model::lecture::Cursor;
 use crate::model::screen::Dialog;
+use crate::stored::bookmark::{Bookmark, Kind};
 
 /// The visitor's way through the page. Only this file and `shell/visit/` may use the fields.
 #[derive(Clone, Default)]
@@ -165,11 +165,11 @@ impl Visit {
             let bookmark = Rc::make_mut(&mut left.bookmark);
             bookmark.run_name = new.into();
             bookmark.is_claimed = true;
-            if let Some(cursor) =
-                bookmark.lecture.as_mut().filter(|cursor| cursor.item.run_name() == Some(old))
-            {
-                cursor.item.subject = Subject::Run(new.into());
-            }
+            bookmark.lecture = bookmark.lecture.take().map(|stored| {
+                let mut cursor = Cursor::from(stored);
+                cursor.item.rename_run(&[(&old.into(), &new.into())].into());
+                cursor.into()
+            });
         }
     }
 

@@ -3,10 +3,10 @@
 use crate::activities::lesson::{show, state_mut, steps, sync};
 use crate::lesson::data::Part;
 use crate::model::Model;
-use crate::model::lesson::StepBookmark;
 use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::segment::SegmentKind;
 use crate::run::saved_run;
+use crate::stored::exercises::StepBookmark;
 use crate::story::turning::stops::moment_of;
 
 /// Returns the stop in the open step or challenge; `None` if there is none that its address would open again.
@@ -36,7 +36,7 @@ pub fn write(model: &Model) -> Option<StepBookmark> {
         is_playing: is_in_segment && model.run.playback.playing,
         is_away: at.away,
         left_at: at.left_at,
-        effect: effect.map(|segment| (segment.kind, segment.end)),
+        effect: effect.map(|segment| (segment.kind.into(), segment.end)),
     })
 }
 

@@ -5,11 +5,11 @@ use crate::activities::story::find_way_back;
 use crate::first_screen::demo_editor;
 use crate::model::Model;
 use crate::model::activity::{Activity, Story};
-use crate::model::bookmark::Kind;
 use crate::model::lecture::LectureMsg;
 use crate::model::msg::Msg;
 use crate::model::stage::StageMsg;
 use crate::model::stops::{Control, Stop, Stops};
+use crate::stored::bookmark::Kind;
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The open activity in the top bar.

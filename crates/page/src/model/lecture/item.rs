@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
+use crate::stored::lecture::ItemFields;
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "String", into = "String")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
     pub subject: Subject,
     /// The setting, rule or seed of a second run to compare with, or two branches; empty if the item is no comparison.
@@ -23,20 +22,6 @@ pub enum Subject {
     Address(String),
     /// The text of an item that this release can't read. It is written back unchanged.
     Unknown(String),
-}
-
-/// An item as JSON. It has either `run` or `address`.
-#[derive(Default, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-struct Fields {
-    #[serde(skip_serializing_if = "String::is_empty")]
-    run: String,
-    #[serde(skip_serializing_if = "String::is_empty")]
-    address: String,
-    #[serde(skip_serializing_if = "String::is_empty")]
-    change: String,
-    #[serde(skip_serializing_if = "String::is_empty")]
-    note: String,
 }
 
 impl Item {
@@ -80,7 +65,7 @@ impl From<String> for Item {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn from(line: String) -> Item {
         let Some(json) = line.strip_prefix('\t') else { return Item::of_run(&line) };
-        let Fields { run, address, change, note } = serde_json::from_str(json).unwrap_or_default();
+        let ItemFields { run, address, change, note } = serde_json::from_str(json).unwrap_or_default();
         match (run.is_empty(), address.is_empty()) {
             (false, true) => Item { subject: Subject::Run(run), change, note },
             (true, false) => Item { subject: Subject::Address(address), change, note },
@@ -95,8 +80,8 @@ impl From<Item> for String {
         let fields = match subject {
             Subject::Run(name) if change.is_empty() && note.is_empty() => return name,
             Subject::Unknown(text) => return format!("\t{text}"),
-            Subject::Run(run) => Fields { run, change, note, ..Fields::default() },
-            Subject::Address(address) => Fields { address, change, note, ..Fields::default() },
+            Subject::Run(run) => ItemFields { run, change, note, ..ItemFields::default() },
+            Subject::Address(address) => ItemFields { address, change, note, ..ItemFields::default() },
         };
         format!("\t{}", serde_json::to_string(&fields).expect("strings always serialize"))
     }

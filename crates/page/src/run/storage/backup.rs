@@ -1,12 +1,11 @@
 //! The format of the file that holds runs, lecture and progress. `docs/formats.md` describes it.
 
-use serde::{Deserialize, Serialize};
-
 use crate::model::lecture::NamedRun;
 use crate::model::lesson::progress::Progress;
 use crate::model::runs::hash_text;
 use crate::model::storage::Backup;
 use crate::script::file::MAX_SCRIPT_BYTES;
+use crate::stored::backup::StoredBackup;
 use crate::words::language::phrase;
 
 pub const FILE_NAME: &str = "raftarium backup.txt";
@@ -16,14 +15,6 @@ const VERSION: u32 = 1;
 const MAX_RUNS: usize = 10_000;
 /// The limit for a progress file, whose unknown lines are kept and could otherwise fill the storage.
 const MAX_PROGRESS_BYTES: usize = 1 << 20;
-
-#[derive(Serialize, Deserialize)]
-struct Document {
-    /// The name and text of each run.
-    runs: Vec<[String; 2]>,
-    playlist: Vec<String>,
-    progress: String,
-}
 
 /// Returns whether a text's first line says that it is a backup, or the progress file of an earlier release.
 pub fn has_header(text: &str) -> bool {
@@ -35,7 +26,7 @@ pub fn write(Backup { runs, playlist, progress }: Backup) -> Result<String, Stri
     let count = runs.len();
     let runs = runs.into_iter().map(|run| [run.name, run.text]).collect();
     let body =
-        serde_json::to_string(&Document { runs, playlist, progress }).map_err(|why| why.to_string())?;
+        serde_json::to_string(&StoredBackup { runs, playlist, progress }).map_err(|why| why.to_string())?;
     let text = format!("{HEADER_PREFIX}, format {VERSION}, checksum {:016x}\n{body}\n", hash_text(&body));
     check_size(&text, count)?;
     Ok(text)
@@ -62,7 +53,7 @@ pub fn read(text: &str) -> Result<Backup, String> {
     if checksum.trim() != format!("checksum {:016x}", hash_text(body.trim())) {
         return Err(damaged());
     }
-    let Document { mut runs, playlist, progress } = serde_json::from_str(body).map_err(|_| damaged())?;
+    let StoredBackup { mut runs, playlist, progress } = serde_json::from_str(body).map_err(|_| damaged())?;
     check_size(text, runs.len())?;
     runs.sort();
     let has_bad_run =

@@ -10,7 +10,6 @@ use crate::examples::scenarios::Scenario;
 use crate::first_screen::stage::log_editor;
 use crate::model::Model;
 use crate::model::activity::{Activity, Story};
-use crate::model::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::model::branches::BranchMsg;
 use crate::model::figure_2;
 use crate::model::layout::{Shelf, Tool};
@@ -26,6 +25,7 @@ use crate::run::branches;
 use crate::run::notes::open_story;
 use crate::run::{compare_runs, loading, saved_run};
 use crate::shell::visit::{address, named_run};
+use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::story::turning::stops::moment_of;
 use crate::time::notes;
 use crate::tools::history;
@@ -57,7 +57,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         address: address::of_place(model),
         link: here.link.clone(),
         is_in_lecture: model.lecture.is_on(),
-        lecture: model.lecture.cursor.clone(),
+        lecture: model.lecture.cursor.clone().map(Into::into),
         is_presenting: model.screen.present,
         is_covered: address::count_covers(model) > 0,
         figure_2: figure_2::find_open_row(model.screen.shelf()).map(String::from),
@@ -78,7 +78,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         script: model.run.script.as_deref().map(write_script),
         step: lesson::bookmark::write(model),
         puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.lesson.at.step)),
-        round: model.practice.as_ref().map(|round| round.state.clone()),
+        round: model.practice.as_ref().map(|round| round.state.clone().into()),
         comparison: model.comparison_shown().map(compare_runs::bookmark::write),
         result_codes: results.map(|results| results.text.clone()),
         marked_homework: results.map(|results| results.homework.clone()).unwrap_or_default(),
@@ -168,7 +168,7 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
         true => open_address(model, bookmark),
         false => find_activity(&bookmark.kind),
     };
-    model.lecture.cursor = bookmark.lecture.clone().or(model.lecture.cursor.take());
+    model.lecture.cursor = bookmark.lecture.clone().map(Into::into).or(model.lecture.cursor.take());
     let Bookmark { id, came_from, .. } = **bookmark;
     model.visit.here = Place { id, activity, came_from, link: bookmark.link.clone(), ..Place::default() };
     if activity == Activity::Course {
@@ -199,7 +199,7 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
     sharing::open(model, &bookmark.address);
     bookmark.puzzle.iter().for_each(|puzzle| puzzles::restore(model, puzzle));
     if let Some((round, state)) = model.practice.as_mut().map(Rc::make_mut).zip(bookmark.round.clone()) {
-        round.state = state;
+        round.state = state.into();
         round.sync(&model.lesson);
     }
     let Visit { here, .. } = std::mem::replace(&mut model.visit, visit);
@@ -276,7 +276,7 @@ pub(super) fn finish(model: &mut Model) {
         lesson::bookmark::restore_attempt(model, &text);
     }
     if let Some((shows, end)) = step.effect.filter(|_| model.run.goal.is_none()) {
-        lesson::consequence::resume(&mut model.run, shows, end);
+        lesson::consequence::resume(&mut model.run, shows.into(), end);
     }
     // The step chooses its picture first, so that the visitor's choice wins.
     lesson::sync::sync_step(model);

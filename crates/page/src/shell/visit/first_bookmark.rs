@@ -4,34 +4,14 @@
 
 use std::rc::Rc;
 
-use serde::Deserialize;
-
 use crate::model::Model;
 use crate::model::activity::{Activity, Move, Story};
-use crate::model::bookmark::Bookmark;
-use crate::model::lesson::StepBookmark;
 use crate::shell::visit::bookmark;
-use crate::story::turning::stops::Position;
+use crate::stored::bookmark::Bookmark;
+use crate::stored::tab::FirstBookmark;
 use crate::time::notes;
 use crate::tools::scenario;
 use crate::words::language::translate;
-
-#[derive(Deserialize)]
-struct FirstBookmark {
-    is_presenting: bool,
-    /// The open situation's title. A situation has no address and isn't saved, so nothing else would bring it back.
-    situation: Option<String>,
-    /// The number of the run's statements, by which another run is noticed.
-    statements: usize,
-    position: Position,
-    is_playing: bool,
-    /// Whether the visitor had acted while the captions were shown.
-    has_left_script: bool,
-    /// The sentence about the event at this stop; `None` if the headline is shown.
-    sentence: Option<String>,
-    /// The stop within a lesson's step; `None` outside lessons and challenges.
-    step: Option<StepBookmark>,
-}
 
 /// Returns to a bookmark, after the page has opened what its address names. A damaged bookmark is ignored.
 pub(super) fn restore(model: &mut Model, text: &str) {

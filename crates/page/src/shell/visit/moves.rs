@@ -7,7 +7,6 @@ use std::rc::Rc;
 use crate::activities::lesson::{loading, steps};
 use crate::model::Model;
 use crate::model::activity::{Activity, Move, PlaceId, Story};
-use crate::model::bookmark::{Bookmark, Kind};
 use crate::model::figure_2;
 use crate::model::layout::Shelf;
 use crate::model::msg::{Effect, Msg};
@@ -17,6 +16,7 @@ use crate::model::storage::StorageMsg;
 use crate::model::visit::{Place, Snapshot, Visit};
 use crate::run::autosave;
 use crate::shell::visit::{bookmark, named_run, visitor};
+use crate::stored::bookmark::{Bookmark, Kind};
 use crate::words::language::phrase;
 
 /// The number of places that are remembered. An older one opens afresh from its address, and its run stays saved.

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use crate::model::Model;
-use crate::model::bookmark::{Bookmark, ViewBookmark};
 use crate::model::runs::is_numbered;
 use crate::run::saved_run::hash_content;
 use crate::run::storage::is_seen;
+use crate::stored::bookmark::{Bookmark, ViewBookmark};
 
 /// Takes the text of a saved run out of a bookmark, which keeps the run's name and version.
 pub(super) fn take_text(bookmark: &mut Bookmark) -> Option<String> {

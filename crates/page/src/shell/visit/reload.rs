@@ -4,11 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
 use crate::model::Model;
 use crate::model::activity::HistoryEntry;
-use crate::model::bookmark::{Bookmark, Kind, PlayheadBookmark};
 use crate::model::storage::UnsavedRun;
 use crate::model::visit::Snapshot;
 use crate::recording::link::locks::Locks;
@@ -16,29 +13,14 @@ use crate::run::{saved_run, storage};
 use crate::script::conversion::Conversion;
 use crate::shell::visit::moves::MAX_LEFT_PLACES;
 use crate::shell::visit::{bookmark, first_bookmark, named_run};
+use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark};
+use crate::stored::tab::{
+    StoredUnsavedRun, StoredVisit, VERSION, VERSION_WITH_COPIES, VERSION_WITH_OLD_MEANINGS,
+};
 use crate::words::language::phrase;
 
-/// Version 1 had no number, and is read by `first_bookmark.rs`.
-const VERSION: u32 = 4;
-/// The last version whose waiting commands have the old meanings.
-const VERSION_WITH_OLD_MEANINGS: u32 = 3;
-/// The version in which each place had a copy of its saved run.
-const VERSION_WITH_COPIES: u32 = 2;
 /// The size of all runs together. Browsers give a tab about five million characters.
 const MAX_STORED_BYTES: usize = 1 << 20;
-
-#[derive(Serialize, Deserialize)]
-struct StoredVisit {
-    version: u32,
-    locks: String,
-    /// The name of the language that was shown; `None` from an earlier release.
-    language: Option<String>,
-    /// The places, oldest first. The last one was open, unless it was too large to store.
-    places: Vec<Bookmark>,
-    /// The runs that the storage has refused, each with its name.
-    #[serde(default)]
-    unsaved: Vec<(String, UnsavedRun)>,
-}
 
 /// What a tab remembers from before the page was loaded.
 #[derive(Clone, Debug, Default)]
@@ -65,7 +47,7 @@ pub fn write(model: &Model) -> Option<String> {
     for (name, run) in &model.pending.borrow().runs {
         if let Some(rest) = room.checked_sub(run.text.len()) {
             room = rest;
-            unsaved.push((name.clone(), run.clone()));
+            unsaved.push((name.clone(), run.clone().into()));
         }
     }
     let left = model.visit.left.iter().map(|left| (*left.bookmark).clone());
@@ -146,14 +128,14 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
 fn restore_runs(
     model: &Model,
     stored: &BTreeMap<String, String>,
-    unsaved: Vec<(String, UnsavedRun)>,
+    unsaved: Vec<(String, StoredUnsavedRun)>,
     places: &mut [Bookmark],
 ) {
     let mut pending = model.pending.borrow_mut();
     pending.texts = stored.clone();
     for (name, run) in unsaved {
         pending.texts.insert(name.clone(), run.text.clone());
-        pending.runs.insert(name, run);
+        pending.runs.insert(name, run.into());
     }
     let mut names = BTreeSet::new();
     for place in places.iter_mut().rev() {

@@ -4,8 +4,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-
 use crate::model::lecture::item::Item;
 use crate::model::lecture::{NamedRun, Parcel};
 use crate::model::runs::free_name;
@@ -13,6 +11,7 @@ use crate::recording::Player;
 use crate::recording::link::packed::{Format, PackError};
 use crate::run::saved_run;
 use crate::run::storage::SavedWork;
+use crate::stored::lecture::StoredLecture;
 use crate::words::language::phrase;
 
 /// Both formats have this mark, so that earlier releases can say that a link is too new for them.
@@ -25,14 +24,6 @@ const MAX_ITEMS: usize = 500;
 /// The same limit as that of the field for a run's name.
 const MAX_NAME_LETTERS: usize = 60;
 
-#[derive(Serialize, Deserialize)]
-struct Document {
-    items: Vec<Item>,
-    /// The name and text of each run.
-    runs: Vec<[String; 2]>,
-    paper_words: Option<bool>,
-}
-
 /// Returns the fragment that holds these items and their runs, or says why there can be none.
 pub fn encode(work: &SavedWork, items: &[Item], paper_words: Option<bool>) -> Result<String, String> {
     let names: BTreeSet<&str> = items.iter().filter_map(Item::run_name).collect();
@@ -42,7 +33,8 @@ pub fn encode(work: &SavedWork, items: &[Item], paper_words: Option<bool>) -> Re
         let text = work.load_run(name).ok_or_else(|| phrase!("playlist.missing", name = name).to_string())?;
         runs.push([name.into(), text]);
     }
-    let document = Document { items: items.into(), runs, paper_words };
+    let items = items.iter().cloned().map(String::from).collect();
+    let document = StoredLecture { items, runs, paper_words };
     FORMAT.pack(&serde_json::to_string(&document).map_err(|why| why.to_string())?).map_err(describe)
 }
 
@@ -60,9 +52,10 @@ pub fn decode(text: &str) -> Option<Result<Parcel, String>> {
 }
 
 fn read(document: &[u8]) -> Result<Parcel, String> {
-    let Document { mut items, runs: pairs, paper_words } =
+    let StoredLecture { items, runs: pairs, paper_words } =
         serde_json::from_slice(document).map_err(|_| describe(PackError::Damaged))?;
     check_counts(items.len(), pairs.len())?;
+    let mut items: Vec<Item> = items.into_iter().map(Item::from).collect();
     let runs = read_runs(&pairs)?;
     // A name without a run would mean whichever run of the receiver has that name.
     if items.iter().filter_map(Item::run_name).any(|name| pairs.iter().all(|pair| pair[0] != name)) {

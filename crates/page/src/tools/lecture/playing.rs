@@ -10,7 +10,7 @@ use crate::activities::lesson::{opening, preview, show, steps};
 use crate::activities::{decide, puzzles, story};
 use crate::base::direction::Direction;
 use crate::model::activity::{Activity, Move, PlaceId};
-use crate::model::compare_runs::{ComparedStop, ComparedView, ComparisonBookmark, OtherRun};
+use crate::model::compare_runs::OtherRun;
 use crate::model::lecture::item::Item;
 use crate::model::lecture::{Arrival, Cursor, LectureMsg};
 use crate::model::lesson::link::Link;
@@ -24,6 +24,7 @@ use crate::model::{Model, plan};
 use crate::raft::Time;
 use crate::recording::link::locks::Lock;
 use crate::run::{autosave, compare_runs};
+use crate::stored::comparison::{ComparisonBookmark, StoredOtherRun, StoredStop, StoredView};
 use crate::time::notes;
 use crate::tools::route::Target;
 use crate::tools::sharing;
@@ -231,13 +232,13 @@ fn enter(model: &mut Model, direction: Direction) {
     }
     if !change.is_empty() && !model.shows_puzzles() {
         let stop = match direction {
-            Direction::Onward => ComparedStop::Beginning,
-            Direction::Back => ComparedStop::at(Time(u64::MAX)),
+            Direction::Onward => StoredStop::Beginning,
+            Direction::Back => StoredStop::Time { at: Time(u64::MAX), sentences: [None, None] },
         };
-        let other = OtherRun::from_change(&change);
-        let comparison = ComparisonBookmark { other, stop, view: ComparedView::Rings, what_if: None };
+        let other = OtherRun::from_change(&change).into();
+        let comparison = ComparisonBookmark { other, stop, view: StoredView::Rings, what_if: None };
         compare_runs::bookmark::restore(model, &comparison);
-        if model.comparison_shown().is_none() && matches!(comparison.other, OtherRun::Branches(..)) {
+        if model.comparison_shown().is_none() && matches!(comparison.other, StoredOtherRun::Branches(..)) {
             model.notice = Some(Notice { text: phrase!("compare.no_branch").to_string(), offer: None });
         }
     }
@@ -258,6 +259,6 @@ fn enter_run(model: &mut Model, direction: Direction) {
 pub(super) fn go_to_compared_stop(model: &mut Model, number: usize) {
     let Some(mut comparison) = model.comparison_shown().map(compare_runs::bookmark::write) else { return };
     comparison.what_if = None;
-    comparison.stop = number.checked_sub(1).map_or(ComparedStop::Beginning, ComparedStop::Caption);
+    comparison.stop = number.checked_sub(1).map_or(StoredStop::Beginning, StoredStop::Caption);
     compare_runs::bookmark::restore(model, &comparison);
 }

@@ -1,16 +1,12 @@
-//! A bookmark: the few values from which a place can be opened again. A tab stores its bookmarks over a reload, so a new
-//! field needs a default, and any other change needs a new `VERSION` in `visit/reload.rs`.
+//! A bookmark: the few values from which a place can be opened again. A tab stores its bookmarks over a reload.
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::activity::PlaceId;
-use crate::model::compare_runs::{ComparedStop, ComparisonBookmark};
-use crate::model::decide::RoundState;
-use crate::model::lecture::Cursor;
-use crate::model::lesson::StepBookmark;
-use crate::model::puzzles::Disclosure;
-use crate::model::runs::TextHash;
-use crate::puzzle::{Guess, Run};
+use super::TextHash;
+use super::comparison::{ComparisonBookmark, StoredStop};
+use super::exercises::{PuzzleBookmark, StepBookmark, StoredRound};
+use super::lecture::StoredCursor;
+use super::tab::PlaceId;
 use crate::raft::{ServerId, Time};
 use crate::story::turning::stops::Position;
 
@@ -27,7 +23,7 @@ pub struct Bookmark {
     #[serde(rename = "is_plan")]
     pub is_in_lecture: bool,
     /// `None` outside a lecture, and in a bookmark of an earlier release, whose address names its plan.
-    pub lecture: Option<Cursor>,
+    pub lecture: Option<StoredCursor>,
     pub is_presenting: bool,
     /// Whether a dialog or a tool covered the picture.
     #[serde(skip)]
@@ -54,7 +50,7 @@ pub struct Bookmark {
     pub script: Option<ScriptBookmark>,
     pub step: Option<StepBookmark>,
     pub puzzle: Option<PuzzleBookmark>,
-    pub round: Option<RoundState>,
+    pub round: Option<StoredRound>,
     pub comparison: Option<ComparisonBookmark>,
     /// The result codes that were pasted for checking; `None` if their table is closed, and in a place that was left.
     pub result_codes: Option<String>,
@@ -132,18 +128,6 @@ pub struct ScriptBookmark {
     pub cases: Option<(Vec<String>, String, usize)>,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct PuzzleBookmark {
-    /// The typed table; `None` for a numbered puzzle.
-    pub text: Option<String>,
-    pub question: usize,
-    pub progress: Disclosure,
-    pub picked: Vec<usize>,
-    pub guess: Option<Guess>,
-    /// The run that was being watched, and its step; `None` if the table was shown.
-    pub watched: Option<(Run, usize)>,
-}
-
 impl Bookmark {
     /// Removes the stored sentences, which are in the language of the moment at which the bookmark was written. When the
     /// place opens again, the page writes a new headline in their place.
@@ -151,7 +135,7 @@ impl Bookmark {
         if let Some(view) = &mut self.view {
             view.sentence = None;
         }
-        if let Some(ComparedStop::Time { sentences, .. }) = self.comparison.as_mut().map(|it| &mut it.stop) {
+        if let Some(StoredStop::Time { sentences, .. }) = self.comparison.as_mut().map(|it| &mut it.stop) {
             *sentences = [None, None];
         }
     }
