@@ -41,18 +41,17 @@ use yew::Callback;
 use crate::raft::ServerId;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::browser::storage::Local;
+use crate::ui::state::model::action::{Action, ToolAction};
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::keys::{self, PhysicalKey};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::effects::LessonEffect;
-use crate::ui::state::model::lesson_preview::PreviewMsg;
 use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::panes::{Pane, Panes};
 use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::screen::{Preferences, Screen, Theme};
-use crate::ui::state::model::sharing::ShareMsg;
-use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
 use crate::ui::state::run::{embed, saved_run};
@@ -177,12 +176,15 @@ fn matches_media(query: &str) -> bool {
 
 /// Runs a side effect that the model requested.
 pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
-    use Effect::{Export, ExportHistory, HandOver, SaveAs, SavePicture};
+    use Effect::{Download, Export, ExportHistory, SaveAs, SavePicture};
     // A browser blocks such a download without a word.
-    if matches!(effect, HandOver { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
+    if matches!(effect, Download { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
         && window().origin() == "null"
     {
-        send.emit(Msg::NoNotes("If no file arrives, this frame's sandbox lacks allow-downloads.".into()));
+        send.emit(Msg::Reply(
+            Ticket::Page,
+            Reply::Failed("If no file arrives, this frame's sandbox lacks allow-downloads.".into()),
+        ));
     }
     match effect {
         Effect::FillLine => {
@@ -199,25 +201,27 @@ pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
         Effect::Paint => apply_preferences(&model.screen),
         // If copying is forbidden, the user can still select the text.
         Effect::Copy(text) => copy_text(&text, send),
-        Effect::KeepLook => {
+        Effect::SavePreferences => {
             save_setting(THEME_KEY, model.screen.look.theme.name());
             save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(&model.screen));
             save_setting(TEXT_SIZE_KEY, model.screen.text_size.name());
             save_words(&model.screen);
         }
         Effect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
-        Effect::KeepHistory => save_setting(INPUT_HISTORY_KEY, &model.run.console.history.join("\n")),
-        Effect::HandOver { name, text } => files::download_text(&name, &text),
+        Effect::SaveInputHistory => save_setting(INPUT_HISTORY_KEY, &model.run.console.history.join("\n")),
+        Effect::Download { name, text } => files::download_text(&name, &text),
         Effect::SavePicture(view, format) => files::save_picture(model, view, format, send),
-        Effect::KeepRun
+        Effect::SaveRun
         | Effect::RenameRun(_)
-        | Effect::KeepText { .. }
+        | Effect::SaveClosedRun { .. }
         | Effect::OpenNoRun
         | Effect::FetchRun(_)
-        | Effect::ForgetRun(_)
-        | Effect::DeleteRun { .. }
-        | Effect::Learn(LessonEffect::Keep(_)) => send_all(effects::run_effect(&Local, model, &effect), send),
-        Effect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
+        | Effect::DeleteRun(_)
+        | Effect::TrashRun { .. }
+        | Effect::Learn(LessonEffect::SaveProgress(_)) => {
+            send_all(effects::run_effect(&Local, model, &effect), send)
+        }
+        Effect::SavePanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
         Effect::CloseDrafts => {
             // Dispatching our own event cannot fail.
             let closed = Event::new("close-folder").map(|event| window().dispatch_event(&event));
@@ -259,7 +263,7 @@ pub(crate) fn listen_to_other_tabs(send: &Callback<Msg>) -> [EventListener; 2] {
         let send = send.clone();
         on_window(name, move |event| {
             if name == "storage" || Reflect::get(event, &"persisted".into()).is_ok_and(|it| it.is_truthy()) {
-                send.emit(Msg::Stage(StageMsg::Storage(StorageMsg::Changed)));
+                send.emit(Input::StorageChanged.into());
             }
         })
     })
@@ -346,11 +350,11 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         let press = presentation::name_clicker_key(press, event);
         let shortcut = presentation::message_for(&press, event).or_else(|| keys::message_for(&press));
         // What Escape closes depends on the focus. A key that is held down must not close one thing after another.
-        let is_escape = matches!(shortcut, Some(Msg::Escape)) && !event.repeat();
+        let is_escape = matches!(shortcut, Some(Action::Escape)) && !event.repeat();
         let is_text = word.is_text(&press, event.time_stamp());
         let msg = match is_escape || is_text {
-            true => Some(Msg::Key { press, at: event.time_stamp() }),
-            false => shortcut,
+            true => Some(Msg::Input(Input::Key { press, at: event.time_stamp() })),
+            false => shortcut.map(Msg::from),
         };
         if let Some(msg) = msg {
             event.prevent_default();
@@ -364,14 +368,14 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         on_window("mousedown", blur_after_click),
         on_window("whole", |_| announcer::start().unwrap_or_default()),
         on_window("pagehide", move |_| on_close.emit(())),
-        on_media_change(REDUCED_MOTION_QUERY, keeper.reform(Msg::Still)),
-        on_media_change(DARK_THEME_QUERY, keeper.reform(Msg::DarkSystem)),
+        on_media_change(REDUCED_MOTION_QUERY, keeper.reform(|it| Input::ReducedMotion(it).into())),
+        on_media_change(DARK_THEME_QUERY, keeper.reform(|it| Input::DarkSystem(it).into())),
     ];
     listeners.extend(["pointerover", "focusin"].map(|name| on_hover(name, keeper.clone())));
     let folder = keeper.clone();
     listeners.push(on_window("folder", move |event| {
         let report = Reflect::get(event, &"detail".into()).ok().and_then(|report| report.as_string());
-        report.into_iter().for_each(|report| folder.emit(Msg::Draft(PreviewMsg::Read(report))));
+        report.into_iter().for_each(|report| folder.emit(Input::FolderRead(report).into()));
     }));
     listeners.extend(address::listen(&keeper));
     listeners.extend(zoom::listen());
@@ -409,7 +413,7 @@ fn on_hover(name: &'static str, send: Callback<Msg>) -> EventListener {
             before = None;
         } else if before.as_ref() != Some(&at) {
             before = Some(at.clone());
-            send.emit(Msg::PointAt(at));
+            send.emit(Input::PointAt(at).into());
         }
     })
 }
@@ -426,7 +430,7 @@ fn copy_page_url(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>
 
 fn copy_text(text: &str, send: &Callback<Msg>) {
     let send = send.clone();
-    clipboard::copy(text, move |done| send.emit(Msg::Share(ShareMsg::Copied(done))));
+    clipboard::copy(text, move |done| send.emit(Msg::Reply(Ticket::Page, Reply::Copied(done))));
 }
 
 /// Opens a file that is dropped anywhere on the page.
@@ -580,6 +584,6 @@ fn focus_command(model: &Model, send: &Callback<Msg>) {
     if is_visible {
         with_element(COMMAND_LINE_ID, HtmlElement::focus);
     } else if model.screen.tool() != Some(Tool::Commands) {
-        send.emit(Msg::Stage(StageMsg::OpenTool(Tool::Commands)));
+        send.emit(ToolAction::Open(Tool::Commands).into());
     }
 }

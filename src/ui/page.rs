@@ -46,11 +46,13 @@ use crate::ui::page::regions::Story;
 use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::live::{LiveMsg, Tracking};
-use crate::ui::state::model::msg::{Effect, Msg, UserAction};
+use crate::ui::state::model::action::{Action, Command, UserAction};
+use crate::ui::state::model::input::Input;
+use crate::ui::state::model::live::Tracking;
+use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::run::Run;
-use crate::ui::state::model::search::SearchMsg;
 use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
 use crate::ui::state::time::inside;
@@ -143,9 +145,6 @@ pub enum AppMsg {
     Wake,
     /// The second WebAssembly part has loaded.
     More,
-    /// The last part of the WebAssembly code has loaded. An embedded page needs that part to draw the strip that shows
-    /// the whole run.
-    Loaded,
     /// A message for the model.
     Send(Msg),
 }
@@ -175,7 +174,7 @@ impl Component for App {
         let mut listeners = browser::listen(&send, left);
         browser::message_log::open_from_address(&send);
         if model.screen.embedded {
-            listeners.push(browser::on_fully_loaded(ctx.link().callback(|()| AppMsg::Loaded)));
+            listeners.push(browser::on_fully_loaded(send.reform(|()| Input::FullyLoaded.into())));
             listeners.extend(browser::article::listen(&send));
         } else {
             listeners.extend(browser::listen_to_other_tabs(&send));
@@ -184,11 +183,11 @@ impl Component for App {
             ring: RingFrame::of(&model),
             model,
             outer_regions: OuterRegions::default(),
-            on_statement: send.reform(Msg::Say),
-            select: send.reform(Msg::Select),
-            on_partition_edit: send.reform(Msg::Part),
-            on_message_drag: send.reform(Msg::Grasp),
-            on_action: send.reform(Msg::Do),
+            on_statement: send.reform(|it| Command::Say(it).into()),
+            select: send.reform(|it| Action::Select(it).into()),
+            on_partition_edit: send.reform(|it| Input::Grouping(it).into()),
+            on_message_drag: send.reform(|it| Input::Dragging(it).into()),
+            on_action: send.reform(|it| Command::Do(it).into()),
             motion: Motion::default(),
             frames: FrameScheduler::default(),
             is_rendering: false,
@@ -230,11 +229,6 @@ impl Component for App {
                 self.second_part_listener = None;
                 return self.draw_outer_regions(false);
             }
-            AppMsg::Loaded => {
-                self.model.screen.has_strip = true;
-                self.model.run.throttled_frame.edition += 1;
-                return self.draw_outer_regions(false);
-            }
             AppMsg::Send(msg) => {
                 let has_turned_page = find_page_turn(&self.model, &msg).is_some_and(|turn| match turn {
                     PageTurn::ToEnd => narration::read_on(),
@@ -243,14 +237,17 @@ impl Component for App {
                 if has_turned_page {
                     return false;
                 }
-                self.model.screen.is_small = address::is_screen_small();
+                let is_small = address::is_screen_small();
+                if is_small != self.model.screen.is_small {
+                    apply(&mut self.model, Input::SmallScreen(is_small));
+                }
                 let passed = self.frames.catch_up();
-                changed = passed.is_some_and(|wall| apply(&mut self.model, Msg::Tick(wall)));
+                changed = passed.is_some_and(|wall| apply(&mut self.model, Msg::Frame(wall)));
                 msg
             }
         };
-        let passes = matches!(msg, Msg::Tick(_) | Msg::Drag(_) | Msg::Live(LiveMsg::More(_)));
-        let is_asked = matches!(msg, Msg::Notes(PresenterMsg::Tell));
+        let passes = msg.is_continuous();
+        let is_asked = matches!(msg, Msg::Input(Input::Notes(PresenterMsg::Tell)));
         changed |= apply(&mut self.model, msg);
         // While a lesson loads, its words aren't known yet.
         if self.model.lesson.link.is_none()
@@ -319,7 +316,7 @@ impl Component for App {
         for effect in std::mem::take(&mut self.model.effects) {
             match effect {
                 Effect::Search(order) => {
-                    let report = self.send.reform(|message| Msg::Search(SearchMsg::Told(message)));
+                    let report = self.send.reform(|message| Msg::Reply(Ticket::Page, Reply::Search(message)));
                     self.worker_handle = WorkerHandle::start(order, &report);
                     if self.worker_handle.is_none() {
                         report.emit(None);
@@ -334,7 +331,7 @@ impl Component for App {
                 }
                 Effect::OpenNotes => match NotesSender::start(&self.send) {
                     Ok(notes_sender) => self.notes_sender = Some(notes_sender),
-                    Err(why) => self.send.emit(Msg::NoNotes(why)),
+                    Err(why) => self.send.emit(Msg::Reply(Ticket::Page, Reply::Failed(why))),
                 },
                 Effect::LeaveLine if self.model.run.console.input.is_empty() && browser::has_typed_text() => {
                 }
@@ -355,7 +352,7 @@ impl App {
     /// handled.
     fn leave(&self) {
         if needs_saving(&self.model) {
-            browser::run(Effect::KeepRun, &self.model, &self.send);
+            browser::run(Effect::SaveRun, &self.model, &self.send);
         }
         presentation::save_tab_memory(&self.model);
         self.notes_sender.iter().for_each(NotesSender::leave);
@@ -365,10 +362,10 @@ impl App {
     fn tick(&self, passed: f64) -> Msg {
         match self.second_part_listener {
             // Approach the next event without reaching it, until the rest of the code has loaded.
-            Some(_) => Msg::Tick(
+            Some(_) => Msg::Frame(
                 passed.min((self.model.run.playback.until_next(&self.model.run.player) / 2.0).floor()),
             ),
-            None => Msg::Tick(passed),
+            None => Msg::Frame(passed),
         }
     }
 

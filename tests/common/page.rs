@@ -12,13 +12,15 @@ use raftarium_analysis::decide::{Bank, Topic};
 use raftarium_course::lesson::course::{Course, Files};
 use raftarium_course::lesson::json;
 use raftarium_page::base::direction::Direction;
+use raftarium_page::model::action::Action;
 use raftarium_page::model::activity::PlaceId;
-use raftarium_page::model::decide::{PracticeMsg, Replayed, Round};
-use raftarium_page::model::lesson::LessonMsg;
+use raftarium_page::model::decide::{PracticeAction, Replayed, Round};
+use raftarium_page::model::input::Input;
+use raftarium_page::model::lesson::LessonAction;
 use raftarium_page::model::lesson::effects::LessonEffect;
 use raftarium_page::model::lesson::link::Link;
 use raftarium_page::model::msg::{Effect, Msg};
-use raftarium_page::model::stage::StageMsg;
+use raftarium_page::model::reply::{Reply, Ticket};
 use raftarium_page::model::{Model, StartupInput};
 use raftarium_page::shell::update::apply as update;
 use raftarium_page::time::notes;
@@ -49,8 +51,8 @@ pub fn course() -> Course {
     Course::read(&raftarium_renderer::folder::read(&lessons).unwrap(), &Files::new()).0
 }
 
-pub fn learn(model: &mut Model, learn: LessonMsg) {
-    update(model, Msg::Learn(learn));
+pub fn learn(model: &mut Model, learn: impl Into<Msg>) {
+    update(model, learn);
     serve_requested_files(model);
 }
 
@@ -60,20 +62,21 @@ pub fn serve_requested_files(model: &mut Model) {
         if let Effect::Learn(LessonEffect::Fetch(file)) = effect {
             let text =
                 files().get(&format!("{file}.json")).cloned().ok_or("the server answers 404".to_string());
-            learn(model, LessonMsg::Loaded { file, text });
+            update(model, Msg::Reply(Ticket::Page, Reply::CourseFile { file, text }));
+            serve_requested_files(model);
         }
     }
 }
 
 pub fn open_lesson(link: Link) -> Model {
     let mut model = at_address("");
-    learn(&mut model, LessonMsg::Open(link));
+    learn(&mut model, LessonAction::Open(link));
     assert_eq!(model.lesson.trouble, None);
     model
 }
 
 pub fn deliver_bank() -> Msg {
-    Msg::Stage(StageMsg::Practice(PracticeMsg::Loaded(Ok(CASES.into()))))
+    Msg::Reply(Ticket::Page, Reply::Cases(Ok(CASES.into())))
 }
 
 /// Opens an address of *Be a server*, and delivers the cases.
@@ -83,8 +86,8 @@ pub fn open_practice(fragment: &str) -> Model {
     model
 }
 
-pub fn practise(model: &mut Model, msg: PracticeMsg) {
-    update(model, Msg::Stage(StageMsg::Practice(msg)));
+pub fn practise(model: &mut Model, msg: impl Into<Msg>) {
+    update(model, msg);
 }
 
 pub fn round(model: &Model) -> &Round {
@@ -93,9 +96,9 @@ pub fn round(model: &Model) -> &Round {
 
 /// Gives a yes or no, and then the right value if one is asked for.
 pub fn answer(model: &mut Model, answer: bool) {
-    practise(model, PracticeMsg::Answer(answer));
+    practise(model, PracticeAction::Answer(answer));
     if let Some(question) = round(model).shown.as_ref().unwrap().value {
-        practise(model, PracticeMsg::Value(question.after));
+        practise(model, PracticeAction::Value(question.after));
     }
 }
 
@@ -104,7 +107,7 @@ pub fn show_each_kind_of_case() -> Vec<Rc<Replayed>> {
     let mut model = open_practice("#decide");
     let firsts = Topic::ALL.map(|topic| BANK.cases().iter().find(|case| case.topic == topic).unwrap());
     let show = |number| {
-        update(&mut model, Msg::Stage(StageMsg::Arrive(format!("#case={number}"), None)));
+        update(&mut model, Input::Arrive(format!("#case={number}"), None));
         round(&model).shown.clone().unwrap()
     };
     firsts.into_iter().flat_map(|case| [case.number, case.twin_number()]).map(show).collect()
@@ -119,9 +122,9 @@ pub fn open_at_mistake(number: u32) -> Model {
     let mut model = open_practice(&format!("#case={number}"));
     let wrong = !round(&model).shown.as_ref().unwrap().right_answer();
     answer(&mut model, wrong);
-    update(&mut model, Msg::Still(true));
-    practise(&mut model, PracticeMsg::Watch);
+    update(&mut model, Input::ReducedMotion(true));
+    practise(&mut model, PracticeAction::Watch);
     let position = notes::texts(&model).iter().position(|it| it.contains("is the mistake")).unwrap();
-    (0..position).for_each(|_| _ = update(&mut model, Msg::Page(Direction::Onward)));
+    (0..position).for_each(|_| _ = update(&mut model, Action::GoToStop(Direction::Onward)));
     model
 }

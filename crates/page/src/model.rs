@@ -1,6 +1,7 @@
 //! The model: the run, the playhead, and the state of the screen. The modules in this folder have each feature's data and
 //! messages, and the later folders have the functions that change them.
 
+pub mod action;
 pub mod activity;
 pub mod announcements;
 pub mod article;
@@ -16,6 +17,7 @@ pub mod event_list;
 pub mod explain;
 pub mod figure_2;
 pub mod guide;
+pub mod input;
 pub mod inside;
 pub mod keys;
 pub mod last_statement;
@@ -39,6 +41,7 @@ pub mod press;
 pub mod puzzles;
 pub mod queue;
 pub mod reads;
+pub mod reply;
 pub mod run;
 pub mod runs;
 pub mod screen;

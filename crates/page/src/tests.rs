@@ -56,13 +56,16 @@ mod what_if;
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
+use crate::model::action::{
+    Action, Command, PageAction, RingAction, SeekAction, SelectableKind, TimeAction, ToolAction, UserAction,
+};
 use crate::model::console::line::LineContent;
-use crate::model::explain::ExplainMsg;
+use crate::model::explain::ExplainAction;
+use crate::model::input::Input;
 use crate::model::layout::{Section, Tool};
-use crate::model::lesson::LessonMsg;
-use crate::model::msg::{Effect, Msg, SelectableKind, UserAction};
+use crate::model::lesson::LessonAction;
+use crate::model::msg::{Effect, Msg};
 use crate::model::screen::{Dialog, Theme};
-use crate::model::stage::StageMsg;
 use crate::model::time::playback;
 use crate::model::{Model, StartupInput};
 use crate::page_fixture;
@@ -79,7 +82,7 @@ fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) -> f64 {
     let frame = 1_000_000.0 / 60.0;
     let mut wall = 0.0;
     while !holds(model) && wall < 10_000_000.0 {
-        update(model, Msg::Tick(frame));
+        update(model, Msg::Frame(frame));
         wall += frame;
     }
     wall
@@ -88,7 +91,7 @@ fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) -> f64 {
 /// Plays for this many seconds of real time.
 fn watch(model: &mut Model, seconds: u32) {
     for _ in 0..seconds * 20 {
-        update(model, Msg::Tick(50_000.0));
+        update(model, Msg::Frame(50_000.0));
     }
 }
 
@@ -117,8 +120,8 @@ fn with_a_leader() -> (Model, ServerId) {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     let leader = model.run.frame.cluster.leader().unwrap();
-    update(&mut model, Msg::Select(Some(Selection::Server(leader))));
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, Action::Select(Some(Selection::Server(leader))));
+    update(&mut model, TimeAction::PlayOrPause);
     (model, leader)
 }
 
@@ -154,7 +157,7 @@ fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
 
     let before = model.run.now;
     for _ in 0..60 {
-        update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
+        update(&mut model, Msg::Frame(1_000_000.0 / 60.0));
     }
     let passed = model.run.now - before;
     assert!((8_000..80_000).contains(&passed.0), "{passed:?} in a second at 1/100");
@@ -164,11 +167,11 @@ fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
 fn playback_speeds_through_quiet_periods() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    update(&mut model, Msg::Speed(0));
+    update(&mut model, TimeAction::Speed(0));
     while model.pace() != playback::Pace::Quiet {
-        update(&mut model, Msg::Step(Direction::Onward));
+        update(&mut model, SeekAction::Step(Direction::Onward));
     }
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     let wall = play_until(&mut model, |model| model.pace() != playback::Pace::Quiet);
     assert!(wall <= 650_000.0, "{wall} µs");
 }
@@ -178,7 +181,7 @@ fn a_tab_that_was_hidden_does_not_jump() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     let before = model.run.now;
-    update(&mut model, Msg::Tick(3_600_000_000.0));
+    update(&mut model, Msg::Frame(3_600_000_000.0));
     assert!((model.run.now - before).0 < 20_000);
 }
 
@@ -186,8 +189,8 @@ fn a_tab_that_was_hidden_does_not_jump() {
 fn healing_without_a_cut_keeps_the_future() {
     let (mut model, _) = with_a_leader();
     let latest = model.run.latest;
-    update(&mut model, Msg::Start);
-    update(&mut model, Msg::Do(UserAction::Heal));
+    update(&mut model, SeekAction::Start);
+    update(&mut model, Command::Do(UserAction::Heal));
     assert_eq!(
         (model.run.latest, model.run.caption.told.text.as_str()),
         (latest, "Refused: No link is cut.")
@@ -198,7 +201,7 @@ fn healing_without_a_cut_keeps_the_future() {
 fn tick_does_nothing_while_paused() {
     let (mut model, _) = with_a_leader();
     let before = model.run.now;
-    update(&mut model, Msg::Tick(16_000.0));
+    update(&mut model, Msg::Frame(16_000.0));
     assert_eq!(model.run.now, before);
 }
 
@@ -209,7 +212,7 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
     let mut drawn = 0;
     for _ in 0..600 {
         let (frame, now) = (model.run.frame.clone(), model.run.now);
-        let draws = update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
+        let draws = update(&mut model, Msg::Frame(1_000_000.0 / 60.0));
         assert!(model.run.now > now);
         assert!(draws || std::rc::Rc::ptr_eq(&frame, &model.run.frame), "what happened is drawn");
         drawn += u32::from(draws);
@@ -221,16 +224,16 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
 fn stepping_pauses_and_works_in_both_directions() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    update(&mut model, Msg::Step(Direction::Onward));
+    update(&mut model, SeekAction::Step(Direction::Onward));
     assert!(!model.run.playback.playing);
     let (event, at) = (model.run.frame.event.clone(), model.run.now);
-    update(&mut model, Msg::Step(Direction::Onward));
-    update(&mut model, Msg::Step(Direction::Back));
+    update(&mut model, SeekAction::Step(Direction::Onward));
+    update(&mut model, SeekAction::Step(Direction::Back));
     assert_eq!(model.run.frame.event, event);
     assert!(model.run.now >= at);
-    update(&mut model, Msg::Start);
+    update(&mut model, SeekAction::Start);
     assert_eq!(model.run.now, Time(0));
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Latest);
     assert!(model.run.now > at);
 }
 
@@ -238,11 +241,11 @@ fn stepping_pauses_and_works_in_both_directions() {
 fn a_turning_point_is_found_in_both_directions() {
     let mut model = new_model();
     model.run.playback.still = true;
-    update(&mut model, Msg::Turn(Direction::Onward));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     let first = model.run.frame.event.clone().expect("an election is won");
     assert_eq!(crate::words::weight(&first), crate::words::Weight::Turning);
-    update(&mut model, Msg::Turn(Direction::Onward));
-    update(&mut model, Msg::Turn(Direction::Back));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
     assert_eq!(model.run.frame.event, Some(first));
 }
 
@@ -254,19 +257,19 @@ fn seeks_to_just_before_a_violation() {
         command::run_command_line(&mut model, line);
     }
     assert!(!model.run.frame.violations.is_empty() && model.run.caption.told.broken);
-    update(&mut model, Msg::BeforeViolation);
+    update(&mut model, SeekAction::BeforeViolation);
     assert!(model.run.frame.violations.is_empty());
-    update(&mut model, Msg::Step(Direction::Onward));
+    update(&mut model, SeekAction::Step(Direction::Onward));
     assert!(!model.run.frame.violations.is_empty());
 }
 
 #[test]
 fn invalid_setting_is_reported_in_the_caption() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
-    update(&mut model, Msg::Try("set loss=20%".into()));
+    update(&mut model, ToolAction::OpenSection(Section::AllSettings));
+    update(&mut model, Command::Try("set loss=20%".into()));
     assert!(!model.run.caption.told.text.starts_with("Refused"), "{:?}", model.run.caption.told);
-    update(&mut model, Msg::Try("set loss=much".into()));
+    update(&mut model, Command::Try("set loss=much".into()));
     assert!(model.run.caption.told.text.starts_with("Refused: loss takes"), "{:?}", model.run.caption.told);
     assert_eq!(model.run.frame.cluster.settings.link.loss.0, 200_000);
 }
@@ -274,17 +277,17 @@ fn invalid_setting_is_reported_in_the_caption() {
 #[test]
 fn click_echoes_its_statement() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     assert!(model.run.frame.cluster.machines[&leader].host.is_none());
     assert_eq!(console_lines(&model), [format!("kill {leader}")]);
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
 fn a_refused_statement_says_why_and_changes_nothing() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Say(Statement::Start(leader)));
+    update(&mut model, Command::Say(Statement::Start(leader)));
     assert_eq!(console_lines(&model).len(), 2);
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
@@ -292,18 +295,18 @@ fn a_refused_statement_says_why_and_changes_nothing() {
 #[test]
 fn crash_without_a_selection_asks_for_one() {
     let mut model = new_model();
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     assert_eq!(console_lines(&model), ["Select a server first: press it, or its number."]);
 }
 
 #[test]
 fn the_cut_shortcut_cycles_through_a_links_directions() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::SelectNext(SelectableKind::Link));
+    update(&mut model, RingAction::SelectNext(SelectableKind::Link));
     let Some(Selection::Link(ends)) = model.run.selection else { panic!("no link is selected") };
     assert_eq!(ends.from, leader.into());
     for _ in 0..4 {
-        update(&mut model, Msg::Do(UserAction::CutOrCopy));
+        update(&mut model, Command::Do(UserAction::CutOrCopy));
     }
     let (a, b) = (ends.from, ends.to);
     let each = ["cut A -> B", "cut B -> A", "heal A -> B", "heal B -> A"];
@@ -312,7 +315,7 @@ fn the_cut_shortcut_cycles_through_a_links_directions() {
         each.map(|line| line.replace('A', &a.to_string()).replace('B', &b.to_string()))
     );
     for _ in 0..4 {
-        update(&mut model, Msg::SelectNext(SelectableKind::Link));
+        update(&mut model, RingAction::SelectNext(SelectableKind::Link));
     }
     assert_eq!(model.run.selection, Some(Selection::Link(ends)), "after its last link comes its first");
 }
@@ -321,11 +324,11 @@ fn the_cut_shortcut_cycles_through_a_links_directions() {
 fn selecting_a_message_pauses() {
     let mut model = new_model();
     play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
-    update(&mut model, Msg::SelectNext(SelectableKind::Message));
+    update(&mut model, RingAction::SelectNext(SelectableKind::Message));
     assert!(!model.run.playback.playing);
     let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
     for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
-        update(&mut model, Msg::Do(action));
+        update(&mut model, Command::Do(action));
     }
     assert_eq!(
         console_lines(&model),
@@ -338,13 +341,13 @@ fn selecting_a_message_pauses() {
 fn a_message_can_be_delayed_and_delivered_by_key() {
     let mut model = new_model();
     play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
-    update(&mut model, Msg::SelectNext(SelectableKind::Message));
+    update(&mut model, RingAction::SelectNext(SelectableKind::Message));
     let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
     let arrives = |model: &Model| model.run.frame.cluster.network.in_flight[&id].packet.arrives_at;
     let before = arrives(&model);
-    update(&mut model, Msg::Do(UserAction::Delay));
+    update(&mut model, Command::Do(UserAction::Delay));
     assert!(arrives(&model) > before);
-    update(&mut model, Msg::Do(UserAction::Deliver));
+    update(&mut model, Command::Do(UserAction::Deliver));
     let output = console_lines(&model);
     assert!(
         output[0].starts_with(&format!("delay {id} ")) && output[1] == format!("deliver {id}"),
@@ -356,8 +359,8 @@ fn a_message_can_be_delayed_and_delivered_by_key() {
 #[test]
 fn selection_is_kept_if_no_message_is_in_flight() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Start);
-    update(&mut model, Msg::SelectNext(SelectableKind::Message));
+    update(&mut model, SeekAction::Start);
+    update(&mut model, RingAction::SelectNext(SelectableKind::Message));
     assert_eq!(model.run.selection, Some(Selection::Server(leader)));
     assert!(model.run.caption.told.text.contains("no message"), "{:?}", model.run.caption.told);
 }
@@ -365,7 +368,7 @@ fn selection_is_kept_if_no_message_is_in_flight() {
 #[test]
 fn crashing_the_leader_shows_the_consequence() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     let shown = model.run.caption.told.text.clone();
     assert!(shown.contains(&leader.to_string()) && shown.contains("No leader: "), "{shown}");
 }
@@ -374,58 +377,58 @@ fn crashing_the_leader_shows_the_consequence() {
 fn time_waits_while_a_message_is_dragged() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    update(&mut model, Msg::Grasp(true));
+    update(&mut model, Input::Dragging(true));
     let before = model.run.now;
-    update(&mut model, Msg::Tick(16_000.0));
+    update(&mut model, Msg::Frame(16_000.0));
     assert_eq!(model.run.now, before);
-    update(&mut model, Msg::Grasp(false));
-    update(&mut model, Msg::Tick(16_000.0));
+    update(&mut model, Input::Dragging(false));
+    update(&mut model, Msg::Frame(16_000.0));
     assert!(model.run.now > before);
 }
 
 #[test]
 fn refusal_is_shown_in_the_caption() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Do(UserAction::Promote));
+    update(&mut model, Command::Do(UserAction::Promote));
     assert!(model.run.caption.told.text.starts_with("Refused: "), "{:?}", model.run.caption.told);
 }
 
 #[test]
 fn set_button_is_answered_and_increments_its_value() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Do(UserAction::SetX));
+    update(&mut model, Command::Do(UserAction::SetX));
     assert_eq!(console_lines(&model), ["SET x 1", "…"]);
-    update(&mut model, Msg::PlayOrPause);
-    update(&mut model, Msg::Speed(playback::SPEEDS.len() - 1));
+    update(&mut model, TimeAction::PlayOrPause);
+    update(&mut model, TimeAction::Speed(playback::SPEEDS.len() - 1));
     play_until(&mut model, |model| console_lines(model)[1] != "…");
     assert_eq!(console_lines(&model), ["SET x 1", "OK"]);
     let next = |model: &Model| NextSetCommand::of(model).statement().to_string();
     assert_eq!(next(&model), "SET x 2");
-    update(&mut model, Msg::Try("c2: SET x 40".into()));
+    update(&mut model, Command::Try("c2: SET x 40".into()));
     assert_eq!(next(&model), "SET x 41");
-    update(&mut model, Msg::Select(Some(Selection::Client(ClientId(2)))));
+    update(&mut model, Action::Select(Some(Selection::Client(ClientId(2)))));
     assert_eq!(next(&model), "c2: SET x 41");
     assert!(NextSetCommand::of(&model).waits);
-    update(&mut model, Msg::Start);
+    update(&mut model, SeekAction::Start);
     assert_eq!(next(&model), "SET x 1", "in the past nobody has asked yet");
 }
 
 #[test]
 fn slow_steady_playback_uses_browser_animations() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     play_until(&mut model, |model| model.steady_rate().is_some());
     assert_eq!(model.steady_rate(), Some(0.01));
     let next = model.until_next();
     let events = model.run.player.events().len();
-    update(&mut model, Msg::Tick((next - 1_000.0).min(99_000.0)));
+    update(&mut model, Msg::Frame((next - 1_000.0).min(99_000.0)));
     assert_eq!(model.run.player.events().len(), events, "nothing happens before");
     for (msg, glides) in [
-        (Msg::Speed(playback::SPEEDS.len() - 1), false),
-        (Msg::Speed(playback::DEFAULT_SPEED), true),
-        (Msg::Grasp(true), false),
-        (Msg::Grasp(false), true),
-        (Msg::PlayOrPause, false),
+        (TimeAction::Speed(playback::SPEEDS.len() - 1).into(), false),
+        (TimeAction::Speed(playback::DEFAULT_SPEED).into(), true),
+        (Msg::Input(Input::Dragging(true)), false),
+        (Msg::Input(Input::Dragging(false)), true),
+        (TimeAction::PlayOrPause.into(), false),
     ] {
         update(&mut model, msg.clone());
         assert_eq!(model.steady_rate().is_some(), glides, "{msg:?}");
@@ -435,48 +438,48 @@ fn slow_steady_playback_uses_browser_animations() {
 #[test]
 fn the_past_can_be_changed_and_what_came_later_is_undone() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     let crashed_at = model.run.now;
     for _ in 0..3 {
-        update(&mut model, Msg::Step(Direction::Onward));
+        update(&mut model, SeekAction::Step(Direction::Onward));
     }
-    update(&mut model, Msg::Seek(Time(crashed_at.0 - 1_000)));
+    update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
-    update(&mut model, Msg::Do(UserAction::Isolate));
+    update(&mut model, Command::Do(UserAction::Isolate));
     assert_eq!(
         model.run.console.lines.iter().map(|line| line.undone).collect::<Vec<_>>(),
         [true, false, false]
     );
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Latest);
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
 fn a_late_close_event_does_not_close_the_next_dialog() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Show(Dialog::Keys));
-    update(&mut model, Msg::Show(Dialog::Palette));
-    update(&mut model, Msg::Closed(Dialog::Keys));
+    update(&mut model, Action::Show(Dialog::Keys));
+    update(&mut model, Action::Show(Dialog::Palette));
+    update(&mut model, Input::DialogClosed(Dialog::Keys));
     assert_eq!(model.screen.dialog, Some(Dialog::Palette));
-    update(&mut model, Msg::Closed(Dialog::Palette));
+    update(&mut model, Input::DialogClosed(Dialog::Palette));
     assert_eq!(model.screen.dialog, None);
 }
 
 #[test]
 fn escape_closes_what_is_open_first() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Show(Dialog::Keys));
-    update(&mut model, Msg::Escape);
+    update(&mut model, Action::Show(Dialog::Keys));
+    update(&mut model, Action::Escape);
     assert_eq!(model.screen.dialog, None);
     assert!(model.run.selection.is_some());
-    update(&mut model, Msg::Escape);
+    update(&mut model, Action::Escape);
     assert_eq!(model.run.selection, None);
 }
 
 #[test]
 fn the_theme_is_changed_and_remembered() {
     let mut model = new_model();
-    update(&mut model, Msg::ChangeTheme);
+    update(&mut model, PageAction::ChangeTheme);
     assert_eq!(model.screen.look.theme, Theme::Dark);
-    assert_eq!(model.effects, [Effect::Paint, Effect::KeepLook]);
+    assert_eq!(model.effects, [Effect::Paint, Effect::SavePreferences]);
 }

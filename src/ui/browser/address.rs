@@ -13,9 +13,9 @@ use crate::ui::browser::{
     current_fragment, is_within, language, matches_media, on_window, window, with_element,
 };
 use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 
 /// The windows in which `styles/frame.css` gives a tool the room of the picture's controls, the logs and the data.
 const SMALL_SCREEN_QUERY: &str =
@@ -84,7 +84,7 @@ pub(super) fn listen(send: &Callback<Msg>) -> [EventListener; 2] {
             reported.set(entry.map(|_| current_fragment()));
             if entry.is_some() {
                 language::correct_address();
-                send.emit(Msg::Stage(StageMsg::Arrive(current_fragment(), entry)));
+                send.emit(Input::Arrive(current_fragment(), entry).into());
             }
         }
     };
@@ -92,7 +92,7 @@ pub(super) fn listen(send: &Callback<Msg>) -> [EventListener; 2] {
     let on_fragment = move |event: &Event| {
         let fragment = new_fragment(event).unwrap_or_else(current_fragment);
         if reported.take().as_ref() != Some(&fragment) {
-            send.emit(Msg::Stage(StageMsg::Arrive(fragment, None)));
+            send.emit(Input::Arrive(fragment, None).into());
         }
     };
     [on_window("popstate", on_entry), on_window("hashchange", on_fragment)]

@@ -8,6 +8,7 @@ use yew::Callback;
 
 use crate::ui::browser::{on_window, window, zoom};
 use crate::ui::state::model::article::ArticleMsg;
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 
 /// Listens to the parent window, and tells it once the page is ready for its requests.
@@ -15,7 +16,9 @@ pub(crate) fn listen(send: &Callback<Msg>) -> [EventListener; 2] {
     let send = send.clone();
     [
         on_window("message", move |event| {
-            receive(event.unchecked_ref()).into_iter().for_each(|request| send.emit(Msg::Article(request)));
+            receive(event.unchecked_ref())
+                .into_iter()
+                .for_each(|request| send.emit(Input::Article(request).into()));
         }),
         on_window("whole", |_| post(r#"{"raftarium":"ready"}"#)),
     ]

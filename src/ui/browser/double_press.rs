@@ -9,8 +9,9 @@ use web_sys::{Element, MouseEvent};
 use yew::Callback;
 
 use crate::ui::browser::document;
-use crate::ui::state::model::compare_runs::WhatIfMsg;
-use crate::ui::state::model::msg::{Msg, UserAction};
+use crate::ui::state::model::action::{Command, UserAction};
+use crate::ui::state::model::compare_runs::WhatIfAction;
+use crate::ui::state::model::msg::Msg;
 
 /// Two clicks are a double press if they are at most this many milliseconds and this many pixels apart. The browser's
 /// own click count isn't enough, because some touch screens report every tap as a first click.
@@ -45,9 +46,9 @@ fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
         second.prevent_default();
         second.stop_immediate_propagation();
         if is_in(first, ".comparison .hit[data-server]") {
-            send.emit(WhatIfMsg::CrashOrStart.wrap());
+            send.emit(WhatIfAction::CrashOrStart.into());
         } else if is_in(first, ".hit[data-server]") {
-            send.emit(Msg::Do(UserAction::CrashOrStart));
+            send.emit(Command::Do(UserAction::CrashOrStart).into());
         }
     }
 }

@@ -3,8 +3,8 @@
 use yew::Callback;
 
 use crate::ui::browser::{clipboard, files, window};
-use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::tools::sharing::describe_copy;
 use crate::words::language::phrase;
 use crate::words::with_gap;
@@ -18,7 +18,7 @@ fn make_link(fragment: String) -> String {
 }
 
 pub(crate) fn copy_link(fragment: Result<String, String>, send: &Callback<Msg>) {
-    let report = send.reform(|status| LectureMsg::Report(status).wrap());
+    let report = send.reform(|status| Msg::Reply(Ticket::Page, Reply::LectureStatus(status)));
     let link = match fragment.map(make_link) {
         Ok(link) => link,
         Err(why) => return report.emit(why),
@@ -41,5 +41,5 @@ pub(crate) fn save_file(fragment: Result<String, String>, send: &Callback<Msg>) 
         files::download_text(&format!("{}.txt", phrase!("playlist.title")), &(link + "\n"));
         phrase!("playlist.saved").to_string()
     });
-    send.emit(LectureMsg::Report(status.unwrap_or_else(|why| why)).wrap());
+    send.emit(Msg::Reply(Ticket::Page, Reply::LectureStatus(status.unwrap_or_else(|why| why))));
 }

@@ -6,9 +6,9 @@ use yew::Callback;
 
 use crate::ui::browser::fetching::{download_text, read};
 use crate::ui::browser::language;
-use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 
 /// Runs a side effect, and sends its result as a message.
 pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
@@ -19,18 +19,18 @@ pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
                 let folder =
                     language::code().map_or("lessons".into(), |code| format!("{}/{code}", language::FOLDER));
                 let text = download_text(&format!("{folder}/{file}.json")).await;
-                send.emit(Msg::Learn(LessonMsg::Loaded { file, text }));
+                send.emit(Msg::Reply(Ticket::Page, Reply::CourseFile { file, text }));
             });
         }
         // `browser::run` passes this one to the storage.
-        LessonEffect::Keep(_) => {}
+        LessonEffect::SaveProgress(_) => {}
     }
 }
 
 /// Reads a backup or a progress file, and sends its text as a message.
 pub fn read_file(file: File, send: Callback<Msg>) {
     spawn_local(async move {
-        send.emit(Msg::Learn(LessonMsg::Import(read(&file).await)));
+        send.emit(Msg::Reply(Ticket::Page, Reply::ProgressFile(read(&file).await)));
     });
 }
 

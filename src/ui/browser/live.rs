@@ -12,8 +12,9 @@ use yew::Callback;
 
 use crate::sim::statement::Statement;
 use crate::ui::browser::window;
-use crate::ui::state::model::live::{LiveMsg, Reply};
+use crate::ui::state::model::live::{LiveReport, OrderReply};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 
 const RECORDING_URL: &str = "../run?follow";
 const STATEMENT_URL: &str = "../do";
@@ -34,7 +35,8 @@ type Slot = RefCell<Option<Stream>>;
 impl Subscription {
     #[inline(never)]
     pub fn start(after_millis: u32, send: &Callback<Msg>) -> Subscription {
-        let (stream, send) = (Rc::new(Slot::default()), send.reform(Msg::Live));
+        let (stream, send) =
+            (Rc::new(Slot::default()), send.reform(|it| Msg::Reply(Ticket::Page, Reply::Live(it))));
         let slot = stream.clone();
         let open = move || match Stream::of_socket(&send, Rc::downgrade(&slot)) {
             Some(stream) => drop(slot.replace(Some(stream))),
@@ -45,12 +47,12 @@ impl Subscription {
 }
 
 /// The names of the server's events, each with its message.
-type EventKind = (&'static str, fn(String) -> LiveMsg);
+type EventKind = (&'static str, fn(String) -> LiveReport);
 const EVENTS: [EventKind; 4] = [
-    ("run", LiveMsg::Run),
-    ("more", LiveMsg::More),
-    ("waiting", LiveMsg::Waiting),
-    ("differs", LiveMsg::Differs),
+    ("run", LiveReport::Run),
+    ("more", LiveReport::More),
+    ("waiting", LiveReport::Waiting),
+    ("differs", LiveReport::Differs),
 ];
 
 struct Stream {
@@ -60,7 +62,7 @@ struct Stream {
 
 impl Stream {
     /// Opens a WebSocket, which doesn't count among the six connections that all tabs share.
-    fn of_socket(send: &Callback<LiveMsg>, slot: Weak<Slot>) -> Option<Stream> {
+    fn of_socket(send: &Callback<LiveReport>, slot: Weak<Slot>) -> Option<Stream> {
         let address = web_sys::Url::new_with_base(RECORDING_URL, &window().location().href().ok()?).ok()?;
         let socket = WebSocket::new(&format!("ws{}", address.href().strip_prefix("http")?)).ok()?;
         let fallback = Rc::new(Cell::new(slot));
@@ -81,7 +83,7 @@ impl Stream {
     }
 
     /// Opens an `EventSource`, which also passes a proxy that takes no WebSockets.
-    fn of_event_source(send: &Callback<LiveMsg>) -> Option<Stream> {
+    fn of_event_source(send: &Callback<LiveReport>) -> Option<Stream> {
         let source = EventSource::new(RECORDING_URL).ok()?;
         let forward = |(name, msg): EventKind| {
             let send = send.clone();
@@ -113,14 +115,14 @@ pub fn page_time_ms() -> f64 {
 }
 
 /// Asks for the status, which neither kind of stream reveals. If the server has room, `fallback` gets an `EventSource`.
-async fn handle_failure(send: Callback<LiveMsg>, fallback: Weak<Slot>) {
+async fn handle_failure(send: Callback<LiveReport>, fallback: Weak<Slot>) {
     let status = request("HEAD", RECORDING_URL, None).await.map_or(0, |(status, _)| status);
     if let Some(slot) = fallback.upgrade().filter(|_| status == STATUS_OK)
         && let Some(stream) = Stream::of_event_source(&send)
     {
         slot.replace(Some(stream));
     } else {
-        send.emit(LiveMsg::Disconnected { is_busy: status == STATUS_UNAVAILABLE });
+        send.emit(LiveReport::Disconnected { is_busy: status == STATUS_UNAVAILABLE });
     }
 }
 
@@ -129,12 +131,12 @@ async fn handle_failure(send: Callback<LiveMsg>, fallback: Weak<Slot>) {
 pub fn send_statement(statement: Statement, send: Callback<Msg>) {
     spawn_local(async move {
         let reply = match request("POST", STATEMENT_URL, Some(&statement.to_string())).await {
-            Ok((STATUS_OK, answer)) => Reply::Done(answer),
-            Ok((STATUS_ONLY_SIMULATED, why)) => Reply::OnlySimulated(why),
-            Ok((_, why)) => Reply::Failed(why),
-            Err(_) => Reply::Failed("no answer; it may or may not have been done".into()),
+            Ok((STATUS_OK, answer)) => OrderReply::Done(answer),
+            Ok((STATUS_ONLY_SIMULATED, why)) => OrderReply::OnlySimulated(why),
+            Ok((_, why)) => OrderReply::Failed(why),
+            Err(_) => OrderReply::Failed("no answer; it may or may not have been done".into()),
         };
-        send.emit(Msg::Live(LiveMsg::Answered(statement, reply)));
+        send.emit(Msg::Reply(Ticket::Page, Reply::Live(LiveReport::Answered(statement, reply))));
     });
 }
 

@@ -8,8 +8,8 @@ use yew::Callback;
 
 use crate::foreign::{self, SERVED_LOG_PATH, SERVED_LOG_PREFIX};
 use crate::ui::browser::{current_fragment, document, fetching};
+use crate::ui::state::model::action::{OpenAction, PageAction, TimeAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::RunsMsg;
 
 #[wasm_bindgen]
 extern "C" {
@@ -69,9 +69,9 @@ pub(crate) async fn open(name: String, file: &Blob, send: &Callback<Msg>) {
     match show(&name, file).await {
         Ok(()) => {
             if document().query_selector(".app:not(.paused)").is_ok_and(|playing| playing.is_some()) {
-                send.emit(Msg::PlayOrPause);
+                send.emit(TimeAction::PlayOrPause.into());
             }
-            send.emit(Msg::CloseDialog);
+            send.emit(PageAction::CloseDialog.into());
         }
         Err(why) => refuse(name, &why, send),
     }
@@ -98,5 +98,5 @@ async fn load_judge() -> Option<Judge> {
 }
 
 fn refuse(name: String, why: &str, send: &Callback<Msg>) {
-    send.emit(Msg::Runs(RunsMsg::Opened { name, text: Err(why.into()) }));
+    send.emit(OpenAction::Text { name, text: Err(why.into()) }.into());
 }

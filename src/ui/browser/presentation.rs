@@ -5,9 +5,9 @@ use web_sys::KeyboardEvent;
 
 use crate::ui::browser::{address, current_fragment, document, storage, window};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::compare_runs::WhatIfMsg;
+use crate::ui::state::model::action::Action;
+use crate::ui::state::model::compare_runs::WhatIfAction;
 use crate::ui::state::model::keys;
-use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::run::storage::load_runs;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
@@ -24,7 +24,7 @@ pub(super) fn name_clicker_key(press: KeyPress, event: &KeyboardEvent) -> KeyPre
 }
 
 /// Returns what a key does in the presenter view or in a comparison; `None` if it does the same as elsewhere.
-pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg> {
+pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Action> {
     if exists("dialog[open].comparison") {
         return message_in_comparison(press, event);
     }
@@ -36,10 +36,10 @@ pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn message_in_comparison(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg> {
+fn message_in_comparison(press: &KeyPress, event: &KeyboardEvent) -> Option<Action> {
     if press.key == "Escape" {
         // A key that is held down must not close one thing after another.
-        return Some(if event.repeat() { WhatIfMsg::CloseMenu } else { WhatIfMsg::Escape }.wrap());
+        return Some(if event.repeat() { WhatIfAction::CloseMenu } else { WhatIfAction::Escape }.into());
     }
     let controls = [
         ("dialog [type=text]:focus", Focus::Text),

@@ -7,10 +7,9 @@ use yew::Callback;
 use crate::export::history;
 use crate::ui::browser::{fetching, files, message_log, picker};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::RunsMsg;
-use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::storage::StorageMsg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::run::saved_run;
 use crate::words::language::phrase;
 
@@ -19,10 +18,8 @@ pub(crate) fn choose_and_open(send: Callback<Msg>) {
     spawn_local(async move {
         match picker::open().await {
             Ok(file) => file.into_iter().for_each(|file| import(file, send.clone())),
-            Err(why) => send.emit(Msg::Runs(RunsMsg::Opened {
-                name: phrase!("open.the_file").to_string(),
-                text: Err(why),
-            })),
+            Err(why) => send
+                .emit(OpenAction::Text { name: phrase!("open.the_file").to_string(), text: Err(why) }.into()),
         }
     });
 }
@@ -36,7 +33,7 @@ pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
             Ok(false) => String::new(),
             Err(why) => phrase!("storage.failed", why = why.to_string()).to_string(),
         };
-        send.emit(Msg::Runs(RunsMsg::Saved(message)));
+        send.emit(Msg::Reply(Ticket::Page, Reply::FileSaved(message)));
     });
 }
 
@@ -56,6 +53,6 @@ pub fn import(file: File, send: Callback<Msg>) {
             return message_log::open(name, &file, &send).await;
         }
         let text = fetching::read(&file).await;
-        send.emit(Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name, text })));
+        send.emit(Msg::Reply(Ticket::Page, Reply::File { name, text }));
     });
 }

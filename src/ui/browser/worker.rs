@@ -6,8 +6,8 @@ use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
 use crate::lesson::json;
-use crate::ui::state::model::lesson_preview::PreviewMsg;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::search::worker::{
     DRAFTS_REQUEST_PREFIX, LOAD_FAILED_MESSAGE, SearchRequest, WorkerReport,
 };
@@ -83,7 +83,7 @@ fn create_worker() -> Result<Worker, JsValue> {
 pub(crate) fn check_drafts_anywhere(texts: String, send: &Callback<Msg>) -> Option<WorkerHandle> {
     let own = texts.clone();
     let report = send.reform(move |report: Option<String>| {
-        Msg::Draft(PreviewMsg::Judged(report.or_else(|| Some(json::preview(&own)))))
+        Msg::Reply(Ticket::Page, Reply::DraftsJudged(report.or_else(|| Some(json::preview(&own)))))
     });
     WorkerHandle::check_drafts(&texts, &report).or_else(|| {
         report.emit(None);

@@ -108,8 +108,8 @@ mod tests {
     use super::*;
     use crate::page_fixture;
     use crate::ui::state::model::StartupInput;
+    use crate::ui::state::model::action::{Command, RingAction, SeekAction, UserAction};
     use crate::ui::state::model::msg::Msg;
-    use crate::ui::state::model::msg::UserAction;
     use crate::ui::state::shell::update::apply as update;
 
     #[test]
@@ -124,16 +124,16 @@ mod tests {
         };
         kept(&model);
         for msg in [
-            Msg::Do(UserAction::SetX),
-            Msg::Tick(40_000.0),
-            Msg::SelectNth(1),
-            Msg::Do(UserAction::CrashOrStart),
+            Command::Do(UserAction::SetX).into(),
+            Msg::Frame(40_000.0),
+            RingAction::SelectNth(1).into(),
+            Command::Do(UserAction::CrashOrStart).into(),
         ] {
             update(&mut model, msg);
             kept(&model);
         }
-        update(&mut model, Msg::Start);
-        update(&mut model, Msg::Do(UserAction::AddServer));
+        update(&mut model, SeekAction::Start);
+        update(&mut model, Command::Do(UserAction::AddServer));
         kept(&model);
         let (_, text) = last_run();
         assert_eq!(

@@ -8,7 +8,7 @@ use crate::story::log::Purpose;
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
 use crate::ui::state::activities::lesson;
-use crate::ui::state::activities::lesson::{LessonMsg, answers};
+use crate::ui::state::activities::lesson::{LessonAction, answers};
 use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stops::offer_figure_8;
@@ -17,7 +17,6 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::{Host, Narrator, Picture, Tool};
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::lesson::requests;
-use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::time::notes;
 use crate::ui::view::action_buttons::{self, ActionButtons, Seat};
@@ -243,7 +242,7 @@ impl App {
                                 lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
                                 plain={!has_paper_words()} quiz={model.lesson.is_asking()} {suggestion}
                                 playing={model.run.playback.playing} upcoming={requests::upcoming(&model.lesson, &model.run.frame.cluster)}
-                                picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
+                                picked={answers::picked_servers(model)} pick={send.reform(|id| LessonAction::Sweep(id).into())}
                                 next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} tallies={self.ring.tallies.clone()} />
                             </ContextProvider<FreePlay>>
                             }

@@ -14,12 +14,13 @@ use yew::prelude::*;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::story::sides::sides;
-use crate::story::{self, Action, Offer, Step};
+use crate::story::{self, Action as Button, Offer, Step};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage::{self, network};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, Command, PageAction, ToolAction};
+use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
 use crate::words::with_gap;
@@ -60,11 +61,11 @@ impl Seat {
 /// with *Heal*, unless the network is split. Returns the buttons that it has taken out.
 pub(crate) fn separate_repairs(offers: &mut [Offer; 3], cluster: &Cluster) -> Vec<Offer> {
     let mut repairs = Vec::new();
-    if offers[1].action == Action::Start {
-        repairs.push(mem::replace(&mut offers[1], story::offer(cluster, Action::Crash)));
+    if offers[1].action == Button::Start {
+        repairs.push(mem::replace(&mut offers[1], story::offer(cluster, Button::Crash)));
     }
-    if offers[2].action == Action::Heal && sides(cluster).is_empty() {
-        repairs.push(mem::replace(&mut offers[2], story::offer(cluster, Action::Split)));
+    if offers[2].action == Button::Heal && sides(cluster).is_empty() {
+        repairs.push(mem::replace(&mut offers[2], story::offer(cluster, Button::Split)));
     }
     repairs
 }
@@ -77,9 +78,9 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
             classes!("act", place, (props.next == Some(Step::Act(offer.action))).then_some("primary"));
         // Unlike a disabled button, it keeps the focus while it has nothing to do.
         let idle = offer.statements.is_empty().then_some("true");
-        let side = props.side.clone().filter(|_| offer.action == Action::Write);
+        let side = props.side.clone().filter(|_| offer.action == Button::Write);
         html! {
-            <button {class} aria-disabled={idle} onclick={send_on_click(Msg::Act(offer.action), &props.send)}>
+            <button {class} aria-disabled={idle} onclick={send_on_click(Action::Command(Command::Act(offer.action)), &props.send)}>
                 { icon(offer.action).view() }
                 <b>{ &offer.title } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
                 <small>{ &offer.hint }</small>
@@ -89,7 +90,7 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
     let name = phrase!("story.buttons").to_string();
     let [first, second, third] = &props.offers;
     let repair =
-        |offer: &Offer| act(offer, Some(if offer.action == Action::Start { "start" } else { "heal" }));
+        |offer: &Offer| act(offer, Some(if offer.action == Button::Start { "start" } else { "heal" }));
     html! {
         <div class="acts" role="group" aria-label={name}>
             { act(first, None) }
@@ -103,7 +104,11 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
 
 /// Draws *Add a server* and *Network and size*.
 fn size_buttons(Seat { waiting, is_full }: &Seat, send: &Callback<Msg>) -> Html {
-    let add = if *is_full { StageMsg::Define(phrase!("seat.full").to_string()) } else { StageMsg::AddServer };
+    let add = if *is_full {
+        Action::Page(PageAction::Define(phrase!("seat.full").to_string()))
+    } else {
+        Action::Command(Command::AddServer)
+    };
     let label = match waiting.len() {
         0 => phrase!("seat.add"),
         1 => phrase!("seat.next"),
@@ -111,27 +116,32 @@ fn size_buttons(Seat { waiting, is_full }: &Seat, send: &Callback<Msg>) -> Html 
     };
     html! {
         <>
-            <button class="seat" aria-label={phrase!("seat.add").text()} onclick={send_on_click(Msg::Stage(add), send)}>
+            <button class="seat" aria-label={phrase!("seat.add").text()} onclick={send_on_click(add, send)}>
                 if let Some(next) = waiting.first() { <b>{ next.to_string() }</b>{ " " } }
                 <span>{ label.to_string() }</span>
             </button>
-            { button("network-control", phrase!("network.title").text(), Msg::Stage(StageMsg::ShowNetwork), send) }
+            { button("network-control", phrase!("network.title").text(), Action::Tool(ToolAction::Open(Tool::Settings)), send) }
         </>
     }
 }
 
-fn icon(action: Action) -> OutlineIcon {
+fn icon(action: Button) -> OutlineIcon {
     match action {
-        Action::Write => OutlineIcon::PENCIL,
-        Action::Crash => OutlineIcon::BOLT,
-        Action::Split => OutlineIcon::WALL,
-        Action::Start => OutlineIcon::POWER,
-        Action::Heal => OutlineIcon::JOINED,
+        Button::Write => OutlineIcon::PENCIL,
+        Button::Crash => OutlineIcon::BOLT,
+        Button::Split => OutlineIcon::WALL,
+        Button::Start => OutlineIcon::POWER,
+        Button::Heal => OutlineIcon::JOINED,
     }
 }
 
 /// Draws the suggestion that appears beside the leader.
 pub(crate) fn suggestion(leader: ServerId, send: &Callback<Msg>) -> Html {
-    let try_it = button("", &phrase!("story.crash.try").to_string(), Msg::Act(Action::Crash), send);
+    let try_it = button(
+        "",
+        &phrase!("story.crash.try").to_string(),
+        Action::Command(Command::Act(Button::Crash)),
+        send,
+    );
     html! { <>{ with_gap(&phrase!("story.crash.invitation", s = leader).to_string()) }{ try_it }</> }
 }

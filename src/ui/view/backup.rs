@@ -4,9 +4,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::browser::lessons::read_file;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::storage::StorageMsg;
+use crate::ui::state::model::runs::RunsAction;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 
@@ -25,7 +25,7 @@ pub(crate) fn view(status: &str, send: &Callback<Msg>) -> Html {
             <p>{ phrase!("backup.why").text() }</p>
             <p role="status"><b>{ status }</b></p>
             <p class="row">
-                { button("btn", phrase!("backup.save").text(), Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup)), send) }
+                { button("btn", phrase!("backup.save").text(), Action::Runs(RunsAction::SaveBackup), send) }
                 <label class="btn">{ phrase!("backup.open").text() }<input class="out-of-sight" type="file" {onchange} /></label>
             </p>
         </section>

@@ -3,21 +3,21 @@
 use yew::prelude::*;
 
 use crate::sim::statement::Statement;
+use crate::ui::state::model::action::{Action, Command, PageAction};
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::action_list::ListedAction;
 use crate::ui::view::open_task::use_open_task;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
 
 /// Returns a click handler that sends the message.
-pub(crate) fn send_on_click(msg: Msg, send: &Callback<Msg>) -> Callback<MouseEvent> {
-    send.reform(move |_| msg.clone())
+pub(crate) fn send_on_click(msg: Action, send: &Callback<Msg>) -> Callback<MouseEvent> {
+    send.reform(move |_| msg.clone().into())
 }
 
 /// Draws a button with a text.
-pub(crate) fn button(class: &'static str, text: &str, msg: Msg, send: &Callback<Msg>) -> Html {
+pub(crate) fn button(class: &'static str, text: &str, msg: Action, send: &Callback<Msg>) -> Html {
     html! { <button {class} onclick={send_on_click(msg, send)}>{ text }</button> }
 }
 
@@ -26,7 +26,7 @@ pub(crate) fn icon_button(
     class: &'static str,
     icon: Html,
     name: &'static str,
-    msg: Msg,
+    msg: Action,
     send: &Callback<Msg>,
 ) -> Html {
     let title = tooltip(name, &msg);
@@ -50,7 +50,7 @@ fn ListedButtons(ListedProps { actions, run }: &ListedProps) -> Html {
     let button = |ListedAction { label, hint, statements, key, is_enabled, .. }| {
         let is_enabled = is_enabled && statements.iter().all(|statement| task.allows(statement));
         let title = match key.filter(|_| hint.is_empty()) {
-            Some(key) => tooltip(&label, &Msg::Do(key)),
+            Some(key) => tooltip(&label, &Action::Command(Command::Do(key))),
             None => hint.into(),
         };
         let run = run.clone();
@@ -62,7 +62,7 @@ fn ListedButtons(ListedProps { actions, run }: &ListedProps) -> Html {
 
 /// Draws the switch for the paper's words.
 pub(crate) fn words_switch(class: &'static str, send: &Callback<Msg>) -> Html {
-    let onclick = send_on_click(Msg::Stage(StageMsg::SwitchWords), send);
+    let onclick = send_on_click(Action::Page(PageAction::SwitchWords), send);
     html! {
         <button {class} role="switch" aria-checked={has_paper_words().to_string()} title={phrase!("words.paper.hint").text()} {onclick}>
             <i class="switch"></i>{ phrase!("words.paper").text() }
@@ -71,8 +71,8 @@ pub(crate) fn words_switch(class: &'static str, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws a row of tabs. Each has its label, whether it is the open tab, and the message that opens it.
-pub(crate) fn tabs(tabs: Vec<(&'static str, bool, Msg)>, send: &Callback<Msg>) -> Html {
-    let tab = |(label, is_open, msg): (&'static str, bool, Msg)| {
+pub(crate) fn tabs(tabs: Vec<(&'static str, bool, Action)>, send: &Callback<Msg>) -> Html {
+    let tab = |(label, is_open, msg): (&'static str, bool, Action)| {
         html! { <button aria-pressed={is_open.to_string()} autofocus={is_open} onclick={send_on_click(msg, send)}>{ label }</button> }
     };
     html! { <div class="tabs">{ for tabs.into_iter().map(tab) }</div> }

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::ui::state::model::action::{Action, SeekAction, ToolAction};
 use crate::ui::state::model::caption::CaptionText;
-use crate::ui::state::model::explain::ExplainMsg;
+use crate::ui::state::model::explain::ExplainAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
@@ -42,7 +43,11 @@ pub fn Caption(props: &Props) -> Html {
     let event = headline.is_none().then_some(told);
     let is_broken = event.is_some_and(|told| told.broken);
     let id = event.and_then(|told| told.event);
-    let why = if id.is_none() || props.troubled { Msg::Explain } else { Msg::Ask(ExplainMsg::Told) };
+    let why = if id.is_none() || props.troubled {
+        Action::Tool(ToolAction::Explain)
+    } else {
+        Action::Explain(ExplainAction::Told)
+    };
     let is_longest = text.chars().count() > MAX_LONG_LENGTH || is_broken && text.len() > MAX_LARGE_LENGTH;
     let class = classes!(
         "caption",
@@ -55,7 +60,7 @@ pub fn Caption(props: &Props) -> Html {
     html! {
         <div {class} data-announce={is_announced.then_some("")} data-event={id.map(|event| event.0.to_string())}>
             <p class="told">{ text }</p>
-            if is_broken { { button("btn before", phrase!("stage.before").text(), Msg::BeforeViolation, send) } }
+            if is_broken { { button("btn before", phrase!("stage.before").text(), Action::Seek(SeekAction::BeforeViolation), send) } }
             { button("btn why-button", phrase!("stage.why").text(), why, send) }
         </div>
     }

@@ -12,11 +12,12 @@ use crate::story::clients::RealOutcome;
 use crate::ui::base::clock;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
+use crate::ui::state::model::action::{Action, Command, SeekAction};
 use crate::ui::state::model::console::answer;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::operation_log::{self, OperationEvent, SharedOperationLog};
 use crate::ui::state::model::reads::Comparison;
-use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::runs::RunsAction;
 use crate::ui::view::open_task::StatementButton;
 use crate::ui::view::reads::ReadComparison;
 use crate::words::language::phrase;
@@ -42,11 +43,11 @@ pub struct Props {
 pub fn Clients(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let another = cluster.clients.keys().last().map_or(1, |id| id.0 + 1);
-    let ask = Msg::Try(format!("c{another}: SET x {another}"));
-    let export = props.send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::ExportHistory));
+    let ask = Action::Command(Command::Try(format!("c{another}: SET x {another}")));
+    let export = props.send.reform(|_: MouseEvent| RunsAction::ExportHistory.into());
     let client = |client: &Client| {
         let select = Selection::Client(client.id);
-        let select = props.send.reform(move |_: MouseEvent| Msg::Select(Some(select)));
+        let select = props.send.reform(move |_: MouseEvent| Action::Select(Some(select)).into());
         html! {
             <section key={client.id.to_string()}>
                 <h3 class="client-head"><button class="btn small" onclick={select}>{ client.id.to_string() }</button><span>{ client_status(client) }</span></h3>
@@ -157,7 +158,7 @@ pub fn inspector_view(
     let field =
         |(name, value): (&'static str, String)| html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> };
     let button = |label: &'static str, line: String| {
-        html! { <StatementButton class="btn" msg={Msg::Try(line)} send={send.clone()}>{ label }</StatementButton> }
+        html! { <StatementButton class="btn" msg={Action::Command(Command::Try(line))} send={send.clone()}>{ label }</StatementButton> }
     };
     let id = client.id;
     let steps = client.latest().map_or(&[][..], |call| trails.of((id, call.sequence)));
@@ -197,7 +198,7 @@ fn describe_session(client: &Client, moment: &Moment) -> String {
 
 fn step_row(step: &operation_log::Step, send: &Callback<Msg>) -> Html {
     let at = step.at;
-    let go = send.reform(move |_: MouseEvent| Msg::Seek(at));
+    let go = send.reform(move |_: MouseEvent| SeekAction::ToTime(at).into());
     let what = match &step.what {
         OperationEvent::Asked { server, attempt: 1 } => phrase!("clients.asks", s = *server).to_string(),
         OperationEvent::Asked { server, attempt } => {

@@ -18,13 +18,13 @@ use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::model::compare_runs::{CompareMsg, RunComparison};
-use crate::ui::state::model::compare_runs::{ComparedView, WhatIfMsg};
+use crate::ui::state::model::action::{Action, PageAction, TimeAction, ToolAction};
+use crate::ui::state::model::compare_runs::{CompareAction, RunComparison};
+use crate::ui::state::model::compare_runs::{ComparedView, WhatIfAction};
 use crate::ui::state::model::last_statement::last_event_id;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::HISTORY_SIZE;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
@@ -48,7 +48,7 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
                 <div class="compared-results" tabindex="0">
                     <div>
                         <p>{ beside.comparison.sentence([left, right]) }</p>
-                        if beside.comparison.first.is_some() { { button("btn", phrase!("compare.first").text(), Msg::Beside(CompareMsg::First), send) } }
+                        if beside.comparison.first.is_some() { { button("btn", phrase!("compare.first").text(), Action::Compare(CompareAction::First), send) } }
                     </div>
                     { table(beside) }
                 </div>
@@ -64,7 +64,7 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
 fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
     let seek = send.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
-        Msg::Beside(CompareMsg::Seek(Time(slider.value_as_number() as u64 * 1_000)))
+        CompareAction::Seek(Time(slider.value_as_number() as u64 * 1_000)).into()
     });
     let switch = |label: &'static str, view, msg| {
         html! { <button class="btn" aria-pressed={(beside.view == view).to_string()} onclick={send_on_click(msg, send)}>{ label }</button> }
@@ -72,15 +72,15 @@ fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
     let play = if beside.is_moving() { phrase!("time.pause") } else { phrase!("time.play") };
     html! {
         <div class="row">
-            { button("btn play", play.text(), Msg::PlayOrPause, send) }
-            { button("btn", phrase!("dock.back").text(), Msg::Page(Direction::Back), send) }
-            <button class="btn primary" autofocus=true onclick={send_on_click(Msg::Page(Direction::Onward), send)}>{ phrase!("dock.next").text() }</button>
+            { button("btn play", play.text(), Action::Time(TimeAction::PlayOrPause), send) }
+            { button("btn", phrase!("dock.back").text(), Action::GoToStop(Direction::Back), send) }
+            <button class="btn primary" autofocus=true onclick={send_on_click(Action::GoToStop(Direction::Onward), send)}>{ phrase!("dock.next").text() }</button>
             <Clock now={beside.at} />
             <input type="range" aria-label={phrase!("stage.time").text()} min="0" max={(beside.end.0 / 1_000).to_string()}
                 value={(beside.at.0 / 1_000).to_string()} aria-valuetext={clock::seconds(beside.at)} oninput={seek} />
-            { switch(phrase!("dock.history").text(), ComparedView::Histories, Msg::Toggle(Pane::History)) }
-            { switch(phrase!("compare.results").text(), ComparedView::Results, Msg::Stage(StageMsg::OpenTool(Tool::Figures))) }
-            { button("btn", phrase!("dialog.close").text(), Msg::CloseDialog, send) }
+            { switch(phrase!("dock.history").text(), ComparedView::Histories, Action::Tool(ToolAction::Toggle(Pane::History))) }
+            { switch(phrase!("compare.results").text(), ComparedView::Results, Action::Tool(ToolAction::Open(Tool::Figures))) }
+            { button("btn", phrase!("dialog.close").text(), Action::Page(PageAction::CloseDialog), send) }
         </div>
     }
 }
@@ -114,9 +114,9 @@ fn ring_and_logs(beside: &RunComparison, side: usize, send: &Callback<Msg>) -> H
     let playing = beside.is_moving();
     let selection = beside.pressed.filter(|pressed| pressed.side == side).map(|pressed| pressed.subject);
     let select = send.reform(move |subject: Option<Selection>| {
-        subject.map_or(WhatIfMsg::CloseMenu, |subject| WhatIfMsg::Press(side, subject)).wrap()
+        subject.map_or(WhatIfAction::CloseMenu, |subject| WhatIfAction::Press(side, subject)).into()
     });
-    let say = send.reform(move |statement: Statement| WhatIfMsg::Run(side, statement.to_string()).wrap());
+    let say = send.reform(move |statement: Statement| WhatIfAction::Run(side, statement.to_string()).into());
     let frame = player.frame();
     let tallies = Rc::new(Tallies::of(&frame.cluster, player.events()));
     let plain = !has_paper_words();

@@ -14,11 +14,11 @@ use crate::ui::base::clock;
 use crate::ui::draw::auto_scroll::{scroll_into_view, use_auto_scroll};
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, Command, FieldAction};
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::{ErrorSpan, Line, LineContent};
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::transcript::{Item, ItemKey};
 use crate::ui::view::console::item::{ItemView, Place};
 use crate::ui::view::stage::{field, move_focus_with_arrows};
@@ -118,7 +118,7 @@ fn Items(ItemsProps { items, news, entered, has_examples, send }: &ItemsProps) -
 /// Draws the menu in the tool's head, with what is rarely needed.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
-    let onchange = send.reform(|_| Msg::Stage(StageMsg::SwitchExactness));
+    let onchange = send.reform(|_| FieldAction::SwitchExactness.into());
     html! {
         <details class="console-options">
             <summary>{ phrase!("console.options").text() }</summary>
@@ -135,16 +135,16 @@ pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// Renders the console's toolbar.
 pub(crate) fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
-    let tool = |word: &'static str, title: &'static str, edit: Edit, disabled: bool| {
-        let press = send.reform(move |_: MouseEvent| Msg::Edit(edit.clone()));
+    let tool = |word: &'static str, title: &'static str, edit: Action, disabled: bool| {
+        let press = send.reform(move |_: MouseEvent| edit.clone().into());
         html! { <button {title} {disabled} onclick={press}>{ word }</button> }
     };
     html! {
         <div class="tools" role="group" aria-label={phrase!("rail.commands").text()}>
-            { tool(phrase!("help.title").text(), phrase!("console.help").text(), Edit::Hear("help".into()), false) }
-            { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search, talk.history.is_empty()) }
-            { tool(if talk.copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy, talk.lines.is_empty()) }
-            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear, talk.lines.is_empty()) }
+            { tool(phrase!("help.title").text(), phrase!("console.help").text(), Command::Hear("help".into()).into(), false) }
+            { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search.into(), talk.history.is_empty()) }
+            { tool(if talk.copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), talk.lines.is_empty()) }
+            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), talk.lines.is_empty()) }
         </div>
     }
 }

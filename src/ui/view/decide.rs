@@ -16,10 +16,10 @@ use crate::decide::{Bank, ValueQuestion};
 use crate::ui::browser::fetching::download_text;
 use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::decide::{Asked, PracticeMsg, Replayed, Round, Source};
+use crate::ui::state::model::decide::{Asked, PracticeAction, Replayed, Round, Source};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::puzzles::Disclosure;
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::view::figure_2;
 use crate::ui::view::lesson::focus_heading;
 use crate::ui::view::puzzles::use_stylesheet;
@@ -39,7 +39,7 @@ pub(crate) fn view(round: &Rc<Round>, model: &Model, send: &Callback<Msg>) -> Ht
         (LoadState::Failed(why), _) => trouble(
             &phrase!("decide.not_loaded"),
             &phrase!("lesson.why", why = translate(why)),
-            press(&phrase!("course.try_again"), true, PracticeMsg::Retry, send),
+            press(&phrase!("course.try_again"), true, PracticeAction::Retry, send),
         ),
         (LoadState::Here(_), Some((asked, shown))) => case(round, asked, shown, model, send),
         (LoadState::Here(bank), None) if round.is_over() => {
@@ -91,24 +91,20 @@ async fn fetch_bank(send: Callback<Msg>) {
         // `public/offline.js` then has the file kept. Only an event that is under way can't be dispatched.
         let _ = window.dispatch_event(&event);
     }
-    send.emit(wrap(PracticeMsg::Loaded(text)));
-}
-
-pub(crate) fn wrap(msg: PracticeMsg) -> Msg {
-    Msg::Stage(StageMsg::Practice(msg))
+    send.emit(Msg::Reply(Ticket::Page, Reply::Cases(text)));
 }
 
 /// Returns a click handler that ignores the second click of a double click, which was meant for the button before.
-fn on_press(msg: PracticeMsg, send: &Callback<Msg>) -> Callback<MouseEvent> {
+fn on_press(msg: PracticeAction, send: &Callback<Msg>) -> Callback<MouseEvent> {
     let send = send.clone();
     Callback::from(move |event: MouseEvent| {
         if event.detail() < 2 {
-            send.emit(wrap(msg.clone()));
+            send.emit(msg.clone().into());
         }
     })
 }
 
-fn press(label: &Phrase, is_primary: bool, msg: PracticeMsg, send: &Callback<Msg>) -> Html {
+fn press(label: &Phrase, is_primary: bool, msg: PracticeAction, send: &Callback<Msg>) -> Html {
     let class = classes!("btn", is_primary.then_some("primary"));
     html! { <button {class} onclick={on_press(msg, send)}>{ label.text() }</button> }
 }
@@ -141,7 +137,7 @@ fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html
     let [question, yes, no] = words::ask(&shown.case);
     let choice = |label: Phrase, answer, name: &'static str| {
         html! {
-            <button class="btn" data-choice={name} aria-keyshortcuts={&name[..1]} onclick={on_press(PracticeMsg::Answer(answer), send)}>{ label.text() }</button>
+            <button class="btn" data-choice={name} aria-keyshortcuts={&name[..1]} onclick={on_press(PracticeAction::Answer(answer), send)}>{ label.text() }</button>
         }
     };
     html! {
@@ -185,8 +181,8 @@ fn verdict(
             { for shown.value.map(|it| value::result(it, asked.given)) }
             if !is_right { { mix_up(shown, has_lessons) } }
             <div class="case-buttons">
-                if is_dangerous { { press(&play, is_due, PracticeMsg::Watch, send) } }
-                { press(&phrase!("decide.twin"), is_due && !is_dangerous, PracticeMsg::SwitchTwin, send) }
+                if is_dangerous { { press(&play, is_due, PracticeAction::Watch, send) } }
+                { press(&phrase!("decide.twin"), is_due && !is_dangerous, PracticeAction::SwitchTwin, send) }
                 { next(round, model, !is_due, send) }
             </div>
         </div>
@@ -223,7 +219,7 @@ fn twin(round: &Round, model: &Model, shown: &Replayed, send: &Callback<Msg>) ->
             { for round.compared.as_deref().map(compared_check) }
             <p class="aside">{ phrase!("decide.marked").text() }</p>
             <div class="case-buttons">
-                { press(&phrase!("decide.twin.back"), false, PracticeMsg::SwitchTwin, send) }{ next(round, model, true, send) }
+                { press(&phrase!("decide.twin.back"), false, PracticeAction::SwitchTwin, send) }{ next(round, model, true, send) }
             </div>
         </div>
     }
@@ -247,7 +243,7 @@ fn next(round: &Round, model: &Model, is_primary: bool, send: &Callback<Msg>) ->
         _ if round.state.is_reopened => phrase!("decide.to_result"),
         _ => phrase!("dock.next"),
     };
-    press(&label, is_primary, PracticeMsg::Next, send)
+    press(&label, is_primary, PracticeAction::Next, send)
 }
 
 fn deciding_check(shown: &Replayed, send: &Callback<Msg>) -> Html {
@@ -283,7 +279,7 @@ fn unknown(round: &Round, bank: &Bank, send: &Callback<Msg>) -> Html {
         Some(asked) => phrase!("decide.no_case", n = asked.number),
         None => phrase!("decide.no_number"),
     };
-    let start = press(&phrase!("decide.start"), true, PracticeMsg::Start(None), send);
+    let start = press(&phrase!("decide.start"), true, PracticeAction::Start(None), send);
     trouble(&title, &phrase!("decide.numbers", last = bank.cases().len()), start)
 }
 

@@ -6,10 +6,10 @@ use yew::prelude::*;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::first_screen::demo_editor::{self as editor, Row};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::branches::BranchMsg;
-use crate::ui::state::model::demo::{DemoMsg, Draft};
+use crate::ui::state::model::action::Action;
+use crate::ui::state::model::branches::BranchAction;
+use crate::ui::state::model::demo::{DemoAction, Draft};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stops::{Control, Stop, Stops};
 use crate::ui::state::time::notes;
 use crate::ui::view::button::{button, send_on_click};
@@ -26,7 +26,7 @@ const MAX_LETTERS: &str = "300";
 pub(crate) struct DemoLines {
     rows: Vec<Row>,
     /// The stop that shows how the run ends; `None` if the run ends with a caption.
-    ending: Option<Stop<Msg>>,
+    ending: Option<Stop<Action>>,
     draft: Option<Draft>,
     can_undo_and_redo: (bool, bool),
     send: Callback<Msg>,
@@ -35,7 +35,7 @@ pub(crate) struct DemoLines {
 impl DemoLines {
     /// Returns the lines of the open demo; `None` if it can't be edited.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn of(model: &Model, stops: &Stops<Msg>, send: &Callback<Msg>) -> Option<DemoLines> {
+    pub fn of(model: &Model, stops: &Stops<Action>, send: &Callback<Msg>) -> Option<DemoLines> {
         editor::is_offered(model).then(|| DemoLines {
             rows: editor::list_rows(model),
             ending: stops.list.get(notes::in_run(&model.run.player).count()).cloned(),
@@ -69,7 +69,7 @@ impl DemoLines {
             items.push(html! {
                 <li key="ending" class="is-caption">
                     <button class="line" {onclick}><span>{ title }</span></button>
-                    <button class="btn plain" aria-label={label} onclick={send_on_click(wrap(DemoMsg::DeleteEnding), &self.send)}>{ phrase!("runs.delete").text() }</button>
+                    <button class="btn plain" aria-label={label} onclick={send_on_click(DemoAction::DeleteEnding.into(), &self.send)}>{ phrase!("runs.delete").text() }</button>
                 </li>
             });
         }
@@ -79,36 +79,36 @@ impl DemoLines {
             <>
                 <ol class="demo-lines">{ for items }</ol>
                 <div class="row">
-                    { button("btn", phrase!("demo.insert_first").text(), wrap(DemoMsg::Write(Some(first))), &self.send) }
-                    { self.draw_step(phrase!("branches.undo"), BranchMsg::Undo, can_undo) }
-                    { self.draw_step(phrase!("branches.redo"), BranchMsg::Redo, can_redo) }
+                    { button("btn", phrase!("demo.insert_first").text(), DemoAction::Write(Some(first)).into(), &self.send) }
+                    { self.draw_step(phrase!("branches.undo"), BranchAction::Undo, can_undo) }
+                    { self.draw_step(phrase!("branches.redo"), BranchAction::Redo, can_redo) }
                 </div>
             </>
         }
     }
 
     /// Draws *Undo* or *Redo*. It keeps the focus when it becomes unavailable.
-    fn draw_step(&self, label: Phrase, step: BranchMsg, is_possible: bool) -> Html {
-        let onclick = is_possible.then(|| send_on_click(Msg::Fork(step), &self.send));
+    fn draw_step(&self, label: Phrase, step: BranchAction, is_possible: bool) -> Html {
+        let onclick = is_possible.then(|| send_on_click(Action::Branch(step), &self.send));
         html! { <button class="btn" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ label.text() }</button> }
     }
 
     /// Returns a click handler that closes the list and sends a message.
-    fn go(&self, msg: Msg, close: &Callback<()>) -> Callback<MouseEvent> {
+    fn go(&self, msg: Action, close: &Callback<()>) -> Callback<MouseEvent> {
         let close = close.clone();
         self.send.reform(move |_| {
             close.emit(());
-            msg.clone()
+            msg.clone().into()
         })
     }
 
     fn draw_row(&self, position: usize, row: &Row, close: &Callback<()>) -> Html {
         let Row { text, time, is_caption, is_current, mark, earlier_leader } = row;
-        let show = self.go(wrap(DemoMsg::Show(position)), close);
+        let show = self.go(DemoAction::Show(position).into(), close);
         // A second press on *Insert below* closes the field again.
         let is_inserting = self.draft.as_ref().is_some_and(|it| it.position == position + 1 && !it.replaces);
-        let control = |word: Phrase, label: Phrase, msg| {
-            html! { <button class="btn plain" aria-label={label.to_string()} onclick={send_on_click(wrap(msg), &self.send)}>{ word.text() }</button> }
+        let control = |word: Phrase, label: Phrase, msg: DemoAction| {
+            html! { <button class="btn plain" aria-label={label.to_string()} onclick={send_on_click(msg.into(), &self.send)}>{ word.text() }</button> }
         };
         let reword = Draft { position, is_caption: *is_caption, replaces: true, ..Draft::default() };
         let insert = Draft { position: position + 1, is_caption: !is_caption, ..Draft::default() };
@@ -119,16 +119,16 @@ impl DemoLines {
         html! {
             <li key={position} {class}>
                 <button class="line" id={is_current.then_some(CURRENT_STOP_ID)} aria-current={is_current.then_some("step")} onclick={show}><span>{ text }</span><small>{ time }</small></button>
-                { control(phrase!("demo.reword"), phrase!("demo.reword.named", line = text), DemoMsg::Write(Some(reword))) }
-                { control(phrase!("demo.insert"), phrase!("demo.insert.named", line = text), DemoMsg::Write((!is_inserting).then_some(insert))) }
-                { control(phrase!("runs.delete"), phrase!("runs.delete.named", name = text), DemoMsg::Delete(position)) }
+                { control(phrase!("demo.reword"), phrase!("demo.reword.named", line = text), DemoAction::Write(Some(reword))) }
+                { control(phrase!("demo.insert"), phrase!("demo.insert.named", line = text), DemoAction::Write((!is_inserting).then_some(insert))) }
+                { control(phrase!("runs.delete"), phrase!("runs.delete.named", name = text), DemoAction::Delete(position)) }
                 if let Some(mark) = mark {
                     <p class="doubt">
                         <span><b aria-hidden="true">{ "⚠\u{fe0e} " }</b>{ sentence(mark) }</span>
                         if let Some(id) = earlier_leader {
-                            <button class="btn" onclick={send_on_click(wrap(DemoMsg::KeepWinner(position)), &self.send)}>{ phrase!("demo.keep_winner", s = *id).to_string() }</button>
+                            <button class="btn" onclick={send_on_click(DemoAction::KeepWinner(position).into(), &self.send)}>{ phrase!("demo.keep_winner", s = *id).to_string() }</button>
                         }
-                        if *is_caption { { button("btn", phrase!("demo.confirm").text(), wrap(DemoMsg::Confirm(position)), &self.send) } }
+                        if *is_caption { { button("btn", phrase!("demo.confirm").text(), DemoAction::Confirm(position).into(), &self.send) } }
                     </p>
                 }
             </li>
@@ -139,21 +139,21 @@ impl DemoLines {
 /// Draws the button that opens the list, once the run has a caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn edit_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! { if editor::can_open(model) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), wrap(DemoMsg::Open), send) } } }
+    html! { if editor::can_open(model) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), DemoAction::Open.into(), send) } } }
 }
 
 /// Draws the button that saves a demo from a link, unless the demo is saved already.
 pub(crate) fn keep_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! { if editor::can_keep(model) { { button("btn keep-demo", phrase!("demo.keep").text(), wrap(DemoMsg::Keep), send) } } }
+    html! { if editor::can_keep(model) { { button("btn keep-demo", phrase!("demo.keep").text(), DemoAction::Keep.into(), send) } } }
 }
 
 /// Draws the two ways on from a demo's "what if": keeping it, and *Next*.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn what_if_buttons(keep: &Control<Msg>, send: &Callback<Msg>) -> Html {
+pub(crate) fn what_if_buttons(keep: &Control<Action>, send: &Callback<Msg>) -> Html {
     html! {
         <div class="what-if-buttons spare">
             { draw_control("btn", keep, send) }
-            { button("btn primary", phrase!("dock.next").text(), Msg::Page(Direction::Onward), send) }
+            { button("btn primary", phrase!("dock.next").text(), Action::GoToStop(Direction::Onward), send) }
         </div>
     }
 }
@@ -177,7 +177,7 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
     let cancelled = typed.clone();
     let cancel = send.reform(move |_: MouseEvent| {
         cancelled.forget();
-        wrap(DemoMsg::Write(None))
+        DemoAction::Write(None).into()
     });
     let field = node.clone();
     // Focusing a field can't fail.
@@ -186,18 +186,20 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
         typed.forget();
-        wrap(DemoMsg::Submit(field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default()))
+        DemoAction::Submit(field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default())
+            .into()
     });
     // A press takes the focus from the field. What is typed next must not go to the command line.
     let field = node.clone();
     let refocus = move |_| _ = field.cast::<HtmlInputElement>().map(|field| field.focus());
     let kind = |is_caption: bool, label: Phrase| {
-        let msg = wrap(DemoMsg::Write(Some(Draft {
+        let msg = DemoAction::Write(Some(Draft {
             is_caption,
             is_kind_chosen: true,
             mistake: String::new(),
             ..draft.clone()
-        })));
+        }))
+        .into();
         html! { <button class="btn" type="button" aria-pressed={(draft.is_caption == is_caption).to_string()} onclick={send_on_click(msg, send)}>{ label.text() }</button> }
     };
     let hint = if draft.is_caption { phrase!("captions.field") } else { phrase!("demo.action.field") };
@@ -213,8 +215,4 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
             </div>
         </form>
     }
-}
-
-fn wrap(msg: DemoMsg) -> Msg {
-    Msg::Stage(StageMsg::Demo(msg))
 }

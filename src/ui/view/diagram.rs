@@ -26,6 +26,7 @@ use crate::ui::draw::measure::use_size;
 use crate::ui::draw::motion::{AnimatedStyle, DisplayTime, use_motion};
 use crate::ui::state::activities::lesson::answers;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::time::room::Room;
 use crate::ui::state::model::time::viewport::Scene;
@@ -95,7 +96,7 @@ pub(crate) fn raw_svg(class: &str, marks: &str) -> Html {
 fn Diagram(props: &Props) -> Html {
     let scene = &props.scene.0;
     let (room, paint) = (scene.room, Paint { hides_verdicts: props.is_quiz, ..Paint::page("history-") });
-    let node = use_size(props.send.reform(|(width, height)| Msg::Measured { width, height }));
+    let node = use_size(props.send.reform(|(width, height)| Input::Measured { width, height }.into()));
     use_sizes(&node, room, scene.figure.extent());
     let moving = use_moving_parts(scene, &paint);
     let layers = Layers { figure: &scene.figure, paint: &paint, latest: scene.event() };

@@ -10,12 +10,13 @@ use crate::ui::browser::document;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, PageAction};
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
 use crate::ui::state::model::layout::{Sheet, Shelf};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::screen::Dialog;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
@@ -30,7 +31,7 @@ pub(super) const RETURN_FOCUS_ID: &str = "return-focus";
 /// Draws the open dialog, if there is one.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     if model.is_blank {
-        return button("blank", phrase!("dock.unblank").text(), Msg::Stage(StageMsg::Blank), send);
+        return button("blank", phrase!("dock.unblank").text(), Action::Page(PageAction::Blank), send);
     }
     let sheet = model.layout().sheet;
     let class = sheet.map(|sheet| match sheet {
@@ -86,7 +87,7 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
     let (dialog, send) = (node.clone(), props.send.clone());
     let closed = Callback::from(move |_: Event| {
         if dialog.cast::<HtmlDialogElement>().is_some_and(|dialog| !dialog.open()) {
-            shown.borrow().iter().for_each(|dialog| send.emit(Msg::Closed(*dialog)));
+            shown.borrow().iter().for_each(|dialog| send.emit(Input::DialogClosed(*dialog).into()));
         }
     });
     html! {
@@ -139,7 +140,7 @@ pub(crate) fn titled(title: &'static str, body: Html, status: &str, send: &Callb
         <DialogContent key={title}>
             <h2 id="dialog-title">{ title }</h2>
             { body }
-            <div class="row last"><p role="status">{ sentence(status) }</p>{ button("btn", phrase!("dialog.close").text(), Msg::CloseDialog, send) }</div>
+            <div class="row last"><p role="status">{ sentence(status) }</p>{ button("btn", phrase!("dialog.close").text(), Action::Page(PageAction::CloseDialog), send) }</div>
         </DialogContent>
     }
 }
@@ -148,7 +149,7 @@ pub(crate) fn titled(title: &'static str, body: Html, status: &str, send: &Callb
 pub(crate) fn search(dialog: Dialog, palette: &Rc<Palette>, send: &Callback<Msg>) -> Html {
     let all_keys = phrase!("dialog.all_keys").text();
     if dialog == Dialog::Keys {
-        let search = button("btn", phrase!("top.search").text(), Msg::Show(Dialog::Palette), send);
+        let search = button("btn", phrase!("top.search").text(), Action::Show(Dialog::Palette), send);
         let groups = Group::ALL.into_iter().map(shortcut_group);
         return titled(
             all_keys,
@@ -161,8 +162,8 @@ pub(crate) fn search(dialog: Dialog, palette: &Rc<Palette>, send: &Callback<Msg>
         <div>
             <PaletteList palette={palette.clone()} send={send.clone()} />
             <div class="row last">
-                { button("btn plain", all_keys, Msg::Show(Dialog::Keys), send) }
-                { button("btn", phrase!("dialog.close").text(), Msg::CloseDialog, send) }
+                { button("btn plain", all_keys, Action::Show(Dialog::Keys), send) }
+                { button("btn", phrase!("dialog.close").text(), Action::Page(PageAction::CloseDialog), send) }
             </div>
         </div>
     }

@@ -12,6 +12,7 @@ use crate::script::settings::{SETTINGS, SettingInfo, all, name_and_value};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::presets::{self, PRESETS};
 use crate::ui::view::dials::choices::{CHOICES, SettingSelect};
@@ -52,7 +53,7 @@ fn preset_button(settings: &[Setting], preset: &'static presets::Preset, send: &
     let chosen = set.iter().all(|setting| settings.contains(setting));
     html! {
         <StatementButton key={preset.name} class={classes!("btn", chosen.then_some("primary"))} is_pressed={chosen} title={preset.describe()}
-            msg={Msg::Say(Statement::Set(set))} send={send.clone()}>
+            msg={Action::Command(Command::Say(Statement::Set(set)))} send={send.clone()}>
             { translate(preset.name) }
         </StatementButton>
     }

@@ -15,7 +15,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::model::event_list::filter::Filter;
 use crate::ui::state::model::event_list::kind::Kind;
-use crate::ui::state::model::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
+use crate::ui::state::model::event_list::{EventList, EventListAction, ListedRow, RowPosition, ScanStatus};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::typed_text::TypedText;
@@ -46,15 +46,15 @@ pub fn Events(props: &Props) -> Html {
     let here = rows.iter().find(|row| row.place == RowPosition::Here).map(|row| row.event);
     let ends = [rows.first(), rows.last()].map(|row| row.map(|row| row.event));
     let scroll = use_scroll_to_current(here, ends);
-    let browse = |browse: EventListMsg| props.send.reform(move |_: MouseEvent| Msg::List(browse.clone()));
+    let browse = |browse: EventListAction| props.send.reform(move |_: MouseEvent| browse.clone().into());
     html! {
         <div class="events">
             { filters(props) }
             <p class="found" role="status">{ describe_count(*found, *within, *farther) }</p>
             <div class="event-scroll" ref={scroll}>
-                <button class="btn small" disabled={*before == 0} onclick={browse(EventListMsg::Earlier)}>{ phrase!("events.earlier", n = *before).to_string() }</button>
+                <button class="btn small" disabled={*before == 0} onclick={browse(EventListAction::Earlier)}>{ phrase!("events.earlier", n = *before).to_string() }</button>
                 <ol class="event-list">{ for rows.iter().map(|row| event_row(row, &props.send)) }</ol>
-                <button class="btn small" disabled={after == 0} onclick={browse(EventListMsg::Later)}>{ phrase!("events.later", n = after).to_string() }</button>
+                <button class="btn small" disabled={after == 0} onclick={browse(EventListAction::Later)}>{ phrase!("events.later", n = after).to_string() }</button>
             </div>
             <NoteForm send={props.send.clone()} />
         </div>
@@ -111,7 +111,7 @@ fn describe_count(found: usize, within: (Option<Time>, Option<Time>), farther: S
 
 fn event_row(row: &ListedRow, send: &Callback<Msg>) -> Html {
     let event = row.event;
-    let choose = send.reform(move |_: MouseEvent| Msg::List(EventListMsg::Choose(event)));
+    let choose = send.reform(move |_: MouseEvent| EventListAction::Choose(event).into());
     let class = classes!(
         (row.weight == Weight::Turning).then_some("turning"),
         (row.weight == Weight::Dull).then_some("dull"),
@@ -129,7 +129,7 @@ fn event_row(row: &ListedRow, send: &Callback<Msg>) -> Html {
 
 fn delete_note_button(row: &ListedRow, send: &Callback<Msg>) -> Html {
     let event = row.event;
-    let forget = send.reform(move |_: MouseEvent| Msg::List(EventListMsg::Forget(event)));
+    let forget = send.reform(move |_: MouseEvent| EventListAction::Forget(event).into());
     html! { <button class="forget" aria-label={format!("{}: {}", phrase!("captions.delete"), row.text)} title={phrase!("captions.delete").text()} onclick={forget}>{ icons::close() }</button> }
 }
 
@@ -139,7 +139,7 @@ fn on_filter_change(props: &Props, apply: fn(&mut Filter, &str)) -> Callback<Str
     props.send.reform(move |value: String| {
         let mut filter = filter.clone();
         apply(&mut filter, &value);
-        Msg::List(EventListMsg::Filter(filter))
+        EventListAction::Filter(filter).into()
     })
 }
 
@@ -149,7 +149,7 @@ fn filters(props: &Props) -> Html {
         let filter = filter.clone();
         props.send.reform(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            Msg::List(EventListMsg::Filter(Filter { text, ..filter.clone() }))
+            EventListAction::Filter(Filter { text, ..filter.clone() }).into()
         })
     };
     let servers = list_options(props.moment.cluster.machines.keys());
@@ -157,7 +157,7 @@ fn filters(props: &Props) -> Html {
         let filter = filter.clone();
         props.send.reform(move |event: InputEvent| {
             let term = event.target_unchecked_into::<HtmlInputElement>().value().parse().ok().map(Term);
-            Msg::List(EventListMsg::Filter(Filter { term, ..filter.clone() }))
+            EventListAction::Filter(Filter { term, ..filter.clone() }).into()
         })
     };
     let kinds = Kind::ALL.map(|(kind, name)| (name.to_string(), label_kind(kind).to_string()));
@@ -232,7 +232,7 @@ fn NoteForm(NoteProps { send }: &NoteProps) -> Html {
         let field = field.cast::<HtmlInputElement>();
         let text = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
         field.iter().for_each(|field| field.set_value(""));
-        Msg::List(EventListMsg::Note(text))
+        EventListAction::Note(text).into()
     });
     html! {
         <form class="note-line" {onsubmit}>

@@ -14,6 +14,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
+use crate::ui::state::model::action::{Action, Command, RingAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::faults::link::LinkEditor;
 use crate::ui::view::open_task::{StatementButton, use_open_task};
@@ -47,8 +48,8 @@ pub fn Faults(props: &Props) -> Html {
                 <tbody>{ for ids.iter().map(|from| matrix_row(props, cluster, *from, &ids)) }</tbody>
             </table>
             <p class="row">
-                <StatementButton class="btn" msg={Msg::Say(Statement::Heal(None))} send={props.send.clone()}>{ phrase!("message.heal_everything").text() }</StatementButton>
-                <button class="btn" disabled={!may_split} onclick={props.send.reform(|_| Msg::Part(true))}>{ phrase!("links.split").text() }</button>
+                <StatementButton class="btn" msg={Action::Command(Command::Say(Statement::Heal(None)))} send={props.send.clone()}>{ phrase!("message.heal_everything").text() }</StatementButton>
+                <button class="btn" disabled={!may_split} onclick={props.send.reform(|_| RingAction::StartGrouping.into())}>{ phrase!("links.split").text() }</button>
             </p>
             <h3>{ phrase!("links.one").text() }</h3>
             <LinkEditor moment={props.moment.clone()} send={props.send.clone()} />
@@ -92,7 +93,7 @@ fn matrix_cell(props: &Props, cluster: &Cluster, from: ServerId, to: ServerId) -
     html! {
         <td {key}>
             <StatementButton class={classes!(own.then_some("own"))} is_pressed={cut} label={phrase!("links.cell", from = from, to = to, word = &word).to_string()}
-                title={format!("{from} → {to}, {word}")} msg={Msg::Say(statement)} send={props.send.clone()}>
+                title={format!("{from} → {to}, {word}")} msg={Action::Command(Command::Say(statement))} send={props.send.clone()}>
                 { mark }
             </StatementButton>
         </td>

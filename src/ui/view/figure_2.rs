@@ -13,16 +13,16 @@ use crate::ui::browser::fetching::download_text;
 use crate::ui::browser::{document, language, printing};
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::activities::lesson::LoadState;
-use crate::ui::state::model::decide::{PracticeMsg, Source};
+use crate::ui::state::model::action::{Action, OpenAction, PageAction};
+use crate::ui::state::model::decide::{PracticeAction, Source};
 use crate::ui::state::model::figure_2::{FRAGMENT, ROWS, Row, find_id, find_shelf};
 use crate::ui::state::model::layout::Shelf;
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::read::parse;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
-use crate::ui::view::decide::{skills, wrap};
+use crate::ui::view::decide::skills;
 use crate::ui::view::puzzles::use_stylesheet;
 use crate::words::language::{Phrase, phrase, translate};
 
@@ -38,7 +38,7 @@ pub(crate) fn view(marked: Option<u8>, learning: &LessonState, send: &Callback<M
 /// Draws the button that opens the page. It has no count, which would read as a second score beside a round's.
 pub(crate) fn invitation(send: &Callback<Msg>) -> Html {
     let label = phrase!("figure_2.your_progress").text();
-    button("btn", label, Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))), send)
+    button("btn", label, Action::Page(PageAction::OpenLibrary(Shelf::Figure2(None))), send)
 }
 
 /// Draws a link to a row. It opens the page as a dialog, so that closing it leads back.
@@ -46,7 +46,7 @@ pub(crate) fn link(id: &'static str, label: &Phrase, send: &Callback<Msg>) -> Ht
     let onclick = send.reform(move |event: MouseEvent| {
         event.prevent_default();
         event.stop_propagation();
-        Msg::Stage(StageMsg::OpenLibrary(find_shelf(id)))
+        PageAction::OpenLibrary(find_shelf(id)).into()
     });
     html! { <a href={format!("{FRAGMENT}={id}")} {onclick}>{ label.to_string() }</a> }
 }
@@ -186,10 +186,11 @@ fn look_up(figure: &Figure2, id: &str) -> (String, Html) {
 }
 
 fn draw_links(figure: &Figure2, row: &'static Row, Props { mastery, has_lessons, send, .. }: &Props) -> Html {
-    let run =
-        row.rule.and_then(|rule| Some(StageMsg::RunWithout(rule, figure.scripts.get(rule.id())?.clone())));
+    let run = row.rule.and_then(|rule| {
+        Some(Action::Open(OpenAction::RunWithout(rule, figure.scripts.get(rule.id())?.clone())))
+    });
     // The row is marked first, so that the way back leads to it.
-    let follow = |msg: Msg| {
+    let follow = |msg: Action| {
         let send = send.clone();
         Callback::from(move |event: MouseEvent| {
             // The browser opens the link in another tab or window.
@@ -197,19 +198,19 @@ fn draw_links(figure: &Figure2, row: &'static Row, Props { mastery, has_lessons,
                 return;
             }
             event.prevent_default();
-            send.emit(Msg::Stage(StageMsg::OpenLibrary(find_shelf(row.id))));
-            send.emit(msg.clone());
+            send.emit(PageAction::OpenLibrary(find_shelf(row.id)).into());
+            send.emit(msg.clone().into());
         })
     };
     html! {
         <div class="figure-links">
             if *has_lessons {
-                <a href={row.lesson().fragment()} onclick={follow(Msg::Learn(LessonMsg::Open(row.lesson())))}>{ phrase!("figure_2.lesson").text() }</a>
+                <a href={row.lesson().fragment()} onclick={follow(Action::Lesson(LessonAction::Open(row.lesson())))}>{ phrase!("figure_2.lesson").text() }</a>
             }
             if !row.topics.is_empty() {
-                <a href={Source::Rule(row).fragment()} onclick={follow(wrap(PracticeMsg::StartRule(row.id)))}>{ phrase!("figure_2.cases").text() }</a>
+                <a href={Source::Rule(row).fragment()} onclick={follow(PracticeAction::StartRule(row.id).into())}>{ phrase!("figure_2.cases").text() }</a>
             }
-            if let Some(run) = run { <button onclick={follow(Msg::Stage(run))}>{ phrase!("figure_2.without").text() }</button> }
+            if let Some(run) = run { <button onclick={follow(run)}>{ phrase!("figure_2.without").text() }</button> }
             if !row.topics.is_empty() { { skills::status(row.topics, mastery) } }
         </div>
     }

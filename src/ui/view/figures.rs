@@ -8,6 +8,7 @@ use crate::figures::{Bucket, Figures as Measured};
 use crate::raft::{Micros, Time};
 use crate::ui::base::clock;
 use crate::ui::base::moment::Moment;
+use crate::ui::state::model::action::{Action, DownloadAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::tools::picture::chart::{self, Chart, HEIGHT, WIDTH};
@@ -27,7 +28,7 @@ pub struct Props {
 pub fn Figures(props: &Props) -> Html {
     let table_is_open = use_state(|| false);
     let figures = &props.moment.figures;
-    let send = |msg: Msg| props.send.reform(move |_: MouseEvent| msg.clone());
+    let send = |msg: Action| props.send.reform(move |_: MouseEvent| msg.clone().into());
     let toggle = {
         let open = table_is_open.clone();
         Callback::from(move |_: MouseEvent| open.set(!*open))
@@ -35,8 +36,8 @@ pub fn Figures(props: &Props) -> Html {
     html! {
         <div class="panel figures">
             <div class="figure-deeds">
-                <button class="btn" title={phrase!("chart.csv.hint").text()} onclick={send(Msg::SaveFigures)}>{ phrase!("chart.csv").text() }</button>
-                <button class="btn" onclick={send(Msg::Show(Dialog::Picture))}>{ phrase!("chart.picture").text() }</button>
+                <button class="btn" title={phrase!("chart.csv.hint").text()} onclick={send(Action::Download(DownloadAction::Figures))}>{ phrase!("chart.csv").text() }</button>
+                <button class="btn" onclick={send(Action::Show(Dialog::Picture))}>{ phrase!("chart.picture").text() }</button>
                 <button class="btn" aria-expanded={table_is_open.to_string()} onclick={toggle}>{ phrase!("chart.table").text() }</button>
             </div>
             { if *table_is_open { table(&figures.coarser(MAX_TABLE_ROWS)) } else { charts(figures) } }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stops::Stops;
@@ -53,6 +54,6 @@ fn keep_equations_whole(sentence: &str) -> Html {
 }
 
 /// Draws the text of the current stop, with *Back* and *Next*.
-pub(crate) fn narrate(stops: Stops<Msg>, text: Html, send: &Callback<Msg>) -> Html {
-    html! { <Narration<Msg> {stops} read_on={phrase!("stops.read_on").text()} send={send.clone()}>{ text }</Narration<Msg>> }
+pub(crate) fn narrate(stops: Stops<Action>, text: Html, send: &Callback<Msg>) -> Html {
+    html! { <Narration<Action, Msg> {stops} read_on={phrase!("stops.read_on").text()} send={send.clone()}>{ text }</Narration<Action, Msg>> }
 }

@@ -12,14 +12,14 @@ use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::first_screen::stops::heading::{self, Heading};
 use crate::ui::state::first_screen::stops::lecture;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::demo::DemoMsg;
+use crate::ui::state::model::action::{Action, OpenAction, PageAction, ToolAction};
+use crate::ui::state::model::demo::DemoAction;
 use crate::ui::state::model::layout::{Host, Shelf, Tool};
-use crate::ui::state::model::lecture::LectureMsg;
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lecture::LectureAction;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::screen::Dialog;
-use crate::ui::state::model::sharing::ShareMsg;
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::state::model::stops::Control;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::playing;
@@ -57,7 +57,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn lectures_button(send: &Callback<Msg>) -> Html {
-    let open = Msg::Stage(StageMsg::OpenLibrary(Shelf::Lectures));
+    let open = Action::Page(PageAction::OpenLibrary(Shelf::Lectures));
     html! { <div class="open-lectures">{ button("btn", phrase!("lecture.choose").text(), open, send) }</div> }
 }
 
@@ -81,8 +81,8 @@ fn activity(
     let own_list = DemoLines::of(model, &stops, send)
         .filter(|_| items.is_empty() || !model.screen.present)
         .map(|lines| Callback::from(move |close| lines.view(&close)));
-    let opening = model.run.demo.is_list_requested.then_some(Msg::Stage(StageMsg::Demo(DemoMsg::Opened)));
-    html! { <><Place<Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ demo::keep_button(model, send) }</> }
+    let opening = model.run.demo.is_list_requested.then_some(Action::Demo(DemoAction::Opened));
+    html! { <><Place<Action, Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ demo::keep_button(model, send) }</> }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -101,7 +101,7 @@ pub(crate) fn over_comparison(model: &Model, send: &Callback<Msg>) -> Html {
         _ => add_to_lecture("btn", model, send),
     };
     let end = model.notice.as_ref().filter(|notice| playing::is_about_end(notice)).map(|notice| {
-        html! { <><span role="status">{ &notice.text }</span>{ button("btn", phrase!("lesson.finish").text(), LectureMsg::Finish.wrap(), send) }</> }
+        html! { <><span role="status">{ &notice.text }</span>{ button("btn", phrase!("lesson.finish").text(), LectureAction::Finish.into(), send) }</> }
     });
     html! { <><div class="lecture-bar">{ content }{ end.unwrap_or_default() }{ what_if::draw_bar(model, send) }</div>{ what_if::draw_status(model) }</> }
 }
@@ -109,7 +109,7 @@ pub(crate) fn over_comparison(model: &Model, send: &Callback<Msg>) -> Html {
 /// Draws the heading for a phone, where *Commands* fills the screen.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn commands_heading(send: &Callback<Msg>) -> Html {
-    let close = Control::new(phrase!("dialog.close").text(), Msg::Stage(StageMsg::CloseDialog));
+    let close = Control::new(phrase!("dialog.close").text(), Action::Tool(ToolAction::Close));
     html! { <div class="tool-heading">{ place::way_back(&close, close.label, send) }<b>{ tool::name(Tool::Commands) }</b></div> }
 }
 
@@ -134,18 +134,18 @@ fn Links(LinksProps { title, unsaved, is_assigned, is_modified, send }: &LinksPr
     html! {
         <>
             if let Some(run) = unsaved {
-                <button class="run-name unkept" title={phrase!("top.open_rename").text()} onclick={send_on_click(Msg::Show(Dialog::Runs), send)}>
+                <button class="run-name unkept" title={phrase!("top.open_rename").text()} onclick={send_on_click(Action::Show(Dialog::Runs), send)}>
                     <span>{ translate(run) }</span>{ " " }{ phrase!("top.unsaved").text() }
                 </button>
             }
-            if *is_assigned { { button("btn assigned", phrase!("top.assignment").text(), Msg::Assignment, send) } }
-            { button("btn plain link start-over", phrase!("top.start_over").text(), Msg::Stage(StageMsg::OpeningScreen), send) }
-            { button("btn plain link", phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios), send) }
-            { button("btn plain link", phrase!("top.learn").text(), Msg::Learn(LessonMsg::Show), send) }
-            { button("btn plain spare", phrase!("top.present").text(), Msg::Present, send) }
-            { button("btn plain spare", phrase!("top.share").text(), Msg::Share(ShareMsg::Show), send) }
-            { icon_button("btn plain spare", OutlineIcon::SEARCH.view(), phrase!("top.search").text(), Msg::Show(Dialog::Palette), send) }
-            <button class="btn plain open-menu" aria-label={phrase!("top.menu").text()} onclick={send_on_click(Msg::Show(Dialog::Menu), send)}>
+            if *is_assigned { { button("btn assigned", phrase!("top.assignment").text(), Action::Page(PageAction::ShowLocks), send) } }
+            { button("btn plain link start-over", phrase!("top.start_over").text(), Action::Open(OpenAction::OpeningScreen), send) }
+            { button("btn plain link", phrase!("top.scenarios").text(), Action::Show(Dialog::Scenarios), send) }
+            { button("btn plain link", phrase!("top.learn").text(), Action::Lesson(LessonAction::Show), send) }
+            { button("btn plain spare", phrase!("top.present").text(), Action::Page(PageAction::Present), send) }
+            { button("btn plain spare", phrase!("top.share").text(), Action::Share(ShareAction::Show), send) }
+            { icon_button("btn plain spare", OutlineIcon::SEARCH.view(), phrase!("top.search").text(), Action::Show(Dialog::Palette), send) }
+            <button class="btn plain open-menu" aria-label={phrase!("top.menu").text()} onclick={send_on_click(Action::Show(Dialog::Menu), send)}>
                 { OutlineIcon::MENU.view() }<span>{ phrase!("top.menu").text() }</span>
             </button>
         </>

@@ -8,6 +8,7 @@ use crate::raft::{Term, quorum};
 use crate::recording::Frame;
 use crate::script::settings::changed_settings;
 use crate::sim::cluster::Cluster;
+use crate::ui::state::model::action::{Action, SeekAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
@@ -49,7 +50,7 @@ fn guarantee(invariant: Invariant, frame: &Frame, send: &Callback<Msg>) -> Html 
         let state = describe_unbroken(invariant, frame.linearizable).to_string();
         return html! { <li><b>{ state }</b><p>{ sentence(invariant.text()) }</p></li> };
     };
-    let go = send_on_click(Msg::Seek(violation.at), send);
+    let go = send_on_click(Action::Seek(SeekAction::ToTime(violation.at)), send);
     html! {
         <li class="broken">
             <b>{ phrase!("health.broken", name = translate(invariant.name())).to_string() }</b><p>{ translate(&violation.text) }</p>

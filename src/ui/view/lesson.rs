@@ -37,14 +37,14 @@ use crate::ui::state::activities::lesson::slide::list_summary;
 use crate::ui::state::activities::lesson::{loading, show, steps};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, Command, ToolAction};
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::layout::Tool;
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
@@ -187,8 +187,8 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
 fn close_up_button(server: ServerId, send: &Callback<Msg>) -> Html {
     let send = send.clone();
     let onclick = move |_| {
-        send.emit(Msg::Select(None));
-        send.emit(Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+        send.emit(Action::Select(None).into());
+        send.emit(ToolAction::Open(Tool::Inside).into());
     };
     html! { <p class="row"><button class="btn quiet" {onclick}>{ phrase!("lesson.look_inside", s = server).to_string() }</button></p> }
 }
@@ -223,7 +223,7 @@ fn experiment(props: &Props, action_buttons: &Html) -> Html {
         <>
             <p><b>{ phrase!("lesson.youre_experimenting").text() }</b></p>
             { action_buttons.clone() }
-            <p class="row">{ button(&props.send, "primary", phrase!("stops.resume").text(), LessonMsg::ComeBack) }</p>
+            <p class="row">{ button(&props.send, "primary", phrase!("stops.resume").text(), LessonAction::ComeBack) }</p>
             <p class="facts">{ phrase!("lesson.run_yours").text() }</p>
         </>
     }
@@ -263,15 +263,20 @@ pub(super) fn focus_heading(selector: &str) -> Option<()> {
 }
 
 /// Draws a button that sends a message about lessons.
-fn button(send: &Callback<Msg>, class: &'static str, word: impl Into<AttrValue>, learn: LessonMsg) -> Html {
-    let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
+fn button(
+    send: &Callback<Msg>,
+    class: &'static str,
+    word: impl Into<AttrValue>,
+    learn: LessonAction,
+) -> Html {
+    let press = send.reform(move |_: MouseEvent| learn.clone().into());
     html! { <button class={classes!("btn", class)} onclick={press}>{ word.into() }</button> }
 }
 
 /// Runs a statement on the learner's behalf.
 fn run_line(send: &Callback<Msg>, line: &str) {
     if let Ok(Some(Line::Act(statement))) = parse_line(line) {
-        send.emit(Msg::Say(statement));
+        send.emit(Command::Say(statement).into());
     }
 }
 
@@ -287,7 +292,7 @@ fn error_view(props: &Props, why: &str) -> Html {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("lesson.unknown").text() }</h2>
                 <p>{ phrase!("lesson.unknown.text").text() }</p>
-                <p class="row">{ button(&props.send, "primary", phrase!("lesson.all_lessons").text(), LessonMsg::Leave) }</p>
+                <p class="row">{ button(&props.send, "primary", phrase!("lesson.all_lessons").text(), LessonAction::Leave) }</p>
             </div>
         };
     }
@@ -304,7 +309,7 @@ fn error_view(props: &Props, why: &str) -> Html {
             <h2>{ phrase!("lesson.lesson_didnt").text() }</h2>
             <p>{ phrase!("lesson.why", why = translate(why)).to_string() }</p>
             <p>{ phrase!("lesson.opening_lesson").text() }</p>
-            <p class="row">{ button(&props.send, "primary", phrase!("lesson.try_again").text(), LessonMsg::Retry) }</p>
+            <p class="row">{ button(&props.send, "primary", phrase!("lesson.try_again").text(), LessonAction::Retry) }</p>
         </div>
     }
 }

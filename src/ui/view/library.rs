@@ -6,9 +6,9 @@ mod lecture;
 use yew::prelude::*;
 
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, PageAction, ToolAction};
 use crate::ui::state::model::layout::{Shelf, Tool};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, tabs};
 use crate::ui::view::lesson::{self, list, practice, results};
 use crate::ui::view::{backup, figure_2, runs, scenarios};
@@ -24,7 +24,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Teaching, phrase!("library.teaching")),
     ];
     let shelves =
-        shelves.map(|(it, label)| (label.text(), it == shelf, Msg::Stage(StageMsg::OpenLibrary(it))));
+        shelves.map(|(it, label)| (label.text(), it == shelf, Action::Page(PageAction::OpenLibrary(it))));
     let learning = &model.lesson;
     let content = match (shelf, &learning.results) {
         (Shelf::Scenarios, _) => scenarios::all(send),
@@ -48,8 +48,8 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
             <>
                 { list::view(list::teaching, learning, send) }
                 <h3>{ phrase!("library.demos").text() }</h3>
-                { button("btn", phrase!("playlist.title").text(), Msg::Stage(StageMsg::OpenLibrary(Shelf::Runs)), send) }{ " " }
-                { button("btn", phrase!("dialog.two_runs").text(), Msg::Stage(StageMsg::OpenTool(Tool::Branches)), send) }
+                { button("btn", phrase!("playlist.title").text(), Action::Page(PageAction::OpenLibrary(Shelf::Runs)), send) }{ " " }
+                { button("btn", phrase!("dialog.two_runs").text(), Action::Tool(ToolAction::Open(Tool::Branches)), send) }
             </>
         },
     };

@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use crate::ui::state::activities::live::banner::Banner;
-use crate::ui::state::model::live::{HighlightKind, LiveMsg};
+use crate::ui::state::model::action::Action;
+use crate::ui::state::model::live::{HighlightKind, LiveAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
@@ -21,10 +22,10 @@ pub(crate) fn view(banner: &Banner, send: &Callback<Msg>) -> Html {
             </p>
             <div class="live-buttons">
                 if let Some(highlight) = highlight {
-                    { button("btn spare", explanation_label(highlight.kind), Msg::Live(LiveMsg::ExplainHighlight), send) }
-                    { button("btn replay", phrase!("live.replay_slowly").text(), Msg::Live(LiveMsg::ReplayHighlight), send) }
+                    { button("btn spare", explanation_label(highlight.kind), Action::Live(LiveAction::ExplainHighlight), send) }
+                    { button("btn replay", phrase!("live.replay_slowly").text(), Action::Live(LiveAction::ReplayHighlight), send) }
                 }
-                if *can_return { { button("btn primary", phrase!("live.back_live").text(), Msg::Live(LiveMsg::Return), send) } }
+                if *can_return { { button("btn primary", phrase!("live.back_live").text(), Action::Live(LiveAction::Return), send) } }
             </div>
         </section>
     }

@@ -5,14 +5,14 @@ mod languages;
 use yew::prelude::*;
 
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::action::{Action, Command, OpenAction, PageAction, ToolAction, UserAction};
+use crate::ui::state::model::event_list::EventListAction;
 use crate::ui::state::model::layout::{Shelf, Tool};
-use crate::ui::state::model::msg::{Msg, UserAction};
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::screen::{Dialog, Preferences};
-use crate::ui::state::model::sharing::ShareMsg;
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::view::button::{button, send_on_click, words_switch};
 use crate::ui::view::{about, preferences, tool};
 use crate::words::language::{Phrase, phrase};
@@ -24,24 +24,24 @@ struct Entry {
     name: &'static str,
     description: &'static str,
     /// The messages that a press sends, in order.
-    messages: Vec<Msg>,
+    messages: Vec<Action>,
 }
 
 impl Entry {
-    fn new(id: &'static str, name: Phrase, description: Phrase, msg: Msg) -> Entry {
+    fn new(id: &'static str, name: Phrase, description: Phrase, msg: Action) -> Entry {
         Entry { id, name: name.text(), description: description.text(), messages: vec![msg] }
     }
 
     fn of_tool(tool: Tool) -> Entry {
         let name = if tool == Tool::Settings { phrase!("network.title").text() } else { tool::name(tool) };
-        let messages = vec![Msg::Stage(StageMsg::OpenTool(tool))];
+        let messages = vec![Action::Tool(ToolAction::Open(tool))];
         Entry { id: tool.id(), name, description: describe_tool(tool).text(), messages }
     }
 
     fn view(self, icon: Option<OutlineIcon>, send: &Callback<Msg>) -> Html {
         let Entry { id, name, description, messages } = self;
         let send = send.clone();
-        let onclick = move |_| messages.iter().for_each(|msg| send.emit(msg.clone()));
+        let onclick = move |_| messages.iter().for_each(|msg| send.emit(msg.clone().into()));
         html! {
             <button class="described" data-opens={id} {onclick}>
                 { for icon.map(OutlineIcon::view) }<span><b>{ name }</b>{ " " }<small>{ description }</small></span>
@@ -81,7 +81,7 @@ pub(crate) fn view(
             <details open={dialog == Dialog::Look}>
                 <summary autofocus={dialog == Dialog::Look}>{ phrase!("top.appearance_shortcuts").text() }</summary>
                 { preferences::view(look, send) }
-                { button("btn", phrase!("dialog.all_keys").text(), Msg::Show(Dialog::Keys), send) }
+                { button("btn", phrase!("dialog.all_keys").text(), Action::Show(Dialog::Keys), send) }
             </details>
             <details open={dialog == Dialog::About}>
                 <summary autofocus={dialog == Dialog::About}>{ phrase!("top.about_raftarium").text() }</summary>
@@ -101,16 +101,16 @@ fn verbs(send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="verbs">
-            { verb("start-over", phrase!("top.start_over"), Msg::Stage(StageMsg::OpeningScreen)) }
-            { verb("share", phrase!("top.share"), Msg::Share(ShareMsg::Show)) }
-            { verb("present", phrase!("top.present"), Msg::Present) }
-            { verb("search", phrase!("top.search"), Msg::Show(Dialog::Palette)) }
+            { verb("start-over", phrase!("top.start_over"), Action::Open(OpenAction::OpeningScreen)) }
+            { verb("share", phrase!("top.share"), Action::Share(ShareAction::Show)) }
+            { verb("present", phrase!("top.present"), Action::Page(PageAction::Present)) }
+            { verb("search", phrase!("top.search"), Action::Show(Dialog::Palette)) }
         </div>
     }
 }
 
-fn open_library(shelf: Shelf) -> Msg {
-    Msg::Stage(StageMsg::OpenLibrary(shelf))
+fn open_library(shelf: Shelf) -> Action {
+    Action::Page(PageAction::OpenLibrary(shelf))
 }
 
 fn list_places() -> [(OutlineIcon, Entry); 5] {
@@ -130,9 +130,13 @@ fn list_places() -> [(OutlineIcon, Entry); 5] {
 
 /// Returns the entries under *More tools*. They include every tool that isn't one of the five places.
 fn list_further_entries(can_edit_logs: bool) -> Vec<Entry> {
-    let mut history =
-        Entry::new("history", phrase!("dock.history"), phrase!("main_menu.history"), Msg::CloseDialog);
-    history.messages.push(Msg::Toggle(Pane::History));
+    let mut history = Entry::new(
+        "history",
+        phrase!("dock.history"),
+        phrase!("main_menu.history"),
+        Action::Page(PageAction::CloseDialog),
+    );
+    history.messages.push(Action::Tool(ToolAction::Toggle(Pane::History)));
     let mut entries = vec![history];
     let places = list_places();
     for tool in Tool::ALL {
@@ -142,12 +146,17 @@ fn list_further_entries(can_edit_logs: bool) -> Vec<Entry> {
         }
     }
     entries.extend([
-        Entry::new("add", phrase!("seat.add"), phrase!("main_menu.add"), Msg::Do(UserAction::AddServer)),
+        Entry::new(
+            "add",
+            phrase!("seat.add"),
+            phrase!("main_menu.add"),
+            Action::Command(Command::Do(UserAction::AddServer)),
+        ),
         Entry::new(
             "caption",
             phrase!("captions.add"),
             phrase!("main_menu.caption"),
-            Msg::List(EventListMsg::Write),
+            Action::Events(EventListAction::Write),
         ),
         Entry::new("runs", phrase!("top.saved_runs"), phrase!("main_menu.runs"), open_library(Shelf::Runs)),
     ]);

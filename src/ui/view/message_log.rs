@@ -221,7 +221,7 @@ impl Component for Viewer {
                     data-line={run.log.steps[now].line.to_string()}>
                     <div class={classes!(class, "needs-headline", self.shows_history.then_some("has-history"), format!("rows-{}", scene.servers.len().clamp(3, 7)))}>
                         <div class="top has-activity">
-                            <Place<ViewerMsg> stops={stops.clone()} destination={stops.leave.label} send={link.callback(|msg| msg)} />
+                            <Place<ViewerMsg, ViewerMsg> stops={stops.clone()} destination={stops.leave.label} send={link.callback(|msg| msg)} />
                         </div>
                         <div class="now">
                             <div class="caption">
@@ -232,7 +232,7 @@ impl Component for Viewer {
                         </div>
                         { self.picture(ctx, &scene) }
                         <div class="guide">
-                            <Narration<ViewerMsg> stops={stops.clone()} read_on="Read on" send={link.callback(|msg| msg)}>{ caption(run, now) }</Narration<ViewerMsg>>
+                            <Narration<ViewerMsg, ViewerMsg> stops={stops.clone()} read_on="Read on" send={link.callback(|msg| msg)}>{ caption(run, now) }</Narration<ViewerMsg, ViewerMsg>>
                         </div>
                         <div class="sidebar">if self.shows_why { { self.tool(ctx) } }</div>
                         <div class="time">{ self.transport(ctx) }</div>

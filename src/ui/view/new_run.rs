@@ -4,8 +4,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::sim::setup::MAX_SERVERS;
+use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::run::plan::Plan;
 use crate::ui::state::run::presets::PRESETS;
 use crate::words::language::{phrase, translate};
@@ -32,7 +32,7 @@ pub fn NewRun(props: &Props) -> Html {
     let begin = {
         let script = plan.script();
         props.send.reform(move |_: MouseEvent| {
-            Msg::Runs(RunsMsg::Begin { name: None, script: script.clone(), play: true })
+            OpenAction::Begin { name: None, script: script.clone(), play: true }.into()
         })
     };
     let numbers = |all: &[u16]| all.iter().map(|n| (u64::from(*n), n.to_string())).collect::<Vec<_>>();

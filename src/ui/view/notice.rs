@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::script_runner::ScriptRunner;
@@ -11,15 +12,15 @@ use crate::words::language::{phrase, translate};
 
 /// Renders the current notice and the script bar, if there are any.
 pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
-    let offer = |(word, msg): &(&'static str, Msg)| {
-        if let Msg::Visit(address) = msg {
+    let offer = |(word, msg): &(&'static str, Action)| {
+        if let Action::Page(PageAction::Visit(address)) = msg {
             return html! { <a class="btn" href={address.clone()} target="_blank" rel="noopener">{ translate(word) }</a> };
         }
         let msg = msg.clone();
-        let send = send.reform(move |_: MouseEvent| msg.clone());
+        let send = send.reform(move |_: MouseEvent| msg.clone().into());
         html! { <button class="btn" onclick={send}>{ translate(word) }</button> }
     };
-    let close = send.reform(|_: MouseEvent| Msg::Dismiss);
+    let close = send.reform(|_: MouseEvent| PageAction::Dismiss.into());
     html! {
         <div class="notices" role="status">
             if script.is_some() { { script_runner::view(script, send) } }

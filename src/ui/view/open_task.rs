@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::script::{Line, parse_line};
 use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
@@ -38,11 +39,11 @@ impl OpenTask {
     }
 
     /// Returns whether the task allows the statement that `msg` runs, or types into the console.
-    fn allows_message(&self, msg: &Msg) -> bool {
-        if let Msg::Say(statement) = msg {
+    fn allows_message(&self, msg: &Action) -> bool {
+        if let Action::Command(Command::Say(statement)) = msg {
             return self.allows(statement);
         }
-        if let Msg::Try(line) = msg
+        if let Action::Command(Command::Try(line)) = msg
             && let Ok(Some(Line::Act(statement))) = parse_line(line)
         {
             return self.allows(&statement);
@@ -65,8 +66,8 @@ pub(crate) fn use_open_task() -> OpenTask {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ButtonProps {
-    /// A [`Msg::Say`] or a [`Msg::Try`].
-    pub msg: Msg,
+    /// A [`Command::Say`] or a [`Command::Try`].
+    pub msg: Action,
     pub send: Callback<Msg>,
     pub children: Html,
     #[prop_or_default]
@@ -132,7 +133,7 @@ pub(crate) fn StatementList(ListProps { options: all, value, send, id }: &ListPr
     let send = send.clone();
     let on_choose = Callback::from(move |value: String| {
         if let Some(chosen) = all.iter().find(|option| option.value == value) {
-            send.emit(Msg::Say(chosen.statement.clone()));
+            send.emit(Command::Say(chosen.statement.clone()).into());
         }
     });
     html! { <DropDown class="btn" id={id.clone()} {options} value={value.clone()} {disabled} {on_choose} /> }

@@ -9,6 +9,8 @@ use crate::raft::{Term, Time};
 use crate::ui::base::clock;
 use crate::ui::base::term::hue;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::SeekAction;
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::time::overview::Overview;
 use crate::words::language::phrase;
@@ -28,7 +30,7 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
         .viewport
         .visible_events(&model.run.player)
         .map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
-    let released = send.reform(|_| Msg::Grasp(false));
+    let released = send.reform(|_| Input::Dragging(false).into());
     let reign = |(place, (from, to, term)): (usize, &(f64, f64, Term))| {
         html! { <rect key={place} class={classes!("reign", hue(*term))} x={from.to_string()} y="4" width={(to - from).max(1.0).to_string()} height="8" /> }
     };
@@ -55,7 +57,10 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
 /// Renders a slider that moves the playhead, for keyboards and screen readers.
 fn slider(model: &Model, send: &Callback<Msg>) -> Html {
     let oninput = send.reform(|event: InputEvent| {
-        Msg::Seek(Time(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64 * 1_000))
+        SeekAction::ToTime(Time(
+            event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64 * 1_000,
+        ))
+        .into()
     });
     let description = format!("{}, {}", clock::seconds(model.run.now), model.run.throttled_frame.told.text);
     html! {
@@ -77,11 +82,11 @@ fn on_pointer(latest: Time, send: &Callback<Msg>, dragged: bool) -> Callback<Poi
         if !dragged {
             // A failed capture is harmless: the drag then ends at the element's edge.
             let _ = strip.set_pointer_capture(event.pointer_id());
-            send.emit(Msg::Grasp(true));
+            send.emit(Input::Dragging(true).into());
         }
         let bounds = strip.get_bounding_client_rect();
         let fraction =
             ((f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0)).clamp(0.0, 1.0);
-        send.emit(Msg::Seek(Time((fraction * latest.0 as f64) as u64)));
+        send.emit(SeekAction::ToTime(Time((fraction * latest.0 as f64) as u64)).into());
     })
 }

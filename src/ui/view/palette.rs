@@ -9,10 +9,11 @@ use yew::prelude::*;
 use crate::ui::base::direction::Direction;
 use crate::ui::browser::{is_for_input_method, language};
 use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::palette::PaletteMsg;
+use crate::ui::state::model::palette::PaletteAction;
 use crate::ui::state::model::palette::items::Palette;
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::tools::find::palette::Item;
 use crate::words::language::{phrase, translate};
 
@@ -26,7 +27,7 @@ pub struct Props {
 #[component]
 pub fn PaletteList(props: &Props) -> Html {
     let Props { palette, send } = props;
-    let loaded = send.reform(|languages| Msg::Stage(StageMsg::Languages(languages)));
+    let loaded = send.reform(|languages| Msg::Reply(Ticket::Page, Reply::Languages(languages)));
     use_effect_with((), move |()| spawn_local(async move { loaded.emit(language::fetch_choices().await) }));
     let shown = palette.clone();
     let send = &send.reform(move |msg| {
@@ -41,18 +42,21 @@ pub fn PaletteList(props: &Props) -> Html {
     use_effect_with((chosen.clone(), palette.query.clone()), |(chosen, _)| scroll_into_view(chosen));
     let oninput = send.reform(|event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        Msg::Palette(PaletteMsg::Query(field.value()))
+        PaletteAction::Query(field.value()).into()
     });
     let onkeydown = {
         let send = send.clone();
         Callback::from(move |event: KeyboardEvent| {
             // Ctrl+K also closes the palette. Left unhandled, it would open the browser's search.
             let is_shortcut = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("k");
-            let msg =
-                if is_shortcut { Some(Msg::CloseDialog) } else { message_for_key(&event).map(Msg::Palette) };
+            let msg = if is_shortcut {
+                Some(Action::Page(PageAction::CloseDialog))
+            } else {
+                message_for_key(&event).map(Action::Palette)
+            };
             if let Some(msg) = msg {
                 event.prevent_default();
-                send.emit(msg);
+                send.emit(msg.into());
             }
         })
     };
@@ -72,9 +76,9 @@ pub fn PaletteList(props: &Props) -> Html {
 
 /// Reloads the page in another language, if `msg` picks a language from the palette.
 fn choose_language(palette: &Palette, msg: &Msg) {
-    if let Msg::Palette(PaletteMsg::Take(index)) = msg
+    if let Msg::Action(Action::Palette(PaletteAction::Take(index))) = msg
         && let Some(item) = palette.shown.get(index.unwrap_or(palette.chosen))
-        && let Msg::Stage(StageMsg::ChooseLanguage(code)) = &item.does
+        && let Action::Page(PageAction::ChooseLanguage(code)) = &item.does
     {
         language::choose(code);
     }
@@ -91,18 +95,18 @@ fn status_text(palette: &Palette) -> String {
     }
 }
 
-fn message_for_key(event: &KeyboardEvent) -> Option<PaletteMsg> {
+fn message_for_key(event: &KeyboardEvent) -> Option<PaletteAction> {
     Some(match event.key().as_str() {
         _ if is_for_input_method(event) => return None,
-        "ArrowDown" => PaletteMsg::Choose(Direction::Onward),
-        "ArrowUp" => PaletteMsg::Choose(Direction::Back),
-        "Enter" => PaletteMsg::Take(None),
+        "ArrowDown" => PaletteAction::Choose(Direction::Onward),
+        "ArrowUp" => PaletteAction::Choose(Direction::Back),
+        "Enter" => PaletteAction::Take(None),
         _ => return None,
     })
 }
 
 fn row(index: usize, item: &Item, chosen: bool, send: &Callback<Msg>) -> Html {
-    let take = send.reform(move |_: MouseEvent| Msg::Palette(PaletteMsg::Take(Some(index))));
+    let take = send.reform(move |_: MouseEvent| PaletteAction::Take(Some(index)).into());
     html! {
         <li key={index} id={format!("palette-{index}")} role="option" aria-selected={chosen.to_string()} onclick={take}>
             <span class="name">{ &item.name }{ " " }<small>{ &item.hint }</small></span>

@@ -2,15 +2,17 @@
 
 use yew::prelude::*;
 
+use crate::ui::state::model::action::PageAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::screen::{Preferences, Theme};
-use crate::ui::state::model::stage::StageMsg;
 use crate::words::language::phrase;
 
 /// Renders the preferences.
 pub fn view(look: Preferences, send: &Callback<Msg>) -> Html {
-    let letters = send.reform(move |_: Event| Msg::Look(Preferences { letters: !look.letters, ..look }));
+    let letters = send.reform(move |_: Event| {
+        PageAction::SetPreferences(Preferences { letters: !look.letters, ..look }).into()
+    });
     let themes = [
         (Theme::System, phrase!("look.system_default").text()),
         (Theme::Light, phrase!("look.light").text()),
@@ -29,7 +31,8 @@ pub fn view(look: Preferences, send: &Callback<Msg>) -> Html {
 }
 
 fn theme_option(look: Preferences, theme: Theme, name: &'static str, send: &Callback<Msg>) -> Html {
-    let choose = send.reform(move |_: Event| Msg::Look(Preferences { theme, ..look }));
+    let choose =
+        send.reform(move |_: Event| PageAction::SetPreferences(Preferences { theme, ..look }).into());
     html! {
         <label key={name}>
             <input type="radio" name="theme" checked={look.theme == theme} onchange={choose} />{ name }
@@ -40,7 +43,7 @@ fn theme_option(look: Preferences, theme: Theme, name: &'static str, send: &Call
 /// Draws the choice of the presenter view's text size.
 pub(super) fn draw_text_sizes(chosen: TextSize, send: &Callback<Msg>) -> Html {
     let option = |size: TextSize, name: &'static str| {
-        let choose = send.reform(move |_: Event| Msg::Stage(StageMsg::SetTextSize(size)));
+        let choose = send.reform(move |_: Event| PageAction::SetTextSize(size).into());
         html! { <label><input type="radio" name="text-size" checked={size == chosen} onchange={choose} />{ name }</label> }
     };
     html! {

@@ -16,9 +16,8 @@ use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::puzzles::{
-    Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
-};
+use crate::ui::state::model::puzzles::{Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, Puzzles};
+use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::run::assignment::append_locks;
 use crate::ui::view::decide::skills;
 use crate::ui::view::guide::narrate;
@@ -185,7 +184,7 @@ fn solve_in_slices(table: Table, send: Callback<Msg>) -> Interval {
     Interval::new(0, move || {
         if let Some(solution) = search.as_mut().and_then(|search| run_slice(search.as_mut())) {
             search = None;
-            send.emit(Msg::Puzzle(PuzzleMsg::Solved(Box::new(solution))));
+            send.emit(Msg::Reply(Ticket::Page, Reply::PuzzleSolved(Box::new(solution))));
         }
     })
 }

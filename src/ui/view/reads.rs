@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::sim::settings::Reads;
 use crate::ui::base::moment::Moment;
+use crate::ui::state::model::action::ToolAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reads::{Comparison, ReadResult};
 use crate::words;
@@ -32,11 +33,11 @@ pub struct Props {
 pub fn ReadComparison(props: &Props) -> Html {
     let compare = props.send.reform(|event: SubmitEvent| {
         event.prevent_default();
-        Msg::Compare
+        ToolAction::CompareReads.into()
     });
     let typed = props.send.reform(|event: InputEvent| {
         let field: web_sys::HtmlInputElement = event.target_unchecked_into();
-        Msg::ReadKey(field.value())
+        ToolAction::ReadKey(field.value()).into()
     });
     let comparison = &props.comparison;
     let past = comparison.at != props.moment.cluster.now;

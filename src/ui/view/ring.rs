@@ -63,8 +63,8 @@ use crate::ui::draw::geometry::layout::LayoutInput;
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::glyph::server::ServerMark;
 use crate::ui::draw::measure::use_size;
+use crate::ui::state::model::action::UserAction;
 use crate::ui::state::model::lesson::requests::UpcomingRequest;
-use crate::ui::state::model::msg;
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::state::run::set_button::NextSetCommand;
@@ -142,7 +142,7 @@ pub struct Props {
     pub next_set: NextSetCommand,
     /// Runs the action of a button in the stage bar.
     #[prop_or_default]
-    pub deed: Callback<msg::UserAction>,
+    pub deed: Callback<UserAction>,
     /// The votes and counts to show. If this is `None`, they are computed from the frame's cluster and event, without
     /// any earlier events.
     #[prop_or_default]

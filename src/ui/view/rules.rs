@@ -11,9 +11,10 @@ use yew::prelude::*;
 use crate::raft::rules::{RULES, Rule, RuleInfo, Rules as InForce};
 use crate::sim::statement::Statement;
 use crate::ui::base::paper_rules;
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::protected_invariant;
-use crate::ui::state::model::search::{SearchMsg, SearchState};
+use crate::ui::state::model::search::{SearchAction, SearchState};
 use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
 use crate::words;
 use crate::words::language::{TableText, name_rule, phrase, translate};
@@ -90,7 +91,7 @@ fn matches_filter(info: &RuleInfo, filter: &str) -> bool {
 fn filter_field(props: &Props, shown: usize) -> Html {
     let oninput = props.send.reform(|event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        Msg::Search(SearchMsg::Filter(field.value()))
+        SearchAction::Filter(field.value()).into()
     });
     html! {
         <div class="filter">
@@ -111,7 +112,7 @@ fn summary(props: &Props, task: &OpenTask) -> Html {
     html! {
         <p class="off modified">
             { phrase!("rules.off", names = names).to_string() }{ " " }
-            <StatementButton class="try" msg={Msg::Say(Statement::Mend(broken))} send={props.send.clone()}>{ phrase!("rules.mend").text() }</StatementButton>
+            <StatementButton class="try" msg={Action::Command(Command::Say(Statement::Mend(broken)))} send={props.send.clone()}>{ phrase!("rules.mend").text() }</StatementButton>
         </p>
     }
 }
@@ -159,7 +160,7 @@ fn switch(props: &Props, task: &OpenTask, info: &RuleInfo, id: String) -> Html {
     let toggle = props.send.reform(move |event: Event| {
         // The change may be refused, and nothing is drawn again then.
         event.target_unchecked_into::<HtmlInputElement>().set_checked(on);
-        Msg::Say(statement.clone())
+        Command::Say(statement.clone()).into()
     });
     html! { <input type="checkbox" role="switch" {id} checked={on} {disabled} onchange={toggle} /> }
 }
@@ -169,7 +170,7 @@ fn search_button(props: &Props, rule: Rule) -> Html {
     if protected_invariant(rule).is_none() {
         return html! { <></> };
     }
-    let begin = props.send.reform(move |_: MouseEvent| Msg::Search(SearchMsg::Begin(rule)));
+    let begin = props.send.reform(move |_: MouseEvent| SearchAction::Begin(rule).into());
     html! {
         <button class="try" aria-label={format!("{}: {}", phrase!("rules.find").text(), name_rule(rule))} onclick={begin}>{ phrase!("rules.find").text() }</button>
     }

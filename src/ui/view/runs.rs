@@ -8,8 +8,9 @@ use yew::prelude::*;
 use crate::ui::browser::run_files::import;
 use crate::ui::browser::{document, picker, read_key};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
+use crate::ui::state::model::runs::{Runs, RunsAction, SavedRunInfo};
 use crate::ui::state::model::storage::DeletedRun;
 use crate::words::language::{Phrase, phrase, translate};
 
@@ -25,11 +26,11 @@ pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
     }
     // The deleted run's row says the same, so only a screen reader needs this.
     let is_repeated = deleted.is_some_and(|run| describe_deletion(run, runs) == runs.said);
-    let change = |change: RunsMsg| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
+    let change = |change: RunsAction| send.reform(move |_: MouseEvent| change.clone().into());
 
     let rename = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        Msg::Runs(RunsMsg::Name(field.value()))
+        RunsAction::Name(field.value()).into()
     });
     let is_saved = runs.kept.iter().any(|kept| kept.name == runs.name);
     html! {
@@ -40,9 +41,9 @@ pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
             <ul>{ for rows }</ul>
             <div class="row">
                 { import_button(send) }
-                <button class="btn" onclick={change(RunsMsg::Export)}>{ phrase!("runs.export_raft").text() }</button>
+                <button class="btn" onclick={change(RunsAction::Export)}>{ phrase!("runs.export_raft").text() }</button>
                 if picker::is_supported() {
-                    <button class="btn" onclick={change(RunsMsg::SaveAs)}>{ phrase!("runs.save").text() }</button>
+                    <button class="btn" onclick={change(RunsAction::SaveAs)}>{ phrase!("runs.save").text() }</button>
                 }
             </div>
             <p role="status"><span class={is_repeated.then_some("out-of-sight")}>{ translate(&runs.said) }</span></p>
@@ -59,7 +60,7 @@ pub(super) fn import_button(send: &Callback<Msg>) -> Html {
     let asked = Callback::from(move |event: MouseEvent| {
         if picker::is_supported() {
             event.prevent_default();
-            ask.emit(Msg::Runs(RunsMsg::Import));
+            ask.emit(RunsAction::Import.into());
         }
     });
     let send = send.clone();
@@ -94,7 +95,7 @@ fn saved_run_row(
 ) -> Html {
     let open = send.reform({
         let name = name.clone();
-        move |_: MouseEvent| Msg::Runs(RunsMsg::Open(name.clone()))
+        move |_: MouseEvent| OpenAction::Saved(name.clone()).into()
     });
     let is_open = *name == model.runs.name;
     let is_listed = model.lecture.items.iter().any(|item| item.run_name() == Some(name));
@@ -110,7 +111,7 @@ fn saved_run_row(
         </>
     };
     let labels = [phrase!("runs.delete"), phrase!("runs.delete.named", name = translate(name))];
-    row(name, content, labels, RunsMsg::Forget(name.clone()), send)
+    row(name, content, labels, RunsAction::Delete(name.clone()), send)
 }
 
 /// Renders what takes the place of the run that was deleted last.
@@ -119,7 +120,7 @@ fn deleted_run_row(run: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html 
     // No run has an empty name.
     let key = if runs.has(&run.name) { "" } else { &run.name };
     let content = html! { <span class="deleted">{ describe_deletion(run, runs) }</span> };
-    row(key, content, labels, RunsMsg::UndoDeletion, send)
+    row(key, content, labels, RunsAction::UndoDeletion, send)
 }
 
 fn describe_deletion(DeletedRun { name, items, .. }: &DeletedRun, runs: &Runs) -> String {
@@ -150,7 +151,7 @@ fn UndoKey(UndoKeyProps { send }: &UndoKeyProps) -> Html {
             let is_typing = matches!(document().query_selector(":read-write:focus"), Ok(Some(_)));
             if is_undo && !is_typing {
                 event.prevent_default();
-                send.emit(Msg::Runs(RunsMsg::UndoDeletion));
+                send.emit(RunsAction::UndoDeletion.into());
             }
         });
         move || drop(listener)
@@ -163,14 +164,14 @@ fn row(
     key: &str,
     content: Html,
     [label, full_label]: [Phrase; 2],
-    msg: RunsMsg,
+    msg: RunsAction,
     send: &Callback<Msg>,
 ) -> Html {
     let send = send.clone();
     // After the first click of a double click, another button is under the pointer.
     let onclick = move |click: MouseEvent| {
         if click.detail() < 2 {
-            send.emit(Msg::Runs(msg.clone()));
+            send.emit(msg.clone().into());
         }
     };
     html! {

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::ui::state::model::action::DownloadAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::tools::picture::{VIEWS, WHOLE_HISTORY};
@@ -24,7 +25,7 @@ pub fn view(send: &Callback<Msg>) -> Html {
 
 fn row(view: View, name: &'static str, send: &Callback<Msg>) -> Html {
     let save = |format: Format, word: &'static str| {
-        let press = send.reform(move |_: MouseEvent| Msg::SavePicture(view, format));
+        let press = send.reform(move |_: MouseEvent| DownloadAction::Picture(view, format).into());
         html! { <button class="btn" aria-label={phrase!("picture.save_as", name = translate(name), format = word).to_string()} onclick={press}>{ word }</button> }
     };
     html! { <li><b>{ translate(name) }</b>{ save(Format::Svg, "SVG") }{ save(Format::Png, "PNG") }</li> }

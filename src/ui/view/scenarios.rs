@@ -5,8 +5,8 @@ use yew::prelude::*;
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::examples::{EXAMPLES, Example};
 use crate::ui::state::first_screen::stops::{describe_scenario, open_situation};
+use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::tools::scenario::is_figure_8;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::{phrase, scenario_text, translate};
@@ -56,7 +56,7 @@ pub(crate) fn all(send: &Callback<Msg>) -> Html {
 fn cards(send: &Callback<Msg>) -> Html {
     let card = |(scenario, (lines, discs)): (&'static Scenario, (&'static str, &[Disc]))| {
         html! {
-            <button class="scenario-card" onclick={send_on_click(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
+            <button class="scenario-card" onclick={send_on_click(Action::Open(OpenAction::Scenario(scenario.id)), send)}>
                 <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
                 <span>
                     <b>{ scenario_text(scenario.title) }</b><small>{ describe_scenario(scenario) }</small>

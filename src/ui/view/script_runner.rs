@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use crate::ui::state::first_screen::stops;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::script_runner::{ScriptMsg, ScriptRunner};
+use crate::ui::state::model::script_runner::{ScriptAction, ScriptRunner};
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::guide::narrate;
@@ -21,13 +22,13 @@ pub fn view(stepping: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
         .next()
         .map_or_else(|| phrase!("script.end").to_string(), |(number, line)| numbered(number, line));
     let control = match (script.goes, script.next()) {
-        (true, _) => Some((phrase!("script.stop"), ScriptMsg::Stop)),
-        (false, Some(_)) => Some((phrase!("script.rest"), ScriptMsg::Rest)),
+        (true, _) => Some((phrase!("script.stop"), ScriptAction::Stop)),
+        (false, Some(_)) => Some((phrase!("script.rest"), ScriptAction::Rest)),
         (false, None) => None,
     };
     let text = html! {
         <div class="stepping">
-            if let Some((label, action)) = control { { button("btn", label.text(), Msg::Lines(action), send) } }
+            if let Some((label, action)) = control { { button("btn", label.text(), Action::Script(action), send) } }
             if let Some((number, why)) = &script.failed {
                 <p class="failed-line">{ "✕ " }{ numbered(number, "") }{ sentence(why) }</p>
             }

@@ -15,12 +15,12 @@ use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stage::{self, repair};
 use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, Command, FieldAction, OpenAction, RingAction, ToolAction};
 use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::layout::Narrator;
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::screen::Dialog;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::guide::narration::draw_control;
@@ -63,7 +63,7 @@ pub(crate) fn view(
             </span>
             <p class="second-line">
                 <button class={classes!("health", is_alarm.then_some("broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
-                    title={phrase!("health.show").text()} disabled={text.is_empty()} onclick={send_on_click(Msg::Explain, send)}>
+                    title={phrase!("health.show").text()} disabled={text.is_empty()} onclick={send_on_click(Action::Tool(ToolAction::Explain), send)}>
                     <span>{ sentence(text) }</span>
                     if is_opening { <span class="purpose">{ phrase!("idea.title", title = phrase!("stage.purpose")).to_string() }</span> }
                 </button>
@@ -111,7 +111,7 @@ fn describe_sides(cluster: &Cluster) -> String {
 fn harm_mark(send: &Callback<Msg>) -> Html {
     let name = phrase!("harm.reopen").text();
     html! {
-        <button class="btn harm-mark" aria-label={name} title={name} onclick={send_on_click(Msg::Stage(StageMsg::ReopenAlarm), send)}>
+        <button class="btn harm-mark" aria-label={name} title={name} onclick={send_on_click(Action::Ring(RingAction::ReopenAlarm), send)}>
             { OutlineIcon::WARNING.view() }<span>{ name }</span>
         </button>
     }
@@ -125,7 +125,7 @@ fn offers(model: &Model, card: Option<&Card>, invitation: Invitation, send: &Cal
     }
     if repair::is_offered(model) {
         let label = phrase!("stage.repair_by_entry").text();
-        offers.push(button("btn repair-offer", label, Msg::Stage(StageMsg::RepairByEntry), send));
+        offers.push(button("btn repair-offer", label, Action::Open(OpenAction::RepairByEntry), send));
     }
     match card {
         // A card's buttons act on the cluster, which would replace the rest of the run.
@@ -134,11 +134,11 @@ fn offers(model: &Model, card: Option<&Card>, invitation: Invitation, send: &Cal
             button(
                 if card.is_your_turn { "btn primary" } else { "btn" },
                 phrase!("card.turn.watch").text(),
-                Msg::Show(Dialog::Scenarios),
+                Action::Show(Dialog::Scenarios),
                 send,
             ),
-            button("btn", phrase!("card.turn.learn").text(), Msg::Learn(LessonMsg::Show), send),
-            button("btn", phrase!("card.turn.name").text(), Msg::Stage(StageMsg::AskName), send),
+            button("btn", phrase!("card.turn.learn").text(), Action::Lesson(LessonAction::Show), send),
+            button("btn", phrase!("card.turn.name").text(), Action::Field(FieldAction::AskName), send),
         ]),
         Some(card) if card.is_your_turn => {}
         Some(card) => offers.extend(card.buttons.iter().map(|it| remedy(it, send))),
@@ -149,5 +149,5 @@ fn offers(model: &Model, card: Option<&Card>, invitation: Invitation, send: &Cal
 
 fn remedy(CardButton { label, statement, is_primary }: &CardButton, send: &Callback<Msg>) -> Html {
     let class = if *is_primary { "btn primary" } else { "btn" };
-    button(class, &label.to_string(), Msg::Remedy(vec![statement.clone()]), send)
+    button(class, &label.to_string(), Action::Command(Command::Remedy(vec![statement.clone()])), send)
 }

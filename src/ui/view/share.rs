@@ -11,11 +11,11 @@ use crate::lesson::parcel;
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::browser::clipboard;
+use crate::ui::state::model::action::{Action, DownloadAction, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::picture::{Format, View};
-use crate::ui::state::model::runs::RunsMsg;
-use crate::ui::state::model::sharing::{LinkOption, ShareMsg, Sharing};
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::runs::RunsAction;
+use crate::ui::state::model::sharing::{LinkOption, ShareAction, Sharing};
 use crate::ui::state::run::embed;
 use crate::ui::state::tools::picture::WHOLE_HISTORY;
 use crate::ui::state::tools::sharing::describe_copy;
@@ -42,11 +42,12 @@ struct Props {
 #[component]
 fn Share(props: &Props) -> Html {
     let Props { sharing, in_lesson, story, send } = props;
-    let last_copy = use_state(|| ShareMsg::Copy);
+    let last_copy = use_state(|| ShareAction::Copy);
     let page = &crate::ui::browser::shared_url();
     let address = format!("{page}{}", sharing.fragment);
     let is_parcel = sharing.fragment.starts_with(parcel::MARK);
-    let save = if is_parcel { Msg::Share(ShareMsg::SaveLesson) } else { Msg::Runs(RunsMsg::Export) };
+    let save =
+        if is_parcel { Action::Share(ShareAction::SaveLesson) } else { Action::Runs(RunsAction::Export) };
     let file = send_on_click(save, send);
     if let Some(why) = sharing.refusal.filter(|_| sharing.of_lesson) {
         return html! { <div class="share"><p>{ with_gap(&translate(why)) }{ phrase!("share.hand_out").text() }</p></div> };
@@ -61,12 +62,12 @@ fn Share(props: &Props) -> Html {
         };
     }
     let long = sharing.is_long();
-    let copy_button = |label: &'static str, copy: ShareMsg, is_primary: bool| {
+    let copy_button = |label: &'static str, copy: ShareAction, is_primary: bool| {
         let status = if *last_copy == copy { sharing.said.clone() } else { String::new() };
         let last_copy = last_copy.clone();
         let onclick = send.reform(move |_: MouseEvent| {
             last_copy.set(copy.clone());
-            Msg::Share(copy.clone())
+            Action::Share(copy.clone()).into()
         });
         html! {
             <>
@@ -84,7 +85,7 @@ fn Share(props: &Props) -> Html {
             }
             <div class="row">
                 <button class={classes!("btn", if long { "primary" } else { "plain" })} autofocus={long} onclick={file}>{ phrase!("share.save_file").text() }</button>
-                { copy_button(phrase!("share.copy_link").text(), ShareMsg::Copy, !long) }
+                { copy_button(phrase!("share.copy_link").text(), ShareAction::Copy, !long) }
             </div>
             if embed::requests_history(page) {
                 { picture_row(phrase!("picture.visible_history").text(), View::History, send) }
@@ -110,7 +111,7 @@ fn Share(props: &Props) -> Html {
                 <ElementSnippet text={embed::element_snippet(page, &sharing.fragment)} />
                 <p>{ phrase!("share.where_scripts").text() }</p>
                 { snippet(sharing, page, send) }
-                <div class="row">{ copy_button(phrase!("share.copy_snippet").text(), ShareMsg::CopySnippet, false) }</div>
+                <div class="row">{ copy_button(phrase!("share.copy_snippet").text(), ShareAction::CopySnippet, false) }</div>
             </details>
             <details open={sharing.is_assignment}><summary>{ phrase!("share.make_assignment").text() }</summary>{ assignment(sharing, send) }</details>
         </div>
@@ -122,8 +123,8 @@ fn picture_row(name: &'static str, view: View, send: &Callback<Msg>) -> Html {
     html! {
         <div class="row" role="group" aria-label={name}>
             <span class="for-slides">{ name }</span>
-            { button("btn", "PNG", Msg::SavePicture(view, Format::Png), send) }
-            { button("btn", "SVG", Msg::SavePicture(view, Format::Svg), send) }
+            { button("btn", "PNG", Action::Download(DownloadAction::Picture(view, Format::Png)), send) }
+            { button("btn", "SVG", Action::Download(DownloadAction::Picture(view, Format::Svg)), send) }
         </div>
     }
 }
@@ -173,7 +174,7 @@ fn digest(sharing: &Sharing) -> Html {
 /// Renders the choice between linking to the lesson and to the run.
 fn link_target(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let choice = |(of_lesson, word): (bool, &'static str)| {
-        let choose = send.reform(move |_: Event| Msg::Share(ShareMsg::OfLesson(of_lesson)));
+        let choose = send.reform(move |_: Event| ShareAction::OfLesson(of_lesson).into());
         html! { <label key={word} class="choice"><input type="radio" name="leads-to" checked={sharing.of_lesson == of_lesson} onchange={choose} />{ word }</label> }
     };
     html! {
@@ -187,7 +188,7 @@ fn link_target(sharing: &Sharing, send: &Callback<Msg>) -> Html {
 /// Renders the checkboxes for an assignment's locks.
 fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let lock = |lock: Lock| {
-        let switch = send.reform(move |_: Event| Msg::Share(ShareMsg::Lock(lock)));
+        let switch = send.reform(move |_: Event| ShareAction::Lock(lock).into());
         let on = sharing.options.locks.has(lock);
         html! { <label key={lock.name()} class="choice"><input type="checkbox" checked={on} onchange={switch} />{ translate(lock.sentence()) }</label> }
     };
@@ -197,7 +198,7 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
             { for Lock::ALL.into_iter().map(lock) }
             <p>
                 { with_gap(phrase!("share.homework").text()) }
-                { button("link-button", phrase!("homework.set").text(), Msg::Stage(StageMsg::SetHomework), send) }
+                { button("link-button", phrase!("homework.set").text(), Action::Page(PageAction::SetHomework), send) }
             </p>
         </fieldset>
     }
@@ -207,7 +208,7 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
 fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
     let text = embed::snippet(page, &sharing.fragment, embed::SIZES[sharing.size]);
     let size = |(at, (width, height)): (usize, &(u32, u32))| {
-        let choose = send.reform(move |_: Event| Msg::Share(ShareMsg::Size(at)));
+        let choose = send.reform(move |_: Event| ShareAction::Size(at).into());
         html! {
             <label key={at} class="choice">
                 <input type="radio" name="frame" checked={at == sharing.size} onchange={choose} />{ format!("{width} × {height}") }
@@ -226,7 +227,7 @@ fn snippet(sharing: &Sharing, page: &str, send: &Callback<Msg>) -> Html {
 }
 
 fn switch((choice, word, on): (LinkOption, &'static str, bool), send: &Callback<Msg>) -> Html {
-    let switch = send.reform(move |_: Event| Msg::Share(ShareMsg::Switch(choice)));
+    let switch = send.reform(move |_: Event| ShareAction::Switch(choice).into());
     html! {
         <label key={word} class="choice"><input type="checkbox" checked={on} onchange={switch} />{ " " }{ word }</label>
     }
@@ -234,7 +235,8 @@ fn switch((choice, word, on): (LinkOption, &'static str, bool), send: &Callback<
 
 /// Draws the exports that aren't links: all pictures, and the files for other programs.
 pub(crate) fn exports(shows_pictures: bool, send: &Callback<Msg>) -> Html {
-    let export = |label: Phrase, form| button("btn", label.text(), Msg::Runs(RunsMsg::Tell(form)), send);
+    let export =
+        |label: Phrase, form| button("btn", label.text(), Action::Runs(RunsAction::ExportTrace(form)), send);
     html! {
         <div class="share">
             <details open={shows_pictures}><summary>{ phrase!("share.other_pictures").text() }</summary>{ save_picture::view(send) }</details>

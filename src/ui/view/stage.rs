@@ -11,8 +11,8 @@ use yew::prelude::*;
 use crate::store::shown;
 use crate::ui::browser::document;
 use crate::ui::draw::measure::use_size;
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
 
 /// Measures an element that the stylesheet sizes. Both lengths are zero until it is drawn.
@@ -30,7 +30,7 @@ pub(super) fn count_fitting(whole: f64, part: f64, otherwise: usize) -> usize {
 
 /// Draws a button that runs a command.
 fn command_button(command: &str, send: &Callback<Msg>) -> Html {
-    button("offer", &shown::line(command), Msg::Stage(StageMsg::Run(command.into())), send)
+    button("offer", &shown::line(command), Action::Command(Command::Run(command.into())), send)
 }
 
 /// Returns the elements of the page that match a selector.

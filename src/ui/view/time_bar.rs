@@ -8,13 +8,13 @@ use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::first_screen::demo_editor;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::action::{Action, PageAction, ToolAction};
+use crate::ui::state::model::event_list::EventListAction;
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::layout::{Host, Layout, Picture, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::Dialog;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{icon_button, send_on_click, words_switch};
 use crate::ui::view::demo;
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
@@ -54,7 +54,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn caption_button(send: &Callback<Msg>) -> Html {
-    let msg = Msg::List(EventListMsg::Write);
+    let msg = Action::Events(EventListAction::Write);
     let title = tooltip(phrase!("captions.add").text(), &msg);
     html! {
         <button class="btn plain spare add-caption" {title} onclick={send_on_click(msg, send)}>
@@ -79,14 +79,14 @@ fn Dock(Props { layout, send }: &Props) -> Html {
     };
     let toggle = |class, icon, it: Tool| {
         let is_open = layout.tool == Some(it);
-        let msg = if is_open { StageMsg::CloseDialog } else { StageMsg::OpenTool(it) };
-        item(class, icon, tool::name(it), Some(is_open), Msg::Stage(msg))
+        let msg = if is_open { Action::Tool(ToolAction::Close) } else { Action::Tool(ToolAction::Open(it)) };
+        item(class, icon, tool::name(it), Some(is_open), msg)
     };
     let has_run = layout.picture != Picture::Puzzle;
     html! {
         <div class="dock">
             if has_run {
-                { item("btn plain open-history", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Msg::Toggle(Pane::History)) }
+                { item("btn plain open-history", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Action::Tool(ToolAction::Toggle(Pane::History))) }
             }
             if has_run && layout.host == Host::Page {
                 { toggle("btn plain open-commands", OutlineIcon::CONSOLE, Tool::Commands) }
@@ -95,9 +95,9 @@ fn Dock(Props { layout, send }: &Props) -> Html {
             }
             if layout.host == Host::Presenting {
                 { words_switch("btn plain spare", send) }
-                { item("btn plain", OutlineIcon::MENU, phrase!("top.menu").text(), None, Msg::Show(Dialog::Menu)) }
+                { item("btn plain", OutlineIcon::MENU, phrase!("top.menu").text(), None, Action::Show(Dialog::Menu)) }
                 <div class="out-of-sight" data-announce=""><p>{ phrase!("dock.presenting").text() }</p></div>
-                { icon_button("btn plain", icons::close(), phrase!("dock.end_presenting").text(), Msg::Present, send) }
+                { icon_button("btn plain", icons::close(), phrase!("dock.end_presenting").text(), Action::Page(PageAction::Present), send) }
             }
         </div>
     }

@@ -17,9 +17,9 @@ use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::{Picture, Section, Tool};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{self, sentence};
@@ -86,7 +86,7 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
     });
     let onchange = send.reform(|event: Event| {
         let nth = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        Msg::Stage(StageMsg::OpenTool(Tool::ALL[nth.max(0) as usize]))
+        ToolAction::Open(Tool::ALL[nth.max(0) as usize]).into()
     });
     let option = |it: Tool| html! { <option value={it.id()} disabled={it == Tool::Editor && !can_edit_logs}>{ name(it) }</option> };
     let other_picture = match picture {
@@ -97,8 +97,8 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
     html! {
         <div class="tool-head">
             <select ref={node} aria-label={phrase!("tool.all").text()} {onchange}>{ for Tool::ALL.map(option) }</select>
-            if let Some(label) = other_picture { { button("link-button swap", label.text(), Msg::Stage(StageMsg::SwapPicture), send) } }
-            { icon_button("btn plain", icons::close(), phrase!("tool.close").text(), Msg::Stage(StageMsg::CloseDialog), send) }
+            if let Some(label) = other_picture { { button("link-button swap", label.text(), Action::Ring(RingAction::SwapPicture), send) } }
+            { icon_button("btn plain", icons::close(), phrase!("tool.close").text(), Action::Tool(ToolAction::Close), send) }
         </div>
     }
 }
@@ -151,11 +151,12 @@ fn explanation(model: &Model, explanations: &[String], send: &Callback<Msg>) -> 
 
 fn events(model: &Model, send: &Callback<Msg>) -> Html {
     let section = model.screen.section().filter(|it| *it != Section::InSight || model.shows_history());
-    let tab = |label: &'static str, it| (label, section == Some(it), Msg::Stage(StageMsg::OpenSection(it)));
+    let tab =
+        |label: &'static str, it| (label, section == Some(it), Action::Tool(ToolAction::OpenSection(it)));
     let mut filters = vec![(
         phrase!("tool.all_events").text(),
         section.is_none(),
-        Msg::Stage(StageMsg::OpenTool(Tool::Events)),
+        Action::Tool(ToolAction::Open(Tool::Events)),
     )];
     filters.extend(model.shows_history().then(|| tab(phrase!("tool.in_sight").text(), Section::InSight)));
     filters.push(tab(phrase!("rail.clients").text(), Section::Clients));
@@ -183,10 +184,14 @@ fn fold(
     content: impl FnOnce() -> Html,
 ) -> Html {
     let is_open = model.screen.section() == Some(section);
-    let msg = if is_open { StageMsg::OpenTool(section.tool()) } else { StageMsg::OpenSection(section) };
+    let msg = if is_open {
+        Action::Tool(ToolAction::Open(section.tool()))
+    } else {
+        Action::Tool(ToolAction::OpenSection(section))
+    };
     html! {
         <div class="fold" id={is_open.then_some(OPEN_FOLD_ID)}>
-            <h3><button aria-expanded={is_open.to_string()} onclick={send_on_click(Msg::Stage(msg), send)}>{ OutlineIcon::CHEVRON.view() }{ title }</button></h3>
+            <h3><button aria-expanded={is_open.to_string()} onclick={send_on_click(msg, send)}>{ OutlineIcon::CHEVRON.view() }{ title }</button></h3>
             if is_open { { content() }<ScrollToOpenFold /> }
         </div>
     }

@@ -25,15 +25,14 @@ use std::path::Path;
 use crate::listing::list_folder;
 use crate::page_fixture;
 use crate::raft::{Micros, ServerId, Time};
-use crate::story::{self, Action};
+use crate::story::{self, Action as Button};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::first_screen::stage::transcript;
-use crate::ui::state::model::editing::Edit;
-use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::action::{Action, Command, SeekAction, TimeAction, ToolAction};
+use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::sharing::ShareMsg;
-use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::{action_list, saved_run};
 use crate::ui::state::shell::update::apply as update;
@@ -58,28 +57,28 @@ fn parse_server(name: &str) -> ServerId {
 fn play(model: &mut Model, span: Micros) {
     let end = model.run.now + span;
     if !model.run.playback.playing {
-        update(model, Msg::PlayOrPause);
+        update(model, TimeAction::PlayOrPause);
     }
     for _ in 0..MAX_FRAMES {
         if model.run.now >= end {
-            update(model, Msg::PlayOrPause);
+            update(model, TimeAction::PlayOrPause);
             return;
         }
-        update(model, Msg::Tick(FRAME));
+        update(model, Msg::Frame(FRAME));
     }
     panic!("the run doesn't play");
 }
 
 fn press(model: &mut Model, button: &str) {
     let msg = match button {
-        "Write" => Msg::Act(Action::Write),
-        "Split" => Msg::Act(Action::Split),
-        "Heal" => Msg::Act(Action::Heal),
-        "Do it" => Msg::Remedy(
+        "Write" => Action::Command(Command::Act(Button::Write)),
+        "Split" => Action::Command(Command::Act(Button::Split)),
+        "Heal" => Action::Command(Command::Act(Button::Heal)),
+        "Do it" => Action::Command(Command::Remedy(
             story::reason(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events())
                 .remedy,
-        ),
-        "Why?" => Msg::Explain,
+        )),
+        "Why?" => Action::Tool(ToolAction::Explain),
         _ => panic!("there is no button {button}"),
     };
     update(model, msg);
@@ -92,18 +91,18 @@ fn use_menu(model: &mut Model, words: &str) -> Option<String> {
     if label.is_empty() {
         return Some(views::section("menu", [Vec::from_iter(items.map(|item| item.label)).join(", ")]));
     }
-    update(model, Msg::Remedy(items.find(|item| item.label == label).expect(label).statements));
+    update(model, Command::Remedy(items.find(|item| item.label == label).expect(label).statements));
     None
 }
 
 /// Carries out a step, and returns the view that it adds, if any.
 fn run_step(model: &mut Model, step: &str) -> Option<String> {
     match step.split_once(' ').unwrap_or((step, "")) {
-        (">", line) => _ = update(model, Msg::Stage(StageMsg::Run(line.into()))),
-        ("paste", text) => _ = update(model, Msg::Edit(Edit::Paste(text.replace(" ⏎ ", "\n")))),
+        (">", line) => _ = update(model, Command::Run(line.into())),
+        ("paste", text) => _ = update(model, Command::Paste(text.replace(" ⏎ ", "\n"))),
         ("press", button) => press(model, button),
         ("play", span) => play(model, parse_span(span)),
-        ("back", span) => _ = update(model, Msg::Seek(Time(model.run.now.0 - parse_span(span).0))),
+        ("back", span) => _ = update(model, SeekAction::ToTime(Time(model.run.now.0 - parse_span(span).0))),
         ("reload", _) => {
             let left_open = Some(("Run".into(), saved_run::write(model)));
             *model = page_fixture::in_new_tab(StartupInput {
@@ -113,7 +112,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
             });
         }
         ("share", _) => {
-            update(model, Msg::Share(ShareMsg::Show));
+            update(model, ShareAction::Show);
             *model = page_fixture::in_new_tab(StartupInput {
                 fragment: model.sharing.fragment.clone(),
                 ..StartupInput::default()
@@ -127,10 +126,10 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
             return Some(views::close_up(model));
         }
         ("next", "decision") => {
-            inside::update(model, InsideMsg::Step(Direction::Onward));
+            inside::update(model, InsideAction::Step(Direction::Onward));
             return Some(views::close_up(model));
         }
-        ("guess", "first") => inside::update(model, InsideMsg::SwitchGuessing),
+        ("guess", "first") => inside::update(model, InsideAction::SwitchGuessing),
         ("select", "message") => {
             model.run.selection =
                 model.run.frame.cluster.network.in_flight.keys().next().copied().map(Selection::Message);
@@ -147,7 +146,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
 /// Returns a transcript with the views that its steps give today.
 fn replay(transcript: &str) -> String {
     let mut model = page_fixture::in_new_tab(StartupInput::default());
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     let mut blocks = Vec::new();
     for block in transcript.split("\n\n") {
         let (steps, _) = block.split_once("\n---").expect("each block has a line ---");

@@ -9,6 +9,7 @@ use crate::raft::Time;
 use crate::ui::base::clock::seconds;
 use crate::ui::base::direction::Direction;
 use crate::ui::draw::icons;
+use crate::ui::state::model::action::{Action, SeekAction, TimeAction};
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::time::playback::{Pace, SPEEDS};
@@ -35,13 +36,13 @@ pub fn PlaybackButtons(props: &Props) -> Html {
     let class = classes!("btn", "play", if props.playing { "plain" } else { "primary" });
     html! {
         <>
-            <button {class} id="play" title={tooltip(word, &Msg::PlayOrPause)} onclick={send_on_click(Msg::PlayOrPause, send)}>
+            <button {class} id="play" title={tooltip(word, &Action::Time(TimeAction::PlayOrPause))} onclick={send_on_click(Action::Time(TimeAction::PlayOrPause), send)}>
                 { icon }<span>{ word }</span>
             </button>
             <span class="stepper">
                 { turning_point_button(Direction::Back, send) }
-                { icon_button("btn plain", icons::previous(), phrase!("time.previous_event").text(), Msg::Step(Direction::Back), send) }
-                { icon_button("btn plain", icons::next(), phrase!("time.next_event").text(), Msg::Step(Direction::Onward), send) }
+                { icon_button("btn plain", icons::previous(), phrase!("time.previous_event").text(), Action::Seek(SeekAction::Step(Direction::Back)), send) }
+                { icon_button("btn plain", icons::next(), phrase!("time.next_event").text(), Action::Seek(SeekAction::Step(Direction::Onward)), send) }
                 { turning_point_button(Direction::Onward, send) }
             </span>
         </>
@@ -54,13 +55,13 @@ pub fn turning_point_button(direction: Direction, send: &Callback<Msg>) -> Html 
         Direction::Back => (icons::previous_turning_point(), phrase!("time.previous_turning").text()),
         Direction::Onward => (icons::next_turning_point(), phrase!("time.next_turning").text()),
     };
-    icon_button("btn plain turn", icon, word, Msg::Turn(direction), send)
+    icon_button("btn plain turn", icon, word, Action::Seek(SeekAction::GoToTurningPoint(direction)), send)
 }
 
 fn speed(stop: usize, slowdown: u32, send: &Callback<Msg>) -> Html {
     let oninput = send.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
-        Msg::Speed(slider.value_as_number() as usize)
+        TimeAction::Speed(slider.value_as_number() as usize).into()
     });
     html! {
         <label class="speed" title={phrase!("time.slower_faster").text()}>
@@ -74,7 +75,8 @@ fn speed(stop: usize, slowdown: u32, send: &Callback<Msg>) -> Html {
 /// Draws the speeds as a list, for a bar that has no room for the slider.
 fn speed_list(stop: usize, send: &Callback<Msg>) -> Html {
     let onchange = send.reform(|event: Event| {
-        Msg::Speed(event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize)
+        TimeAction::Speed(event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize)
+            .into()
     });
     // The key replaces an option whose state has changed, because a used option ignores the attribute `selected`.
     let option = |(nth, times): (usize, &u32)| html! { <option key={2 * nth + usize::from(nth == stop)} selected={nth == stop}>{ speed_label(*times) }</option> };

@@ -15,7 +15,8 @@ use crate::story::{Diagnosis, Reason};
 use crate::ui::base::clock;
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::explain::{ExplainMsg, OpenExplanation};
+use crate::ui::state::model::action::Action;
+use crate::ui::state::model::explain::{ExplainAction, OpenExplanation};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 use crate::ui::view::console;
@@ -38,7 +39,7 @@ pub fn view(
             answer(asked, cluster, &draw_repairs, send)
         }
         None if selected => html! {
-            <p class="ask-why"><button class="btn small" title={phrase!("why.key").text()} onclick={on_click(send, ExplainMsg::Selected)}>{ phrase!("stage.why").text() }</button></p>
+            <p class="ask-why"><button class="btn small" title={phrase!("why.key").text()} onclick={on_click(send, ExplainAction::Selected)}>{ phrase!("stage.why").text() }</button></p>
         },
         None => html! {},
     }
@@ -49,8 +50,8 @@ pub(crate) fn draw_long_answer(asked: &OpenExplanation, model: &Model, send: &Ca
     answer(asked, &model.run.frame.cluster, &|diagnosis| repairs::view(model, diagnosis, send), send)
 }
 
-fn on_click(send: &Callback<Msg>, msg: ExplainMsg) -> Callback<MouseEvent> {
-    send.reform(move |_: MouseEvent| Msg::Ask(msg))
+fn on_click(send: &Callback<Msg>, msg: ExplainAction) -> Callback<MouseEvent> {
+    send.reform(move |_: MouseEvent| msg.into())
 }
 
 fn answer(
@@ -104,14 +105,17 @@ pub(crate) fn short_answer(explanation: Html, send: &Callback<Msg>) -> Html {
     html! {
         <div class="short-answer" data-announce="">
             { explanation }
-            { button("link-button", phrase!("why.latest").text(), Msg::Ask(ExplainMsg::Told), send) }
+            { button("link-button", phrase!("why.latest").text(), Action::Explain(ExplainAction::Told), send) }
         </div>
     }
 }
 
 /// Draws why a leader can't commit, with a button that opens *Why?* about it.
 pub(crate) fn draw_commit_problem(leader: ServerId, reason: &Reason, send: &Callback<Msg>) -> Html {
-    draw_problem(reason, repairs::draw_question(Msg::Ask(ExplainMsg::Of(Subject::Role(leader))), send))
+    draw_problem(
+        reason,
+        repairs::draw_question(Action::Explain(ExplainAction::Of(Subject::Role(leader))), send),
+    )
 }
 
 /// Draws a problem's cause and consequence above its `repairs`.
@@ -142,7 +146,7 @@ fn event_list(
         n => phrase!("why.earlier", n = n).to_string(),
     };
     let step = |step: &Step| {
-        let go = on_click(send, ExplainMsg::Go(step.event));
+        let go = on_click(send, ExplainAction::Go(step.event));
         let section = translate(step.section.unwrap_or_default());
         let last = asked == Some(step.event);
         html! {
@@ -238,7 +242,7 @@ fn what_if_button(rule: Rule, is_decisive: bool, cluster: &Cluster, send: &Callb
     if !is_decisive {
         return html! {};
     }
-    let ask = on_click(send, ExplainMsg::WhatIfNot(rule));
+    let ask = on_click(send, ExplainAction::WhatIfNot(rule));
     html! {
         <p class="what-if">
             <button class="btn" onclick={ask}>{ phrase!("why.without").text() }</button>
@@ -250,6 +254,6 @@ fn what_if_button(rule: Rule, is_decisive: bool, cluster: &Cluster, send: &Callb
 /// Renders the small "?" button next to a value.
 pub fn help_button(subject: Subject, what: &str, send: &Callback<Msg>) -> Html {
     html! {
-        <button class="why-small" aria-label={phrase!("why.value", what = what).to_string()} title={phrase!("stage.why").text()} onclick={on_click(send, ExplainMsg::Of(subject))}>{ "?" }</button>
+        <button class="why-small" aria-label={phrase!("why.value", what = what).to_string()} title={phrase!("stage.why").text()} onclick={on_click(send, ExplainAction::Of(subject))}>{ "?" }</button>
     }
 }

@@ -44,7 +44,7 @@ fn start(model: &mut Model, source: Source) {
 }
 
 /// Reads the bank that has arrived.
-fn read_bank(text: Result<String, String>) -> LoadState<Bank> {
+pub fn read_bank(text: Result<String, String>) -> LoadState<Bank> {
     let damaged = |BadLine(line)| phrase!("decide.damaged", line = line).to_string();
     match text.map(|text| Bank::parse(&text)) {
         Ok(Ok(bank)) if bank.cases().is_empty() => LoadState::Failed(damaged(BadLine(1))),

@@ -37,7 +37,7 @@ pub use crate::activities::lesson::loading::reload;
 pub use crate::activities::lesson::opening::on_run_replaced;
 pub use crate::activities::lesson::opening::request_index;
 pub use crate::activities::lesson::update::update;
-pub use crate::model::lesson::LessonMsg;
+pub use crate::model::lesson::LessonAction;
 pub use crate::model::lesson::LoadState;
 
 use crate::model::Model;

@@ -12,11 +12,12 @@ pub mod tracking;
 
 use crate::activities::lesson::preview;
 use crate::model::Model;
+use crate::model::action::{Action, SeekAction, TimeAction};
 use crate::model::activity::{Activity, Move};
-use crate::model::branches::BranchMsg;
+use crate::model::branches::BranchAction;
 use crate::model::console::line::LineContent;
-use crate::model::live::{Connection, Live, LiveMsg, Tracking};
-use crate::model::msg::{Effect, Msg};
+use crate::model::live::{Connection, Live, LiveAction, LiveReport, Tracking};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::recording::Feed;
@@ -45,27 +46,19 @@ pub fn open(model: &mut Model) {
     tracking::start(model);
 }
 
-/// Work that a message about the real cluster leaves to other features.
-pub enum Handover {
-    /// Apply these statements to a simulated branch.
-    Simulate(Vec<Statement>),
-    /// Answer *Why?* for this event.
-    Explain(EventId),
-}
-
-/// Handles a report from the cluster or a press on its bar. Returns what is left to do, if anything.
+/// Handles a report from the cluster. Returns the statements that only the simulator can run, if there are any.
 #[inline(never)]
-pub fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
+pub fn update(model: &mut Model, msg: LiveReport) -> Option<Vec<Statement>> {
     let is_live = model.is_live();
     let run = &mut model.run;
     let live = model.live.as_mut()?;
     match msg {
-        LiveMsg::Run(text) => live.begin(&text),
-        LiveMsg::More(text) => drop(live.receive(&text)),
-        LiveMsg::Waiting(why) => live.connection = Connection::Waiting(why),
-        LiveMsg::Differs(why) if run.tracking == Tracking::Soon => live.early_difference = Some(why),
-        LiveMsg::Differs(why) => report_difference(run, &mut model.notice, &why),
-        LiveMsg::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
+        LiveReport::Run(text) => live.begin(&text),
+        LiveReport::More(text) => drop(live.receive(&text)),
+        LiveReport::Waiting(why) => live.connection = Connection::Waiting(why),
+        LiveReport::Differs(why) if run.tracking == Tracking::Soon => live.early_difference = Some(why),
+        LiveReport::Differs(why) => report_difference(run, &mut model.notice, &why),
+        LiveReport::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
             model.live = None;
             if model.activity() == Activity::Live {
                 model.go(Move::Abandon);
@@ -73,30 +66,41 @@ pub fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
             let text = phrase!("link.no_servers").text();
             warn(&mut model.run, &mut model.notice, text.into());
         }
-        LiveMsg::Disconnected { is_busy } => {
+        LiveReport::Disconnected { is_busy } => {
             let busy = Connection::Waiting(phrase!("live.too_many").text().into());
             live.connection = if is_busy { busy } else { Connection::Lost };
             model.effects.push(Effect::Connect { after_millis: RECONNECT_MILLIS });
         }
-        LiveMsg::Answered(statement, reply) => {
-            return orders::on_reply(run, live, is_live, statement, reply).map(Handover::Simulate);
+        LiveReport::Answered(statement, reply) => {
+            return orders::on_reply(run, live, is_live, statement, reply);
         }
-        LiveMsg::Return => tracking::start(model),
-        LiveMsg::ReplayHighlight => highlight::replay(run, live),
-        LiveMsg::ExplainHighlight => return highlight::explain(run, live).map(Handover::Explain),
+    }
+    None
+}
+
+/// Handles a press on the cluster's bar. Returns the event to explain, if the press asks for that.
+#[inline(never)]
+pub fn press(model: &mut Model, action: LiveAction) -> Option<EventId> {
+    let live = model.live.as_mut()?;
+    match action {
+        LiveAction::Return => tracking::start(model),
+        LiveAction::ReplayHighlight => highlight::replay(&mut model.run, live),
+        LiveAction::ExplainHighlight => return highlight::explain(&mut model.run, live),
     }
     None
 }
 
 /// Handles the messages that mean something else with a real cluster. Returns false for the others.
 #[inline(never)]
-pub fn intercept(model: &mut Model, msg: &Msg) -> bool {
+pub fn intercept(model: &mut Model, msg: &Action) -> bool {
     let has_ordered = model.live.as_ref().is_some_and(|live| !live.answer.is_empty());
-    let wants_present = matches!(msg, Msg::Latest)
-        || matches!(msg, Msg::PlayOrPause) && !model.run.playback.playing && was_at_present(model);
+    let wants_present = matches!(msg, Action::Seek(SeekAction::Latest))
+        || matches!(msg, Action::Time(TimeAction::PlayOrPause))
+            && !model.run.playback.playing
+            && was_at_present(model);
     if wants_present && tracking::shows_real_run(model) {
         tracking::start(model);
-    } else if matches!(msg, Msg::Fork(BranchMsg::Undo)) && has_ordered && model.is_live() {
+    } else if matches!(msg, Action::Branch(BranchAction::Undo)) && has_ordered && model.is_live() {
         warn(&mut model.run, &mut model.notice, phrase!("live.what_real_servers_did").text().into());
     } else {
         return false;

@@ -3,19 +3,17 @@
 use std::pin::pin;
 use std::rc::Rc;
 
-use crate::activities::lesson::{self, LessonMsg, progress_file, steps};
+use crate::activities::lesson::{self, LessonAction, progress_file, steps};
 use crate::base::direction::Direction;
 use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::html::escape_text;
 use crate::model::Model;
+use crate::model::action::{Action, Command, SeekAction, TimeAction, ToolAction};
 use crate::model::activity::{Activity, Move};
-use crate::model::keys;
-use crate::model::msg::Msg;
 use crate::model::notice::Notice;
 use crate::model::parameters::trim_to_word;
-use crate::model::puzzles::{Disclosure, Mode, PuzzleMsg, Puzzles};
+use crate::model::puzzles::{Disclosure, Mode, PuzzleAction, Puzzles};
 use crate::model::screen::Dialog;
-use crate::model::stage::StageMsg;
 use crate::model::time::playback::Pause;
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
@@ -86,7 +84,7 @@ fn show(model: &mut Model, mode: Mode) {
     let has_error = matches!(new.mode, Mode::Own { error: Some(_), .. });
     let is_open = !has_error && model.puzzles.as_ref().is_some_and(|open| open.fragment() == new.fragment());
     if is_open {
-        lesson::update(model, LessonMsg::Leave);
+        lesson::update(model, LessonAction::Leave);
         model.screen.dialog = None;
     } else if model.go(Move::Open(Activity::Puzzles)) {
         model.puzzles = Some(Rc::new(new));
@@ -167,7 +165,7 @@ fn retype(open: &mut Puzzles, typed: String) {
 }
 
 /// Shows a solution, unless another table has been typed since its search began.
-fn accept(open: &mut Puzzles, solution: Solution) {
+pub fn accept(open: &mut Puzzles, solution: Solution) {
     if let Mode::Own { text, error, .. } = &open.mode
         && open.unsolved.take_if(|table| *table == solution.table).is_some()
     {
@@ -177,15 +175,14 @@ fn accept(open: &mut Puzzles, solution: Solution) {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: PuzzleMsg) {
+pub fn update(model: &mut Model, msg: PuzzleAction) {
     let is_locked = model.locks.has(Lock::Solutions);
     match (msg, model.puzzles.as_mut().map(Rc::make_mut)) {
-        (PuzzleMsg::Show, _) => open_table(model, ""),
+        (PuzzleAction::Show, _) => open_table(model, ""),
         (_, None) => {}
-        (PuzzleMsg::Answer(_) | PuzzleMsg::Watch(_), _) if is_locked => {}
-        (PuzzleMsg::Type(text), Some(open)) => retype(open, text),
-        (PuzzleMsg::Solved(solution), Some(open)) => accept(open, *solution),
-        (PuzzleMsg::Pick(server), Some(open)) => {
+        (PuzzleAction::Answer(_) | PuzzleAction::Watch(_), _) if is_locked => {}
+        (PuzzleAction::Type(text), Some(open)) => retype(open, text),
+        (PuzzleAction::Pick(server), Some(open)) => {
             if let Mode::Practice { picked, .. } = &mut open.mode {
                 match picked.binary_search(&server) {
                     Ok(at) => drop(picked.remove(at)),
@@ -193,7 +190,7 @@ pub fn update(model: &mut Model, msg: PuzzleMsg) {
                 }
             }
         }
-        (PuzzleMsg::Answer(guess), Some(open)) => {
+        (PuzzleAction::Answer(guess), Some(open)) => {
             open.progress = Disclosure::Revealed;
             open.guess.clone_from(&guess);
             let Mode::Practice { number, puzzle, feedback, .. } = &mut open.mode else { return };
@@ -205,11 +202,11 @@ pub fn update(model: &mut Model, msg: PuzzleMsg) {
                 progress_file::save(&mut model.effects, &model.lesson);
             }
             if let Some(name) = feedback.misconception {
-                lesson::update(model, LessonMsg::Explain("misconceptions", name.into()));
+                lesson::update(model, LessonAction::Explain("misconceptions", name.into()));
             }
         }
-        (PuzzleMsg::Watch(run), Some(_)) => watch(model, run),
-        (PuzzleMsg::Onward, Some(open)) => {
+        (PuzzleAction::Watch(run), Some(_)) => watch(model, run),
+        (PuzzleAction::Onward, Some(open)) => {
             if matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len()) {
                 (open.question, open.progress) = (open.question + 1, Disclosure::Hidden);
             }
@@ -261,43 +258,36 @@ fn watch(model: &mut Model, run: Run) {
 /// Sees each message while a table or a case is shown, and returns whether it is dealt with. Neither has a run, so shortcuts
 /// about time do nothing, and a message that needs a cluster returns to the visitor's own run first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn intercept(model: &mut Model, msg: &Msg) -> bool {
+pub fn intercept(model: &mut Model, msg: &Action) -> bool {
     match msg {
-        Msg::Show(Dialog::NewRun | Dialog::Branches | Dialog::Health)
-        | Msg::Explain
-        | Msg::Toggle(_)
-        | Msg::Say(_)
-        | Msg::Do(_)
-        | Msg::Remedy(_)
-        | Msg::Stage(
-            StageMsg::ShowNetwork | StageMsg::EditLogs | StageMsg::OpenTool(_) | StageMsg::OpenSection(_),
-        )
-        | Msg::Try(_) => {
+        Action::Show(Dialog::NewRun | Dialog::Branches | Dialog::Health)
+        | Action::Tool(ToolAction::Explain)
+        | Action::Tool(ToolAction::Toggle(_))
+        | Action::Command(Command::Say(_))
+        | Action::Command(Command::Do(_))
+        | Action::Command(Command::Remedy(_))
+        | Action::Tool(ToolAction::EditLogs)
+        | Action::Tool(ToolAction::Open(_))
+        | Action::Tool(ToolAction::OpenSection(_))
+        | Action::Command(Command::Try(_)) => {
             model.go(Move::Home);
             model.screen.close_library();
             false
         }
-        Msg::Key { press, .. } => {
-            let is_ours = |msg: &Msg| {
-                matches!(
-                    msg,
-                    Msg::Present
-                        | Msg::ChangeTheme
-                        | Msg::Show(_)
-                        | Msg::Learn(LessonMsg::Next | LessonMsg::Back)
-                )
-            };
-            !keys::message_for(press).as_ref().is_some_and(is_ours)
-        }
-        Msg::Learn(LessonMsg::Next) => {
+        Action::Lesson(LessonAction::Next) => {
             advance(model);
             true
         }
-        Msg::Learn(LessonMsg::Back) => {
+        Action::Lesson(LessonAction::Back) => {
             go_back(model);
             true
         }
-        Msg::PlayOrPause | Msg::Step(_) | Msg::Turn(_) | Msg::Start | Msg::Latest | Msg::Fork(_) => true,
+        Action::Time(TimeAction::PlayOrPause)
+        | Action::Seek(SeekAction::Step(_))
+        | Action::Seek(SeekAction::GoToTurningPoint(_))
+        | Action::Seek(SeekAction::Start)
+        | Action::Seek(SeekAction::Latest)
+        | Action::Branch(_) => true,
         _ => false,
     }
 }
@@ -323,7 +313,7 @@ fn advance(model: &mut Model) {
     match (open.progress, run, &open.mode) {
         (Disclosure::Hidden, _, mode) if !is_locked && !is_visible => {
             let picked = if let Mode::Practice { picked, .. } = mode { picked.clone() } else { Vec::new() };
-            update(model, PuzzleMsg::Answer((!picked.is_empty()).then_some(Guess::Electable(picked))));
+            update(model, PuzzleAction::Answer((!picked.is_empty()).then_some(Guess::Electable(picked))));
         }
         (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(model, run),
         _ if !has_question && model.lecture.pass_on(Direction::Onward) => {}
@@ -331,7 +321,7 @@ fn advance(model: &mut Model) {
             let next = find_neighbour(*number, Direction::Onward);
             show(model, practise(next));
         }
-        (_, _, Mode::Own { .. }) => update(model, PuzzleMsg::Onward),
+        (_, _, Mode::Own { .. }) => update(model, PuzzleAction::Onward),
     }
 }
 
@@ -341,7 +331,7 @@ pub fn show_last_answer(model: &mut Model) {
     if let Mode::Own { answers, .. } = &open.mode {
         open.question = answers.len().saturating_sub(1);
     }
-    update(model, PuzzleMsg::Answer(None));
+    update(model, PuzzleAction::Answer(None));
 }
 
 /// Hides the answer again, or goes to the question before.

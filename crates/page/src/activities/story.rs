@@ -9,7 +9,7 @@
 pub mod failure;
 pub mod waiting_press;
 
-use crate::activities::lesson::{self, LessonMsg};
+use crate::activities::lesson::{self, LessonAction};
 use crate::base::direction::Direction;
 use crate::model::Model;
 use crate::model::activity::{Activity, Move, Story};
@@ -109,7 +109,7 @@ pub fn resume(model: &mut Model) {
         return;
     }
     if model.activity() == Activity::Course {
-        return lesson::update(model, LessonMsg::ComeBack);
+        return lesson::update(model, LessonAction::ComeBack);
     }
     open_story(model);
     model.notice = None;

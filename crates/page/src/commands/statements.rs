@@ -10,14 +10,14 @@ use crate::commands::queue;
 use crate::commands::{self, Manner};
 use crate::facts::ChangeGoal;
 use crate::model::Model;
+use crate::model::action::{Action, Command, UserAction};
 use crate::model::activity::{Activity, Move, Story};
-use crate::model::branches::BranchMsg;
+use crate::model::branches::BranchAction;
 use crate::model::console::answer::RequestStatus;
 use crate::model::console::issued::CommandDetails;
 use crate::model::console::line::LineContent;
 use crate::model::last_statement::{LastStatement, last_event_id};
 use crate::model::layout::Tool;
-use crate::model::msg::{Msg, UserAction};
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
@@ -167,7 +167,11 @@ fn offer_to_break_rule(model: &Model, statement: Statement) -> Option<Notice> {
         return None;
     }
     let text = phrase!("notice.refused_by_rule", rule = name_rule(rule)).to_string();
-    Some(Notice::new(text, phrase!("notice.without_rule").text(), Msg::Remedy(statements)))
+    Some(Notice::new(
+        text,
+        phrase!("notice.without_rule").text(),
+        Action::Command(Command::Remedy(statements)),
+    ))
 }
 
 /// Updates the guide after a statement from the user. `is_what_if` says whether the statement has left a story.
@@ -210,7 +214,7 @@ fn announce_fork(
     run.explanation = None;
     // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.
     if !screen.embedded {
-        *notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
+        *notice = Some(Notice::new(description, "Undo", Action::Branch(BranchAction::Undo)));
     }
 }
 

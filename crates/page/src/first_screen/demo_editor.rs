@@ -2,11 +2,12 @@
 
 use crate::base::clock;
 use crate::model::Model;
-use crate::model::branches::BranchMsg;
-use crate::model::demo::{Backdrop, DemoMsg, Draft, Mark, hash_last_line};
-use crate::model::event_list::EventListMsg;
+use crate::model::action::Action;
+use crate::model::branches::BranchAction;
+use crate::model::demo::{Backdrop, DemoAction, Draft, Mark, hash_last_line};
+use crate::model::event_list::EventListAction;
 use crate::model::lesson::requests::names_client;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::stage::Mistake;
 use crate::model::stops::Control;
@@ -55,7 +56,7 @@ pub fn is_offered(model: &Model) -> bool {
 pub fn can_keep(model: &Model) -> bool {
     let is_kept = model.runs.kept.iter().any(|run| run.name == model.runs.name);
     !is_kept
-        && !model.effects.contains(&Effect::KeepRun)
+        && !model.effects.contains(&Effect::SaveRun)
         && model.runs.trouble.is_none()
         && demo::is_own(model)
         && notes::are_told(model)
@@ -63,9 +64,9 @@ pub fn can_keep(model: &Model) -> bool {
 
 /// Returns the control that asks for the caption with which a "what if" joins the visitor's demo; `None` unless the
 /// screen shows such a "what if".
-pub fn offer_to_keep_what_if(model: &Model) -> Option<Control<Msg>> {
+pub fn offer_to_keep_what_if(model: &Model) -> Option<Control<Action>> {
     notes::find_what_if(model)?;
-    let keep = Control::new(phrase!("demo.keep_what_if").text(), Msg::List(EventListMsg::Write));
+    let keep = Control::new(phrase!("demo.keep_what_if").text(), Action::Events(EventListAction::Write));
     (demo::is_own(model) && model.comparison_shown().is_none()).then_some(keep)
 }
 
@@ -125,15 +126,15 @@ fn describe_change(before: &Backdrop, now: &Backdrop) -> String {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: DemoMsg) {
-    if !is_offered(model) && !matches!(msg, DemoMsg::Keep | DemoMsg::Open | DemoMsg::Opened) {
+pub fn update(model: &mut Model, msg: DemoAction) {
+    if !is_offered(model) && !matches!(msg, DemoAction::Keep | DemoAction::Open | DemoAction::Opened) {
         return;
     }
     match msg {
-        DemoMsg::Open if !demo::is_short(&model.run.player) => {
+        DemoAction::Open if !demo::is_short(&model.run.player) => {
             model.notice = Some(Notice { text: describe_limits(), offer: None });
         }
-        DemoMsg::Open => {
+        DemoAction::Open => {
             // While a lecture is presented, the list has its items instead of the demo's lines.
             if model.lecture.is_on() {
                 model.screen.set_presenting(false);
@@ -143,37 +144,37 @@ pub fn update(model: &mut Model, msg: DemoMsg) {
             notes::show_as_story(model);
             model.run.demo.is_list_requested = is_offered(model);
         }
-        DemoMsg::Opened => model.run.demo.is_list_requested = false,
-        DemoMsg::KeepWinner(position) => keep_winner(model, position),
-        DemoMsg::Write(draft) => model.run.demo.draft = draft,
-        DemoMsg::Submit(text) => submit(model, text.trim()),
-        DemoMsg::Delete(position) => {
+        DemoAction::Opened => model.run.demo.is_list_requested = false,
+        DemoAction::KeepWinner(position) => keep_winner(model, position),
+        DemoAction::Write(draft) => model.run.demo.draft = draft,
+        DemoAction::Submit(text) => submit(model, text.trim()),
+        DemoAction::Delete(position) => {
             model.run.demo.draft = None;
             if let Err(text) = edit(model, position, &|before, _| Ok(delete_line(before, position))) {
                 model.notice = Some(Notice { text, offer: None });
             }
         }
-        DemoMsg::DeleteEnding => {
+        DemoAction::DeleteEnding => {
             branches::push_step(model);
             omit_ending(model);
             let last_caption = notes::in_run(&model.run.player).count();
             notes::go_to_number(&mut model.run, last_caption);
             branches::record_playhead(model);
         }
-        DemoMsg::Confirm(position) => {
+        DemoAction::Confirm(position) => {
             if let Some(Mark::Changed { caption, now, .. }) = model.run.demo.marks.remove(&position) {
                 model.run.demo.backdrops.insert(caption, now);
                 autosave::schedule_save(model);
             }
         }
-        DemoMsg::Show(position) => {
+        DemoAction::Show(position) => {
             if let Some(moment) = model.run.player.recording().acts.get(position).map(moment_after) {
                 model.run.go_to_event(moment);
                 model.run.guide.extends_demo = false;
                 model.run.guide.shows_events = false;
             }
         }
-        DemoMsg::Keep => {
+        DemoAction::Keep => {
             autosave::schedule_save(model);
             model.notice = Some(announce_kept(&model.runs.name));
         }
@@ -273,7 +274,8 @@ fn edit(
     if take.captions.is_empty() {
         // Without captions there is no list, and so no button for Undo.
         let text = phrase!("demo.no_captions").to_string();
-        model.notice = Some(Notice::new(text, phrase!("branches.undo").text(), Msg::Fork(BranchMsg::Undo)));
+        model.notice =
+            Some(Notice::new(text, phrase!("branches.undo").text(), Action::Branch(BranchAction::Undo)));
     } else if is_from_link {
         // The edit saves the demo, and so *Keep* disappears.
         model.notice = Some(announce_kept(&model.runs.name));

@@ -15,7 +15,7 @@ use crate::commands::statements::apply_from_ui;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::model::Model;
 use crate::model::activity::Activity;
-use crate::model::explain::ExplainMsg;
+use crate::model::explain::ExplainAction;
 use crate::model::guide::Guide;
 use crate::model::layout::{Narrator, Tool};
 use crate::model::lesson::requests::fit_to_task;
@@ -93,7 +93,7 @@ pub fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn explain(model: &mut Model) {
     if let Some(message) = explain::selected_message(model) {
-        return explain::update(model, ExplainMsg::Of(message));
+        return explain::update(model, ExplainAction::Of(message));
     }
     model.run.explanation = None;
     model.screen.open_tool(Tool::Why);

@@ -4,7 +4,7 @@
 //! lets a command wait for its turn, and switches a removed server off.
 
 pub mod answers;
-mod comparison;
+pub mod comparison;
 pub mod faults;
 pub mod log_editor;
 pub mod menu;
@@ -16,23 +16,17 @@ pub mod transcript;
 
 use std::rc::Rc;
 
-use crate::activities::decide;
-use crate::activities::lesson;
-use crate::activities::story::{go_to_stop, resume};
-use crate::commands::queue;
 use crate::commands::{self, Manner};
+use crate::commands::{queue, statements};
 use crate::facts::{highest_index, seated_servers};
-use crate::first_screen::demo_editor as editor;
 use crate::first_screen::guide;
 use crate::model::Model;
-use crate::model::activity::{HistoryEntry, Move};
-use crate::model::editing::Edit;
+use crate::model::action::{Action, Command, SeekAction};
 use crate::model::layout::{Section, Tool};
 use crate::model::lesson::requests::names_client;
-use crate::model::msg::{Effect, Msg};
-use crate::model::notice::Notice;
+use crate::model::msg::Effect;
 use crate::model::screen::Screen;
-use crate::model::stage::{Help, Mistake, SkipTarget, Stage, StageMsg};
+use crate::model::stage::{Help, Mistake, SkipTarget, Stage};
 use crate::raft::ServerId;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
@@ -40,23 +34,17 @@ use crate::sim::machine::Machine;
 use crate::sim::settings::Setting;
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::Statement;
-use crate::story::{self, Action, Scene};
-use crate::time::inside;
+use crate::story::{self, Action as Button, Scene};
 use crate::time::notes;
 use crate::tools::console::command::{self, page_commands};
 use crate::tools::console::editing;
 use crate::tools::console::{mistakes, pasting};
-use crate::tools::find::palette;
-use crate::tools::lecture;
-use crate::tools::missing_rule;
-use crate::tools::runs::{NewPace, storage_reports};
-use crate::tools::scenario;
 use crate::tools::screen;
 use crate::words;
 use crate::words::language::phrase;
 
 /// The beginning of the command that stores the visitor's name.
-const NAME_COMMAND: &str = "SET name ";
+pub const NAME_COMMAND: &str = "SET name ";
 /// The number of servers from which adding one has to be typed.
 const MAX_SEATED_SERVERS: usize = 9;
 
@@ -84,22 +72,23 @@ pub fn is_free_play(model: &Model) -> bool {
 
 /// Returns whether the page shows the past of the user's own run, and so offers the way back to now.
 pub fn is_in_own_past(model: &Model) -> bool {
-    model.run.now < model.run.latest && way_on(model).is_some_and(|(_, msg)| msg == Msg::Latest)
+    model.run.now < model.run.latest
+        && way_on(model).is_some_and(|(_, msg)| msg == Action::Seek(SeekAction::Latest))
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
 /// `None` otherwise, and where a lesson, a scenario or a script leads the way.
-pub fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
+pub fn way_on(model: &Model) -> Option<(&'static str, Action)> {
     let (learning, cluster) = (&model.lesson, &model.run.frame.cluster);
     let has_lines_left = model.run.script.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = notes::are_told(model) || has_lines_left;
     if is_led || model.screen.embedded || model.live.is_some() {
         None
     } else if model.run.now < model.run.latest && learning.link.is_none() {
-        Some((phrase!("stage.back_to_now").text(), Msg::Latest))
+        Some((phrase!("stage.back_to_now").text(), Action::Seek(SeekAction::Latest)))
     } else {
         let lacks_timers = !cluster.settings.timers && needs_timers(cluster);
-        let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
+        let start = Action::Command(Command::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]));
         (lacks_timers && !learning.is_staged()).then(|| (phrase!("stage.start_timers").text(), start))
     }
 }
@@ -115,20 +104,24 @@ fn needs_timers(cluster: &Cluster) -> bool {
     cluster.network.in_flight.is_empty() && cluster.machines.iter().any(lags)
 }
 
-/// What only the shell can do for a [`StageMsg`].
-pub enum Handover {
-    Arrive(String, Option<HistoryEntry>),
-    Apply(Box<Msg>),
-}
-
-/// Handles an action on the stage. Returns what is left to do, if anything.
-pub fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
-    match msg {
-        StageMsg::SkipToAnswers => skip::start(model, SkipTarget::Answers),
-        StageMsg::Submit if model.run.console.input.trim().is_empty() && skip::is_offered(model) => {
+/// Runs a command.
+pub fn run_command(model: &mut Model, command: Command) {
+    match command {
+        Command::Say(statement) => statements::apply_from_ui(model, statement),
+        Command::Do(action) => statements::perform(model, action),
+        Command::Try(line) => try_line(model, &line),
+        Command::Act(button) => press_button(model, button),
+        Command::Remedy(statements) => guide::apply_remedy(model, statements),
+        Command::Hear(text) => {
+            command::run_command_line(model, &text);
+            screen::go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
+        }
+        Command::Enter => editing::enter(model),
+        Command::Paste(text) => paste(model, text),
+        Command::Submit if model.run.console.input.trim().is_empty() && skip::is_offered(model) => {
             skip::start(model, SkipTarget::Answers)
         }
-        StageMsg::Submit => {
+        Command::Submit => {
             if !model.run.console.input.trim().is_empty() {
                 hide_transcript(&mut model.screen);
             }
@@ -139,82 +132,20 @@ pub fn update(model: &mut Model, msg: StageMsg) -> Option<Handover> {
             let releases_field = (model.screen.present || covers_ring) && model.run.console.input.is_empty();
             model.effects.extend(releases_field.then_some(Effect::LeaveLine));
         }
-        StageMsg::Run(lines) => run_button(model, &lines),
-        StageMsg::AddServer => {
+        Command::Run(lines) => run_button(model, &lines),
+        Command::AddServer => {
             if let Some(server) = next_server(model) {
                 run_pressed_line(model, &format!("add {server}"));
             }
         }
-        StageMsg::CancelWaiting(id) => commands::cancel(model, id),
-        StageMsg::SendNow(id) => {
-            commands::send_now(model, id);
-            guide::resume(&mut model.run, &mut model.screen);
-        }
-        StageMsg::RunRest => pasting::run_rest(model, run_line),
-        StageMsg::AskName => {
-            editing::edit(model, Edit::Draft(NAME_COMMAND.into()));
-            model.run.stage.asks_name = true;
-        }
-        StageMsg::Target(leader) => model.run.stage.target = Some(leader),
-        StageMsg::SkipToDeadline(deadline) => skip::start(model, SkipTarget::Deadline(deadline)),
-        StageMsg::StopSkip => model.run.stage.skip = None,
-        StageMsg::ReopenAlarm => {
-            model.run.guide.alarm_reopened_at = Some(model.run.player.executed_statement_count())
-        }
-        StageMsg::SwitchWords => screen::toggle_paper_words(model),
-        StageMsg::ExpandMenu(expands) => model.screen.expanded_menu = model.run.selection.filter(|_| expands),
-        StageMsg::ShowNetwork => open_tool(model, Tool::Settings),
-        StageMsg::OpenTool(tool) => open_tool(model, tool),
-        StageMsg::OpenSection(section) => {
-            model.runs.said.clear();
-            model.screen.open_section(section);
-        }
-        StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.run.selection),
-        StageMsg::RunWithout(rule, script) => missing_rule::open(model, rule, script),
-        StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
-        StageMsg::Inside(msg) => inside::update(model, msg),
-        StageMsg::Practice(msg) => decide::controls::update(model, msg),
-        StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
-        StageMsg::UnfoldLogs => Rc::make_mut(&mut model.lesson).at.shows_logs = true,
-        StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
-        StageMsg::GoToStop(number) => go_to_stop(model, number),
-        StageMsg::Marks(msg) => lesson::results::update(model, msg),
-        StageMsg::Demo(msg) => editor::update(model, msg),
-        StageMsg::Lecture(msg) => lecture::update(model, *msg),
-        StageMsg::WhatIf(msg) => comparison::update(model, *msg),
-        StageMsg::ResumeStory => resume(model),
-        StageMsg::SwitchProse => Rc::make_mut(&mut model.lesson).at.is_prose_switched ^= true,
-        StageMsg::SetHomework => screen::open_homework_form(model),
-        StageMsg::Blank => model.is_blank ^= true,
-        StageMsg::SetTextSize(size) => screen::set_text_size(model, size),
-        StageMsg::EnlargeText => screen::set_text_size(model, model.screen.text_size.larger()),
-        StageMsg::ShrinkText => screen::set_text_size(model, model.screen.text_size.smaller()),
-        StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
-        StageMsg::Arrive(fragment, entry) => return Some(Handover::Arrive(fragment, entry)),
-        StageMsg::Storage(report) => {
-            return storage_reports::update(model, report).map(Box::new).map(Handover::Apply);
-        }
-        StageMsg::LeaveCourse if model.shows_puzzles() => _ = model.go(Move::Leave),
-        StageMsg::LeaveCourse => lesson::opening::leave(model),
-        StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
-        StageMsg::EditLogs => log_editor::open(model),
-        StageMsg::LogEditor(msg) => log_editor::update(model, msg),
-        StageMsg::OpenEnding(id) => scenario::open_ending(model, id),
-        StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
-        StageMsg::Languages(languages) => {
-            model.screen.languages = languages;
-            palette::rebuild(model);
-        }
-        StageMsg::ChooseLanguage(_) => {}
-        StageMsg::RepairByEntry => repair::replay_by_entry(model),
+        Command::RunRest => pasting::run_rest(model, run_line),
     }
-    None
 }
 
 /// Runs the action of one of the three buttons, and resumes playback.
-pub fn press_button(model: &mut Model, action: Action) {
+pub fn press_button(model: &mut Model, action: Button) {
     model.run.guide.pressed_at = Some(model.run.now);
-    model.run.stage.target.take_if(|_| action == Action::Split);
+    model.run.stage.target.take_if(|_| action == Button::Split);
     // The leader may change while a write waits. In a split, the button has chosen a side.
     let keeps_server = !commands::can_manage(model) || Scene::of(&model.run.frame.cluster).is_split();
     for mut statement in guide::adapt_offer(model, story::offer(&model.run.frame.cluster, action)).statements
@@ -227,7 +158,7 @@ pub fn press_button(model: &mut Model, action: Action) {
     guide::resume(&mut model.run, &mut model.screen);
 }
 
-fn open_tool(model: &mut Model, tool: Tool) {
+pub fn open_tool(model: &mut Model, tool: Tool) {
     if tool == Tool::Commands {
         screen::go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
         return;
@@ -265,21 +196,18 @@ fn run_button(model: &mut Model, lines: &str) {
     }
 }
 
-/// Closes the help and clears the command field's mistake, if `msg` dismisses them.
-pub fn before_message(stage: &mut Stage, screen: &Screen, msg: &Msg) {
-    if matches!(
-        msg,
-        Msg::Edit(Edit::Hear(_) | Edit::Paste(_)) | Msg::Stage(StageMsg::Submit | StageMsg::Run(_))
-    ) {
+/// Closes the help and clears the command field's mistake, if `action` dismisses them.
+pub fn before_action(stage: &mut Stage, action: &Action) {
+    use Command::{Act, Enter, Hear, Paste, Run, Submit};
+    if matches!(action, Action::Command(Hear(_) | Paste(_) | Submit | Run(_))) {
         stage.submissions += 1;
     }
-    if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
+    if matches!(action, Action::Command(Hear(_) | Paste(_) | Enter) | Action::Escape) {
         stage.mistake = None;
-    }
-    if matches!(msg, Msg::Edit(Edit::Hear(_) | Edit::Paste(_) | Edit::Enter) | Msg::Escape)
-        || screen.tool() != Some(Tool::Commands)
-    {
         stage.help = None;
+    }
+    if matches!(action, Action::Edit(_) | Action::Command(Act(_))) {
+        stage.mistake = None;
     }
 }
 
@@ -292,10 +220,10 @@ fn prints_transcript(screen: &Screen) -> bool {
 pub fn paste(model: &mut Model, text: String) {
     hide_transcript(&mut model.screen);
     if prints_transcript(&model.screen) {
-        return editing::edit(model, Edit::Paste(text));
+        return editing::run_text(model, &text);
     }
     pasting::run(model, &text, run_line);
-    model.effects.push(Effect::KeepHistory);
+    model.effects.push(Effect::SaveInputHistory);
 }
 
 /// Runs the line of a button in a tool. It does only what it says, but it doesn't overtake waiting commands.
@@ -318,7 +246,7 @@ fn hide_transcript(screen: &mut Screen) {
 fn submit(model: &mut Model) {
     if prints_transcript(&model.screen) {
         model.run.stage.help = None;
-        return editing::edit(model, Edit::Enter);
+        return editing::enter(model);
     }
     if model.run.console.input.trim().contains('\n') {
         return paste(model, model.run.console.input.trim().into());
@@ -340,7 +268,7 @@ fn submit(model: &mut Model) {
     if model.run.stage.mistake.is_some() && model.run.console.input.is_empty() {
         Rc::make_mut(&mut model.run.console).type_in(line);
     }
-    model.effects.extend([Effect::FillLine, Effect::KeepHistory]);
+    model.effects.extend([Effect::FillLine, Effect::SaveInputHistory]);
 }
 
 /// Runs a line that was typed or pasted. Returns whether it succeeded or waits for its turn.

@@ -10,18 +10,16 @@ use crate::examples::Example;
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::first_screen::demo_editor as editor;
 use crate::model::Model;
+use crate::model::action::{Action, LeaveAction, OpenAction, StoryAction};
 use crate::model::activity::{Activity, Story};
-use crate::model::compare_runs::CompareMsg;
+use crate::model::compare_runs::CompareAction;
 use crate::model::decide::Round;
-use crate::model::event_list::EventListMsg;
+use crate::model::event_list::EventListAction;
 use crate::model::layout::Narrator;
-use crate::model::lesson::LessonMsg;
-use crate::model::msg::Msg;
+use crate::model::lesson::LessonAction;
 use crate::model::puzzles::{Disclosure, Mode, Puzzles};
-use crate::model::runs::RunsMsg;
-use crate::model::script_runner::{ScriptMsg, ScriptRunner};
+use crate::model::script_runner::{ScriptAction, ScriptRunner};
 use crate::model::segment::is_note;
-use crate::model::stage::StageMsg;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::raft::rules::Rule;
 use crate::recording::link::locks::{Lock, Locks};
@@ -33,7 +31,7 @@ use crate::words::language::{phrase, scenario_text, translate};
 use crate::words::with_gap;
 
 /// Returns the stops of the open activity; `None` in free play and in a story's "what if".
-pub fn current(model: &Model) -> Option<Stops<Msg>> {
+pub fn current(model: &Model) -> Option<Stops<Action>> {
     match model.layout().narrator? {
         Narrator::Card => None,
         Narrator::Notes => Some(of_notes(model).0),
@@ -47,7 +45,7 @@ pub fn current(model: &Model) -> Option<Stops<Msg>> {
 }
 
 /// Returns an empty list, with controls that do what a clicker does.
-fn untitled(leave: Msg) -> Stops<Msg> {
+fn untitled(leave: Action) -> Stops<Action> {
     Stops {
         title: String::new(),
         summary: String::new(),
@@ -55,21 +53,21 @@ fn untitled(leave: Msg) -> Stops<Msg> {
         list: Vec::new(),
         extras: Vec::new(),
         leave: Control::new(phrase!("scenarios.leave").text(), leave),
-        back: Control::new(phrase!("dock.back").text(), Msg::Page(Direction::Back)),
-        next: Control::new(phrase!("dock.next").text(), Msg::Page(Direction::Onward)),
+        back: Control::new(phrase!("dock.back").text(), Action::GoToStop(Direction::Back)),
+        next: Control::new(phrase!("dock.next").text(), Action::GoToStop(Direction::Onward)),
         is_unfinished: false,
     }
 }
 
 /// Returns the stops of a scenario, a situation or a run with captions, and the sentence of the current stop.
-pub fn of_notes(model: &Model) -> (Stops<Msg>, String) {
+pub fn of_notes(model: &Model) -> (Stops<Action>, String) {
     let slide = notes::slide(model);
-    let mut stops = untitled(Msg::LeaveScenario);
+    let mut stops = untitled(Action::Leave(LeaveAction::Scenario));
     let first = notes::first_stop(model);
     stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
     let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
     for (number, title) in titles.enumerate().skip(first) {
-        let open = Msg::Stage(StageMsg::GoToStop(number));
+        let open = Action::Story(StoryAction::GoTo(number));
         stops.list.push(Stop { title, result: ("", ""), is_current: number == slide.number, open });
     }
     let item = model.lecture.position().filter(|_| !model.activity().is_mistake());
@@ -94,12 +92,12 @@ pub fn of_notes(model: &Model) -> (Stops<Msg>, String) {
     } else if model.activity().is_solution() {
         stops.title.clone_from(&model.runs.name);
         if is_last {
-            stops.next = Control::new(phrase!("codes.back").text(), Msg::LeaveScenario);
+            stops.next = Control::new(phrase!("codes.back").text(), Action::Leave(LeaveAction::Scenario));
         }
     } else if model.is_run_of_figure_2() {
         stops.title = translate(&model.runs.name);
         if is_last {
-            stops.next = Control::new(phrase!("back.figure_2").text(), Msg::LeaveScenario);
+            stops.next = Control::new(phrase!("back.figure_2").text(), Action::Leave(LeaveAction::Scenario));
         }
     } else {
         add_own_run(&mut stops, model);
@@ -107,7 +105,7 @@ pub fn of_notes(model: &Model) -> (Stops<Msg>, String) {
     if is_last && let Some(position) = item {
         let has_next = position + 1 < model.lecture.list().len();
         let label = if has_next { phrase!("playlist.next") } else { phrase!("dock.next") };
-        stops.next = Control::new(label.text(), Msg::Page(Direction::Onward));
+        stops.next = Control::new(label.text(), Action::GoToStop(Direction::Onward));
     }
     // A scenario's summary isn't true yet of the cluster at its beginning.
     let sentence = slide.text.unwrap_or_else(|| match model.unmodified_scenario() {
@@ -117,12 +115,13 @@ pub fn of_notes(model: &Model) -> (Stops<Msg>, String) {
     (stops, sentence)
 }
 
-fn add_scenario(stops: &mut Stops<Msg>, scenario: &Scenario) {
+fn add_scenario(stops: &mut Stops<Action>, scenario: &Scenario) {
     stops.title = scenario_text(scenario.title).into();
     stops.summary = describe_scenario(scenario);
-    stops
-        .extras
-        .push(Control::new(phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id))));
+    stops.extras.push(Control::new(
+        phrase!("scenarios.replay").text(),
+        Action::Open(OpenAction::Scenario(scenario.id)),
+    ));
     if FIGURE_8_ENDINGS.contains(scenario) {
         stops.extras.extend(figure_8_endings());
     }
@@ -131,17 +130,17 @@ fn add_scenario(stops: &mut Stops<Msg>, scenario: &Scenario) {
     }
 }
 
-fn compare_figure_8() -> Control<Msg> {
+fn compare_figure_8() -> Control<Action> {
     Control::new(
         phrase!("compare.offer").text(),
-        Msg::Beside(CompareMsg::With(Statement::Break(vec![Rule::CommitOwnTerm]).to_string())),
+        Action::Compare(CompareAction::With(Statement::Break(vec![Rule::CommitOwnTerm]).to_string())),
     )
 }
 
 /// Returns the buttons under the captions of Figure 8: its other ending, and the comparison for the ending that the rule
 /// decides. Empty for any other run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn offer_figure_8(model: &Model) -> Vec<Control<Msg>> {
+pub fn offer_figure_8(model: &Model) -> Vec<Control<Action>> {
     let shown = model.unmodified_scenario().filter(|_| !model.screen.embedded);
     let [lost, kept] = figure_8_endings();
     match FIGURE_8_ENDINGS.iter().position(|ending| shown == Some(ending)) {
@@ -151,11 +150,11 @@ pub fn offer_figure_8(model: &Model) -> Vec<Control<Msg>> {
     }
 }
 
-fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
+fn add_own_run(stops: &mut Stops<Action>, model: &Model) {
     stops.title = translate(&model.runs.name);
     stops.summary = phrase!("notes.keys").to_string();
-    stops.leave =
-        Control::new(phrase!("notes.hide").text(), Msg::LeaveScenario).only_if(!model.screen.present);
+    stops.leave = Control::new(phrase!("notes.hide").text(), Action::Leave(LeaveAction::Scenario))
+        .only_if(!model.screen.present);
     if model.screen.embedded || editor::is_offered(model) {
         return;
     }
@@ -165,10 +164,13 @@ fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
     if let Some(note) =
         model.run.player.events().last().filter(|event| is_note(event) && event.at == model.run.now)
     {
-        stops.extras.push(Control::new(phrase!("captions.replace").text(), Msg::List(EventListMsg::Write)));
         stops
             .extras
-            .push(Control::new(phrase!("captions.delete").text(), Msg::List(EventListMsg::Forget(note.id))));
+            .push(Control::new(phrase!("captions.replace").text(), Action::Events(EventListAction::Write)));
+        stops.extras.push(Control::new(
+            phrase!("captions.delete").text(),
+            Action::Events(EventListAction::Forget(note.id)),
+        ));
     }
 }
 
@@ -177,23 +179,25 @@ pub fn describe_scenario(scenario: &Scenario) -> String {
     with_gap(scenario_text(scenario.text)) + scenario_text(scenario.what_to_watch)
 }
 
-fn after_scenario(scenario: &Scenario) -> Control<Msg> {
+fn after_scenario(scenario: &Scenario) -> Control<Action> {
     match SCENARIOS.iter().skip_while(|other| other.id != scenario.id).nth(1) {
         _ if *scenario == FIGURE_8_ENDINGS[0] => figure_8_endings()[1].clone(),
-        Some(next) => Control::new(phrase!("scenarios.next").text(), Msg::Runs(RunsMsg::Scenario(next.id))),
-        None => Control::new(phrase!("scenarios.learn").text(), Msg::Learn(LessonMsg::Show)),
+        Some(next) => {
+            Control::new(phrase!("scenarios.next").text(), Action::Open(OpenAction::Scenario(next.id)))
+        }
+        None => Control::new(phrase!("scenarios.learn").text(), Action::Lesson(LessonAction::Show)),
     }
 }
 
-fn figure_8_endings() -> [Control<Msg>; 2] {
-    let open = |nth: usize| Msg::Stage(StageMsg::OpenEnding(FIGURE_8_ENDINGS[nth].id));
+fn figure_8_endings() -> [Control<Action>; 2] {
+    let open = |nth: usize| Action::Open(OpenAction::Ending(FIGURE_8_ENDINGS[nth].id));
     [
         Control::new(phrase!("scenarios.ending.lost").text(), open(0)),
         Control::new(phrase!("scenarios.ending.kept").text(), open(1)),
     ]
 }
 
-fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
+fn add_situation(stops: &mut Stops<Action>, example: &Example) {
     stops.title = translate(example.title);
     stops.summary = translate(example.text);
     stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
@@ -203,8 +207,8 @@ fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
 }
 
 /// Returns the message that opens a situation at its beginning.
-pub fn open_situation(example: &Example) -> Msg {
-    Msg::Runs(RunsMsg::Begin {
+pub fn open_situation(example: &Example) -> Action {
+    Action::Open(OpenAction::Begin {
         name: Some(translate(example.title)),
         script: example.script.into(),
         play: false,
@@ -212,13 +216,13 @@ pub fn open_situation(example: &Example) -> Msg {
 }
 
 /// Returns the stops of a script. Its lines are counted, and the list has the file's runs.
-pub fn of_script(script: &ScriptRunner) -> Stops<Msg> {
-    let mut stops = untitled(Msg::Lines(ScriptMsg::Close));
+pub fn of_script(script: &ScriptRunner) -> Stops<Action> {
+    let mut stops = untitled(Action::Script(ScriptAction::Close));
     stops.title = phrase!("script.title").to_string();
     stops.position = Some((script.said, script.lines.len()));
     stops.leave.label = phrase!("script.close").text();
     stops.back = stops.back.only_if(script.said > 0);
-    stops.next = Control::new(phrase!("script.next").text(), Msg::Page(Direction::Onward))
+    stops.next = Control::new(phrase!("script.next").text(), Action::GoToStop(Direction::Onward))
         .only_if(script.next().is_some() && !script.goes);
     if let Some((cases, current)) = &script.cases {
         stops.title = phrase!(
@@ -229,7 +233,7 @@ pub fn of_script(script: &ScriptRunner) -> Stops<Msg> {
         )
         .to_string();
         for (nth, name) in cases.names.iter().enumerate() {
-            let open = Msg::Lines(ScriptMsg::Case(nth));
+            let open = Action::Script(ScriptAction::Case(nth));
             stops.list.push(Stop {
                 title: name.clone(),
                 result: ("", ""),
@@ -247,8 +251,8 @@ pub fn shows_all_answers(puzzles: &Puzzles, is_presented: bool, locks: Locks) ->
 }
 
 /// Returns the title of a round of *Be a server*, and its position. Its buttons are part of the case.
-fn of_round(round: &Round) -> Stops<Msg> {
-    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+fn of_round(round: &Round) -> Stops<Action> {
+    let mut stops = untitled(Action::Leave(LeaveAction::Course));
     stops.title = phrase!("decide.title").to_string();
     let count = round.state.cases.len();
     stops.position = (count > 1 && !round.is_over()).then_some((round.state.position + 1, count));
@@ -256,8 +260,8 @@ fn of_round(round: &Round) -> Stops<Msg> {
 }
 
 /// Returns the controls of the log puzzles. With `shows_all_answers`, there are no questions to go through.
-pub fn of_puzzles(puzzles: &Puzzles, shows_all_answers: bool) -> Stops<Msg> {
-    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+pub fn of_puzzles(puzzles: &Puzzles, shows_all_answers: bool) -> Stops<Action> {
+    let mut stops = untitled(Action::Leave(LeaveAction::Course));
     stops.is_unfinished = puzzles.progress == Disclosure::Hidden;
     match &puzzles.mode {
         Mode::Practice { number, .. } => stops.title = phrase!("puzzle.number", n = *number).to_string(),

@@ -63,7 +63,7 @@ pub struct Branch {
 
 /// A user action on branches or the undo stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BranchMsg {
+pub enum BranchAction {
     Undo,
     Redo,
     /// Opens the branch with this id.

@@ -5,9 +5,7 @@ use std::rc::Rc;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::compare::Comparison;
-use crate::model::msg::Msg;
 use crate::model::segment::Segment;
-use crate::model::stage::StageMsg;
 use crate::model::time::stop_search::StopSearch;
 use crate::raft::Time;
 use crate::recording::Player;
@@ -163,7 +161,7 @@ impl PartialEq for RunComparison {
 
 /// A user action in the comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CompareMsg {
+pub enum CompareAction {
     /// Compares the open run with this branch.
     Branch(u32),
     /// Compares the run with a copy that starts with this statement: `set latency=40ms`, `break RULE`, `seed
@@ -178,7 +176,7 @@ pub enum CompareMsg {
 
 /// An action on the compared clusters. A number is the index of the run in whose ring the action began.
 #[derive(Clone, Debug, PartialEq)]
-pub enum WhatIfMsg {
+pub enum WhatIfAction {
     Press(usize, Selection),
     ExpandMenu(bool),
     CloseMenu,
@@ -190,10 +188,4 @@ pub enum WhatIfMsg {
     Run(usize, String),
     /// Runs a typed line.
     Submit(String),
-}
-
-impl WhatIfMsg {
-    pub fn wrap(self) -> Msg {
-        Msg::Stage(StageMsg::WhatIf(Box::new(self)))
-    }
 }

@@ -179,13 +179,11 @@ impl Round {
 
 /// A user action in *Be a server* or among the missed questions, or the arrival of the bank.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PracticeMsg {
+pub enum PracticeAction {
     /// Opens a new round for this learner, about one skill or about all.
     Start(Option<Skill>),
     /// Opens a round about the row of Figure 2 that has this id.
     StartRule(&'static str),
-    /// Delivers the text of the bank, or the reason why it failed to load.
-    Loaded(Result<String, String>),
     Retry,
     Answer(bool),
     /// Answers the question for the value.

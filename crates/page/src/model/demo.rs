@@ -83,7 +83,7 @@ pub struct Draft {
 
 /// An action in the list of a demo's lines. A number is a line's position in the recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum DemoMsg {
+pub enum DemoAction {
     /// Opens the field for a line, or with `None` closes it.
     Write(Option<Draft>),
     /// Puts the field's text into the demo.

@@ -60,7 +60,7 @@ pub enum RowPosition {
 
 /// A user action in the event list.
 #[derive(Clone, Debug, PartialEq)]
-pub enum EventListMsg {
+pub enum EventListAction {
     /// Replaces the filter.
     Filter(Filter),
     /// Pages to earlier events.

@@ -6,7 +6,7 @@ use crate::why::{Subject, Why};
 
 /// A user action in the "Why?" view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExplainMsg {
+pub enum ExplainAction {
     /// Explains the selection, or the caption if nothing is selected. Asking again closes the answer.
     Selected,
     /// Explains the selected message, or else the event in the caption.

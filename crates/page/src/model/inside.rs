@@ -38,7 +38,7 @@ pub struct Viewpoint {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum InsideMsg {
+pub enum InsideAction {
     /// Goes to the server's next or previous decision, or covers or uncovers one check.
     Step(Direction),
     /// Goes to the arrival of a message.

@@ -7,30 +7,32 @@
 use Group::{Between, Clusters, Console, Lessons, Screen, Servers, Time};
 
 use crate::base::direction::Direction;
-use crate::model::branches::BranchMsg;
+use crate::model::action::{
+    Action, Command, DownloadAction, FieldAction, HistoryAction, OpenAction, PageAction, RingAction,
+    SeekAction, SelectableKind, TimeAction, ToolAction, UserAction,
+};
+use crate::model::branches::BranchAction;
 use crate::model::editing::Edit;
-use crate::model::event_list::EventListMsg;
-use crate::model::explain::ExplainMsg;
+use crate::model::event_list::EventListAction;
+use crate::model::explain::ExplainAction;
 use crate::model::layout::{Section, Tool};
-use crate::model::lesson::LessonMsg;
-use crate::model::msg::{Msg, SelectableKind, UserAction};
+use crate::model::lesson::LessonAction;
 use crate::model::panes::Pane;
-use crate::model::runs::RunsMsg;
+use crate::model::runs::RunsAction;
 use crate::model::screen::Dialog;
-use crate::model::sharing::ShareMsg;
-use crate::model::stage::StageMsg;
+use crate::model::sharing::ShareAction;
 
 use crate::model::press::{Focus, KeyPress};
 
 /// An action that a shortcut or the palette can run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Action {
+pub struct NamedAction {
     /// The label shown to the user.
     pub name: &'static str,
     pub group: Group,
     /// The shortcuts, as DOM key names with an optional prefix `Shift+` or `Mod+` (Ctrl or ⌘).
     pub keys: &'static [&'static str],
-    pub msg: Msg,
+    pub msg: Action,
 }
 
 /// A category of actions.
@@ -68,121 +70,191 @@ impl Group {
     }
 }
 
-const fn action(group: Group, name: &'static str, keys: &'static [&'static str], msg: Msg) -> Action {
-    Action { name, group, keys, msg }
+const fn action(group: Group, name: &'static str, keys: &'static [&'static str], msg: Action) -> NamedAction {
+    NamedAction { name, group, keys, msg }
 }
 
 /// All actions that do not depend on the run.
-pub const ACTIONS: &[Action] = &[
-    action(Time, "Play or pause", &["Space", "."], Msg::PlayOrPause),
-    action(Time, "Next event", &["ArrowRight"], Msg::Step(Direction::Onward)),
-    action(Time, "Previous event", &["ArrowLeft"], Msg::Step(Direction::Back)),
-    action(Time, "Next turning point", &["Shift+ArrowRight"], Msg::Turn(Direction::Onward)),
-    action(Time, "Previous turning point", &["Shift+ArrowLeft"], Msg::Turn(Direction::Back)),
-    action(Time, "Slower", &["["], Msg::Slower),
-    action(Time, "Faster", &["]"], Msg::Faster),
-    action(Time, "Undo", &["Mod+z"], Msg::Fork(BranchMsg::Undo)),
-    action(Time, "Redo", &["Mod+Shift+z", "Mod+y"], Msg::Fork(BranchMsg::Redo)),
-    action(Time, "Branches of this run, to open and compare", &[], Msg::Show(Dialog::Branches)),
-    action(Time, "Share this run", &[], Msg::Share(ShareMsg::Show)),
+pub const ACTIONS: &[NamedAction] = &[
+    action(Time, "Play or pause", &["Space", "."], Action::Time(TimeAction::PlayOrPause)),
+    action(Time, "Next event", &["ArrowRight"], Action::Seek(SeekAction::Step(Direction::Onward))),
+    action(Time, "Previous event", &["ArrowLeft"], Action::Seek(SeekAction::Step(Direction::Back))),
+    action(
+        Time,
+        "Next turning point",
+        &["Shift+ArrowRight"],
+        Action::Seek(SeekAction::GoToTurningPoint(Direction::Onward)),
+    ),
+    action(
+        Time,
+        "Previous turning point",
+        &["Shift+ArrowLeft"],
+        Action::Seek(SeekAction::GoToTurningPoint(Direction::Back)),
+    ),
+    action(Time, "Slower", &["["], Action::Time(TimeAction::Slower)),
+    action(Time, "Faster", &["]"], Action::Time(TimeAction::Faster)),
+    action(Time, "Undo", &["Mod+z"], Action::Branch(BranchAction::Undo)),
+    action(Time, "Redo", &["Mod+Shift+z", "Mod+y"], Action::Branch(BranchAction::Redo)),
+    action(Time, "Branches of this run, to open and compare", &[], Action::Show(Dialog::Branches)),
+    action(Time, "Share this run", &[], Action::Share(ShareAction::Show)),
     action(
         Time,
         "Assignment: a link that locks settings, faults or solutions",
         &[],
-        Msg::Share(ShareMsg::Assign),
+        Action::Share(ShareAction::Assign),
     ),
-    action(Time, "Zoom into the history", &["+", "="], Msg::Zoom { factor: 0.5, x: None }),
-    action(Time, "Zoom out of the history", &["-"], Msg::Zoom { factor: 2.0, x: None }),
-    action(Time, "Show the whole run, or zoom back in", &["0"], Msg::Whole),
-    action(Time, "Scroll the history left", &["<", ","], Msg::Pan(-200.0)),
-    action(Time, "Scroll the history right", &[">"], Msg::Pan(200.0)),
-    action(Time, "Go to the start", &["Home"], Msg::Start),
-    action(Time, "Go to the latest moment", &["End"], Msg::Latest),
-    action(Time, "Add a caption (a note) at this moment", &["j"], Msg::List(EventListMsg::Write)),
-    action(Time, "Go to the moment before the violation", &[], Msg::BeforeViolation),
-    action(Lessons, "Lessons and challenges", &[], Msg::Learn(LessonMsg::Show)),
-    action(Lessons, "Notes for the lecturer, in a separate window", &[], Msg::OpenNotes),
-    action(Lessons, "Verify a class's result codes", &[], Msg::Learn(LessonMsg::ShowResults(None))),
-    action(Lessons, "Today's challenge: a rule to break", &[], Msg::Learn(LessonMsg::OpenDaily)),
-    action(Lessons, "Next step", &["n"], Msg::Learn(LessonMsg::Next)),
-    action(Lessons, "Previous step", &["b"], Msg::Learn(LessonMsg::Back)),
+    action(
+        Time,
+        "Zoom into the history",
+        &["+", "="],
+        Action::History(HistoryAction::Zoom { factor: 0.5, x: None }),
+    ),
+    action(
+        Time,
+        "Zoom out of the history",
+        &["-"],
+        Action::History(HistoryAction::Zoom { factor: 2.0, x: None }),
+    ),
+    action(Time, "Show the whole run, or zoom back in", &["0"], Action::History(HistoryAction::Whole)),
+    action(Time, "Scroll the history left", &["<", ","], Action::History(HistoryAction::Pan(-200.0))),
+    action(Time, "Scroll the history right", &[">"], Action::History(HistoryAction::Pan(200.0))),
+    action(Time, "Go to the start", &["Home"], Action::Seek(SeekAction::Start)),
+    action(Time, "Go to the latest moment", &["End"], Action::Seek(SeekAction::Latest)),
+    action(Time, "Add a caption (a note) at this moment", &["j"], Action::Events(EventListAction::Write)),
+    action(Time, "Go to the moment before the violation", &[], Action::Seek(SeekAction::BeforeViolation)),
+    action(Lessons, "Lessons and challenges", &[], Action::Lesson(LessonAction::Show)),
+    action(Lessons, "Notes for the lecturer, in a separate window", &[], Action::Page(PageAction::OpenNotes)),
+    action(Lessons, "Verify a class's result codes", &[], Action::Lesson(LessonAction::ShowResults(None))),
+    action(Lessons, "Today's challenge: a rule to break", &[], Action::Lesson(LessonAction::OpenDaily)),
+    action(Lessons, "Next step", &["n"], Action::Lesson(LessonAction::Next)),
+    action(Lessons, "Previous step", &["b"], Action::Lesson(LessonAction::Back)),
     action(
         Lessons,
         "Play to the next stop (also a clicker’s →)",
         &["PageDown"],
-        Msg::Page(Direction::Onward),
+        Action::GoToStop(Direction::Onward),
     ),
-    action(Lessons, "Back to the stop before (also a clicker’s ←)", &["PageUp"], Msg::Page(Direction::Back)),
-    action(Servers, "Crash it, or start it again", &["x"], Msg::Do(UserAction::CrashOrStart)),
-    action(Servers, "Time out now (a leader sends heartbeats)", &["t"], Msg::Do(UserAction::TimeOut)),
-    action(Servers, "Isolate it", &["i"], Msg::Do(UserAction::Isolate)),
-    action(Servers, "Pause or resume it", &[], Msg::Do(UserAction::PauseOrResume)),
-    action(Servers, "Slow its clock to half speed, or reset it", &[], Msg::Do(UserAction::SlowClock)),
-    action(Servers, "Take a snapshot", &[], Msg::Do(UserAction::Snapshot)),
-    action(Servers, "Make it leader", &[], Msg::Do(UserAction::MakeLeader)),
-    action(Servers, "Make it a voter or a learner", &[], Msg::Do(UserAction::Promote)),
-    action(Servers, "Remove it from the cluster", &[], Msg::Do(UserAction::Remove)),
-    action(Clusters, "Heal everything", &["h"], Msg::Do(UserAction::Heal)),
-    action(Clusters, "Partition: group the servers, then press again to split", &["g"], Msg::Part(true)),
-    action(Clusters, "Add a server", &[], Msg::Do(UserAction::AddServer)),
-    action(Clusters, "Set x to the next number", &[], Msg::Do(UserAction::SetX)),
-    action(Between, "Select the next link", &["l"], Msg::SelectNext(SelectableKind::Link)),
-    action(Between, "Select the next message in flight", &["m"], Msg::SelectNext(SelectableKind::Message)),
+    action(
+        Lessons,
+        "Back to the stop before (also a clicker’s ←)",
+        &["PageUp"],
+        Action::GoToStop(Direction::Back),
+    ),
+    action(
+        Servers,
+        "Crash it, or start it again",
+        &["x"],
+        Action::Command(Command::Do(UserAction::CrashOrStart)),
+    ),
+    action(
+        Servers,
+        "Time out now (a leader sends heartbeats)",
+        &["t"],
+        Action::Command(Command::Do(UserAction::TimeOut)),
+    ),
+    action(Servers, "Isolate it", &["i"], Action::Command(Command::Do(UserAction::Isolate))),
+    action(Servers, "Pause or resume it", &[], Action::Command(Command::Do(UserAction::PauseOrResume))),
+    action(
+        Servers,
+        "Slow its clock to half speed, or reset it",
+        &[],
+        Action::Command(Command::Do(UserAction::SlowClock)),
+    ),
+    action(Servers, "Take a snapshot", &[], Action::Command(Command::Do(UserAction::Snapshot))),
+    action(Servers, "Make it leader", &[], Action::Command(Command::Do(UserAction::MakeLeader))),
+    action(Servers, "Make it a voter or a learner", &[], Action::Command(Command::Do(UserAction::Promote))),
+    action(Servers, "Remove it from the cluster", &[], Action::Command(Command::Do(UserAction::Remove))),
+    action(Clusters, "Heal everything", &["h"], Action::Command(Command::Do(UserAction::Heal))),
+    action(
+        Clusters,
+        "Partition: group the servers, then press again to split",
+        &["g"],
+        Action::Ring(RingAction::StartGrouping),
+    ),
+    action(Clusters, "Add a server", &[], Action::Command(Command::Do(UserAction::AddServer))),
+    action(Clusters, "Set x to the next number", &[], Action::Command(Command::Do(UserAction::SetX))),
+    action(
+        Between,
+        "Select the next link",
+        &["l"],
+        Action::Ring(RingAction::SelectNext(SelectableKind::Link)),
+    ),
+    action(
+        Between,
+        "Select the next message in flight",
+        &["m"],
+        Action::Ring(RingAction::SelectNext(SelectableKind::Message)),
+    ),
     action(
         Between,
         "Cut the link (repeat to change direction or heal), or copy the message",
         &["c"],
-        Msg::Do(UserAction::CutOrCopy),
+        Action::Command(Command::Do(UserAction::CutOrCopy)),
     ),
-    action(Between, "Hold or release the message", &["k"], Msg::Do(UserAction::Hold)),
-    action(Between, "Delay the message: it takes twice as long", &["e"], Msg::Do(UserAction::Delay)),
-    action(Between, "Deliver the message now", &["r"], Msg::Do(UserAction::Deliver)),
-    action(Between, "Drop the message", &["Delete"], Msg::Do(UserAction::Drop)),
+    action(Between, "Hold or release the message", &["k"], Action::Command(Command::Do(UserAction::Hold))),
+    action(
+        Between,
+        "Delay the message: it takes twice as long",
+        &["e"],
+        Action::Command(Command::Do(UserAction::Delay)),
+    ),
+    action(Between, "Deliver the message now", &["r"], Action::Command(Command::Do(UserAction::Deliver))),
+    action(Between, "Drop the message", &["Delete"], Action::Command(Command::Do(UserAction::Drop))),
     action(
         Between,
         "Why? Explain the selection, or what just happened",
         &["w"],
-        Msg::Ask(ExplainMsg::Selected),
+        Action::Explain(ExplainAction::Selected),
     ),
-    action(Console, "Type a command", &["/"], Msg::GoToCommand),
-    action(Console, "Copy the console", &[], Msg::Edit(Edit::Copy)),
-    action(Console, "Clear the console", &[], Msg::Edit(Edit::Clear)),
-    action(Screen, "Do anything: search all actions", &["Mod+k"], Msg::Show(Dialog::Palette)),
-    action(Screen, "All keys", &["?"], Msg::Show(Dialog::Keys)),
-    action(Screen, "Presenter view, for a projector", &["p"], Msg::Present),
-    action(Screen, "Dark or light", &["d"], Msg::ChangeTheme),
-    action(Screen, "Appearance and shortcuts", &[], Msg::Show(Dialog::Look)),
-    action(Screen, "Hide or show the tool", &["\\"], Msg::Fold),
-    action(Screen, "Close or deselect", &["Escape"], Msg::Escape),
-    action(Screen, "Show the console", &[], Msg::Stage(StageMsg::OpenTool(Tool::Commands))),
-    action(Screen, "Show or hide the history", &["v"], Msg::Toggle(Pane::History)),
-    action(Screen, "Show or hide Inside, the inspector", &[], Msg::Toggle(Pane::Inspector)),
-    action(Screen, "Show or hide the legend", &[], Msg::Toggle(Pane::Legend)),
-    action(Screen, "All scenarios", &[], Msg::Show(Dialog::Scenarios)),
-    action(Screen, "Start over", &[], Msg::Stage(StageMsg::OpeningScreen)),
-    action(Clusters, "Health: term, leader, majority and invariants", &[], Msg::Show(Dialog::Health)),
-    action(Clusters, "Why? The cause of repeated elections, or of a write that hangs", &[], Msg::Explain),
-    action(Screen, "Show the events", &[], Msg::Stage(StageMsg::OpenTool(Tool::Events))),
-    action(Screen, "Show the faults", &[], Msg::Stage(StageMsg::OpenSection(Section::Faults))),
-    action(Screen, "Show the settings", &[], Msg::Stage(StageMsg::OpenSection(Section::AllSettings))),
-    action(Screen, "Show the figures", &[], Msg::Stage(StageMsg::OpenTool(Tool::Figures))),
-    action(Screen, "Show the rules", &[], Msg::Stage(StageMsg::OpenTool(Tool::Rules))),
-    action(Screen, "Show the clients", &[], Msg::Stage(StageMsg::OpenSection(Section::Clients))),
-    action(Screen, "Open a run or a file; name, export, import", &[], Msg::Show(Dialog::Runs)),
-    action(Screen, "New run", &[], Msg::Runs(RunsMsg::New)),
-    action(Screen, "New run of another size, with clients or a seed", &[], Msg::Show(Dialog::NewRun)),
-    action(Screen, "Export the run as a .raft file", &[], Msg::Runs(RunsMsg::Export)),
-    action(Screen, "Save the figures as CSV", &[], Msg::SaveFigures),
-    action(Screen, "About Raftarium: version and licence", &[], Msg::Show(Dialog::About)),
-    action(Screen, "Save a view as a picture, SVG or PNG", &[], Msg::Show(Dialog::Picture)),
-    action(Screen, "Export the clients' history as JSON", &[], Msg::Runs(RunsMsg::ExportHistory)),
+    action(Console, "Type a command", &["/"], Action::Field(FieldAction::Focus)),
+    action(Console, "Copy the console", &[], Action::Edit(Edit::Copy)),
+    action(Console, "Clear the console", &[], Action::Edit(Edit::Clear)),
+    action(Screen, "Do anything: search all actions", &["Mod+k"], Action::Show(Dialog::Palette)),
+    action(Screen, "All keys", &["?"], Action::Show(Dialog::Keys)),
+    action(Screen, "Presenter view, for a projector", &["p"], Action::Page(PageAction::Present)),
+    action(Screen, "Dark or light", &["d"], Action::Page(PageAction::ChangeTheme)),
+    action(Screen, "Appearance and shortcuts", &[], Action::Show(Dialog::Look)),
+    action(Screen, "Hide or show the tool", &["\\"], Action::Tool(ToolAction::Fold)),
+    action(Screen, "Close or deselect", &["Escape"], Action::Escape),
+    action(Screen, "Show the console", &[], Action::Tool(ToolAction::Open(Tool::Commands))),
+    action(Screen, "Show or hide the history", &["v"], Action::Tool(ToolAction::Toggle(Pane::History))),
+    action(
+        Screen,
+        "Show or hide Inside, the inspector",
+        &[],
+        Action::Tool(ToolAction::Toggle(Pane::Inspector)),
+    ),
+    action(Screen, "Show or hide the legend", &[], Action::Tool(ToolAction::Toggle(Pane::Legend))),
+    action(Screen, "All scenarios", &[], Action::Show(Dialog::Scenarios)),
+    action(Screen, "Start over", &[], Action::Open(OpenAction::OpeningScreen)),
+    action(Clusters, "Health: term, leader, majority and invariants", &[], Action::Show(Dialog::Health)),
+    action(
+        Clusters,
+        "Why? The cause of repeated elections, or of a write that hangs",
+        &[],
+        Action::Tool(ToolAction::Explain),
+    ),
+    action(Screen, "Show the events", &[], Action::Tool(ToolAction::Open(Tool::Events))),
+    action(Screen, "Show the faults", &[], Action::Tool(ToolAction::OpenSection(Section::Faults))),
+    action(Screen, "Show the settings", &[], Action::Tool(ToolAction::OpenSection(Section::AllSettings))),
+    action(Screen, "Show the figures", &[], Action::Tool(ToolAction::Open(Tool::Figures))),
+    action(Screen, "Show the rules", &[], Action::Tool(ToolAction::Open(Tool::Rules))),
+    action(Screen, "Show the clients", &[], Action::Tool(ToolAction::OpenSection(Section::Clients))),
+    action(Screen, "Open a run or a file; name, export, import", &[], Action::Show(Dialog::Runs)),
+    action(Screen, "New run", &[], Action::Open(OpenAction::New)),
+    action(Screen, "New run of another size, with clients or a seed", &[], Action::Show(Dialog::NewRun)),
+    action(Screen, "Export the run as a .raft file", &[], Action::Runs(RunsAction::Export)),
+    action(Screen, "Save the figures as CSV", &[], Action::Download(DownloadAction::Figures)),
+    action(Screen, "About Raftarium: version and licence", &[], Action::Show(Dialog::About)),
+    action(Screen, "Save a view as a picture, SVG or PNG", &[], Action::Show(Dialog::Picture)),
+    action(Screen, "Export the clients' history as JSON", &[], Action::Runs(RunsAction::ExportHistory)),
 ];
 
 /// The key label and description of the shortcuts that select a server.
 pub const SELECT_SERVER_HELP: (&str, &str) = ("1 … 9", "Select a server");
 
 /// Returns the message for a key press, or `None` if the browser should handle it.
-pub fn message_for(press: &KeyPress) -> Option<Msg> {
+pub fn message_for(press: &KeyPress) -> Option<Action> {
     let key = if press.key == " " { "Space" } else { &press.key };
     let ours = match press.on {
         // In a text field, undo and redo apply to the text.
@@ -202,7 +274,7 @@ pub fn message_for(press: &KeyPress) -> Option<Msg> {
         return None;
     }
     if let (false, Ok(place @ 1..=9)) = (press.command, key.parse::<usize>()) {
-        return Some(Msg::SelectNth(place - 1));
+        return Some(Action::Ring(RingAction::SelectNth(place - 1)));
     }
     let found =
         ACTIONS.iter().find(|action| action.keys.iter().any(|chord| matches_chord(chord, key, press)));
@@ -213,7 +285,7 @@ pub fn message_for(press: &KeyPress) -> Option<Msg> {
 ///
 /// Clickers send Page Down and Page Up or the arrows, and B or a full stop to blank the screen. They must work whichever
 /// control was used last. `has_text` says whether the focus is in a field with text, which needs its arrows.
-pub fn message_while_presenting(press: &KeyPress, has_text: bool) -> Option<Msg> {
+pub fn message_while_presenting(press: &KeyPress, has_text: bool) -> Option<Action> {
     if press.command || has_text || press.on == Focus::Dialog {
         return None;
     }
@@ -225,13 +297,13 @@ pub fn message_while_presenting(press: &KeyPress, has_text: bool) -> Option<Msg>
         "ArrowDown" if is_free => Direction::Onward,
         "ArrowUp" if is_free => Direction::Back,
         "b" | "B" | "o" | "O" | "+" | "=" | "-" if press.on == Focus::Text => return None,
-        "+" | "=" => return press.letters.then_some(Msg::Stage(StageMsg::EnlargeText)),
-        "-" => return press.letters.then_some(Msg::Stage(StageMsg::ShrinkText)),
-        "o" | "O" => return press.letters.then_some(Msg::Stage(StageMsg::SwitchProse)),
-        "b" | "B" | "." => return press.letters.then_some(Msg::Stage(StageMsg::Blank)),
+        "+" | "=" => return press.letters.then_some(Action::Page(PageAction::EnlargeText)),
+        "-" => return press.letters.then_some(Action::Page(PageAction::ShrinkText)),
+        "o" | "O" => return press.letters.then_some(Action::Page(PageAction::SwitchProse)),
+        "b" | "B" | "." => return press.letters.then_some(Action::Page(PageAction::Blank)),
         _ => return None,
     };
-    Some(if press.shift { Msg::Step(direction) } else { Msg::Page(direction) })
+    Some(if press.shift { Action::Seek(SeekAction::Step(direction)) } else { Action::GoToStop(direction) })
 }
 
 /// Names a clicker's blank keys as an American keyboard does; other keys stay as they are.
@@ -261,9 +333,9 @@ pub fn is_typed_text(text: &str) -> bool {
 
 /// Returns what a key does in a comparison, which has the presenter view's keys although it is a dialog. `press.on` is the
 /// kind of the control that has the focus.
-pub fn message_in_comparison(press: &KeyPress) -> Option<Msg> {
+pub fn message_in_comparison(press: &KeyPress) -> Option<Action> {
     let plays = press.key == " " && press.on != Focus::Button;
-    message_while_presenting(press, false).or(plays.then_some(Msg::PlayOrPause))
+    message_while_presenting(press, false).or(plays.then_some(Action::Time(TimeAction::PlayOrPause)))
 }
 
 /// The key that was pressed, whichever character the keyboard's layout gives it.
@@ -356,7 +428,7 @@ pub fn label(chord: &str) -> String {
 }
 
 /// Returns a button's tooltip: `name`, with the shortcut for `msg` if there is one.
-pub fn tooltip(name: &str, msg: &Msg) -> String {
+pub fn tooltip(name: &str, msg: &Action) -> String {
     let action = ACTIONS.iter().find(|action| action.msg == *msg);
     match action.and_then(|action| action.keys.first()) {
         Some(chord) => format!("{name} ({})", label(chord)),
@@ -372,7 +444,7 @@ mod tests {
         KeyPress { key: key.into(), shift: false, command: false, on, letters: true }
     }
 
-    fn check(key: &str, on: Focus, expected: Option<Msg>) {
+    fn check(key: &str, on: Focus, expected: Option<Action>) {
         assert_eq!(message_for(&press(key, on)), expected, "{key} on {on:?}");
     }
 
@@ -410,22 +482,25 @@ mod tests {
 
     #[test]
     fn letters_are_shortcuts_except_in_text_fields() {
-        check("x", Focus::Page, Some(Msg::Do(UserAction::CrashOrStart)));
-        check("X", Focus::Button, Some(Msg::Do(UserAction::CrashOrStart)));
+        check("x", Focus::Page, Some(Action::Command(Command::Do(UserAction::CrashOrStart))));
+        check("X", Focus::Button, Some(Action::Command(Command::Do(UserAction::CrashOrStart))));
         check("x", Focus::Text, None);
-        check("3", Focus::Page, Some(Msg::SelectNth(2)));
-        check("0", Focus::Page, Some(Msg::Whole));
+        check("3", Focus::Page, Some(Action::Ring(RingAction::SelectNth(2))));
+        check("0", Focus::Page, Some(Action::History(HistoryAction::Whole)));
         check("F1", Focus::Page, None);
         let shifted = |key: &str| message_for(&KeyPress { shift: true, ..press(key, Focus::Page) });
-        assert_eq!(shifted("?"), Some(Msg::Show(Dialog::Keys)));
-        assert_eq!(shifted("ArrowRight"), Some(Msg::Turn(Direction::Onward)));
+        assert_eq!(shifted("?"), Some(Action::Show(Dialog::Keys)));
+        assert_eq!(
+            shifted("ArrowRight"),
+            Some(Action::Seek(SeekAction::GoToTurningPoint(Direction::Onward)))
+        );
     }
 
     #[test]
     fn ctrl_matches_only_its_own_shortcuts() {
         let with_ctrl = |key: &str, on| message_for(&KeyPress { command: true, ..press(key, on) });
-        assert_eq!(with_ctrl("k", Focus::Text), Some(Msg::Show(Dialog::Palette)));
-        assert_eq!(with_ctrl("K", Focus::Page), Some(Msg::Show(Dialog::Palette)));
+        assert_eq!(with_ctrl("k", Focus::Text), Some(Action::Show(Dialog::Palette)));
+        assert_eq!(with_ctrl("K", Focus::Page), Some(Action::Show(Dialog::Palette)));
         assert_eq!(with_ctrl("k", Focus::Dialog), None);
         for key in ["x", "1", "ArrowLeft", "c"] {
             assert_eq!(with_ctrl(key, Focus::Page), None, "{key} is the browser's");
@@ -446,15 +521,15 @@ mod tests {
 
     #[test]
     fn a_control_keeps_the_keys_it_understands() {
-        check(" ", Focus::Page, Some(Msg::PlayOrPause));
+        check(" ", Focus::Page, Some(Action::Time(TimeAction::PlayOrPause)));
         check(" ", Focus::Button, None);
-        check("ArrowLeft", Focus::Button, Some(Msg::Step(Direction::Back)));
+        check("ArrowLeft", Focus::Button, Some(Action::Seek(SeekAction::Step(Direction::Back))));
         check("ArrowLeft", Focus::Choice, None);
         check("ArrowLeft", Focus::Slider, None);
         check("ArrowLeft", Focus::Wide, None);
-        check("End", Focus::Wide, Some(Msg::Latest));
-        check(" ", Focus::Slider, Some(Msg::PlayOrPause));
-        check("Escape", Focus::Text, Some(Msg::Escape));
+        check("End", Focus::Wide, Some(Action::Seek(SeekAction::Latest)));
+        check(" ", Focus::Slider, Some(Action::Time(TimeAction::PlayOrPause)));
+        check("Escape", Focus::Text, Some(Action::Escape));
         check("Escape", Focus::Dialog, None);
     }
 
@@ -472,9 +547,12 @@ mod tests {
 
     #[test]
     fn a_tooltip_names_the_key() {
-        assert_eq!(tooltip("Heal", &Msg::Do(UserAction::Heal)), "Heal (H)");
-        assert_eq!(tooltip("Next event", &Msg::Step(Direction::Onward)), "Next event (→)");
-        assert_eq!(tooltip("Add server", &Msg::Do(UserAction::AddServer)), "Add server");
+        assert_eq!(tooltip("Heal", &Action::Command(Command::Do(UserAction::Heal))), "Heal (H)");
+        assert_eq!(
+            tooltip("Next event", &Action::Seek(SeekAction::Step(Direction::Onward))),
+            "Next event (→)"
+        );
+        assert_eq!(tooltip("Add server", &Action::Command(Command::Do(UserAction::AddServer))), "Add server");
         assert_eq!(label("Mod+k"), "Ctrl/⌘ K");
         assert_eq!(label("+"), "+");
         assert_eq!(label("Shift+ArrowLeft"), "Shift ←");

@@ -8,9 +8,7 @@ use std::rc::Rc;
 
 use crate::base::direction::Direction;
 use crate::model::lecture::item::Item;
-use crate::model::msg::Msg;
 use crate::model::plan;
-use crate::model::stage::StageMsg;
 use crate::raft::Time;
 
 /// The visitor's lecture, and the open place's part in a lecture.
@@ -104,7 +102,7 @@ pub struct NamedRun {
 
 /// An action on a lecture.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LectureMsg {
+pub enum LectureAction {
     Add(Item),
     /// Adds the open run. The press that sends this message may also end the typing of the run's new name.
     AddOpenRun,
@@ -134,21 +132,8 @@ pub enum LectureMsg {
     Keep {
         presents: bool,
     },
-    /// The browser has stored the received runs under these names.
-    Kept {
-        names: Vec<String>,
-        presents: bool,
-    },
     /// Declines the received lecture, or the replacement by a plan.
     Decline,
-    /// Shows the outcome of sharing or keeping a lecture.
-    Report(String),
-}
-
-impl LectureMsg {
-    pub fn wrap(self) -> Msg {
-        Msg::Stage(StageMsg::Lecture(Box::new(self)))
-    }
 }
 
 impl Cursor {

@@ -21,7 +21,7 @@ use crate::lesson::means::Means;
 use crate::lesson::pasted::{Author, Submission};
 use crate::lesson::verdict::Confirmed;
 use crate::lesson::view::View;
-use crate::model::decide::PracticeMsg;
+use crate::model::decide::PracticeAction;
 use crate::model::lesson::data::{Definitions, Index};
 use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, StepState};
@@ -103,8 +103,8 @@ pub struct Review {
 }
 
 impl Review {
-    pub fn ask_again(&self) -> PracticeMsg {
-        PracticeMsg::AskAgain(self.lesson.id.clone(), self.lesson.steps[self.step].id.clone())
+    pub fn ask_again(&self) -> PracticeAction {
+        PracticeAction::AskAgain(self.lesson.id.clone(), self.lesson.steps[self.step].id.clone())
     }
 }
 
@@ -136,7 +136,7 @@ pub struct Results {
 
 /// An action in the list of marks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MarksMsg {
+pub enum MarksAction {
     SetHomework(String),
     /// Ticks or unticks the column with this id among those that identify a student.
     ToggleColumn(String),
@@ -339,7 +339,7 @@ impl LessonState {
 
 /// A message about lessons.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LessonMsg {
+pub enum LessonAction {
     /// Shows the panel.
     Show,
     /// Opens a lesson, step or challenge.
@@ -372,14 +372,10 @@ pub enum LessonMsg {
     Explain(&'static str, String),
     /// Closes that entry.
     CloseAside,
-    /// Delivers a file, or the reason why it failed to load.
-    Loaded { file: String, text: Result<String, String> },
     /// Requests everything again that failed to load.
     Retry,
     /// Copies a challenge's result code.
     CopyCode,
-    /// Merges a progress file, or reports why it couldn't be read.
-    Import(Result<String, String>),
     /// Adds a server to the answer, or removes it.
     Pick(ServerId),
     /// Adds a server to the answer because a drag touched it.
@@ -388,16 +384,12 @@ pub enum LessonMsg {
     AnswerPicked,
     /// Lets time pass in a task until the goal is reached or nothing more happens.
     Wait,
-    /// Reports the local date, in days since 1970, and loads what is offered on that day.
-    Today(u32),
     /// Opens the question that was missed in an earlier visit.
     OpenReview,
     /// Opens today's challenge.
     OpenDaily,
     /// Opens the table of result codes, with this pasted text if any.
     ShowResults(Option<String>),
-    /// Judges a few more codes of the table. Small batches keep the page responsive.
-    JudgeNext,
     /// Copies a link that checks the open challenge's code.
     CopyResultLink,
 }

@@ -19,17 +19,6 @@ pub struct LessonPreview {
     pub received_link: Option<String>,
 }
 
-/// A message about the drafts.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PreviewMsg {
-    /// The folder was read. Holds JSON with its name and either its texts and fallback files, or an error.
-    Read(String),
-    /// The worker's result, or `None` if the worker failed.
-    Judged(Option<String>),
-    /// Returns to the course.
-    Leave,
-}
-
 impl LessonPreview {
     /// Returns a rendered file by its name without the extension.
     pub fn file(&self, name: &str) -> Option<&String> {

@@ -7,9 +7,9 @@ use crate::recording::{Feed, Player};
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 
-/// A report from the cluster, or a press on the bar that describes it.
+/// A report from the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LiveMsg {
+pub enum LiveReport {
     /// A whole recording, which replaces the earlier one.
     Run(String),
     /// The recording's next lines.
@@ -22,7 +22,12 @@ pub enum LiveMsg {
     Disconnected {
         is_busy: bool,
     },
-    Answered(Statement, Reply),
+    Answered(Statement, OrderReply),
+}
+
+/// A press on the bar that describes the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LiveAction {
     /// Shows the real cluster as it is now.
     Return,
     /// Plays the highlight again, slowly.
@@ -32,7 +37,7 @@ pub enum LiveMsg {
 
 /// What became of a statement that was sent to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reply {
+pub enum OrderReply {
     Done(String),
     Failed(String),
     /// These servers can't do it, but the simulator can.

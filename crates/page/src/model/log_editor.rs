@@ -27,7 +27,7 @@ pub struct LogEditor {
 
 /// An action in the log editor. Servers are counted from 0, and indexes from 1.
 #[derive(Clone, Debug, PartialEq)]
-pub enum LogEditorMsg {
+pub enum LogEditorAction {
     /// Sets the term of the entry at `index`. If the log is too short, it is extended with entries of this term.
     SetTerm { server: usize, index: usize, term: usize },
     /// Removes an entry and all after it.

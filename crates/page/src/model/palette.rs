@@ -6,7 +6,7 @@ use crate::base::direction::Direction;
 
 /// A user action in the palette.
 #[derive(Clone, Debug, PartialEq)]
-pub enum PaletteMsg {
+pub enum PaletteAction {
     /// Replaces the query.
     Query(String),
     /// Selects the next or previous result.

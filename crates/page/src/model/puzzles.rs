@@ -42,13 +42,11 @@ pub enum Disclosure {
 
 /// A user action in the log puzzles.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PuzzleMsg {
+pub enum PuzzleAction {
     /// Opens an example of a typed table.
     Show,
     /// Replaces the text of the typed table.
     Type(String),
-    /// Delivers the result of a search that took several slices.
-    Solved(Box<Solution>),
     /// Adds a server to the guess, or removes it.
     Pick(usize),
     /// Answers the puzzle. `None` shows the answer without a guess.

@@ -43,37 +43,33 @@ pub struct SavedRunInfo {
 
 /// A user action on runs, or a result from storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RunsMsg {
-    /// The open run was saved under this new name, because another tab has changed the original.
-    Moved(String),
-    /// Starts a new default cluster.
-    New,
-    /// Starts a run from a script.
-    Begin { name: Option<String>, script: String, play: bool },
-    /// Play the scenario of this name from its beginning.
-    Scenario(&'static str),
+pub enum RunsAction {
     /// Renames the open run.
     Name(String),
-    /// Loads a saved run.
-    Open(String),
-    /// The text of a saved run or a file, or the reason why it could not be read.
-    Opened { name: String, text: Result<String, String> },
     /// Deletes a saved run.
-    Forget(String),
+    Delete(String),
     /// Brings back the run that was deleted last.
     UndoDeletion,
     /// Asks the user for a file to open.
     Import,
     /// Saves the open run to a file that the user chooses.
     SaveAs,
-    /// The status message after `SaveAs`.
-    Saved(String),
     /// Downloads the open run.
     Export,
     /// Downloads the open run in another program's format.
-    Tell(Form),
+    ExportTrace(Form),
     /// Downloads the clients' history.
     ExportHistory,
+    /// Replaces the text of a script with wrong lines, or with `None` closes it.
+    EditDraft(Option<String>),
+    /// Brings back the text of a script that was closed.
+    RestoreDraft {
+        name: String,
+        text: String,
+    },
+    /// Gives up the open run's changes, which the storage has refused.
+    Discard,
+    SaveBackup,
 }
 
 /// Returns the first name that is not taken among `first`, `stem 2`, `stem 3` and so on.

@@ -68,7 +68,7 @@ pub struct Cases {
 
 /// A user action on the open script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ScriptMsg {
+pub enum ScriptAction {
     /// Runs the next line.
     Next,
     /// Runs all remaining lines.

@@ -2,7 +2,7 @@
 
 pub mod worker;
 
-use crate::model::search::worker::{BestRun, WorkerReport};
+use crate::model::search::worker::BestRun;
 use crate::raft::rules::Rule;
 use crate::words::language::{name_rule, phrase};
 
@@ -57,7 +57,7 @@ pub enum SearchStatus {
 
 /// A user action or a report from the worker.
 #[derive(Clone, Debug, PartialEq)]
-pub enum SearchMsg {
+pub enum SearchAction {
     /// Filters the list of rules.
     Filter(String),
     /// Sets the cluster size.
@@ -71,8 +71,6 @@ pub enum SearchMsg {
     Cancel,
     /// Stops and opens the best run found so far.
     Take,
-    /// A report from the worker, or `None` if it failed.
-    Told(Option<WorkerReport>),
 }
 
 impl Default for SearchState {

@@ -30,7 +30,7 @@ pub struct Sharing {
 
 /// A user action in the Share dialog.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ShareMsg {
+pub enum ShareAction {
     /// Opens the dialog.
     Show,
     /// Opens the dialog with this option toggled.
@@ -49,8 +49,6 @@ pub enum ShareMsg {
     Assign,
     /// Toggles one of the assignment's locks.
     Lock(Lock),
-    /// Reports whether copying succeeded.
-    Copied(bool),
     /// Downloads the link to a lesson of one's own as a file.
     SaveLesson,
 }

@@ -3,19 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::model::activity::HistoryEntry;
-use crate::model::compare_runs::WhatIfMsg;
-use crate::model::decide::PracticeMsg;
-use crate::model::demo::DemoMsg;
-use crate::model::inside::InsideMsg;
-use crate::model::layout::{Section, Shelf, Tool};
-use crate::model::lecture::LectureMsg;
-use crate::model::lesson::MarksMsg;
-use crate::model::log_editor::{LogEditor, LogEditorMsg};
+use crate::model::log_editor::LogEditor;
 use crate::model::queue::Queue;
-use crate::model::screen::{LanguageChoice, TextSize};
-use crate::model::storage::StorageMsg;
-use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
@@ -131,99 +120,4 @@ pub enum Help {
     Overview,
     /// The text of one topic.
     Topic(String),
-}
-
-/// Any message that the page has gained since [`Msg`](super::msg::Msg) was frozen, which can't get new variants.
-///
-/// The first ones come from the command field, the action buttons and the menus. The others carry whole features, such as the
-/// storage, lectures, marks and the browser's history. `update` in `first_screen/stage.rs` passes each to its handler.
-#[derive(Clone, Debug, PartialEq)]
-pub enum StageMsg {
-    /// Runs the line in the field.
-    Submit,
-    /// Runs the commands of a button, one on each line.
-    Run(String),
-    /// Lets time pass until the visitor's requests have their answers.
-    SkipToAnswers,
-    /// Shows the red line again after it has shrunk to a mark.
-    ReopenAlarm,
-    /// Adds the next server.
-    AddServer,
-    /// Takes the command with this id out of the queue.
-    CancelWaiting(usize),
-    /// Runs the waiting command with this id without waiting any longer.
-    SendNow(usize),
-    /// Runs the lines that are offered in place of a refused paste.
-    RunRest,
-    /// Begins the command that stores the visitor's name.
-    AskName,
-    /// Sends further commands to this leader.
-    Target(ServerId),
-    /// Switches between the paper's words and everyday ones.
-    SwitchWords,
-    /// Shows all actions of the selection, or only the main ones.
-    ExpandMenu(bool),
-    /// Opens the tool *Settings*.
-    ShowNetwork,
-    /// Closes the open tool.
-    CloseDialog,
-    /// Starts over with this number of servers.
-    FreshCluster(u16),
-    /// Opens the log editor with the present logs.
-    EditLogs,
-    /// An action in the log editor.
-    LogEditor(LogEditorMsg),
-    /// Replays a recent repair of a follower's log with the setting `back-up=entry`, so that the leader lowers
-    /// nextIndex by one entry at a time.
-    RepairByEntry,
-    /// Opens the ending of Figure 8 that has this id.
-    OpenEnding(&'static str),
-    /// Shows this entry of the glossary, as plain text.
-    Define(String),
-    /// The site's languages have loaded, for the palette.
-    Languages(Vec<LanguageChoice>),
-    /// Chooses the language with this code. The palette's view handles this message, because changing the language
-    /// reloads the page.
-    ChooseLanguage(String),
-    OpenTool(Tool),
-    OpenSection(Section),
-    OpenLibrary(Shelf),
-    /// Opens the story of a script that goes wrong without this rule of Figure 2.
-    RunWithout(Rule, String),
-    /// Switches between the ring and the logs, where a tool leaves room for only one.
-    SwapPicture,
-    /// Lets time pass quickly until a key's deadline, which is at this time.
-    SkipToDeadline(Time),
-    StopSkip,
-    /// Shows the logs that a phone has folded in a lesson, until the step ends.
-    UnfoldLogs,
-    /// Switches whether the field runs each line exactly as it is written.
-    SwitchExactness,
-    /// Goes to the stop of a scenario, a situation or a run with notes. The beginning is stop 0.
-    GoToStop(usize),
-    /// Leaves the lesson or the puzzles for the user's own run.
-    LeaveCourse,
-    Inside(InsideMsg),
-    Practice(PracticeMsg),
-    Lecture(Box<LectureMsg>),
-    WhatIf(Box<WhatIfMsg>),
-    Storage(StorageMsg),
-    Demo(DemoMsg),
-    Marks(MarksMsg),
-    /// Returns from a "what if" to the story.
-    ResumeStory,
-    /// Shows or hides the prose of a presented step.
-    SwitchProse,
-    /// Opens the form *Set homework*.
-    SetHomework,
-    /// Blanks the presenter view, or shows it again.
-    Blank,
-    /// Chooses the size of the presenter view's text.
-    SetTextSize(TextSize),
-    EnlargeText,
-    ShrinkText,
-    /// Starts over with the playing cluster of a first visit.
-    OpeningScreen,
-    /// The browser has gone to this fragment, and to this entry of its history. A link has no entry yet.
-    Arrive(String, Option<HistoryEntry>),
 }

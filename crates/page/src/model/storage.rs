@@ -12,7 +12,7 @@ use crate::model::runs::{SavedRunInfo, TextHash};
 pub struct Pending {
     /// What the page carries out after its next render. These aren't side effects, because `Effect` can't grow.
     pub requests: Vec<Request>,
-    /// The name and the `Runs::seen` of each run whose `Effect::KeepText` is still to come.
+    /// The name and the `Runs::seen` of each run whose `Effect::SaveClosedRun` is still to come.
     pub closing: Vec<(String, Option<TextHash>)>,
     /// The text of each saved run, as the tab last listed or closed it. A place that was left finds its run here.
     /// Nothing is ever stored from here.
@@ -71,12 +71,12 @@ pub enum Request {
     /// Brings back the run that was deleted last.
     RestoreRun,
     /// Stores the runs of a received lecture. With `presents`, it is then presented.
-    KeepLecture {
+    SaveLecture {
         runs: Vec<NamedRun>,
         presents: bool,
     },
     /// Stores the item from which the lecture is resumed.
-    KeepLecturePlace(Cursor),
+    SaveLecturePlace(Cursor),
     SaveBackup,
     MergeBackup(Backup),
 }
@@ -93,16 +93,13 @@ pub struct Backup {
 
 /// A report from the storage, or an action on all that it holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StorageMsg {
-    /// Another tab may have written to the storage.
-    Changed,
+pub enum StorageReport {
     /// What the storage holds, together with this tab's unsaved work.
-    Listed {
-        runs: Vec<SavedRunInfo>,
-        lecture: Vec<Item>,
-        progress: String,
-        is_available: bool,
-    },
+    Listed { runs: Vec<SavedRunInfo>, lecture: Vec<Item>, progress: String, is_available: bool },
+    /// The open run was saved under this new name, because another tab has changed the original.
+    Moved(String),
+    /// The runs of a received lecture are stored under these names.
+    LectureSaved { names: Vec<String>, presents: bool },
     /// The run with this name was left, and is now either saved or pending.
     Closed(String),
     /// The file that was opened is the same as the saved run with this name, so the open run is now that run.
@@ -110,25 +107,7 @@ pub enum StorageMsg {
     /// Another tab has changed or deleted the open run, which has this name.
     Outdated(String),
     /// A deleted run is back under this name.
-    Restored {
-        name: String,
-        reopening: Reopening,
-    },
-    /// A file was read. Unlike in `RunsMsg::Opened`, its name never means a saved run.
-    FileRead {
-        name: String,
-        text: Result<String, String>,
-    },
-    /// The visitor has edited the text of a script with wrong lines, or with `None` has closed it.
-    DraftEdited(Option<String>),
-    /// Brings back the text of a script that was closed.
-    DraftRestored {
-        name: String,
-        text: String,
-    },
-    /// Gives up the open run's changes, which the storage has refused.
-    Discard,
-    SaveBackup,
+    Restored { name: String, reopening: Reopening },
     /// The text of the backup file, or why there can be none.
     BackupWritten(Result<String, String>),
     /// The number of runs that a backup has added; `None` if the storage had no room for them.

@@ -4,9 +4,9 @@
 
 use std::rc::Rc;
 
+use crate::model::action::Action;
 use crate::model::console::line::{ErrorSpan, Line};
 use crate::model::place::SeekTarget;
-use crate::model::stage::StageMsg;
 use crate::raft::{Index, ServerId};
 use crate::recording::Frame;
 use crate::sim::event::EventId;
@@ -116,9 +116,9 @@ pub struct Answer {
     /// Whether the detail is an explanation that needs the room of all answers under the field.
     pub is_explained: bool,
     /// The label and the action of a button for the next step.
-    pub offer: Option<(String, StageMsg)>,
+    pub offer: Option<(String, Action)>,
     /// The action of the button *Send now*; `None` unless the command is a request that waits.
-    pub send_now: Option<StageMsg>,
+    pub send_now: Option<Action>,
 }
 
 impl Answer {

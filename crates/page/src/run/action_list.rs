@@ -5,7 +5,7 @@
 
 use crate::base::selection::Selection;
 use crate::facts::{ClockState, NORMAL_CLOCK_RATE, is_slow_link, running_server};
-use crate::model::msg::UserAction;
+use crate::model::action::UserAction;
 use crate::raft::{Micros, ServerId};
 use crate::run::rewiring::split_off;
 use crate::run::zone::Zone;
@@ -14,7 +14,7 @@ use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
-use crate::story::{self, Action};
+use crate::story::{self, Action as Button};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -136,7 +136,7 @@ pub fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
 
 /// Returns the action that sends the write of the *Write* button to a member that doesn't lead.
 fn write(cluster: &Cluster, id: ServerId) -> ListedAction {
-    let mut statements = story::offer(cluster, Action::Write).statements;
+    let mut statements = story::offer(cluster, Button::Write).statements;
     if let [Statement::Ask { operation, .. }] = &mut statements[..] {
         operation.at = Some(id);
     }

@@ -2,7 +2,7 @@
 
 use crate::base::selection::Selection;
 use crate::model::Model;
-use crate::model::msg::{SelectableKind, UserAction};
+use crate::model::action::{SelectableKind, UserAction};
 use crate::run::action_list;
 use crate::run::set_button::NextSetCommand;
 use crate::sim::statement::{Ends, Party, Statement};

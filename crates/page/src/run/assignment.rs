@@ -2,14 +2,11 @@
 //! them.
 
 use crate::model::Model;
-use crate::model::editing::Edit;
+use crate::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::model::layout::Tool;
-use crate::model::lesson::LessonMsg;
-use crate::model::log_editor::LogEditorMsg;
-use crate::model::msg::Msg;
+use crate::model::lesson::LessonAction;
+use crate::model::log_editor::LogEditorAction;
 use crate::model::notice::Notice;
-use crate::model::runs::RunsMsg;
-use crate::model::stage::StageMsg;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::run::storage::backup;
 use crate::sim::statement::Statement;
@@ -64,7 +61,7 @@ pub fn allows(model: &Model, statement: &Statement) -> Result<(), String> {
 }
 
 /// Returns whether a lock forbids `msg`, and shows a notice if so.
-pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
+pub fn forbids(model: &mut Model, msg: &Action) -> bool {
     let lock = lock_against(model, msg);
     if let Some(lock) = lock {
         model.notice = Some(Notice { text: refusal(lock), offer: None });
@@ -73,16 +70,16 @@ pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
 }
 
 /// Returns the assignment's lock that forbids `msg`; `None` if `msg` is allowed.
-pub fn lock_against(model: &Model, msg: &Msg) -> Option<Lock> {
+pub fn lock_against(model: &Model, msg: &Action) -> Option<Lock> {
     // A puzzle's table isn't the run, until a run starts from it.
-    if model.shows_puzzles()
-        && matches!(msg, Msg::Stage(StageMsg::LogEditor(edit)) if *edit != LogEditorMsg::Start)
-    {
+    if model.shows_puzzles() && matches!(msg, Action::LogEditor(edit) if *edit != LogEditorAction::Start) {
         return None;
     }
     let changes_logs = matches!(
         msg,
-        Msg::Stage(StageMsg::EditLogs | StageMsg::OpenTool(Tool::Editor) | StageMsg::LogEditor(_))
+        Action::Tool(ToolAction::EditLogs)
+            | Action::Tool(ToolAction::Open(Tool::Editor))
+            | Action::LogEditor(_)
     );
     forbidding_lock(msg)
         .into_iter()
@@ -91,29 +88,22 @@ pub fn lock_against(model: &Model, msg: &Msg) -> Option<Lock> {
 }
 
 /// Returns the lock that would forbid a message.
-fn forbidding_lock(msg: &Msg) -> Option<Lock> {
+fn forbidding_lock(msg: &Action) -> Option<Lock> {
     match msg {
-        Msg::Runs(RunsMsg::Opened { text: Ok(text), .. }) if backup::has_header(text) => None,
-        Msg::Runs(
-            RunsMsg::New
-            | RunsMsg::Begin { .. }
-            | RunsMsg::Scenario(_)
-            | RunsMsg::Open(_)
-            | RunsMsg::Opened { .. },
-        ) => Some(Lock::Settings),
-        Msg::Stage(
-            StageMsg::FreshCluster(_)
-            | StageMsg::OpenEnding(_)
-            | StageMsg::OpeningScreen
-            | StageMsg::EditLogs
-            | StageMsg::OpenTool(Tool::Editor)
-            | StageMsg::LogEditor(_)
-            | StageMsg::RepairByEntry,
-        ) => Some(Lock::Settings),
-        Msg::Learn(LessonMsg::Hint) => Some(Lock::Hints),
-        Msg::Learn(LessonMsg::Solution) => Some(Lock::Solutions),
-        Msg::Edit(Edit::Enter | Edit::Paste(_) | Edit::Hear(_)) | Msg::Try(_) => Some(Lock::Console),
-        Msg::Stage(StageMsg::Submit) => Some(Lock::Console),
+        Action::Open(OpenAction::Text { text: Ok(text), .. } | OpenAction::File { text: Ok(text), .. })
+            if backup::has_header(text) =>
+        {
+            None
+        }
+        Action::Open(OpenAction::RunWithout(..)) => None,
+        Action::Open(_)
+        | Action::Tool(ToolAction::EditLogs | ToolAction::Open(Tool::Editor))
+        | Action::LogEditor(_) => Some(Lock::Settings),
+        Action::Lesson(LessonAction::Hint) => Some(Lock::Hints),
+        Action::Lesson(LessonAction::Solution) => Some(Lock::Solutions),
+        Action::Command(Command::Enter | Command::Paste(_) | Command::Hear(_))
+        | Action::Command(Command::Try(_)) => Some(Lock::Console),
+        Action::Command(Command::Submit) => Some(Lock::Console),
         _ => None,
     }
 }

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use crate::model::Model;
+use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Activity;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::runs::{Runs, RunsMsg, SavedRunInfo};
-use crate::model::stage::StageMsg;
-use crate::model::storage::{Request, StorageMsg};
+use crate::model::runs::{Runs, RunsAction, SavedRunInfo};
+use crate::model::storage::Request;
 use crate::recording::Recording;
 use crate::run::saved_run;
 use crate::words::language::{phrase, translate};
@@ -23,8 +23,8 @@ pub fn schedule_save(model: &mut Model) {
     claim_if_listed(model);
     if is_disposable(model) {
         withdraw_what_if(model);
-    } else if !model.run.runs_script() && !model.effects.contains(&Effect::KeepRun) && needs_saving(model) {
-        model.effects.push(Effect::KeepRun);
+    } else if !model.run.runs_script() && !model.effects.contains(&Effect::SaveRun) && needs_saving(model) {
+        model.effects.push(Effect::SaveRun);
     }
 }
 
@@ -39,7 +39,7 @@ pub fn claim_if_listed(model: &mut Model) {
 /// Deletes the saved run of a story or a step whose only "what if" has been undone or deleted.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn withdraw_what_if(model: &mut Model) {
-    model.effects.retain(|effect| *effect != Effect::KeepRun);
+    model.effects.retain(|effect| *effect != Effect::SaveRun);
     if let Some(seen) = model.runs.seen.take() {
         model.request_storage(Request::Withdraw { name: model.runs.name.clone(), seen });
     }
@@ -132,26 +132,26 @@ pub fn save_closed_run(model: &mut Model, text: &str) {
         modified: saved_run::is_modified(text),
     });
     runs.kept.sort();
-    effects.push(Effect::KeepText { name, text: text.into() });
+    effects.push(Effect::SaveClosedRun { name, text: text.into() });
 }
 
 /// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
 pub fn warn_if_unsaved(model: &Model, name: &str) -> Option<Notice> {
     model.pending.borrow().runs.get(name)?;
     let text = phrase!("storage.left_unsaved", name = translate(name)).to_string();
-    let save = Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup));
+    let save = Action::Runs(RunsAction::SaveBackup);
     Some(Notice::new(text, phrase!("backup.save").text(), save))
 }
 
 /// Returns whether a notice comes from [`warn_if_unsaved`].
 pub fn is_about_unsaved_run(notice: &Notice) -> bool {
-    matches!(notice.offer, Some((_, Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup)))))
+    matches!(notice.offer, Some((_, Action::Runs(RunsAction::SaveBackup))))
 }
 
 /// Returns the notice that says where a run went when another run took its place.
 pub fn announce_set_aside(name: &str) -> Notice {
     let text = phrase!("storage.set_aside", name = translate(name)).to_string();
-    Notice::new(text, phrase!("storage.open_again").text(), Msg::Runs(RunsMsg::Open(name.into())))
+    Notice::new(text, phrase!("storage.open_again").text(), Action::Open(OpenAction::Saved(name.into())))
 }
 
 /// Gives a fresh cluster another name if it has none, or if a saved run has taken its name meanwhile.

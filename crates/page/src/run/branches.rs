@@ -21,18 +21,18 @@ use crate::run::autosave;
 use crate::run::branches::undo::{load_state, redo, undo};
 use crate::sim::statement::Statement;
 
-use crate::model::branches::{Branch, BranchMsg, Branches};
+use crate::model::branches::{Branch, BranchAction, Branches};
 use crate::model::branches::{UndoStep, branch, unique_name};
 use crate::words::language::{phrase, translate};
 
 /// Applies a user action to the branches.
-pub fn change(model: &mut Model, fork: BranchMsg) {
+pub fn change(model: &mut Model, fork: BranchAction) {
     match fork {
-        BranchMsg::Undo => undo(model),
-        BranchMsg::Redo => redo(model),
-        BranchMsg::Open(id) => open(model, id),
-        BranchMsg::Name(id, name) => replace_all(model, with_name(&model.run.branches, id, name.trim())),
-        BranchMsg::Delete(id) => replace_all(model, without(&model.run.branches, id)),
+        BranchAction::Undo => undo(model),
+        BranchAction::Redo => redo(model),
+        BranchAction::Open(id) => open(model, id),
+        BranchAction::Name(id, name) => replace_all(model, with_name(&model.run.branches, id, name.trim())),
+        BranchAction::Delete(id) => replace_all(model, without(&model.run.branches, id)),
     }
 }
 

@@ -21,7 +21,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, Slot, phrase};
 
-use crate::model::compare_runs::{CompareMsg, RunComparison};
+use crate::model::compare_runs::{CompareAction, RunComparison};
 pub use crate::run::compare_runs::clock::intercept;
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
@@ -30,11 +30,11 @@ const MAX_COMPARED_EVENTS: usize = 300_000;
 const MIN_AFTERMATH: Micros = Micros::millis(1_000);
 
 /// Applies a user action to the comparison.
-pub fn update(model: &mut Model, msg: CompareMsg) {
+pub fn update(model: &mut Model, msg: CompareAction) {
     let other = match msg {
-        CompareMsg::Branch(id) => OtherRun::Branch(id),
-        CompareMsg::With(line) => OtherRun::Changed(line.trim().into()),
-        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => {
+        CompareAction::Branch(id) => OtherRun::Branch(id),
+        CompareAction::With(line) => OtherRun::Changed(line.trim().into()),
+        CompareAction::Step(_) | CompareAction::Seek(_) | CompareAction::First => {
             return model
                 .run
                 .run_comparison

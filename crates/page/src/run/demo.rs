@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::model::Model;
-use crate::model::branches::BranchMsg;
+use crate::model::action::Action;
+use crate::model::branches::BranchAction;
 use crate::model::branches::Branches;
 use crate::model::branches::UndoStep;
 use crate::model::demo::{Demo, Mark};
-use crate::model::msg::Msg;
 use crate::model::notice::Notice;
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Player, Timed};
@@ -121,7 +121,8 @@ pub fn adopt_what_if(model: &mut Model, story: u32, left_at: Time) {
     });
     let Some((before, (take, delay))) = before.zip(joined) else {
         let text = phrase!("demo.left_in_branch", n = later_count, name = branch.name).to_string();
-        model.notice = Some(Notice::new(text, phrase!("branches.undo").text(), Msg::Fork(BranchMsg::Undo)));
+        model.notice =
+            Some(Notice::new(text, phrase!("branches.undo").text(), Action::Branch(BranchAction::Undo)));
         return;
     };
     close_what_if(&mut model.run.branches, story);
@@ -131,8 +132,11 @@ pub fn adopt_what_if(model: &mut Model, story: u32, left_at: Time) {
         0 => phrase!("demo.inserted", n = later_count),
         marked => phrase!("demo.inserted.marked", n = marked),
     };
-    model.notice =
-        Some(Notice::new(text.to_string(), phrase!("branches.undo").text(), Msg::Fork(BranchMsg::Undo)));
+    model.notice = Some(Notice::new(
+        text.to_string(),
+        phrase!("branches.undo").text(),
+        Action::Branch(BranchAction::Undo),
+    ));
 }
 
 /// Lets the branch `story` go on with the open branch's run, and removes the open branch.

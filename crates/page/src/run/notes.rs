@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::base::selection::Selection;
 use crate::model::Model;
-use crate::model::branches::BranchMsg;
+use crate::model::branches::BranchAction;
 use crate::model::caption::CaptionState;
 use crate::model::last_statement::last_event_id;
 use crate::model::run::Run;
@@ -56,7 +56,7 @@ pub fn delete(model: &mut Model, event: EventId) {
 /// Leaves a "what if" for the branch with the story, where the user left that branch.
 pub fn open_story(model: &mut Model) {
     if let Some((id, _)) = find_story(model) {
-        branches::change(model, BranchMsg::Open(id));
+        branches::change(model, BranchAction::Open(id));
     }
 }
 

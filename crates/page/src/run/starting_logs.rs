@@ -1,10 +1,10 @@
 //! Starts a new run from the present logs, after the user has changed some of them.
 
 use crate::model::Model;
+use crate::model::action::Action;
 use crate::model::activity::{Activity, Move};
-use crate::model::branches::BranchMsg;
+use crate::model::branches::BranchAction;
 use crate::model::log_editor::StartingLogs;
-use crate::model::msg::Msg;
 use crate::model::notice::Notice;
 use crate::model::time::playback::Pause;
 use crate::puzzle::{Table, find_earliest_term};
@@ -146,7 +146,7 @@ pub fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), Stri
     model.load_run(player);
     model.run.playback.pause(Pause::Chosen);
     model.run.sync();
-    model.notice = Some(Notice::new(text.to_string(), "Undo", Msg::Fork(BranchMsg::Undo)));
+    model.notice = Some(Notice::new(text.to_string(), "Undo", Action::Branch(BranchAction::Undo)));
     autosave::schedule_save(model);
     Ok(())
 }

@@ -9,8 +9,9 @@ use crate::activities::story;
 use crate::base::direction::Direction;
 use crate::commands;
 use crate::model::Model;
+use crate::model::action::{Action, Command};
 use crate::model::article::{Article, ArticleMsg};
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::screen::Theme;
 use crate::model::time::playback::Pause;
@@ -72,7 +73,7 @@ pub fn pass_key(article: &mut Article, key: &str) {
 }
 
 fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
-    if assignment::forbids(model, &Msg::Try(line.into())) {
+    if assignment::forbids(model, &Action::Command(Command::Try(line.into()))) {
         return Err("The link's locks forbid it.".into());
     }
     // Commands of the page, such as those that save files, don't parse as a script.

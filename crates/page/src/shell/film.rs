@@ -150,7 +150,7 @@ impl Film {
         }
         self.frames_moved += 1;
         if story::is_under_way(&self.model) {
-            apply(&mut self.model, Msg::Tick(f64::from(FRAME_TIME) * 10_000.0));
+            apply(&mut self.model, Msg::Frame(f64::from(FRAME_TIME) * 10_000.0));
         }
         story::is_under_way(&self.model) && self.frames_moved < MAX_FRAMES_TO_A_STOP
     }

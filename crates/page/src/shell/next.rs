@@ -1,15 +1,15 @@
 //! Decides what *Next* and *Back* do, whether they come from a key, a button or the notes window.
 
-use crate::activities::lesson::{self, LessonMsg};
+use crate::activities::lesson::{self, LessonAction};
 use crate::activities::{decide, puzzles, story};
 use crate::base::direction::Direction;
 use crate::first_screen::stage::timers;
 use crate::first_screen::stops;
 use crate::model::Model;
-use crate::model::inside::InsideMsg;
+use crate::model::action::Action;
+use crate::model::inside::InsideAction;
 use crate::model::layout::Narrator;
-use crate::model::msg::Msg;
-use crate::model::script_runner::ScriptMsg;
+use crate::model::script_runner::ScriptAction;
 use crate::model::stops::Stops;
 use crate::run::compare_runs;
 use crate::shell::article;
@@ -20,7 +20,7 @@ use crate::tools::lecture::playing;
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
 /// guide shows in place of *Next*, for the caller to apply.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
+pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     model.notice.take_if(|notice| playing::is_about_end(notice));
     if direction == Direction::Onward && model.screen.present && timers::start_if_needed(model) {
         return None;
@@ -37,7 +37,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
     } else if narrator == Some(Narrator::Case) {
         decide::controls::turn(model, direction);
     } else if inside::current(model).is_some() && !is_told || inside::has_more_to_guess(model, direction) {
-        inside::update(model, InsideMsg::Step(direction));
+        inside::update(model, InsideAction::Step(direction));
     } else if let Some(key) = article::find_unused_page_key(model, direction) {
         article::pass_key(&mut model.article, key);
     } else if story::find_way_back(model).is_some() {
@@ -51,7 +51,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
 }
 
 /// Returns the message of the guide's button for going on; `None` if that button is the ordinary *Next*.
-fn find_final_message(model: &Model, narrator: Option<Narrator>) -> Option<Msg> {
+fn find_final_message(model: &Model, narrator: Option<Narrator>) -> Option<Action> {
     let Stops { next, .. } = match narrator? {
         Narrator::Lesson => {
             stops::lesson::of(&model.lesson, lesson::show::is_under_way(model), model.screen.present)
@@ -59,18 +59,18 @@ fn find_final_message(model: &Model, narrator: Option<Narrator>) -> Option<Msg> 
         Narrator::Notes => stops::of_notes(model).0,
         Narrator::Card | Narrator::Script | Narrator::Puzzle | Narrator::Case => return None,
     };
-    next.msg.filter(|msg| !matches!(msg, Msg::Page(_)))
+    next.msg.filter(|msg| !matches!(msg, Action::GoToStop(_)))
 }
 
 fn turn_in_activity(model: &mut Model, narrator: Option<Narrator>, direction: Direction) {
     let has_line = model.run.script.as_ref().is_some_and(|script| script.next().is_some() && !script.goes);
     match (narrator == Some(Narrator::Lesson), direction) {
-        (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
-        (true, Direction::Back) => lesson::update(model, LessonMsg::Back),
+        (true, Direction::Onward) => lesson::update(model, LessonAction::Next),
+        (true, Direction::Back) => lesson::update(model, LessonAction::Back),
         // Nothing comes after the present of real servers.
         (false, Direction::Onward) if model.is_live() => {}
         (false, Direction::Onward) if has_line => {
-            script_runner::update(model, ScriptMsg::Next);
+            script_runner::update(model, ScriptAction::Next);
         }
         (false, _) => story::go(model, direction),
     }
@@ -83,7 +83,7 @@ fn turn_in_comparison(model: &mut Model, direction: Direction) {
         Some((both.players.each_ref().map(|player| player.time_and_event_count()), both.told.clone()))
     };
     let before = describe_stop(model);
-    compare_runs::intercept(&mut model.run.run_comparison, &model.run.playback, &Msg::Page(direction));
+    compare_runs::intercept(&mut model.run.run_comparison, &model.run.playback, &Action::GoToStop(direction));
     if before.is_some() && before == describe_stop(model) {
         model.lecture.pass_on(direction);
     }

@@ -3,11 +3,11 @@
 //! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
 
 use crate::activities::live::orders;
+use crate::model::action::{Action, Command, FieldAction, HistoryAction};
 use crate::model::editing::Edit;
 use crate::model::keys;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::press::KeyPress;
-use crate::model::stage::StageMsg;
 use crate::model::{LastKey, Model};
 use crate::run::autosave;
 use crate::run::autosave::{needs_saving, schedule_save};
@@ -45,17 +45,18 @@ impl WordTracker {
 }
 
 /// Handles a character that was typed at this time of the page. `run_shortcut` carries out a shortcut.
-pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Msg)) {
+pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Action)) {
     let key = &press.key;
     model.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
     let has_clicker = model.screen.present || model.is_blank;
     // While the History is shown, + and - zoom the History, and don't change the size of the text.
     let shortcut = keys::message_for(press);
-    let zooms = model.shows_history() && matches!(shortcut, Some(Msg::Zoom { .. }));
+    let zooms =
+        model.shows_history() && matches!(shortcut, Some(Action::History(HistoryAction::Zoom { .. })));
     let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker && !zooms);
     match (model.last_key.take(), presented.or(shortcut)) {
         (Some(LastKey::Typed { .. }), _) if key == "Enter" => {
-            run_shortcut(model, Msg::Stage(StageMsg::Submit))
+            run_shortcut(model, Action::Command(Command::Submit))
         }
         _ if key == "Enter" => {}
         (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
@@ -65,7 +66,7 @@ pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mu
             undo_shortcut(model, *before);
             type_text(model, &format!("{letter}{key}"), now);
         }
-        (_, Some(Msg::GoToCommand)) => type_text(model, "", now),
+        (_, Some(Action::Field(FieldAction::Focus))) => type_text(model, "", now),
         (_, Some(shortcut)) => {
             let may_be_word = key.chars().all(char::is_alphabetic) && is_command_prefix(model, key);
             let before = may_be_word.then(|| Box::new(model.clone()));
@@ -113,11 +114,11 @@ fn undo_shortcut(model: &mut Model, before: Model) {
     // Both models share the operation log, so it still contains the undone events. Rebuild it.
     model.run.operation_log = Default::default();
     model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
-    model.effects.extend([Effect::Paint, Effect::KeepLook]);
+    model.effects.extend([Effect::Paint, Effect::SavePreferences]);
     model.visit.keep_browser_of(after.visit);
     schedule_save(model);
     if is_saved_by_mistake {
-        model.effects.push(Effect::ForgetRun(after.runs.name));
+        model.effects.push(Effect::DeleteRun(after.runs.name));
     }
 }
 

@@ -21,22 +21,22 @@ use super::*;
 use crate::examples::EXAMPLES;
 use crate::first_screen::stage::answers;
 use crate::first_screen::stops;
+use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::activity::{Activity, Story};
-use crate::model::compare_runs::CompareMsg;
+use crate::model::compare_runs::CompareAction;
 use crate::model::layout::{Narrator, Tool};
 use crate::model::lesson::link::Link;
+use crate::model::msg::Msg;
 use crate::model::panes::Pane;
-use crate::model::puzzles::PuzzleMsg;
-use crate::model::runs::RunsMsg;
-use crate::model::sharing::ShareMsg;
-use crate::model::stage::StageMsg;
+use crate::model::puzzles::PuzzleAction;
+use crate::model::sharing::ShareAction;
 use crate::puzzle::Run;
 use crate::shell::visit::address;
-use crate::story::Action;
+use crate::story::Action as Button;
 use tab::Tab;
 
-const NEXT: Msg = Msg::Page(Direction::Onward);
-const BACK: Msg = Msg::Page(Direction::Back);
+const NEXT: Action = Action::GoToStop(Direction::Onward);
+const BACK: Action = Action::GoToStop(Direction::Back);
 const QUESTION: &str = "#lesson=02-leader-election&step=why-a-majority";
 
 /// One way into an activity: a link if there is one, and then some presses.
@@ -44,7 +44,7 @@ const QUESTION: &str = "#lesson=02-leader-election&step=why-a-majority";
 struct Entrance {
     name: &'static str,
     link: Option<String>,
-    presses: Vec<Msg>,
+    presses: Vec<Action>,
 }
 
 impl Entrance {
@@ -52,7 +52,7 @@ impl Entrance {
         Entrance { name, link: Some(link.into()), presses: Vec::new() }
     }
 
-    fn button(name: &'static str, press: Msg) -> Entrance {
+    fn button(name: &'static str, press: Action) -> Entrance {
         Entrance { name, link: None, presses: vec![press] }
     }
 
@@ -68,8 +68,8 @@ impl Entrance {
     }
 }
 
-fn open_file(name: &str, text: String) -> Msg {
-    Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text) })
+fn open_file(name: &str, text: String) -> Action {
+    Action::Open(OpenAction::Text { name: name.into(), text: Ok(text) })
 }
 
 fn link_to_a_run() -> String {
@@ -77,7 +77,7 @@ fn link_to_a_run() -> String {
     for line in ["run 400ms", "kill S2"] {
         command::run_command_line(&mut model, line);
     }
-    update(&mut model, Msg::Share(ShareMsg::Show));
+    update(&mut model, ShareAction::Show);
     model.sharing.fragment
 }
 
@@ -85,18 +85,18 @@ fn link_to_a_run() -> String {
 fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
     match activity {
         Activity::FreePlay => vec![
-            Entrance::button("Start over", Msg::Stage(StageMsg::OpeningScreen)),
+            Entrance::button("Start over", Action::Open(OpenAction::OpeningScreen)),
             Entrance::link("a shared run", &link_to_a_run()),
             Entrance::button("a script", open_file("a.raft", "cluster 5\nrun 300ms\nexpect safe\n".into())),
         ],
         Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Demo) => vec![
             Entrance { presses: vec![NEXT, NEXT], ..Entrance::link("a mistake", &decide::link_to_story()) },
-            Entrance::button("a scenario", Msg::Runs(RunsMsg::Scenario("crash"))),
+            Entrance::button("a scenario", Action::Open(OpenAction::Scenario("crash"))),
             Entrance::link("a scenario's link", "#scenario=figure-8"),
             Entrance::button("a situation", stops::open_situation(&EXAMPLES[0])),
             Entrance::button("a demo", open_file("demo.raft", story::demo())),
             Entrance {
-                presses: vec![Msg::Beside(CompareMsg::With("prevote=on".into()))],
+                presses: vec![Action::Compare(CompareAction::With("prevote=on".into()))],
                 ..Entrance::link("a comparison", "#scenario=split-brain")
             },
         ],
@@ -104,11 +104,11 @@ fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
         Activity::Story(Story::Solution) => Vec::new(),
         Activity::Course => vec![
             Entrance::link("a question", QUESTION),
-            Entrance::button("a challenge", Msg::Learn(LessonMsg::Open(Link::challenge("elect-s3")))),
+            Entrance::button("a challenge", Action::Lesson(LessonAction::Open(Link::challenge("elect-s3")))),
             Entrance::link("a plan", "#plan=45&lesson=02-leader-election&step=nobody-leads-yet"),
             Entrance::link("homework", "#homework=two-leaders,stop-the-service"),
             Entrance {
-                presses: vec![Msg::Puzzle(PuzzleMsg::Watch(Run::Past))],
+                presses: vec![Action::Puzzle(PuzzleAction::Watch(Run::Past))],
                 ..Entrance::link("a puzzle's run", "#logs=1,1/1/1")
             },
         ],
@@ -135,22 +135,27 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
     let mut rng = Pcg32::new(seed, 0);
     for _ in 0..6 {
         let msg = match rng.next_u32() % 12 {
-            0 => Msg::Speed(3),
-            1 => Msg::Toggle(Pane::History),
-            2 => Msg::Stage(StageMsg::OpenTool(Tool::Events)),
-            3 => Msg::Stage(StageMsg::OpenTool(Tool::Inside)),
-            4 => Msg::PlayOrPause,
-            5 => Msg::Stage(StageMsg::Run("kill S1".into())),
-            6 => Msg::Act(Action::Write),
-            7 => Msg::Learn(LessonMsg::Answer(Some(0))),
-            8 => Msg::Tick(90_000.0),
+            0 => Action::Time(TimeAction::Speed(3)),
+            1 => Action::Tool(ToolAction::Toggle(Pane::History)),
+            2 => Action::Tool(ToolAction::Open(Tool::Events)),
+            3 => Action::Tool(ToolAction::Open(Tool::Inside)),
+            4 => Action::Time(TimeAction::PlayOrPause),
+            5 => Action::Command(Command::Run("kill S1".into())),
+            6 => Action::Command(Command::Act(Button::Write)),
+            7 => Action::Lesson(LessonAction::Answer(Some(0))),
+            8 => {
+                tab.send(Msg::Frame(90_000.0));
+                continue;
+            }
             _ => NEXT,
         };
         // A comparison hides the run's buttons and its command field. A puzzle also hides the controls of time.
         let is_puzzle = tab.model.shows_puzzles();
         let is_hidden = match msg {
-            Msg::Act(_) | Msg::Stage(StageMsg::Run(_)) => is_puzzle || tab.model.comparison_shown().is_some(),
-            Msg::Speed(_) | Msg::PlayOrPause => is_puzzle,
+            Action::Command(Command::Act(_)) | Action::Command(Command::Run(_)) => {
+                is_puzzle || tab.model.comparison_shown().is_some()
+            }
+            Action::Time(TimeAction::Speed(_)) | Action::Time(TimeAction::PlayOrPause) => is_puzzle,
             _ => false,
         };
         if is_hidden {
@@ -199,7 +204,12 @@ fn describe(model: &Model) -> String {
 fn describe_fully(tab: &Tab) -> String {
     let mut tab = tab.clone();
     let mut text = String::new();
-    for msg in [Msg::Dismiss, Msg::Tick(90_000.0), Msg::Act(Action::Write), Msg::Tick(90_000.0)] {
+    for msg in [
+        PageAction::Dismiss.into(),
+        Msg::Frame(90_000.0),
+        Command::Act(Button::Write).into(),
+        Msg::Frame(90_000.0),
+    ] {
         tab.send(msg);
         let model = &tab.model;
         let answers: Vec<_> = answers::latest(model).into_iter().map(|it| it.result).collect();

@@ -7,9 +7,9 @@ use crate::facts::prospects::Doubt;
 use crate::facts::{self, Reply};
 use crate::first_screen::guide::short_answer::{ShortAnswer, propose_repairs};
 use crate::first_screen::stage::{answers, menu};
+use crate::model::action::{Command, ToolAction};
 use crate::model::layout::Section;
 use crate::model::lesson::link::Link;
-use crate::model::stage::StageMsg;
 use crate::model::transcript::Answer;
 use crate::sim::statement::Ends;
 use crate::story::Diagnosis;
@@ -76,7 +76,7 @@ fn every_forecast_comes_true_for_pairs_of_faults() {
             for Repair { statements, remark, .. } in list_repairs(&model) {
                 let context = format!("{first}; {second}: {statements:?} {remark}");
                 let mut later = copy(&model);
-                update(&mut later, Msg::Remedy(statements));
+                update(&mut later, Command::Remedy(statements));
                 run_lines(&mut later, "run 600ms");
                 let has_stayed = find_leader(&model).is_some() && find_leader(&later) == find_leader(&model);
                 run_lines(&mut later, "c7: SET b 1; run 8s");
@@ -196,8 +196,8 @@ fn a_challenge_waits_while_its_settings_are_chosen() {
     let mut model = lesson::open(Link::challenge("keep-the-leader"));
     watch(&mut model, 30);
     let start = model.run.now;
-    update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
-    update(&mut model, Msg::Say(Statement::Set(vec![crate::sim::settings::Setting::Checkquorum(true)])));
+    update(&mut model, ToolAction::OpenSection(Section::AllSettings));
+    update(&mut model, Command::Say(Statement::Set(vec![crate::sim::settings::Setting::Checkquorum(true)])));
     watch(&mut model, 2);
     assert!(model.run.frame.cluster.settings.server.checkquorum);
     assert_eq!(model.run.now, start);
@@ -226,7 +226,7 @@ fn a_followers_menu_sends_it_a_write_and_the_answer_names_the_leader() {
     };
     assert_eq!(find_write(&model, 1), None);
     let write = find_write(&model, 2).unwrap();
-    update(&mut model, Msg::Stage(write.action));
+    update(&mut model, write.action);
     run_lines(&mut model, "run 100ms");
     assert_eq!(newest_answer(&model).detail, "S2 doesn't lead, and says that S1 does.");
     for query in ["write to a follower", "redirect"] {
@@ -245,7 +245,7 @@ fn a_read_that_a_cut_off_leader_cannot_confirm_offers_the_read_without_the_check
         run_lines(&mut model, &format!("run {wait}"));
         let (label, read) = newest_answer(&model).offer.unwrap();
         assert_eq!(label, "Read without asking the others");
-        update(&mut model, Msg::Stage(read));
+        update(&mut model, read);
         run_lines(&mut model, "run 50ms");
         assert_eq!(newest_answer(&model).result, "1");
     }

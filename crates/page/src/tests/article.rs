@@ -2,7 +2,9 @@
 
 use super::assignment::notice;
 use super::*;
+use crate::model::action::Action;
 use crate::model::article::ArticleMsg;
+use crate::model::input::Input;
 use crate::page_fixture;
 
 fn embedded(fragment: &str) -> Model {
@@ -20,7 +22,7 @@ fn script(text: &str) -> Model {
 /// Runs lines for the article, and returns the reply.
 fn request(model: &mut Model, lines: &str) -> String {
     model.article.outbox.clear();
-    update(model, Msg::Article(ArticleMsg::Run(7, lines.into())));
+    update(model, Input::Article(ArticleMsg::Run(7, lines.into())));
     model.article.outbox.remove(0)
 }
 
@@ -77,7 +79,7 @@ fn a_script_that_is_too_long_or_too_much_work_is_refused() {
 fn the_clicker_goes_on_to_the_article_when_no_note_is_left() {
     let mut model = script("run 1s\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s");
     model.run.playback.still = true;
-    let mut passed_on = |msg: Msg| {
+    let mut passed_on = |msg: Action| {
         model.article.outbox.clear();
         update(&mut model, msg);
         model
@@ -86,8 +88,9 @@ fn the_clicker_goes_on_to_the_article_when_no_note_is_left() {
             .iter()
             .find_map(|it| Some(it.split_once(r#""key":""#)?.1.split('"').next()?.to_owned()))
     };
-    let [onward, back] = [Direction::Onward, Direction::Back].map(Msg::Page);
-    let keys = [onward.clone(), onward.clone(), onward, back.clone(), back, Msg::Escape].map(&mut passed_on);
+    let [onward, back] = [Direction::Onward, Direction::Back].map(Action::GoToStop);
+    let keys =
+        [onward.clone(), onward.clone(), onward, back.clone(), back, Action::Escape].map(&mut passed_on);
     let expected = [None, None, Some("PageDown"), None, Some("PageUp"), Some("Escape")];
     assert_eq!(keys.each_ref().map(Option::as_deref), expected);
 }
@@ -105,7 +108,7 @@ fn an_article_runs_statements_and_hears_why_one_is_refused() {
     for (msg, is_playing) in
         [(ArticleMsg::Pause, false), (ArticleMsg::Pause, false), (ArticleMsg::Play, true)]
     {
-        update(&mut model, Msg::Article(msg));
+        update(&mut model, Input::Article(msg));
         assert_eq!(model.run.playback.playing, is_playing);
     }
 }

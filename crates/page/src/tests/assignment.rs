@@ -1,8 +1,8 @@
 //! Tests that an assignment refuses locked actions with a message and allows the others.
 
 use super::*;
+use crate::model::action::{Command, OpenAction, RingAction, UserAction};
 use crate::model::editing::Edit;
-use crate::model::runs::RunsMsg;
 use crate::page_fixture;
 use crate::recording::link::Link;
 use crate::recording::link::locks::Locks;
@@ -41,7 +41,7 @@ fn locked_actions_are_announced_and_refused() {
         );
     }
     assert_eq!(model.run.player.recording(), &before);
-    update(&mut model, Msg::Runs(RunsMsg::New));
+    update(&mut model, OpenAction::New);
     assert_eq!(model.run.player.recording(), &before);
     assert!(notice(&model).contains("Locked"), "{}", notice(&model));
     command::run_command_line(&mut model, "SET x 1");
@@ -51,11 +51,11 @@ fn locked_actions_are_announced_and_refused() {
 #[test]
 fn locked_console_ignores_input_but_buttons_work() {
     let mut model = model_with_locks("console");
-    update(&mut model, Msg::Edit(Edit::Type("kill S1".into())));
-    update(&mut model, Msg::Edit(Edit::Enter));
+    update(&mut model, Edit::Type("kill S1".into()));
+    update(&mut model, Command::Enter);
     assert!(model.run.player.recording().acts.is_empty());
-    update(&mut model, Msg::SelectNth(0));
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, RingAction::SelectNth(0));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     assert_eq!(model.run.player.recording().acts.len(), 1);
 }
 

@@ -1,11 +1,13 @@
 //! Tests of branches, undo, comparisons, scrubbing and links.
 
 use super::*;
-use crate::model::branches::BranchMsg;
-use crate::model::compare_runs::CompareMsg;
+use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction, UserAction};
+use crate::model::branches::BranchAction;
+use crate::model::compare_runs::CompareAction;
 use crate::model::lecture::item::Item;
-use crate::model::runs::RunsMsg;
-use crate::model::sharing::{LinkOption, ShareMsg};
+use crate::model::msg::Msg;
+use crate::model::runs::RunsAction;
+use crate::model::sharing::{LinkOption, ShareAction};
 use crate::model::time::playback::Pace;
 use crate::page_fixture;
 use crate::recording::Recording;
@@ -13,8 +15,8 @@ use crate::recording::link::Link;
 use crate::run::saved_run;
 use crate::sim::statement::Setup;
 
-fn fork(model: &mut Model, fork: BranchMsg) {
-    update(model, Msg::Fork(fork));
+fn fork(model: &mut Model, fork: BranchAction) {
+    update(model, Action::Branch(fork));
 }
 
 /// Builds a run with two branches: in one the leader crashes, in the other it is isolated a little earlier.
@@ -22,11 +24,11 @@ pub(super) fn model_with_two_branches() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
     let before = model.run.now;
     command::run_command_line(&mut model, "run 100ms");
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     command::run_command_line(&mut model, "run 900ms");
-    update(&mut model, Msg::Seek(Time(before.0 + 50_000)));
-    update(&mut model, Msg::Select(Some(Selection::Server(leader))));
-    update(&mut model, Msg::Do(UserAction::Isolate));
+    update(&mut model, SeekAction::ToTime(Time(before.0 + 50_000)));
+    update(&mut model, Action::Select(Some(Selection::Server(leader))));
+    update(&mut model, Command::Do(UserAction::Isolate));
     command::run_command_line(&mut model, "run 300ms");
     (model, leader)
 }
@@ -46,8 +48,8 @@ fn the_old_future_stays_and_can_be_opened() {
     assert_eq!(all[0], (0, "Main".to_string()));
     assert!(all[1].0 == 1 && all[1].1.starts_with("partition "), "{all:?}");
     assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("stays as the branch “Main”")));
-    fork(&mut model, BranchMsg::Open(0));
-    update(&mut model, Msg::Latest);
+    fork(&mut model, BranchAction::Open(0));
+    update(&mut model, SeekAction::Latest);
     assert!(is_down(&model, leader));
     let shows_partition =
         |model: &Model| console_lines(model).iter().any(|line| line.starts_with("partition "));
@@ -56,9 +58,9 @@ fn the_old_future_stays_and_can_be_opened() {
         "what was done elsewhere was never said here: {:?}",
         console_lines(&model)
     );
-    fork(&mut model, BranchMsg::Open(1));
+    fork(&mut model, BranchAction::Open(1));
     assert!(shows_partition(&model));
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Latest);
     assert!(!is_down(&model, leader));
     assert_eq!(model.run.player.recording().acts.len(), 1);
 }
@@ -66,10 +68,10 @@ fn the_old_future_stays_and_can_be_opened() {
 #[test]
 fn changing_the_past_shows_a_notice_and_can_be_undone() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     let crashed_at = model.run.now;
-    update(&mut model, Msg::Seek(Time(crashed_at.0 - 1_000)));
-    update(&mut model, Msg::Do(UserAction::Isolate));
+    update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
+    update(&mut model, Command::Do(UserAction::Isolate));
     let notice = model.notice.clone().unwrap();
     assert!(
         notice.text.starts_with("You changed the past at ")
@@ -79,15 +81,15 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
     update(&mut model, notice.offer.unwrap().1);
     assert_eq!((names(&model).len(), model.run.branches.name()), (0, "Main"));
     assert!(model.run.console.lines.iter().all(|line| !line.undone));
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Latest);
     assert!(is_down(&model, leader));
-    fork(&mut model, BranchMsg::Undo);
-    update(&mut model, Msg::Latest);
+    fork(&mut model, BranchAction::Undo);
+    update(&mut model, SeekAction::Latest);
     assert!(!is_down(&model, leader) && model.run.player.recording().acts.is_empty());
-    fork(&mut model, BranchMsg::Undo);
+    fork(&mut model, BranchAction::Undo);
     assert_eq!(console_lines(&model).last().map(String::as_str), Some("There is nothing to undo."));
-    fork(&mut model, BranchMsg::Redo);
-    fork(&mut model, BranchMsg::Redo);
+    fork(&mut model, BranchAction::Redo);
+    fork(&mut model, BranchAction::Redo);
     assert_eq!(names(&model).len(), 2);
     assert!(model.run.player.recording().acts[0].statement.to_string().starts_with("partition "));
 }
@@ -95,25 +97,25 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
 #[test]
 fn branches_can_be_renamed_deleted_and_restored() {
     let (mut model, _) = model_with_two_branches();
-    fork(&mut model, BranchMsg::Name(1, " alone \n".into()));
+    fork(&mut model, BranchAction::Name(1, " alone \n".into()));
     assert_eq!(names(&model)[1].1, "alone");
-    fork(&mut model, BranchMsg::Name(0, "alone".into()));
+    fork(&mut model, BranchAction::Name(0, "alone".into()));
     assert_eq!(names(&model)[0].1, "alone 2");
-    fork(&mut model, BranchMsg::Delete(1));
+    fork(&mut model, BranchAction::Delete(1));
     assert_eq!(names(&model).len(), 2, "it is open");
-    fork(&mut model, BranchMsg::Open(0));
-    fork(&mut model, BranchMsg::Delete(1));
+    fork(&mut model, BranchAction::Open(0));
+    fork(&mut model, BranchAction::Delete(1));
     assert_eq!(names(&model).len(), 1);
-    fork(&mut model, BranchMsg::Undo);
+    fork(&mut model, BranchAction::Undo);
     assert_eq!(names(&model).len(), 2);
 }
 
 #[test]
 fn branch_names_are_unique() {
     let (mut model, _) = model_with_two_branches();
-    fork(&mut model, BranchMsg::Name(1, "Main".into()));
+    fork(&mut model, BranchAction::Name(1, "Main".into()));
     assert_eq!(names(&model)[1].1, "Main 2");
-    fork(&mut model, BranchMsg::Name(1, "Main".into()));
+    fork(&mut model, BranchAction::Name(1, "Main".into()));
     assert_eq!(names(&model)[1].1, "Main 2", "it is no other's");
     let text = saved_run::write(&model).replace(": Main 2\n", ": Main\n");
     let read = saved_run::read(&text).unwrap().branches;
@@ -125,16 +127,16 @@ fn redo_returns_to_the_time_of_the_action() {
     let (mut model, _) = with_a_leader();
     command::run_command_line(&mut model, "run 500ms");
     let end = model.run.now;
-    update(&mut model, Msg::Seek(Time(end.0 - 100_000)));
+    update(&mut model, SeekAction::ToTime(Time(end.0 - 100_000)));
     for action in ["note \"here\"", "kill S2"] {
         command::run_command_line(&mut model, action);
         let (here, event) = (model.run.now, model.run.player.events().last().map(|event| event.id));
         command::run_command_line(&mut model, "run 50ms");
         for _ in 0..2 {
-            fork(&mut model, BranchMsg::Undo);
+            fork(&mut model, BranchAction::Undo);
             assert_eq!(model.run.now, here, "{action}");
-            update(&mut model, Msg::Latest);
-            fork(&mut model, BranchMsg::Redo);
+            update(&mut model, SeekAction::Latest);
+            fork(&mut model, BranchAction::Redo);
             assert_eq!(
                 (model.run.now, model.run.player.events().last().map(|event| event.id)),
                 (here, event),
@@ -146,9 +148,9 @@ fn redo_returns_to_the_time_of_the_action() {
 
 /// Creates a branch by seeking to `at` and pausing a server.
 fn pause_at(model: &mut Model, at: Time, server: u16) {
-    update(model, Msg::Seek(at));
-    update(model, Msg::Try(format!("pause S{server}")));
-    update(model, Msg::Try("run 500ms".into()));
+    update(model, SeekAction::ToTime(at));
+    update(model, Command::Try(format!("pause S{server}")));
+    update(model, Command::Try("run 500ms".into()));
 }
 
 fn tree(model: &Model) -> Vec<(usize, &str)> {
@@ -168,10 +170,10 @@ fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
     assert_eq!(tree(&model), [(0, "Main"), (1, "pause S1"), (2, "pause S2"), (1, "pause S3")]);
     assert_eq!(model.run.branches.get(3).unwrap().left, Some((0, after(100))));
     // This is at the same time as branch 1 diverged, but after its statement.
-    fork(&mut model, BranchMsg::Open(1));
+    fork(&mut model, BranchAction::Open(1));
     pause_at(&mut model, after(300), 4);
     assert_eq!(model.run.branches.get(4).unwrap().left, Some((1, after(300))));
-    fork(&mut model, BranchMsg::Delete(0));
+    fork(&mut model, BranchAction::Delete(0));
     assert_eq!(
         tree(&model),
         [(0, "pause S1"), (1, "pause S2"), (1, "pause S3"), (1, "pause S4")],
@@ -179,31 +181,31 @@ fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
     );
     let kept = saved_run::read(&saved_run::write(&model)).unwrap();
     assert_eq!(kept.branches.tree().len(), 4, "and a file of it is read so");
-    fork(&mut model, BranchMsg::Undo);
+    fork(&mut model, BranchAction::Undo);
     assert_eq!(tree(&model)[0], (0, "Main"));
 }
 
 #[test]
 fn replacing_the_run_can_be_undone() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Do(UserAction::CrashOrStart));
     let (name, now) = (model.runs.name.clone(), model.run.now);
-    update(&mut model, Msg::Runs(RunsMsg::New));
+    update(&mut model, OpenAction::New);
     let other = model.runs.name.clone();
     assert!(other != name && model.run.player.recording().acts.is_empty());
     command::run_command_line(&mut model, "cluster 3");
     assert_eq!(model.run.frame.cluster.machines.len(), 3);
-    fork(&mut model, BranchMsg::Undo);
+    fork(&mut model, BranchAction::Undo);
     assert_eq!((model.run.frame.cluster.machines.len(), &model.runs.name), (5, &other));
-    fork(&mut model, BranchMsg::Undo);
+    fork(&mut model, BranchAction::Undo);
     assert_eq!((&model.runs.name, model.run.now), (&name, now));
     assert!(is_down(&model, leader));
-    fork(&mut model, BranchMsg::Undo);
+    fork(&mut model, BranchAction::Undo);
     assert!(!is_down(&model, leader));
-    (0..3).for_each(|_| fork(&mut model, BranchMsg::Redo));
+    (0..3).for_each(|_| fork(&mut model, BranchAction::Redo));
     assert_eq!((model.run.frame.cluster.machines.len(), &model.runs.name), (3, &other));
-    update(&mut model, Msg::Runs(RunsMsg::Name("Mine".into())));
-    fork(&mut model, BranchMsg::Undo);
+    update(&mut model, RunsAction::Name("Mine".into()));
+    fork(&mut model, BranchAction::Undo);
     assert_eq!(model.runs.name, "Mine", "a name stays when what was done before is undone");
 }
 
@@ -217,52 +219,52 @@ fn branches_are_kept_with_the_run() {
         StartupInput { left_open: Some(("Mine".into(), text.clone())), ..StartupInput::default() };
     let mut again = page_fixture::in_new_tab(remembered);
     assert_eq!(names(&again), names(&model));
-    fork(&mut again, BranchMsg::Open(0));
-    update(&mut again, Msg::Latest);
+    fork(&mut again, BranchAction::Open(0));
+    update(&mut again, SeekAction::Latest);
     assert!(is_down(&again, leader));
     let altered = text.replace("# Branch 0, left at ", "# Branch 0, lost at ");
     assert!(matches!(saved_run::read(&altered), Err(saved_run::LoadError::Newer(_))));
-    fork(&mut model, BranchMsg::Open(0));
+    fork(&mut model, BranchAction::Open(0));
     assert_eq!(saved_run::read(&saved_run::write(&model)).unwrap().branches.open, 0);
 }
 
 #[test]
 fn compared_branches_share_a_playhead() {
     let (mut model, _) = model_with_two_branches();
-    update(&mut model, Msg::Beside(CompareMsg::Branch(0)));
+    update(&mut model, CompareAction::Branch(0));
     let beside = model.run.run_comparison.clone().unwrap();
     let first = beside.comparison.first.clone().unwrap();
     assert_eq!((beside.at, model.screen.dialog), (first.at, Some(Dialog::Beside)));
     assert_eq!(beside.names[1], "Main");
-    update(&mut model, Msg::Beside(CompareMsg::Step(Direction::Back)));
+    update(&mut model, CompareAction::Step(Direction::Back));
     let before = model.run.run_comparison.clone().unwrap();
     assert!(before.at < first.at && before.told[0] == before.told[1]);
-    update(&mut model, Msg::Beside(CompareMsg::Step(Direction::Onward)));
+    update(&mut model, CompareAction::Step(Direction::Onward));
     assert!(model.run.run_comparison.as_ref().unwrap().at > before.at);
 
-    update(&mut model, Msg::Beside(CompareMsg::With("set latency=40..60ms".into())));
+    update(&mut model, CompareAction::With("set latency=40..60ms".into()));
     assert_eq!(model.run.run_comparison.as_ref().unwrap().names[1], "With latency=40..60ms");
-    update(&mut model, Msg::Beside(CompareMsg::With("kill S1".into())));
+    update(&mut model, CompareAction::With("kill S1".into()));
     assert!(model.run.comparison_error.starts_with("A setting, a rule or a seed is expected"));
 }
 
 #[test]
 fn a_link_opens_the_same_run_at_the_same_moment() {
     let (mut model, leader) = model_with_two_branches();
-    update(&mut model, Msg::Speed(4));
+    update(&mut model, TimeAction::Speed(4));
     // Stop between two requests that have the same timestamp.
     command::run_command_line(&mut model, "c1: SET x 1");
     command::run_command_line(&mut model, "c2: SET y 2");
-    update(&mut model, Msg::Step(Direction::Back));
+    update(&mut model, SeekAction::Step(Direction::Back));
     assert!(model.run.moment().after.is_some());
-    update(&mut model, Msg::Select(Some(Selection::Server(leader))));
-    update(&mut model, Msg::Share(ShareMsg::Show));
-    update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Bare)));
+    update(&mut model, Action::Select(Some(Selection::Server(leader))));
+    update(&mut model, ShareAction::Show);
+    update(&mut model, ShareAction::Switch(LinkOption::Bare));
     let fragment = model.sharing.fragment.clone();
     assert!(!model.sharing.is_long(), "{fragment}");
     let remembered = StartupInput { fragment, ..StartupInput::default() };
     let mut other = page_fixture::in_new_tab(remembered);
-    update(&mut other, Msg::Dismiss);
+    update(&mut other, PageAction::Dismiss);
     assert_eq!((other.run.now, other.run.latest), (model.run.now, model.run.latest));
     assert_eq!(format!("{:?}", other.run.frame.cluster), format!("{:?}", model.run.frame.cluster));
     assert_eq!(
@@ -272,7 +274,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     assert_eq!((other.run.selection, other.run.playback.stop), (model.run.selection, 4));
     assert_eq!(other.run.caption.told, model.run.caption.told);
     assert!(other.screen.folded && !other.run.playback.playing);
-    update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Here)));
+    update(&mut model, ShareAction::Switch(LinkOption::Here));
     let (link, _) = Link::decode(&model.sharing.fragment).unwrap();
     assert_eq!((link.now.at, link.options.without_console), (model.run.latest, true));
 }
@@ -280,8 +282,8 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
 #[test]
 fn link_before_the_first_leader_keeps_its_speed() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Start);
-    update(&mut model, Msg::Share(ShareMsg::Show));
+    update(&mut model, SeekAction::Start);
+    update(&mut model, ShareAction::Show);
     let other = page_fixture::in_new_tab(StartupInput {
         fragment: model.sharing.fragment.clone(),
         ..StartupInput::default()
@@ -292,8 +294,8 @@ fn link_before_the_first_leader_keeps_its_speed() {
 #[test]
 fn reloading_a_link_keeps_later_changes() {
     let (mut model, _) = model_with_two_branches();
-    update(&mut model, Msg::Share(ShareMsg::Show));
-    update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Bare)));
+    update(&mut model, ShareAction::Show);
+    update(&mut model, ShareAction::Switch(LinkOption::Bare));
     let fragment = model.sharing.fragment.clone();
     command::run_command_line(&mut model, "SET x 1");
     let left_open = Some(("Shared run".into(), saved_run::write(&model)));
@@ -332,9 +334,9 @@ fn very_long_run_opens_without_blocking() {
     assert_eq!((model.run.latest, model.run.goal), (end, Some(end)));
     let reached = model.run.player.now();
     assert_eq!((model.run.now, model.pace()), (reached, Pace::Toward(end)), "one sees how far it is");
-    update(&mut model, Msg::Tick(16_000.0));
+    update(&mut model, Msg::Frame(16_000.0));
     assert!(model.run.player.now() > reached, "the way goes on from frame to frame");
-    update(&mut model, Msg::Start);
+    update(&mut model, SeekAction::Start);
     assert_eq!((model.run.now, model.run.goal), (Time(0), None));
 }
 
@@ -345,7 +347,7 @@ fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
         command::run_command_line(&mut model, line);
     }
     for (line, name) in [("mend persist-vote", "With the rule"), ("latency=5ms", "With latency=5ms")] {
-        update(&mut model, Msg::Beside(CompareMsg::With(line.into())));
+        update(&mut model, CompareAction::With(line.into()));
         assert_eq!(model.run.comparison_error, "");
         let beside = model.run.run_comparison.clone().unwrap();
         assert_eq!(beside.names[1], name);
@@ -361,8 +363,8 @@ fn a_new_branch_does_not_take_a_deleted_ones_place_in_the_lecture() {
     let compare = |name: &str, change: &str| Item { change: change.into(), ..Item::of_run(name) };
     model.lecture.items = vec![compare(&model.runs.name, "branches 0 1"), compare("other", "branches 0 2")];
     let (_, forked_at) = model.run.branches.get(1).unwrap().left.unwrap();
-    fork(&mut model, BranchMsg::Open(0));
-    fork(&mut model, BranchMsg::Delete(1));
+    fork(&mut model, BranchAction::Open(0));
+    fork(&mut model, BranchAction::Delete(1));
     pause_at(&mut model, forked_at, 3);
     assert_eq!((model.run.branches.open, model.run.branches.name()), (2, "pause S3"));
 }

@@ -2,14 +2,15 @@
 
 use super::*;
 use crate::activities::lesson::notes_keys::{message_for_word, word_for_key};
-use crate::model::compare_runs::CompareMsg;
+use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::compare_runs::CompareAction;
 use crate::model::editing::Edit;
+use crate::model::input::Input;
 use crate::model::keys::{is_typed_text, message_in_comparison, message_while_presenting, name_blank_key};
+use crate::model::msg::Msg;
 use crate::model::panes::Pane;
 use crate::model::press::{Focus, KeyPress};
-use crate::model::runs::RunsMsg;
 use crate::model::screen::TextSize;
-use crate::model::stage::StageMsg;
 
 pub(super) fn key(key: &str, on: Focus) -> KeyPress {
     KeyPress { key: key.into(), shift: false, command: false, on, letters: true }
@@ -18,8 +19,14 @@ pub(super) fn key(key: &str, on: Focus) -> KeyPress {
 #[test]
 fn a_key_in_the_notes_window_does_what_it_does_in_the_presentation() {
     let mut start = new_model();
-    let next = Msg::Page(Direction::Onward);
-    for msg in [Msg::Runs(RunsMsg::Scenario("crash")), Msg::Still(true), Msg::Present, next.clone(), next] {
+    let next = Action::GoToStop(Direction::Onward);
+    for msg in [
+        OpenAction::Scenario("crash").into(),
+        Msg::Input(Input::ReducedMotion(true)),
+        PageAction::Present.into(),
+        next.clone().into(),
+        next.into(),
+    ] {
         update(&mut start, msg);
     }
     let state_after = |msg: Msg| {
@@ -37,8 +44,13 @@ fn a_key_in_the_notes_window_does_what_it_does_in_the_presentation() {
     for (name, shift) in names.into_iter().flat_map(|name| [(name, false), (name, true)]) {
         let press = KeyPress { shift: shift && name != " ", ..key(name, Focus::Page) };
         let passed_on = word_for_key(&press).and_then(message_for_word).expect(name);
-        let direct = message_while_presenting(&press, false).unwrap_or(Msg::Key { press, at: 0.0 });
-        assert_ne!(state_after(direct.clone()), state_after(Msg::Dismiss), "{name} does something");
+        let direct = message_while_presenting(&press, false)
+            .map_or(Msg::Input(Input::Key { press, at: 0.0 }), Msg::from);
+        assert_ne!(
+            state_after(direct.clone()),
+            state_after(PageAction::Dismiss.into()),
+            "{name} does something"
+        );
         assert_eq!(state_after(passed_on), state_after(direct), "{name}, with Shift: {shift}");
     }
 }
@@ -55,14 +67,14 @@ fn the_notes_window_keeps_other_keys() {
 #[test]
 fn b_blanks_a_comparison_and_shows_it_again() {
     let mut model = new_model();
-    update(&mut model, Msg::Beside(CompareMsg::With("prevote=on".into())));
+    update(&mut model, CompareAction::With("prevote=on".into()));
     update(&mut model, message_in_comparison(&key("b", Focus::Button)).unwrap());
     assert!(model.is_blank);
     // The blank screen replaces the dialog, so the key is now the page's.
-    update(&mut model, Msg::Key { press: key("b", Focus::Page), at: 0.0 });
+    update(&mut model, Input::Key { press: key("b", Focus::Page), at: 0.0 });
     assert!(!model.is_blank && model.comparison_shown().is_some());
     let space = [Focus::Slider, Focus::Button].map(|on| message_in_comparison(&key(" ", on)));
-    assert_eq!(space, [Some(Msg::PlayOrPause), None]);
+    assert_eq!(space, [Some(Action::Time(TimeAction::PlayOrPause)), None]);
 }
 
 #[test]
@@ -72,8 +84,8 @@ fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
     {
         let mut model = new_model();
         model.screen.set_presenting(presents);
-        update(&mut model, Msg::Edit(Edit::Type(line.into())));
-        update(&mut model, Msg::Stage(StageMsg::Submit));
+        update(&mut model, Edit::Type(line.into()));
+        update(&mut model, Command::Submit);
         assert_eq!(model.effects.contains(&Effect::LeaveLine), releases, "{line}");
     }
 }
@@ -83,7 +95,7 @@ fn enter_sends_a_word_that_was_typed_before_the_field_got_the_focus() {
     let mut model = new_model();
     model.screen.set_presenting(true);
     for name in "kill S2".chars().map(String::from).chain(["Enter".into()]) {
-        update(&mut model, Msg::Key { press: key(&name, Focus::Page), at: 0.0 });
+        update(&mut model, Input::Key { press: key(&name, Focus::Page), at: 0.0 });
     }
     assert_eq!(model.run.console.input, "");
     assert!(model.run.frame.cluster.machines[&ServerId(2)].host.is_none());
@@ -96,9 +108,9 @@ fn the_blank_keys_work_under_every_layout() {
         [(":", "Period"), ("ç", "Period"), ("v", "Period"), ("x", "KeyB"), ("k", "KeyB"), ("Dead", "Period")]
     {
         let mut model = new_model();
-        update(&mut model, Msg::Present);
+        update(&mut model, PageAction::Present);
         let press = name_blank_key(key(name, Focus::Page), code, false);
-        update(&mut model, Msg::Key { press, at: 0.0 });
+        update(&mut model, Input::Key { press, at: 0.0 });
         assert!(model.is_blank, "{name}");
     }
 }
@@ -121,19 +133,19 @@ fn a_blank_key_keeps_its_character_with_a_modifier_and_as_a_letter_in_a_field() 
 fn plus_and_minus_size_the_presented_text_unless_they_zoom_the_history() {
     let mut model = new_model();
     let size_after = |model: &mut Model, name| {
-        update(model, Msg::Key { press: key(name, Focus::Page), at: 0.0 });
+        update(model, Input::Key { press: key(name, Focus::Page), at: 0.0 });
         model.screen.text_size
     };
-    update(&mut model, Msg::Present);
+    update(&mut model, PageAction::Present);
     let sizes = ["-", "+", "=", "+", "-"].map(|name| size_after(&mut model, name));
     assert_eq!(
         sizes,
         [TextSize::Normal, TextSize::Large, TextSize::Largest, TextSize::Largest, TextSize::Large]
     );
 
-    update(&mut model, Msg::Runs(RunsMsg::Scenario("crash")));
+    update(&mut model, OpenAction::Scenario("crash"));
     assert_eq!(model.screen.text_size, TextSize::Large, "the next item keeps the size");
-    update(&mut model, Msg::Toggle(Pane::History));
+    update(&mut model, ToolAction::Toggle(Pane::History));
     assert_eq!(size_after(&mut model, "+"), TextSize::Large);
 
     let from_notes = word_for_key(&key("-", Focus::Page)).and_then(message_for_word).unwrap();

@@ -9,15 +9,15 @@ use super::*;
 use crate::commands::queue;
 use crate::first_screen::guide;
 use crate::first_screen::stage::answers;
-use crate::model::branches::BranchMsg;
-use crate::model::editing::Edit;
-use crate::model::event_list::EventListMsg;
+use crate::model::action::{Action, Command, SeekAction, UserAction};
+use crate::model::branches::BranchAction;
+use crate::model::event_list::EventListAction;
 use crate::model::event_list::kind::note_of;
-use crate::model::stage::StageMsg;
+use crate::model::msg::Msg;
 use crate::model::transcript::Answer;
 use crate::page_fixture;
 use crate::recording::Timed;
-use crate::story::{self, Action};
+use crate::story::{self, Action as Button};
 
 const REQUESTS: &[&str] = &["SET x 1", "SET x 2", "INCR n", "GET x", "HSET h a:1", "c1: SET y 3"];
 const CHANGES: &[&str] = &["add S4", "remove S3", "transfer S2", "add S5 S6"];
@@ -59,7 +59,7 @@ pub(super) fn copy(model: &Model) -> Model {
 }
 
 pub(super) fn paste(model: &mut Model, lines: &[&str]) {
-    update(model, Msg::Edit(Edit::Paste(lines.join("\n"))));
+    update(model, Command::Paste(lines.join("\n")));
 }
 
 /// Types a line, and returns whether it was accepted.
@@ -99,23 +99,23 @@ fn all_answers(model: &Model) -> (Vec<Answer>, Vec<String>) {
 }
 
 fn add_caption(model: &mut Model) {
-    update(model, Msg::List(EventListMsg::Note("Look".into())));
+    update(model, EventListAction::Note("Look".into()));
 }
 
 /// Adds or deletes a caption, or adds one and undoes that, at a percentage of the run. Then returns to the present.
 fn edit_captions(model: &mut Model, (edit, percent): (u8, u64)) {
-    update(model, Msg::Seek(Time(model.run.latest.0 * percent.min(100) / 100)));
+    update(model, SeekAction::ToTime(Time(model.run.latest.0 * percent.min(100) / 100)));
     let caption =
         model.run.player.events().iter().find(|event| note_of(event).is_some()).map(|event| event.id);
     match (edit, caption) {
-        (0, Some(event)) => _ = update(model, Msg::List(EventListMsg::Forget(event))),
+        (0, Some(event)) => _ = update(model, EventListAction::Forget(event)),
         (1, _) => {
             add_caption(model);
-            update(model, Msg::Fork(BranchMsg::Undo));
+            update(model, BranchAction::Undo);
         }
         _ => add_caption(model),
     }
-    update(model, Msg::Latest);
+    update(model, SeekAction::Latest);
 }
 
 /// Writes the next number to `x` in one of four ways, and returns the commands that this asks for.
@@ -124,10 +124,10 @@ fn write_next(model: &mut Model, way: usize, number: usize) -> Vec<String> {
     match way {
         0 => lines.iter().for_each(|line| enter(model, line)),
         1 => paste(model, &[&lines[0], &lines[1]]),
-        2 => _ = update(model, Msg::Stage(StageMsg::Run(lines.join("\n")))),
+        2 => _ = update(model, Command::Run(lines.join("\n"))),
         _ => {
-            let offer = guide::adapt_offer(model, story::offer(&model.run.frame.cluster, Action::Write));
-            update(model, Msg::Act(Action::Write));
+            let offer = guide::adapt_offer(model, story::offer(&model.run.frame.cluster, Button::Write));
+            update(model, Command::Act(Button::Write));
             return vec![offer.title.replace("Write x =", "SET x")];
         }
     }
@@ -141,7 +141,7 @@ proptest! {
         has_leader: bool,
         moves in moves(
             &[REQUESTS, REQUESTS, CHANGES, FAULTS, WAITS, PAGE_COMMANDS],
-            &[Msg::Act(Action::Write), Msg::Act(Action::Crash), Msg::Do(UserAction::SetX), Msg::Tick(100_000.0)],
+            &[Command::Act(Button::Write).into(), Command::Act(Button::Crash).into(), Command::Do(UserAction::SetX).into(), Msg::Frame(100_000.0)],
         ),
     ) {
         let mut model = three_servers(has_leader);
@@ -169,7 +169,7 @@ proptest! {
         for (nth, (way, between)) in writes.into_iter().enumerate() {
             entered.extend(write_next(&mut model, way, nth + 1));
             enter(&mut model, between);
-            update(&mut model, Msg::Tick(50_000.0));
+            update(&mut model, Msg::Frame(50_000.0));
         }
         enter(&mut model, "run 600ms");
         let calls = model.run.frame.cluster.clients.values().flat_map(|client| client.closed.iter());
@@ -181,7 +181,7 @@ proptest! {
     #[test]
     fn captions_change_no_answer(
         has_leader: bool,
-        moves in moves(&[REQUESTS, CHANGES, CHANGES, FAULTS, WAITS], &[Msg::Act(Action::Write), Msg::Act(Action::Crash)]),
+        moves in moves(&[REQUESTS, CHANGES, CHANGES, FAULTS, WAITS], &[Msg::from(Command::Act(Button::Write)), Command::Act(Button::Crash).into()]),
         edits in vec((0..4u8, 0..130u64), 6),
     ) {
         let mut plain = three_servers(has_leader);
@@ -197,7 +197,7 @@ proptest! {
             edit_captions(&mut captioned, edit);
             prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
         }
-        let middle = Msg::Seek(Time(plain.run.latest.0 / 2));
+        let middle = Action::Seek(SeekAction::ToTime(Time(plain.run.latest.0 / 2)));
         update(&mut plain, middle.clone());
         update(&mut captioned, middle);
         prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
@@ -230,7 +230,7 @@ fn a_caption_says_that_waiting_commands_are_not_recorded() {
         add_caption(&mut model);
         assert!(model.notice.as_ref().unwrap().text.starts_with(expected), "{expected}");
         let (_, cancel) = answers::latest(&model).remove(0).offer.unwrap();
-        update(&mut model, Msg::Stage(cancel));
+        update(&mut model, cancel);
         assert!(model.notice.is_none());
     }
     add_caption(&mut model);
@@ -244,9 +244,9 @@ fn an_undone_command_loses_its_answer_until_it_is_redone() {
         let before = answers::latest(&model);
         enter(&mut model, line);
         let after = answers::latest(&model);
-        update(&mut model, Msg::Fork(BranchMsg::Undo));
+        update(&mut model, BranchAction::Undo);
         assert_eq!(answers::latest(&model), before, "{line}");
-        update(&mut model, Msg::Fork(BranchMsg::Redo));
+        update(&mut model, BranchAction::Redo);
         assert_eq!(answers::latest(&model), after, "{line}");
     }
 }
@@ -255,7 +255,9 @@ fn an_undone_command_loses_its_answer_until_it_is_redone() {
 fn a_waiting_command_changes_the_past_only_if_it_was_entered_there() {
     let mut model = three_servers(true);
     paste(&mut model, &["SET x 1", "SET x 2"]);
-    for back in [Msg::Step(Direction::Back), Msg::Seek(Time(59_000))] {
+    for back in
+        [Action::Seek(SeekAction::Step(Direction::Back)), Action::Seek(SeekAction::ToTime(Time(59_000)))]
+    {
         update(&mut model, back);
         assert_eq!(statements(&model), ["timeout S1", "SET x 1 @S1"]);
     }

@@ -3,19 +3,20 @@
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::first_screen::stops::offer_figure_8;
-use crate::model::compare_runs::WhatIfMsg;
-use crate::model::compare_runs::{CompareMsg, RunComparison};
+use crate::model::action::{Action, OpenAction, StoryAction, TimeAction, ToolAction};
+use crate::model::compare_runs::WhatIfAction;
+use crate::model::compare_runs::{CompareAction, RunComparison};
+use crate::model::input::Input;
+use crate::model::msg::Msg;
 use crate::model::panes::Pane;
-use crate::model::runs::RunsMsg;
-use crate::model::stage::StageMsg;
 use crate::recording::Player;
 use crate::recording::link::locks::Locks;
 use crate::run::compare_runs::bookmark;
 use crate::sim::event::Trigger;
 use crate::time::notes;
 
-const NEXT: Msg = Msg::Page(Direction::Onward);
-const BACK: Msg = Msg::Page(Direction::Back);
+const NEXT: Action = Action::GoToStop(Direction::Onward);
+const BACK: Action = Action::GoToStop(Direction::Back);
 
 /// Captions share their time with each other, with faults, and with a `settle` whose length depends on the settings.
 const CROWDED: &str = "cluster 3\nset timers=off\nnote \"a\"\ntimeout S1\nsettle\nnote \"b\"\nnote \"c\"\nkill S3\n\
@@ -23,18 +24,18 @@ const CROWDED: &str = "cluster 3\nset timers=off\nnote \"a\"\ntimeout S1\nsettle
 
 fn open_scenario(id: &'static str) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Scenario(id)));
+    update(&mut model, OpenAction::Scenario(id));
     model
 }
 
 fn open_script(script: &str) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
+    update(&mut model, OpenAction::Begin { name: None, script: script.into(), play: false });
     model
 }
 
 fn compare(model: &mut Model, change: &str) {
-    update(model, Msg::Beside(CompareMsg::With(change.into())));
+    update(model, CompareAction::With(change.into()));
     assert_eq!(model.run.comparison_error, "");
 }
 
@@ -52,9 +53,9 @@ fn latest_caption(player: &Player) -> Option<String> {
 fn check_captions(mut model: Model, change: &str) {
     let mut single = model.clone();
     let count = notes::in_run(&model.run.player).count();
-    update(&mut model, Msg::Still(true));
+    update(&mut model, Input::ReducedMotion(true));
     compare(&mut model, change);
-    update(&mut model, Msg::Beside(CompareMsg::Seek(Time(0))));
+    update(&mut model, CompareAction::Seek(Time(0)));
     for _ in 0..=count {
         update(&mut model, BACK);
     }
@@ -96,13 +97,13 @@ fn neither_playing_nor_pausing_takes_a_run_past_its_next_caption() {
     compare(&mut model, "prevote=on");
     assert_eq!(shown(&model).told[0], "a", "the runs differ from that time on");
     for caption in ["b", "c", "d", "e"] {
-        for msg in [NEXT, Msg::PlayOrPause, NEXT] {
+        for msg in [NEXT, Action::Time(TimeAction::PlayOrPause), NEXT] {
             update(&mut model, msg);
         }
         let mut furthest = 0;
         while shown(&model).is_moving() {
             furthest = furthest.max(shown(&model).players[1].executed_statement_count());
-            update(&mut model, Msg::Tick(100_000.0));
+            update(&mut model, Msg::Frame(100_000.0));
         }
         assert_eq!(shown(&model).told[0], caption);
         assert!(furthest <= shown(&model).players[1].executed_statement_count(), "{caption}");
@@ -113,12 +114,14 @@ fn neither_playing_nor_pausing_takes_a_run_past_its_next_caption() {
 fn a_reload_keeps_the_comparison_at_its_stop_and_view() {
     let (branched, _) = branches::model_with_two_branches();
     for (mut model, request) in [
-        (open_script(CROWDED), CompareMsg::With("prevote=on".into())),
-        (open_script("cluster 3\nrun 1s"), CompareMsg::With("seed 7".into())),
-        (branched, CompareMsg::Branch(0)),
+        (open_script(CROWDED), CompareAction::With("prevote=on".into())),
+        (open_script("cluster 3\nrun 1s"), CompareAction::With("seed 7".into())),
+        (branched, CompareAction::Branch(0)),
     ] {
         let mut reloaded = model.clone();
-        for msg in [Msg::Beside(request), Msg::Toggle(Pane::History), NEXT, NEXT, NEXT] {
+        for msg in
+            [Action::Compare(request), Action::Tool(ToolAction::Toggle(Pane::History)), NEXT, NEXT, NEXT]
+        {
             update(&mut model, msg);
         }
         // The reload comes while the runs are on their way.
@@ -161,7 +164,7 @@ fn figure_8_loses_a_saved_write_only_without_the_rule() {
     notes::go_to_number(&mut model.run, last);
     let press = offer_figure_8(&model).remove(0).msg.unwrap();
     update(&mut model, press);
-    update(&mut model, Msg::Still(true));
+    update(&mut model, Input::ReducedMotion(true));
     for _ in 0..=last {
         update(&mut model, NEXT);
     }
@@ -194,7 +197,7 @@ fn each_side_is_titled_by_its_own_setting_or_rule() {
 /// Compares two runs that elect different leaders, at the first of two captions. Their recording later crashes S5.
 fn compare_different_leaders() -> Model {
     let mut model = open_script("cluster 5\nrun 1s\nnote \"a\"\nrun 10ms\nkill S5\nnote \"b\"");
-    update(&mut model, Msg::Still(true));
+    update(&mut model, Input::ReducedMotion(true));
     compare(&mut model, "seed 7");
     update(&mut model, NEXT);
     let [one, other] = list_leaders(&model);
@@ -214,7 +217,7 @@ fn list_last_statements(model: &Model) -> [String; 2] {
 }
 
 fn submit(model: &mut Model, line: &str) {
-    update(model, WhatIfMsg::Submit(line.into()).wrap());
+    update(model, WhatIfAction::Submit(line.into()));
 }
 
 /// Presses *Next* until the "what if" is over, and returns the model at its last stop.
@@ -234,7 +237,7 @@ fn a_presented_what_if_without_a_leader_starts_the_timers_of_both_runs() {
     let mut model = open_script("cluster 3\nset timers=off\ntimeout S1\nrun 100ms\nnote \"a\"");
     model.screen.present = true;
     compare(&mut model, "prevote=on");
-    update(&mut model, Msg::Still(true));
+    update(&mut model, Input::ReducedMotion(true));
     update(&mut model, NEXT);
     assert_eq!(list_leaders(&model), [Some(ServerId(1)); 2]);
     submit(&mut model, "kill S1");
@@ -260,7 +263,7 @@ fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     // Without a majority, the clusters never settle.
     submit(&mut model, "partition S1 | S2 | S3 | S4 | S5");
     assert!(shown(&play_what_if(&mut model)).at > shown(&model).at);
-    for way_back in [BACK, Msg::Stage(StageMsg::ResumeStory), WhatIfMsg::Escape.wrap()] {
+    for way_back in [BACK, Action::Story(StoryAction::Resume), WhatIfAction::Escape.into()] {
         submit(&mut model, "kill leader");
         update(&mut model, way_back);
         assert_eq!((shown(&model).told[0].as_str(), list_leaders(&model)), ("a", leaders));
@@ -278,7 +281,7 @@ fn a_request_goes_to_each_runs_own_leader_and_a_message_is_dropped_in_its_own_ru
 
     let mut model = open_script("cluster 3\nset timers=off\ntimeout S1\nnote \"a\"\nrun 1ms\nkill S3");
     compare(&mut model, "prevote=on");
-    update(&mut model, WhatIfMsg::Run(1, "drop m1".into()).wrap());
+    update(&mut model, WhatIfAction::Run(1, "drop m1".into()));
     assert_eq!(list_last_statements(&model), [Statement::Note("a".into()).to_string(), "drop m1".into()]);
     assert!(shown(&model).told[0].contains("belongs to the other run"));
     assert_eq!(

@@ -8,12 +8,14 @@ use crate::activities::lesson::LoadState;
 use crate::decide::{Case, Decision, HARMS, Knowledge, LEARNER, SENDER, Topic};
 use crate::first_screen::stops;
 use crate::long_runs::sized;
-use crate::model::decide::{Asked, Given, PracticeMsg};
+use crate::model::action::{Action, PageAction};
+use crate::model::decide::{Asked, Given, PracticeAction};
+use crate::model::input::Input;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::lesson::link::Link;
 use crate::model::press::{Focus, KeyPress};
 use crate::model::puzzles::Disclosure;
-use crate::model::stage::StageMsg;
+use crate::model::reply::Reply;
 use crate::page_fixture;
 pub(super) use crate::page_fixture::deliver_bank;
 use crate::page_fixture::{BANK, answer, open_at_mistake, open_practice as open, practise, round, show_case};
@@ -22,8 +24,8 @@ use crate::shell::visit::address;
 use crate::time::notes;
 use crate::tools::find::palette;
 
-const NEXT: Msg = Msg::Page(Direction::Onward);
-const BACK: Msg = Msg::Page(Direction::Back);
+const NEXT: Action = Action::GoToStop(Direction::Onward);
+const BACK: Action = Action::GoToStop(Direction::Back);
 
 /// Returns a case in which a vote for the longer log loses a write.
 fn find_longer_log() -> &'static Case {
@@ -36,7 +38,7 @@ pub(super) fn link_to_story() -> String {
 
 fn press_key(model: &mut Model, key: &str) {
     let press = KeyPress { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
-    update(model, Msg::Key { press, at: 0.0 });
+    update(model, Input::Key { press, at: 0.0 });
 }
 
 fn tell(number: u32) -> Vec<String> {
@@ -64,21 +66,21 @@ fn list_numbers(model: &Model) -> Vec<u32> {
 
 fn find_saved_progress(model: &Model) -> Option<String> {
     model.effects.iter().rev().find_map(|effect| {
-        if let Effect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
+        if let Effect::Learn(LessonEffect::SaveProgress(text)) = effect { Some(text.clone()) } else { None }
     })
 }
 
 #[test]
 fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
     let mut model = open(&link_to_story());
-    practise(&mut model, PracticeMsg::Watch);
+    practise(&mut model, PracticeAction::Watch);
     assert!(model.practice.is_some(), "the story would give the answer away");
     answer(&mut model, true);
     answer(&mut model, false);
     assert_eq!(asked(&model).given.map(|it| (it.answer, it.is_right)), Some((true, false)));
 
-    update(&mut model, Msg::Still(true));
-    practise(&mut model, PracticeMsg::Watch);
+    update(&mut model, Input::ReducedMotion(true));
+    practise(&mut model, PracticeAction::Watch);
     assert_eq!(address::derive(&model), link_to_story() + "&watch");
     let mut sentences = Vec::new();
     while model.practice.is_none() && sentences.len() < 20 {
@@ -232,8 +234,8 @@ fn a_wrong_value_counts_against_the_rule_that_sets_it() {
     let progress = "# Progress in the lessons of Raftarium\ndecided newer-term 2 1 1 none\n";
     let mut model = open_with(&format!("#case={number}"), progress.into());
     let right = show_case(number).right_answer();
-    practise(&mut model, PracticeMsg::Answer(right));
-    practise(&mut model, PracticeMsg::Value(0));
+    practise(&mut model, PracticeAction::Answer(right));
+    practise(&mut model, PracticeAction::Value(0));
     let mastery = &model.lesson.practice().mastery;
     assert_eq!(
         [Topic::LastTerm, Topic::NewerTerm].map(|it| (mastery.of(it).answers, mastery.of(it).level())),
@@ -244,7 +246,7 @@ fn a_wrong_value_counts_against_the_rule_that_sets_it() {
 #[test]
 fn a_misconception_is_saved_and_begins_the_next_round_but_no_numbered_one() {
     let mut model = open(&link_to_story());
-    practise(&mut model, PracticeMsg::Answer(true));
+    practise(&mut model, PracticeAction::Answer(true));
     let saved = find_saved_progress(&model).unwrap();
     assert!(saved.ends_with("decided last-term 1 0 0 yes\n"), "{saved}");
     let later = open_with("#decide", saved.clone());
@@ -273,13 +275,13 @@ fn a_missed_case_opens_from_the_end_of_its_round_and_leads_back_there() {
     let mut model = open("#decide=7");
     for _ in 0..10 {
         answer(&mut model, true);
-        practise(&mut model, PracticeMsg::Next);
+        practise(&mut model, PracticeAction::Next);
     }
     let end = round(&model).state.clone();
     let missed = end.cases.iter().position(|it| !it.given.unwrap().is_right).unwrap();
-    practise(&mut model, PracticeMsg::Reopen(missed));
+    practise(&mut model, PracticeAction::Reopen(missed));
     assert_eq!(asked(&model), end.cases[missed]);
-    practise(&mut model, PracticeMsg::Next);
+    practise(&mut model, PracticeAction::Next);
     assert_eq!(round(&model).state, end);
 }
 
@@ -287,21 +289,21 @@ fn a_missed_case_opens_from_the_end_of_its_round_and_leads_back_there() {
 fn practice_has_the_papers_words_until_the_visitor_switches_them_off() {
     let mut model = open("#case=1");
     assert!(model.has_paper_words() && !new_model().has_paper_words());
-    update(&mut model, Msg::Stage(StageMsg::SwitchWords));
-    practise(&mut model, PracticeMsg::Start(None));
+    update(&mut model, PageAction::SwitchWords);
+    practise(&mut model, PracticeAction::Start(None));
     assert!(!model.has_paper_words());
 }
 
 #[test]
 fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
     let mut model = open("#decide=7");
-    update(&mut model, Msg::Present);
-    update(&mut model, Msg::Still(true));
+    update(&mut model, PageAction::Present);
+    update(&mut model, Input::ReducedMotion(true));
     update(&mut model, NEXT);
     assert_eq!(asked(&model).disclosure, Disclosure::Revealed);
     update(&mut model, BACK);
     assert_eq!(asked(&model).disclosure, Disclosure::Hidden);
-    practise(&mut model, PracticeMsg::Answer(true));
+    practise(&mut model, PracticeAction::Answer(true));
     let mut stories = BTreeSet::new();
     for _ in 0..100 {
         if model.practice.as_ref().is_some_and(|round| round.is_over()) {
@@ -320,14 +322,14 @@ fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
 fn the_twin_and_the_lesson_lead_back_to_the_answered_case() {
     let mut model = open("#case=1");
     let shown = |model: &Model| round(model).shown.as_ref().unwrap().case.number;
-    practise(&mut model, PracticeMsg::SwitchTwin);
+    practise(&mut model, PracticeAction::SwitchTwin);
     assert_eq!(shown(&model), 1, "the twin would give the answer away");
     answer(&mut model, false);
-    practise(&mut model, PracticeMsg::SwitchTwin);
+    practise(&mut model, PracticeAction::SwitchTwin);
     assert_eq!(shown(&model), 2);
     update(&mut model, BACK);
-    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("08-repairing-logs", None))));
-    update(&mut model, Msg::Learn(LessonMsg::Leave));
+    update(&mut model, LessonAction::Open(Link::lesson("08-repairing-logs", None)));
+    update(&mut model, LessonAction::Leave);
     assert_eq!((shown(&model), asked(&model).given.map(|it| it.answer)), (1, Some(false)));
     assert_eq!(model.screen.sheet(), None);
 }
@@ -336,7 +338,7 @@ fn the_twin_and_the_lesson_lead_back_to_the_answered_case() {
 fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
     for fragment in ["#case=0", "#case=99999", "#case=x", "#case=99999999999", "#decide=-1"] {
         let mut model = open(fragment);
-        practise(&mut model, PracticeMsg::Answer(true));
+        practise(&mut model, PracticeAction::Answer(true));
         assert!(round(&model).shown.is_none() && !round(&model).is_over(), "{fragment}");
         assert_eq!(address::derive(&model), fragment);
         update(&mut model, NEXT);
@@ -344,7 +346,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
     }
     let mut model = page_fixture::at_address("#case=88.");
     for text in ["", "<html>"] {
-        practise(&mut model, PracticeMsg::Loaded(Ok(text.into())));
+        practise(&mut model, Reply::Cases(Ok(text.into())));
         update(&mut model, NEXT);
         assert_eq!(model.lesson.bank, LoadState::Failed("line 1 of the file is damaged".into()));
     }

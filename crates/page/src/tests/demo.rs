@@ -5,12 +5,11 @@ use proptest::prelude::*;
 use super::stage::enter;
 use super::*;
 use crate::first_screen::demo_editor as editor;
-use crate::model::branches::BranchMsg;
-use crate::model::demo::{DemoMsg, Draft};
-use crate::model::event_list::EventListMsg;
-use crate::model::runs::RunsMsg;
-use crate::model::sharing::ShareMsg;
-use crate::model::stage::StageMsg;
+use crate::model::action::{Action, OpenAction, StoryAction};
+use crate::model::branches::BranchAction;
+use crate::model::demo::{DemoAction, Draft};
+use crate::model::event_list::EventListAction;
+use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 use crate::recording::{Player, Recording};
 use crate::time::notes::{self, slide};
@@ -29,7 +28,7 @@ const SCRIPT: [&str; 9] = [
 
 fn open(text: String) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "Demo".into(), text: Ok(text) }));
+    update(&mut model, OpenAction::Text { name: "Demo".into(), text: Ok(text) });
     model
 }
 
@@ -39,14 +38,14 @@ fn record(script: &[&str]) -> Model {
     open(saved_run::write(&model))
 }
 
-fn send(model: &mut Model, msg: DemoMsg) {
-    update(model, Msg::Stage(StageMsg::Demo(msg)));
+fn send(model: &mut Model, msg: DemoAction) {
+    update(model, Action::Demo(msg));
 }
 
 /// Submits a line, and returns why it was refused; empty if it wasn't.
 fn write(model: &mut Model, draft: Draft, text: &str) -> String {
-    send(model, DemoMsg::Write(Some(draft)));
-    send(model, DemoMsg::Submit(text.into()));
+    send(model, DemoAction::Write(Some(draft)));
+    send(model, DemoAction::Submit(text.into()));
     model.run.demo.draft.take().map(|draft| draft.mistake).unwrap_or_default()
 }
 
@@ -99,7 +98,7 @@ fn rewording_and_inserting_captions_changes_nothing_else() {
 #[test]
 fn deleting_an_action_marks_the_action_that_needed_it() {
     let mut model = record(&SCRIPT);
-    send(&mut model, DemoMsg::Delete(3));
+    send(&mut model, DemoAction::Delete(3));
     assert_eq!(list(&model), ["one", &write_of(&model), "two", "start S4!", "three"]);
     assert!(mark(&model, 3).contains("impossible"), "{}", mark(&model, 3));
     write(&mut model, action_at(3), "kill S4");
@@ -118,7 +117,7 @@ fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed()
     assert_eq!(list(&model)[1], format!("kill {leader}"));
     assert!(mark(&model, 3).contains(&format!("Before: {leader}. Now: S")), "{}", mark(&model, 3));
 
-    send(&mut model, DemoMsg::Confirm(3));
+    send(&mut model, DemoAction::Confirm(3));
     let reopened = open(saved_run::write(&model));
     assert_eq!(list(&reopened)[3..], ["two", "kill S4", "start S4", "three!"]);
     assert_eq!(list(&reopened), list(&model));
@@ -133,8 +132,8 @@ fn a_mark_says_that_the_term_has_changed_though_the_leader_has_not() {
     assert_eq!(mark(&model, timeout + 2), "The term here is now 2, and was 1 before.");
     assert_eq!(mark(&open(saved_run::write(&model)), timeout + 2), mark(&model, timeout + 2));
 
-    send(&mut model, DemoMsg::Confirm(timeout + 2));
-    send(&mut model, DemoMsg::Delete(timeout + 1));
+    send(&mut model, DemoAction::Confirm(timeout + 2));
+    send(&mut model, DemoAction::Delete(timeout + 1));
     let both = "Before: S2. Now: S3. The term here is now 1, and was 2 before.";
     assert!(mark(&model, timeout + 1).ends_with(both), "{}", mark(&model, timeout + 1));
 }
@@ -143,11 +142,11 @@ fn a_mark_says_that_the_term_has_changed_though_the_leader_has_not() {
 fn a_caption_that_is_a_command_is_offered_as_an_action() {
     let mut model = record(&SCRIPT);
     let before = list(&model);
-    send(&mut model, DemoMsg::Write(Some(caption_at(2))));
-    send(&mut model, DemoMsg::Submit("kill S5".into()));
+    send(&mut model, DemoAction::Write(Some(caption_at(2))));
+    send(&mut model, DemoAction::Submit("kill S5".into()));
     assert!(model.run.demo.draft.as_ref().is_some_and(|draft| draft.mistake.contains("is a command")));
     assert_eq!(list(&model), before);
-    send(&mut model, DemoMsg::Submit("kill S5".into()));
+    send(&mut model, DemoAction::Submit("kill S5".into()));
     assert!(!editor::list_rows(&model)[2].is_caption && list(&model)[2] == "kill S5");
 
     let chosen = Draft { is_kind_chosen: true, ..caption_at(1) };
@@ -176,11 +175,11 @@ fn has_ending(model: &Model) -> bool {
 fn the_stop_at_the_runs_end_can_be_deleted() {
     let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "note \"two\""]);
     assert!(has_ending(&model));
-    send(&mut model, DemoMsg::DeleteEnding);
+    send(&mut model, DemoAction::DeleteEnding);
     assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model))));
-    update(&mut model, Msg::Fork(BranchMsg::Undo));
+    update(&mut model, BranchAction::Undo);
     assert!(has_ending(&model));
-    update(&mut model, Msg::Fork(BranchMsg::Redo));
+    update(&mut model, BranchAction::Redo);
     write(&mut model, Draft { replaces: true, ..caption_at(2) }, "The leader is down");
     assert!(!has_ending(&model));
     write(&mut model, action_at(3), "kill S5");
@@ -201,7 +200,7 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
     let (before, length) = (list(&model), model.run.latest);
     enter(&mut model, "kill S5");
     enter(&mut model, "run 50ms");
-    update(&mut model, Msg::List(EventListMsg::Note("S5 is down".into())));
+    update(&mut model, EventListAction::Note("S5 is down".into()));
     assert_eq!(
         list(&model),
         ["one", "kill S5", "S5 is down", &before[1], "two!", "kill S4", "start S4", "three!"]
@@ -210,8 +209,8 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
     assert!(model.run.latest.0 == length.0 + 50_000 && notes::are_told(&model));
     assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("check 2 later lines")));
 
-    update(&mut model, Msg::Fork(BranchMsg::Undo));
-    update(&mut model, Msg::Stage(StageMsg::ResumeStory));
+    update(&mut model, BranchAction::Undo);
+    update(&mut model, StoryAction::Resume);
     assert_eq!(list(&model), before);
 }
 
@@ -236,9 +235,9 @@ fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
 #[test]
 fn only_ones_own_demo_can_be_edited() {
     let mut scenario = new_model();
-    update(&mut scenario, Msg::Runs(RunsMsg::Scenario("crash")));
+    update(&mut scenario, OpenAction::Scenario("crash"));
     let before = statements(&scenario);
-    send(&mut scenario, DemoMsg::Delete(0));
+    send(&mut scenario, DemoAction::Delete(0));
     assert_eq!(statements(&scenario), before);
     assert!(editor::is_offered(&record(&SCRIPT)) && !editor::is_offered(&scenario));
 }
@@ -246,22 +245,22 @@ fn only_ones_own_demo_can_be_edited() {
 #[test]
 fn a_demo_from_a_link_is_kept_with_one_press() {
     let mut model = record(&SCRIPT);
-    update(&mut model, Msg::Share(ShareMsg::Show));
+    update(&mut model, ShareAction::Show);
     let mut linked = page_fixture::at_address(&model.sharing.fragment);
     assert!(editor::can_keep(&linked));
-    send(&mut linked, DemoMsg::Keep);
-    assert!(linked.effects.contains(&Effect::KeepRun) && !editor::can_keep(&linked));
+    send(&mut linked, DemoAction::Keep);
+    assert!(linked.effects.contains(&Effect::SaveRun) && !editor::can_keep(&linked));
 }
 
 #[test]
 fn the_first_edit_of_a_demo_from_a_link_says_that_it_is_kept() {
     let mut model = record(&SCRIPT);
-    update(&mut model, Msg::Share(ShareMsg::Show));
+    update(&mut model, ShareAction::Show);
     let mut linked = page_fixture::at_address(&model.sharing.fragment);
-    send(&mut linked, DemoMsg::Delete(1));
-    assert!(linked.effects.contains(&Effect::KeepRun));
+    send(&mut linked, DemoAction::Delete(1));
+    assert!(linked.effects.contains(&Effect::SaveRun));
     assert!(linked.notice.take().is_some_and(|notice| notice.text.ends_with("is now among your runs.")));
-    send(&mut linked, DemoMsg::Delete(2));
+    send(&mut linked, DemoAction::Delete(2));
     assert!(linked.notice.is_none());
 }
 
@@ -287,7 +286,7 @@ proptest! {
             let text = ["kill S2", "timeout S3", "settle", "note \"new\""].get(kind);
             match text {
                 None => {
-                    send(&mut model, DemoMsg::Delete(position));
+                    send(&mut model, DemoAction::Delete(position));
                     expected.remove(position);
                 }
                 Some(text) if write(&mut model, action_at(position), text).is_empty() => expected.insert(position, text.to_string()),
@@ -298,7 +297,7 @@ proptest! {
             versions.push(before);
         }
         while let Some(version) = versions.pop() {
-            update(&mut model, Msg::Fork(BranchMsg::Undo));
+            update(&mut model, BranchAction::Undo);
             prop_assert_eq!(model.run.player.recording(), &version);
         }
         prop_assert_eq!(list(&model).iter().filter(|line| line.ends_with('!')).count(), 0);
@@ -310,12 +309,12 @@ fn an_election_that_an_edit_has_changed_can_go_to_its_earlier_winner_again() {
     let mut changed = 0;
     for wait in ["40ms", "110ms", "170ms", "260ms"] {
         let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "run 800ms", "note \"two\""]);
-        send(&mut model, DemoMsg::Show(2));
+        send(&mut model, DemoAction::Show(2));
         let winner = model.run.frame.cluster.leader();
         assert_eq!(write(&mut model, action_at(1), &format!("run {wait}")), "");
         let Some(offered) = editor::list_rows(&model)[2].earlier_leader else { continue };
         changed += 1;
-        send(&mut model, DemoMsg::KeepWinner(2));
+        send(&mut model, DemoAction::KeepWinner(2));
         assert_eq!(list(&model)[2], format!("timeout {offered}"));
         assert_eq!(editor::list_rows(&model)[3].earlier_leader, None);
         assert_eq!(model.run.frame.cluster.leader(), winner);
@@ -328,7 +327,7 @@ fn a_winner_that_has_crashed_is_not_kept_and_the_demo_stays_as_it_is() {
     let mut model = record(&["run 400ms", "note \"one\"", "run 800ms", "note \"two\""]);
     assert_eq!(write(&mut model, action_at(1), "kill leader"), "");
     let before = list(&model);
-    send(&mut model, DemoMsg::KeepWinner(2));
+    send(&mut model, DemoAction::KeepWinner(2));
     assert_eq!(list(&model), before);
     assert!(model.notice.unwrap().text.contains("can't win"));
 }
@@ -339,6 +338,6 @@ fn a_run_can_be_edited_right_after_its_first_caption() {
     enter(&mut model, "run 400ms");
     assert!(!editor::can_open(&model));
     enter(&mut model, "note \"one\"");
-    send(&mut model, DemoMsg::Open);
+    send(&mut model, DemoAction::Open);
     assert!(editor::is_offered(&model) && model.run.demo.is_list_requested);
 }

@@ -10,20 +10,24 @@ use crate::examples::scenarios::SCENARIOS;
 use crate::export::Form;
 use crate::first_screen::stage::{answers, faults, log_editor, menu, network};
 use crate::long_runs::sized;
-use crate::model::branches::BranchMsg;
-use crate::model::compare_runs::CompareMsg;
+use crate::model::action::{
+    Action, Command, FieldAction, OpenAction, PageAction, RingAction, SeekAction, SelectableKind, ToolAction,
+};
+use crate::model::branches::BranchAction;
+use crate::model::compare_runs::CompareAction;
 use crate::model::editing::Edit;
-use crate::model::event_list::EventListMsg;
+use crate::model::event_list::EventListAction;
 use crate::model::event_list::filter::Filter;
 use crate::model::keys::ACTIONS;
-use crate::model::log_editor::LogEditorMsg;
-use crate::model::palette::PaletteMsg;
-use crate::model::puzzles::PuzzleMsg;
-use crate::model::runs::RunsMsg;
-use crate::model::script_runner::ScriptMsg;
-use crate::model::search::SearchMsg;
-use crate::model::sharing::{LinkOption, ShareMsg};
-use crate::model::stage::StageMsg;
+use crate::model::log_editor::LogEditorAction;
+use crate::model::msg::Msg;
+use crate::model::palette::PaletteAction;
+use crate::model::puzzles::PuzzleAction;
+use crate::model::reply::Reply;
+use crate::model::runs::RunsAction;
+use crate::model::script_runner::ScriptAction;
+use crate::model::search::SearchAction;
+use crate::model::sharing::{LinkOption, ShareAction};
 use crate::puzzle::{Guess, Run, Solution};
 use crate::raft::rules::RULES;
 use crate::recording::link::locks::Lock;
@@ -31,7 +35,7 @@ use crate::run::plan::Plan;
 use crate::run::presets::PRESETS;
 use crate::script::settings::SETTINGS;
 use crate::sim::event::EventId;
-use crate::story::Action;
+use crate::story::Action as Button;
 use crate::tools::picture::palette::LIGHT;
 use crate::tools::picture::{self, VIEWS};
 
@@ -84,20 +88,20 @@ const LINES: &[&str] = &[
 type Chooser = fn(&mut Visitor, &Model) -> Option<Msg>;
 
 /// Each dialog or editor, with the message that opens it.
-const DIALOGS: &[(Msg, Chooser)] = &[
-    (Msg::Stage(StageMsg::EditLogs), Visitor::edit_logs),
-    (Msg::Puzzle(PuzzleMsg::Show), Visitor::solve_puzzle),
-    (Msg::Stage(StageMsg::ShowNetwork), Visitor::change_network),
-    (Msg::Stage(StageMsg::OpenSection(Section::AllSettings)), Visitor::change_setting),
-    (Msg::Stage(StageMsg::OpenTool(Tool::Rules)), Visitor::change_rule),
-    (Msg::Stage(StageMsg::OpenTool(Tool::Events)), Visitor::browse_events),
-    (Msg::GoToCommand, Visitor::edit_line),
-    (Msg::SelectNth(0), Visitor::press_menu),
-    (Msg::Show(Dialog::Palette), Visitor::use_palette),
-    (Msg::Show(Dialog::Runs), Visitor::change_run),
-    (Msg::Show(Dialog::Branches), Visitor::change_branch),
-    (Msg::Share(ShareMsg::Show), Visitor::share_run),
-    (Msg::Show(Dialog::Menu), |visitor, _| Some(ACTIONS[visitor.below(ACTIONS.len())].msg.clone())),
+const DIALOGS: &[(Action, Chooser)] = &[
+    (Action::Tool(ToolAction::EditLogs), Visitor::edit_logs),
+    (Action::Puzzle(PuzzleAction::Show), Visitor::solve_puzzle),
+    (Action::Tool(ToolAction::Open(Tool::Settings)), Visitor::change_network),
+    (Action::Tool(ToolAction::OpenSection(Section::AllSettings)), Visitor::change_setting),
+    (Action::Tool(ToolAction::Open(Tool::Rules)), Visitor::change_rule),
+    (Action::Tool(ToolAction::Open(Tool::Events)), Visitor::browse_events),
+    (Action::Field(FieldAction::Focus), Visitor::edit_line),
+    (Action::Ring(RingAction::SelectNth(0)), Visitor::press_menu),
+    (Action::Show(Dialog::Palette), Visitor::use_palette),
+    (Action::Show(Dialog::Runs), Visitor::change_run),
+    (Action::Show(Dialog::Branches), Visitor::change_branch),
+    (Action::Share(ShareAction::Show), Visitor::share_run),
+    (Action::Show(Dialog::Menu), |visitor, _| Some(ACTIONS[visitor.below(ACTIONS.len())].msg.clone().into())),
 ];
 
 struct Visitor(Pcg32);
@@ -134,13 +138,13 @@ impl Visitor {
         let server = self.below(logs.len());
         let index = 1 + self.below(logs[server].len() + 2);
         let edit = match self.below(10) {
-            0..3 => LogEditorMsg::Type(self.type_text(TABLES)),
-            3..6 => LogEditorMsg::Truncate { server, index },
-            6..8 => LogEditorMsg::SetTerm { server, index, term: 1 + self.below(5) },
-            8 => LogEditorMsg::ToggleDown(server),
-            _ => LogEditorMsg::Start,
+            0..3 => LogEditorAction::Type(self.type_text(TABLES)),
+            3..6 => LogEditorAction::Truncate { server, index },
+            6..8 => LogEditorAction::SetTerm { server, index, term: 1 + self.below(5) },
+            8 => LogEditorAction::ToggleDown(server),
+            _ => LogEditorAction::Start,
         };
-        Some(Msg::Stage(StageMsg::LogEditor(edit)))
+        Some(edit.into())
     }
 
     fn solve_puzzle(&mut self, model: &Model) -> Option<Msg> {
@@ -148,21 +152,25 @@ impl Visitor {
         let server = self.below(open.solution().table.logs.len());
         let guess = self.pick([Guess::Happens(true), Guess::Safe(server), Guess::Electable(vec![server])]);
         let own = [
-            PuzzleMsg::Type(self.type_text(TABLES)),
-            PuzzleMsg::Pick(server),
-            PuzzleMsg::Answer(guess),
-            PuzzleMsg::Answer(None),
-            PuzzleMsg::Watch(self.pick([Run::Past, Run::Election(server), Run::Loss(0)])?),
-            PuzzleMsg::Onward,
+            PuzzleAction::Type(self.type_text(TABLES)),
+            PuzzleAction::Pick(server),
+            PuzzleAction::Answer(guess),
+            PuzzleAction::Answer(None),
+            PuzzleAction::Watch(self.pick([Run::Past, Run::Election(server), Run::Loss(0)])?),
+            PuzzleAction::Onward,
         ];
-        let solved = open.unsolved.clone().map(|table| PuzzleMsg::Solved(Solution::of(table).into()));
-        let others = [Msg::Page(self.pick_direction()), Msg::linked(format!("#puzzle={}", self.below(9)))];
-        self.pick(own.into_iter().chain(solved).map(Msg::Puzzle).chain(others))
+        let solved = open.unsolved.clone().map(|table| Reply::PuzzleSolved(Solution::of(table).into()));
+        let others = [
+            Action::GoToStop(self.pick_direction()).into(),
+            Msg::linked(format!("#puzzle={}", self.below(9))),
+        ];
+        self.pick(own.map(Msg::from).into_iter().chain(solved.map(Msg::from)).chain(others))
     }
 
     fn change_network(&mut self, model: &Model) -> Option<Msg> {
         self.pick(network::rows(model).into_iter().flat_map(|row| row.choices).chain(faults::list(model)))?
             .msg
+            .map(Msg::from)
     }
 
     fn change_setting(&mut self, _: &Model) -> Option<Msg> {
@@ -172,86 +180,89 @@ impl Visitor {
             Some(setting) => vec![setting],
             None => self.pick(PRESETS)?.settings(),
         };
-        Some(Msg::Say(Statement::Set(settings)))
+        Some(Command::Say(Statement::Set(settings)).into())
     }
 
     fn change_rule(&mut self, _: &Model) -> Option<Msg> {
         let rule = self.pick(RULES.iter().filter(|info| info.breaks.is_some()))?.rule;
         let number = self.pick([0, 3, u64::MAX])?;
         let search = [
-            SearchMsg::Filter(self.type_text(LINES)),
-            SearchMsg::Servers(number),
-            SearchMsg::Events(number),
-            SearchMsg::Runs(number),
-            SearchMsg::Begin(rule),
-            SearchMsg::Cancel,
-            SearchMsg::Take,
-            SearchMsg::Told(None),
+            Msg::from(SearchAction::Filter(self.type_text(LINES))),
+            SearchAction::Servers(number).into(),
+            SearchAction::Events(number).into(),
+            SearchAction::Runs(number).into(),
+            SearchAction::Begin(rule).into(),
+            SearchAction::Cancel.into(),
+            SearchAction::Take.into(),
+            Reply::Search(None).into(),
         ];
-        let switches = [Statement::Break(vec![rule]), Statement::Mend(vec![rule])].map(Msg::Say);
-        self.pick(
-            search
-                .map(Msg::Search)
-                .into_iter()
-                .chain(switches)
-                .chain([Msg::Ask(ExplainMsg::WhatIfNot(rule))]),
-        )
+        let switches =
+            [Statement::Break(vec![rule]), Statement::Mend(vec![rule])].map(Command::Say).map(Msg::from);
+        self.pick(search.into_iter().chain(switches).chain([Msg::from(ExplainAction::WhatIfNot(rule))]))
     }
 
     fn browse_events(&mut self, model: &Model) -> Option<Msg> {
         let event = EventId(self.below(model.run.player.kept_events().len() + 1) as u64);
         let text = self.type_text(LINES);
         let list = [
-            EventListMsg::Filter(Filter { text: text.clone(), ..Filter::default() }),
-            EventListMsg::Earlier,
-            EventListMsg::Later,
-            EventListMsg::Choose(event),
-            EventListMsg::Note(text.clone()),
-            EventListMsg::Forget(event),
-            EventListMsg::Write,
+            EventListAction::Filter(Filter { text: text.clone(), ..Filter::default() }),
+            EventListAction::Earlier,
+            EventListAction::Later,
+            EventListAction::Choose(event),
+            EventListAction::Note(text.clone()),
+            EventListAction::Forget(event),
+            EventListAction::Write,
         ];
-        let why = [ExplainMsg::Selected, ExplainMsg::Told, ExplainMsg::Go(event)];
-        let others = [Msg::Explain, Msg::ReadKey(text), Msg::Compare];
-        self.pick(list.map(Msg::List).into_iter().chain(why.map(Msg::Ask)).chain(others))
+        let why = [ExplainAction::Selected, ExplainAction::Told, ExplainAction::Go(event)];
+        let others = [
+            Msg::from(ToolAction::Explain),
+            ToolAction::ReadKey(text).into(),
+            ToolAction::CompareReads.into(),
+        ];
+        self.pick(list.map(Msg::from).into_iter().chain(why.map(Msg::from)).chain(others))
     }
 
     fn edit_line(&mut self, _: &Model) -> Option<Msg> {
         let text = self.type_text(LINES);
         let edits = [
-            Edit::Walk(self.pick_direction()),
-            Edit::Complete,
-            Edit::Take(self.below(3)),
-            Edit::Close,
-            Edit::Search,
-            Edit::Paste(text.clone()),
-            Edit::Draft(text.clone()),
-            Edit::Hear(text.clone()),
-            Edit::Copy,
-            Edit::Clear,
+            Msg::from(Edit::Walk(self.pick_direction())),
+            Edit::Complete.into(),
+            Edit::Take(self.below(3)).into(),
+            Edit::Close.into(),
+            Edit::Search.into(),
+            Command::Paste(text.clone()).into(),
+            Edit::Draft(text.clone()).into(),
+            Command::Hear(text.clone()).into(),
+            Edit::Copy.into(),
+            Edit::Clear.into(),
         ];
         match self.below(3) {
-            0 => Some(Msg::Edit(Edit::Type(text))),
-            1 => self.pick([Msg::Edit(Edit::Enter), Msg::Stage(StageMsg::Submit)]),
-            _ => self.pick(edits).map(Msg::Edit),
+            0 => Some(Edit::Type(text).into()),
+            1 => self.pick([Msg::from(Command::Enter), Command::Submit.into()]),
+            _ => self.pick(edits),
         }
     }
 
     fn press_menu(&mut self, model: &Model) -> Option<Msg> {
         match menu::open(model) {
-            Some(menu) => Some(Msg::Stage(self.pick(menu.items)?.action)),
-            None => self.pick((0..5).map(Msg::SelectNth).chain([Msg::SelectNext(SelectableKind::Link)])),
+            Some(menu) => Some(self.pick(menu.items)?.action.into()),
+            None => self.pick(
+                (0..5)
+                    .map(|position| RingAction::SelectNth(position).into())
+                    .chain([Msg::from(RingAction::SelectNext(SelectableKind::Link))]),
+            ),
         }
     }
 
     fn use_palette(&mut self, model: &Model) -> Option<Msg> {
         let own = [
-            PaletteMsg::Query(self.type_text(LINES)),
-            PaletteMsg::Choose(self.pick_direction()),
-            PaletteMsg::Take(None),
-            PaletteMsg::Take(Some(self.below(9))),
+            PaletteAction::Query(self.type_text(LINES)),
+            PaletteAction::Choose(self.pick_direction()),
+            PaletteAction::Take(None),
+            PaletteAction::Take(Some(self.below(9))),
         ];
-        let item = self.pick(&model.palette.all).map(|item| item.does.clone());
-        self.pick(own.map(Msg::Palette).into_iter().chain(item))
+        let item = self.pick(&model.palette.all).map(|item| item.does.clone().into());
+        self.pick(own.map(Msg::from).into_iter().chain(item))
     }
 
     fn change_run(&mut self, model: &Model) -> Option<Msg> {
@@ -264,44 +275,44 @@ impl Visitor {
             preset: self.below(PRESETS.len()),
         };
         let runs = [
-            RunsMsg::New,
-            RunsMsg::Begin { name: None, script: plan.script(), play: true },
-            RunsMsg::Scenario(self.pick(SCENARIOS)?.id),
-            RunsMsg::Opened { name: name.clone(), text: Ok(self.type_text(&[&saved])) },
-            RunsMsg::Opened { name: name.clone(), text: Ok(self.type_text(LINES)) },
-            RunsMsg::Name(name.clone()),
-            RunsMsg::Open(name.clone()),
-            RunsMsg::Forget(model.runs.name.clone()),
-            RunsMsg::Saved(name),
-            RunsMsg::Tell(self.pick([Form::JsonLines, Form::ShiViz, Form::Tla])?),
+            Msg::from(OpenAction::New),
+            OpenAction::Begin { name: None, script: plan.script(), play: true }.into(),
+            OpenAction::Scenario(self.pick(SCENARIOS)?.id).into(),
+            OpenAction::Text { name: name.clone(), text: Ok(self.type_text(&[&saved])) }.into(),
+            OpenAction::Text { name: name.clone(), text: Ok(self.type_text(LINES)) }.into(),
+            RunsAction::Name(name.clone()).into(),
+            OpenAction::Saved(name.clone()).into(),
+            RunsAction::Delete(model.runs.name.clone()).into(),
+            Reply::FileSaved(name).into(),
+            RunsAction::ExportTrace(self.pick([Form::JsonLines, Form::ShiViz, Form::Tla])?).into(),
         ];
         let script = [
-            ScriptMsg::Next,
-            ScriptMsg::Rest,
-            ScriptMsg::Case(self.below(2)),
-            ScriptMsg::Stop,
-            ScriptMsg::Close,
+            ScriptAction::Next,
+            ScriptAction::Rest,
+            ScriptAction::Case(self.below(2)),
+            ScriptAction::Stop,
+            ScriptAction::Close,
         ];
-        self.pick(runs.map(Msg::Runs).into_iter().chain(script.map(Msg::Lines)))
+        self.pick(runs.into_iter().chain(script.map(Msg::from)))
     }
 
     fn change_branch(&mut self, model: &Model) -> Option<Msg> {
         let id = self.below(4) as u32;
         let branches = [
-            BranchMsg::Undo,
-            BranchMsg::Redo,
-            BranchMsg::Open(id),
-            BranchMsg::Name(id, self.type_text(LINES)),
-            BranchMsg::Delete(id),
+            BranchAction::Undo,
+            BranchAction::Redo,
+            BranchAction::Open(id),
+            BranchAction::Name(id, self.type_text(LINES)),
+            BranchAction::Delete(id),
         ];
         let comparisons = [
-            CompareMsg::Branch(id),
-            CompareMsg::With(self.type_text(LINES)),
-            CompareMsg::Step(self.pick_direction()),
-            CompareMsg::Seek(model.run.now),
-            CompareMsg::First,
+            CompareAction::Branch(id),
+            CompareAction::With(self.type_text(LINES)),
+            CompareAction::Step(self.pick_direction()),
+            CompareAction::Seek(model.run.now),
+            CompareAction::First,
         ];
-        self.pick(branches.map(Msg::Fork).into_iter().chain(comparisons.map(Msg::Beside)))
+        self.pick(branches.map(Msg::from).into_iter().chain(comparisons.map(Msg::from)))
     }
 
     fn share_run(&mut self, model: &Model) -> Option<Msg> {
@@ -314,36 +325,37 @@ impl Visitor {
         ])?;
         let lock = self.pick([Lock::Settings, Lock::Faults, Lock::Console, Lock::Hints, Lock::Solutions])?;
         let own = [
-            ShareMsg::ShowWith(option),
-            ShareMsg::Switch(option),
-            ShareMsg::Copy,
-            ShareMsg::Size(self.below(3)),
-            ShareMsg::CopySnippet,
-            ShareMsg::OfLesson(self.below(2) == 0),
-            ShareMsg::Assign,
-            ShareMsg::Lock(lock),
-            ShareMsg::SaveLesson,
+            ShareAction::ShowWith(option),
+            ShareAction::Switch(option),
+            ShareAction::Copy,
+            ShareAction::Size(self.below(3)),
+            ShareAction::CopySnippet,
+            ShareAction::OfLesson(self.below(2) == 0),
+            ShareAction::Assign,
+            ShareAction::Lock(lock),
+            ShareAction::SaveLesson,
         ];
         let link = Msg::linked(self.type_text(&[&model.sharing.fragment]));
-        self.pick(own.map(Msg::Share).into_iter().chain([link]))
+        self.pick(own.map(Msg::from).into_iter().chain([link]))
     }
 
     /// Chooses what happens between two dialogs, so that they open on many different runs.
     fn play_on(&mut self, model: &Model) -> Option<Msg> {
-        let offer = model.notice.clone().and_then(|notice| notice.offer).map(|(_, msg)| msg);
+        let offer = model.notice.clone().and_then(|notice| notice.offer).map(|(_, action)| action.into());
         let others = [
-            Msg::Tick(100_000.0),
-            Msg::Try("run 300ms".into()),
-            Msg::Try(self.type_text(LINES)),
-            Msg::Seek(Time(model.run.now.0 / 2)),
-            Msg::Act(self.pick([
-                Action::Write,
-                Action::Crash,
-                Action::Start,
-                Action::Split,
-                Action::Heal,
-            ])?),
-            Msg::Learn(LessonMsg::Leave),
+            Msg::Frame(100_000.0),
+            Command::Try("run 300ms".into()).into(),
+            Command::Try(self.type_text(LINES)).into(),
+            SeekAction::ToTime(Time(model.run.now.0 / 2)).into(),
+            Command::Act(self.pick([
+                Button::Write,
+                Button::Crash,
+                Button::Start,
+                Button::Split,
+                Button::Heal,
+            ])?)
+            .into(),
+            LessonAction::Leave.into(),
         ];
         self.pick(others.into_iter().chain(offer))
     }
@@ -375,13 +387,13 @@ fn visit(seed: u64, sent: &mut Vec<Msg>) {
         for _ in 0..3 {
             send(visitor.play_on(&model), &mut model);
         }
-        send(Some(open), &mut model);
+        send(Some(open.into()), &mut model);
         for _ in 0..MESSAGES_PER_DIALOG {
             send(choose(&mut visitor, &model), &mut model);
         }
         prepare_views(&model);
-        send(Some(Msg::CloseDialog), &mut model);
-        send(Some(Msg::Stage(StageMsg::CloseDialog)), &mut model);
+        send(Some(PageAction::CloseDialog.into()), &mut model);
+        send(Some(ToolAction::Close.into()), &mut model);
     }
 }
 

@@ -1,12 +1,13 @@
 //! Tests of editing on the command line.
 
 use super::*;
+use crate::model::action::Command;
 use crate::model::editing::Edit;
 use crate::page_fixture;
-use crate::tools::console::editing::edit;
+use crate::tools::console::editing::{self, edit};
 
 fn type_in(model: &mut Model, text: &str) -> Vec<String> {
-    update(model, Msg::Edit(Edit::Type(text.into())));
+    update(model, Edit::Type(text.into()));
     model.run.console.offers.words.clone()
 }
 
@@ -34,18 +35,18 @@ fn tab_completes_the_common_prefix_and_then_selects() {
     let (mut model, _) = with_a_leader();
     let mut tab = |typed: &str, expected: &str| {
         type_in(&mut model, typed);
-        update(&mut model, Msg::Edit(Edit::Complete));
+        update(&mut model, Edit::Complete);
         assert_eq!(model.run.console.input, expected);
         model.run.console.offers.chosen
     };
     assert_eq!(tab("ki", "kill "), None);
     assert_eq!(tab("break commit-o", "break commit-own-term "), None);
     assert_eq!(tab("break commit-", "break commit-"), Some(0));
-    update(&mut model, Msg::Edit(Edit::Walk(Direction::Onward)));
-    update(&mut model, Msg::Edit(Edit::Enter));
+    update(&mut model, Edit::Walk(Direction::Onward));
+    update(&mut model, Command::Enter);
     assert_eq!(model.run.console.input, "break commit-up-to-new ");
-    update(&mut model, Msg::Edit(Edit::Close));
-    update(&mut model, Msg::Edit(Edit::Enter));
+    update(&mut model, Edit::Close);
+    update(&mut model, Command::Enter);
     assert_eq!(console_lines(&model), ["break commit-up-to-new"]);
 }
 
@@ -58,7 +59,7 @@ fn history_search_fills_in_the_chosen_line() {
     edit(&mut model, Edit::Search);
     assert_eq!(type_in(&mut model, "set"), ["SET y 2", "SET x 1"]);
     edit(&mut model, Edit::Walk(Direction::Onward));
-    edit(&mut model, Edit::Enter);
+    editing::enter(&mut model);
     assert_eq!((model.run.console.input.as_str(), model.run.console.offers.are_open()), ("SET x 1", false));
     edit(&mut model, Edit::Walk(Direction::Back));
     assert_eq!(model.run.console.input, "SET y 2", "the arrows go through the history again");
@@ -68,7 +69,7 @@ fn history_search_fills_in_the_chosen_line() {
 fn pasted_lines_run_as_a_script() {
     let (mut model, _) = with_a_leader();
     let script = "# a comment\nSET x 1\n\nrun 200ms\nexpect reply OK\nstart S1\nexpect refused\nkill S5\n";
-    edit(&mut model, Edit::Paste(script.into()));
+    editing::run_text(&mut model, script);
     assert_eq!(
         console_lines(&model).last().map(String::as_str),
         Some("6 lines were run."),
@@ -88,12 +89,12 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
         [("kill S9", "unknown server"), ("GTE x", "`GET x`"), ("SADD t a #b", "comment"), ("go far", "place")]
     {
         let text = format!("SET x 1\n\n{line}\nGET x");
-        update(&mut model, Msg::Edit(Edit::Paste(text.clone())));
+        update(&mut model, Command::Paste(text.clone()));
         let reason = model.run.stage.mistake.clone().unwrap().reason;
         assert!(reason.contains(&format!("line 3, `{line}`")) && reason.contains(cause), "{reason}");
         assert_eq!((statements(&model).len(), &model.run.console.input), (0, &text));
     }
-    update(&mut model, Msg::Edit(Edit::Paste("cluster 7\nkill S7\npause".into())));
+    update(&mut model, Command::Paste("cluster 7\nkill S7\npause".into()));
     assert_eq!(statements(&model), ["kill S7"]);
 }
 
@@ -104,7 +105,7 @@ fn a_line_that_the_cluster_refuses_takes_the_whole_paste_back() {
         |it: &Model| (it.run.now, statements(it), console_lines(it), it.run.frame.cluster.clients.len());
     let before = state(&model);
     let text = "SET x 1\nrun 1s\nkill S5\nkill S5\nGET x";
-    update(&mut model, Msg::Edit(Edit::Paste(text.into())));
+    update(&mut model, Command::Paste(text.into()));
     let reason = model.run.stage.mistake.clone().unwrap().reason;
     assert!(reason.starts_with("Nothing was run, because of line 4, `kill S5`. S5 "), "{reason}");
     assert_eq!((state(&model), &*model.run.console.input), (before, text));
@@ -117,7 +118,7 @@ fn the_headline_keeps_similar_keys_apart() {
     let (mut model, _) = with_a_leader();
     let [blue, pink] =
         ["blue", "pink"].map(|name| format!("SET /application/config/{name}/database/primary/host 1"));
-    edit(&mut model, Edit::Paste(format!("{blue}\nrun 1s\n{pink}\nrun 1s")));
+    editing::run_text(&mut model, &format!("{blue}\nrun 1s\n{pink}\nrun 1s"));
     let cluster = &model.run.frame.cluster;
     let client = cluster.clients.values().next().unwrap();
     let labels: Vec<String> =
@@ -143,11 +144,9 @@ fn an_ambiguous_line_is_refused_however_it_arrives() {
 fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
     use crate::story::log::{LogTable, Room};
     let (mut model, _) = with_a_leader();
-    edit(
+    editing::run_text(
         &mut model,
-        Edit::Paste(
-            "SET /app/blue/db/primary/host {\"a\":1}\nSET /app/pink/db/primary/host {\"a\":1}\nrun 1s".into(),
-        ),
+        "SET /app/blue/db/primary/host {\"a\":1}\nSET /app/pink/db/primary/host {\"a\":1}\nrun 1s",
     );
     for letters in 47..80 {
         // In a narrow table, no box has room for a command.
@@ -162,7 +161,7 @@ fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
 fn failing_script_stops_and_keeps_its_remaining_lines() {
     let (mut model, _) = with_a_leader();
     let check = |model: &mut Model, script: &str, line: &str, left: &str| {
-        edit(model, Edit::Paste(script.into()));
+        editing::run_text(model, script);
         let last = console_lines(model).last().cloned().unwrap_or_default();
         assert!(last.starts_with(line), "{last}");
         assert_eq!(model.run.console.input, left);
@@ -180,8 +179,8 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
         "Stopped at line 2 of 2: `expect leader S5`. It is",
         "expect leader S5",
     );
-    update(&mut model, Msg::Edit(Edit::Type("start S5\nkill S1".into())));
-    update(&mut model, Msg::Edit(Edit::Enter));
+    update(&mut model, Edit::Type("start S5\nkill S1".into()));
+    update(&mut model, Command::Enter);
     assert!(
         model.run.frame.cluster.machines[&ServerId(1)].host.is_none(),
         "what was corrected is run by Enter"

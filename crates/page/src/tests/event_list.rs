@@ -1,11 +1,12 @@
 //! Tests of the event list and notes.
 
 use super::*;
-use crate::model::branches::BranchMsg;
+use crate::model::action::{Command, OpenAction, SeekAction, ToolAction};
+use crate::model::branches::BranchAction;
 use crate::model::event_list::filter::Filter;
 use crate::model::event_list::kind::Kind;
-use crate::model::event_list::{EventListMsg, ListedRow, RowPosition, ScanStatus};
-use crate::model::runs::RunsMsg;
+use crate::model::event_list::{EventListAction, ListedRow, RowPosition, ScanStatus};
+use crate::model::msg::Msg;
 use crate::raft::Term;
 use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
@@ -16,12 +17,12 @@ fn with_event_list() -> Model {
     for line in ["SET x 1", "run 300ms", "kill S5", "run 100ms"] {
         command::run_command_line(&mut model, line);
     }
-    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Events)));
+    update(&mut model, ToolAction::Open(Tool::Events));
     model
 }
 
 fn filter(model: &mut Model, filter: Filter) {
-    update(model, Msg::List(EventListMsg::Filter(filter)));
+    update(model, EventListAction::Filter(filter));
 }
 
 fn texts(model: &Model) -> Vec<&str> {
@@ -66,7 +67,7 @@ fn choosing_an_event_seeks_to_it_and_describes_it() {
     let mut model = with_event_list();
     filter(&mut model, Filter { text: "leads term 1".into(), ..Filter::default() });
     let row = model.run.event_list.rows[0].clone();
-    update(&mut model, Msg::List(EventListMsg::Choose(row.event)));
+    update(&mut model, EventListAction::Choose(row.event));
     assert_eq!(model.run.frame.event.as_ref().map(|event| event.id), Some(row.event));
     assert_eq!(model.run.caption.event(), Some(row.event));
     assert_eq!(current_row(&model).event, row.event);
@@ -80,16 +81,16 @@ fn choosing_an_event_seeks_to_it_and_describes_it() {
 #[test]
 fn the_list_is_bounded_and_can_be_paged() {
     let mut model = with_event_list();
-    update(&mut model, Msg::Try("run 3s".into()));
+    update(&mut model, Command::Try("run 3s".into()));
     let (found, before) = model.run.event_list.count;
     assert!(
         found > 200 && model.run.event_list.rows.len() == 80 && before > 100,
         "{:?}",
         model.run.event_list.count
     );
-    update(&mut model, Msg::List(EventListMsg::Earlier));
+    update(&mut model, EventListAction::Earlier);
     assert!(model.run.event_list.count.1 < before);
-    update(&mut model, Msg::List(EventListMsg::Later));
+    update(&mut model, EventListAction::Later);
     assert_eq!(model.run.event_list.count.1, before);
 }
 
@@ -97,10 +98,10 @@ fn the_list_is_bounded_and_can_be_paged() {
 #[ignore = "plays 200 seconds; `cargo xtask long-runs` runs it"]
 fn old_events_are_found_over_several_frames() {
     let mut model = with_event_list();
-    update(&mut model, Msg::Try("run 200s".into()));
+    update(&mut model, Command::Try("run 200s".into()));
     let rest = |model: &mut Model| {
         while model.needs_frames() {
-            update(model, Msg::Tick(16_000.0));
+            update(model, Msg::Frame(16_000.0));
         }
     };
     rest(&mut model);
@@ -111,17 +112,17 @@ fn old_events_are_found_over_several_frames() {
     rest(&mut model);
     assert_eq!((texts(&model).len(), model.run.event_list.within), (1, (None, None)));
     let event = model.run.event_list.rows[0].event;
-    update(&mut model, Msg::List(EventListMsg::Choose(event)));
+    update(&mut model, EventListAction::Choose(event));
     assert_eq!(current_row(&model).event, event);
     // Events after the playhead are found, until a change to the past removes them.
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Latest);
     rest(&mut model);
-    update(&mut model, Msg::Try("start S5".into()));
-    update(&mut model, Msg::Start);
+    update(&mut model, Command::Try("start S5".into()));
+    update(&mut model, SeekAction::Start);
     filter(&mut model, Filter { text: "S5 starts".into(), ..Filter::default() });
     rest(&mut model);
     assert_eq!(texts(&model).len(), 1);
-    update(&mut model, Msg::Try("kill S5".into()));
+    update(&mut model, Command::Try("kill S5".into()));
     rest(&mut model);
     assert!(texts(&model).is_empty());
 }
@@ -134,51 +135,51 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     };
     let (end, latest) =
         ((description(&model), crate::words::state(&model.run.frame.cluster)), model.run.latest);
-    update(&mut model, Msg::Seek(Time(latest.0 / 2)));
-    update(&mut model, Msg::List(EventListMsg::Note(" watch \"this\" ".into())));
+    update(&mut model, SeekAction::ToTime(Time(latest.0 / 2)));
+    update(&mut model, EventListAction::Note(" watch \"this\" ".into()));
     let noted = model.run.frame.event.clone().unwrap();
     assert_eq!(crate::words::caption(&noted).text, "watch \"this\"");
     assert!(current_row(&model).is_note);
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Latest);
     assert_eq!(model.run.latest, latest);
     assert_eq!((description(&model), crate::words::state(&model.run.frame.cluster)), end);
 
     let text = saved_run::write(&model);
     assert!(text.contains("note \"watch \\\"this\\\"\""), "{text}");
     let mut again = new_model();
-    update(&mut again, Msg::Runs(runs_change(text)));
-    update(&mut again, Msg::Stage(StageMsg::OpenTool(Tool::Events)));
+    update(&mut again, runs_change(text));
+    update(&mut again, ToolAction::Open(Tool::Events));
     filter(&mut again, Filter { kind: Some(Kind::Notes), ..Filter::default() });
     assert_eq!(texts(&again), ["watch \"this\""]);
 
     let event = again.run.event_list.rows[0].event;
-    update(&mut again, Msg::List(EventListMsg::Forget(event)));
+    update(&mut again, EventListAction::Forget(event));
     assert!(texts(&again).is_empty());
     assert!(!saved_run::write(&again).contains("note "), "{}", saved_run::write(&again));
-    update(&mut again, Msg::Latest);
+    update(&mut again, SeekAction::Latest);
     assert_eq!(description(&again), end.0);
 }
 
 #[test]
 fn adding_a_note_keeps_the_known_future() {
     let mut model = with_event_list();
-    update(&mut model, Msg::Try("run 3s".into()));
+    update(&mut model, Command::Try("run 3s".into()));
     let known =
         |model: &Model| (model.run.player.kept_events().len(), model.run.player.timeline().turns.len());
     let ((all, turns), latest) = (known(&model), model.run.latest);
     let end = crate::words::state(&model.run.frame.cluster);
     for (line, more) in [("note \"hm\"", 1), ("note \"again\"", 2)] {
-        update(&mut model, Msg::Seek(Time(300_000)));
-        update(&mut model, Msg::Try(line.into()));
+        update(&mut model, SeekAction::ToTime(Time(300_000)));
+        update(&mut model, Command::Try(line.into()));
         assert_eq!((known(&model), model.run.latest), ((all + more, turns), latest), "{line}");
         assert_eq!(model.run.branches.tree().len(), 0, "it is no change of the past");
     }
     let seen = model.run.player.timeline().turns.clone();
     let event = model.run.frame.event.as_ref().unwrap().id;
-    update(&mut model, Msg::List(EventListMsg::Forget(event)));
+    update(&mut model, EventListAction::Forget(event));
     assert_eq!(known(&model), (all + 1, turns));
-    update(&mut model, Msg::Fork(BranchMsg::Undo));
-    update(&mut model, Msg::Latest);
+    update(&mut model, BranchAction::Undo);
+    update(&mut model, SeekAction::Latest);
     assert_eq!(crate::words::state(&model.run.frame.cluster), end);
     // The renumbered timeline must equal that of a fresh replay.
     let mut again = crate::recording::Player::open(model.run.player.recording().clone()).unwrap();
@@ -193,21 +194,21 @@ fn adding_a_note_keeps_the_known_future() {
 fn adding_and_deleting_a_note_can_be_undone() {
     let mut model = with_event_list();
     let middle = Time(model.run.latest.0 / 2);
-    update(&mut model, Msg::Seek(middle));
+    update(&mut model, SeekAction::ToTime(middle));
     let noted = |model: &Model| saved_run::write(model).contains("note \"here\"");
-    update(&mut model, Msg::List(EventListMsg::Note("here".into())));
+    update(&mut model, EventListAction::Note("here".into()));
     assert!(noted(&model));
     let event = model.run.frame.event.as_ref().unwrap().id;
-    update(&mut model, Msg::Fork(BranchMsg::Undo));
+    update(&mut model, BranchAction::Undo);
     assert!(!noted(&model));
-    update(&mut model, Msg::Fork(BranchMsg::Redo));
+    update(&mut model, BranchAction::Redo);
     assert!(noted(&model));
-    update(&mut model, Msg::List(EventListMsg::Forget(event)));
+    update(&mut model, EventListAction::Forget(event));
     assert!(!noted(&model));
-    update(&mut model, Msg::Fork(BranchMsg::Undo));
+    update(&mut model, BranchAction::Undo);
     assert!(noted(&model));
 }
 
-fn runs_change(text: String) -> RunsMsg {
-    RunsMsg::Opened { name: "noted".into(), text: Ok(text) }
+fn runs_change(text: String) -> OpenAction {
+    OpenAction::Text { name: "noted".into(), text: Ok(text) }
 }

@@ -8,10 +8,10 @@ use super::*;
 use crate::facts::Reply;
 use crate::facts::TimeLeft;
 use crate::first_screen::stage::faults;
-use crate::model::compare_runs::CompareMsg;
+use crate::model::action::{Action, OpenAction, SeekAction, TimeAction};
+use crate::model::compare_runs::CompareAction;
+use crate::model::msg::Msg;
 use crate::model::press::Focus;
-use crate::model::runs::RunsMsg;
-use crate::model::stage::StageMsg;
 use crate::raft::Micros;
 use crate::store::Response;
 use crate::story::data::describe_countdown;
@@ -53,7 +53,7 @@ fn describe_time_left(cluster: &crate::sim::cluster::Cluster, key: &str) -> Opti
 
 fn open_file(text: String) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "lock.raft".into(), text: Ok(text) }));
+    update(&mut model, OpenAction::Text { name: "lock.raft".into(), text: Ok(text) });
     model
 }
 
@@ -63,8 +63,8 @@ fn the_leader_proposes_at_the_deadline_however_time_passes() {
         |model| enter(model, "run 1s"),
         |model| enter(model, "step 100"),
         |model| enter(model, "at 2s"),
-        |model| (0..100).for_each(|_| _ = update(model, Msg::Step(Direction::Onward))),
-        |model| (0..12).for_each(|_| _ = update(model, Msg::Turn(Direction::Onward))),
+        |model| (0..100).for_each(|_| _ = update(model, SeekAction::Step(Direction::Onward))),
+        |model| (0..12).for_each(|_| _ = update(model, SeekAction::GoToTurningPoint(Direction::Onward))),
         |model| {
             enter(model, "play");
             watch(model, 30);
@@ -135,7 +135,7 @@ proptest! {
         let (set_latency, set) = (format!("set latency={}ms", latencies[0]), format!("SET lock me TTL {lifetime}ms"));
         let run = format!("run {wait}ms");
         enter_all(&mut model, &[&set_latency, &set, &run, "TTL lock", "run 900ms", "GET lock", "run 200ms"]);
-        update(&mut model, Msg::Beside(CompareMsg::With(format!("set latency={}..26ms", latencies[1]))));
+        update(&mut model, CompareAction::With(format!("set latency={}..26ms", latencies[1])));
         for mut player in model.run.run_comparison.as_ref().unwrap().players.clone() {
             player.seek(model.run.latest);
             let clients = player.checked().cluster.clients.values();
@@ -198,7 +198,7 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
     for (line, is_playing) in [("pause", false), ("play", true)] {
         let (mut model, deadline) = with_lock("60s");
         enter(&mut model, line);
-        update(&mut model, Msg::Stage(StageMsg::SkipToDeadline(deadline)));
+        update(&mut model, TimeAction::SkipToDeadline(deadline));
         play_until(&mut model, |model| model.run.stage.skip.is_none());
         assert_eq!(
             (model.run.now, list_proposals(&model), count_holders(&model)),
@@ -211,12 +211,12 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
 #[test]
 fn a_long_skip_can_be_stopped() {
     let (mut skipping, deadline) = with_lock("3600s");
-    update(&mut skipping, Msg::Stage(StageMsg::SkipToDeadline(deadline)));
+    update(&mut skipping, TimeAction::SkipToDeadline(deadline));
     assert!(skipping.run.stage.skip.is_some());
-    for stop in [message_for_escape(&skipping, Focus::Text), Msg::PlayOrPause] {
+    for stop in [message_for_escape(&skipping, Focus::Text), Action::Time(TimeAction::PlayOrPause)] {
         let mut model = copy(&skipping);
         update(&mut model, stop);
-        update(&mut model, Msg::Tick(16_000.0));
+        update(&mut model, Msg::Frame(16_000.0));
         assert!(model.run.stage.skip.is_none() && model.run.now < skipping.run.now + Micros::millis(100));
     }
 }

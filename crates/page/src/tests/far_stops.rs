@@ -1,12 +1,15 @@
 //! Tests stops that are further away than one frame searches.
 
 use super::*;
-use crate::model::compare_runs::CompareMsg;
+use crate::model::action::{Action, SeekAction, TimeAction};
+use crate::model::compare_runs::CompareAction;
+use crate::model::input::Input;
+use crate::model::msg::Msg;
 use crate::recording::{Player, Recording};
 use crate::story::turning::stops::Position;
 
-const NEXT: Msg = Msg::Page(Direction::Onward);
-const BACK: Msg = Msg::Page(Direction::Back);
+const NEXT: Action = Action::GoToStop(Direction::Onward);
+const BACK: Action = Action::GoToStop(Direction::Back);
 
 const CRASH_TIME: Time = Time(70_000_000);
 
@@ -15,8 +18,8 @@ fn before_a_long_wait() -> Model {
     let mut model = new_model();
     let script = "cluster 5\ntimeout S1\nrun 70s\nkill S1\nrun 1s";
     model.begin_with(Player::open(Recording::of_text(script).unwrap().0).unwrap());
-    update(&mut model, Msg::Still(true));
-    update(&mut model, Msg::Seek(Time(200_000)));
+    update(&mut model, Input::ReducedMotion(true));
+    update(&mut model, SeekAction::ToTime(Time(200_000)));
     model
 }
 
@@ -26,7 +29,7 @@ fn wait(model: &mut Model) -> Position {
         if !model.needs_frames() {
             return model.run.player.time_and_event_count();
         }
-        update(model, Msg::Tick(16_000.0));
+        update(model, Msg::Frame(16_000.0));
     }
     panic!("the page never comes to rest");
 }
@@ -49,7 +52,7 @@ fn next_and_back_cross_a_long_wait_over_several_frames() {
         model.run.throttled_frame.told
     );
 
-    update(&mut model, Msg::Turn(Direction::Back));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
     assert_eq!(model.run.now, CRASH_TIME);
     assert_eq!(wait(&mut model), wait(&mut jumped));
 }
@@ -58,7 +61,10 @@ fn next_and_back_cross_a_long_wait_over_several_frames() {
 fn playing_or_seeking_cancels_a_search() {
     let mut searching = before_a_long_wait();
     update(&mut searching, NEXT);
-    for presses in [vec![Msg::Start], vec![Msg::PlayOrPause, Msg::Tick(16_000.0), Msg::PlayOrPause]] {
+    for presses in [
+        vec![Msg::from(SeekAction::Start)],
+        vec![TimeAction::PlayOrPause.into(), Msg::Frame(16_000.0), TimeAction::PlayOrPause.into()],
+    ] {
         let mut model = searching.clone();
         for msg in presses {
             update(&mut model, msg);
@@ -70,8 +76,8 @@ fn playing_or_seeking_cancels_a_search() {
 #[test]
 fn a_comparison_crosses_a_long_wait_too() {
     let mut model = before_a_long_wait();
-    update(&mut model, Msg::Beside(CompareMsg::With("seed 7".into())));
-    update(&mut model, Msg::Beside(CompareMsg::Seek(Time(40_000_000))));
+    update(&mut model, CompareAction::With("seed 7".into()));
+    update(&mut model, CompareAction::Seek(Time(40_000_000)));
     update(&mut model, NEXT);
     assert!(model.needs_frames());
     wait(&mut model);

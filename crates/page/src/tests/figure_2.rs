@@ -7,11 +7,11 @@ use crate::first_screen::stops::{self, heading};
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::Figure2;
 use crate::lesson::json;
-use crate::model::decide::PracticeMsg;
+use crate::model::action::{Action, OpenAction, PageAction, StoryAction};
+use crate::model::decide::PracticeAction;
 use crate::model::figure_2::{ROWS, Row, find_shelf};
 use crate::model::layout::Narrator;
 use crate::model::lesson::data;
-use crate::model::stage::StageMsg;
 use crate::page_fixture;
 use crate::raft::ServerId;
 use crate::recording::{Player, Recording};
@@ -55,9 +55,9 @@ fn the_page_has_an_address_and_covers_a_case_without_leaving_it() {
         assert_eq!(address::derive(&open_at(typed)), shown);
     }
     let mut model = open_at("#case=1");
-    update(&mut model, Msg::Stage(StageMsg::OpenLibrary(find_shelf("append-3"))));
+    update(&mut model, PageAction::OpenLibrary(find_shelf("append-3")));
     assert_eq!(address::derive(&model), "#figure-2=append-3");
-    update(&mut model, Msg::CloseDialog);
+    update(&mut model, PageAction::CloseDialog);
     assert_eq!(address::derive(&model), "#case=1");
     assert!(palette::best_match(&new_model(), "figure 2").unwrap().starts_with("Figure 2"));
 }
@@ -71,17 +71,17 @@ fn a_rule_leads_to_its_own_cases() {
 
 #[test]
 fn a_lesson_and_a_round_lead_back_to_the_row_that_opened_them() {
-    let lesson = Msg::Learn(LessonMsg::Open(ROWS[0].lesson()));
+    let lesson = Action::Lesson(LessonAction::Open(ROWS[0].lesson()));
     for start in ["", "#case=1"] {
-        for link in [lesson.clone(), Msg::Stage(StageMsg::Practice(PracticeMsg::StartRule("append-3")))] {
+        for link in [lesson.clone(), Action::Practice(PracticeAction::StartRule("append-3"))] {
             let mut model = open_at(start);
-            update(&mut model, Msg::Stage(StageMsg::OpenLibrary(find_shelf("append-3"))));
+            update(&mut model, PageAction::OpenLibrary(find_shelf("append-3")));
             update(&mut model, link);
             let leave = heading::of(&model).unwrap().stops.leave;
             assert_eq!(leave.label, "Back to Figure 2");
             update(&mut model, leave.msg.unwrap());
             assert_eq!(address::derive(&model), "#figure-2=append-3");
-            update(&mut model, Msg::CloseDialog);
+            update(&mut model, PageAction::CloseDialog);
             assert_eq!(address::derive(&model), start);
         }
     }
@@ -92,7 +92,7 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
     let scripts = render_page().scripts;
     for rule in ROWS.iter().filter_map(|row| row.rule) {
         let mut model = page_fixture::at_address("#figure-2");
-        update(&mut model, Msg::Stage(StageMsg::RunWithout(rule, scripts[rule.id()].clone())));
+        update(&mut model, OpenAction::RunWithout(rule, scripts[rule.id()].clone()));
         let captions: String = notes::in_run(&model.run.player).map(|(_, text)| text.to_string()).collect();
         let is_stall = crate::raft::rules::RULES[rule as usize].breaks == Some("stuck");
         let expected = if is_stall { "still stuck" } else { "is the mistake" };
@@ -100,12 +100,12 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
         assert_eq!(model.layout().narrator, Some(Narrator::Notes), "{rule:?}");
         assert!(model.has_paper_words(), "{rule:?}");
         let last = notes::slide(&model).count;
-        update(&mut model, Msg::Stage(StageMsg::GoToStop(last)));
+        update(&mut model, StoryAction::GoTo(last));
         let way_back = stops::of_notes(&model).0.next;
         assert_eq!(way_back.label, "Back to Figure 2", "{rule:?}");
         update(&mut model, way_back.msg.unwrap());
         assert_eq!(address::derive(&model), "#figure-2", "{rule:?}");
-        update(&mut model, Msg::CloseDialog);
+        update(&mut model, PageAction::CloseDialog);
         assert!(!model.has_paper_words(), "{rule:?}");
     }
 }

@@ -5,20 +5,23 @@ use std::task::Poll;
 use super::story::demo;
 use super::*;
 use crate::first_screen::stops;
-use crate::model::decide::PracticeMsg;
-use crate::model::runs::RunsMsg;
-use crate::model::stage::StageMsg;
+use crate::model::action::{Action, Command, OpenAction};
+use crate::model::decide::PracticeAction;
+use crate::model::input::Input;
+use crate::model::msg::Msg;
 use crate::recording::{Player, Recording};
 use crate::shell::film::{self, FRAME_TIME, Film, Medium, Shot};
 use crate::shell::update::apply;
 use crate::tools::picture::find_fragment;
 
 fn stories() -> [Model; 2] {
-    [RunsMsg::Scenario("split-brain"), RunsMsg::Opened { name: "Demo".into(), text: Ok(demo()) }].map(|msg| {
-        let mut model = new_model();
-        update(&mut model, Msg::Runs(msg));
-        model
-    })
+    [OpenAction::Scenario("split-brain"), OpenAction::Text { name: "Demo".into(), text: Ok(demo()) }].map(
+        |msg| {
+            let mut model = new_model();
+            update(&mut model, msg);
+            model
+        },
+    )
 }
 
 fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) -> Vec<(Shot, Time)> {
@@ -41,9 +44,9 @@ fn an_animation_moves_as_next_does_and_rests_at_each_stop() {
         update(&mut model, first.open);
         let mut seen = vec![(stops::of_notes(&model).1, model.run.now, true)];
         for _ in 1..count {
-            update(&mut model, Msg::Page(Direction::Onward));
+            update(&mut model, Action::GoToStop(Direction::Onward));
             while model.run.playback.playing {
-                update(&mut model, Msg::Tick(100_000.0));
+                update(&mut model, Msg::Frame(100_000.0));
                 seen.push((stops::of_notes(&model).1, model.run.now, !model.run.playback.playing));
             }
         }
@@ -62,7 +65,7 @@ fn an_animation_moves_as_next_does_and_rests_at_each_stop() {
 #[test]
 fn a_handout_has_the_stops_of_its_range_as_the_animation_rests_at_them() {
     for mut model in stories() {
-        update(&mut model, Msg::Still(true));
+        update(&mut model, Input::ReducedMotion(true));
         let mut rests = shoot(&model, 2..=3, Medium::Animation);
         assert!(rests.len() > 2, "an animation moves even for a visitor who prefers reduced motion");
         rests.retain(|(shot, _)| shot.is_at_stop);
@@ -87,8 +90,8 @@ fn a_mistake_is_filmed_from_its_first_caption_to_its_harm() {
         None,
     );
     apply(&mut model, super::decide::deliver_bank());
-    for msg in [PracticeMsg::Answer(true), PracticeMsg::Watch] {
-        apply(&mut model, Msg::Stage(StageMsg::Practice(msg)));
+    for msg in [PracticeAction::Answer(true), PracticeAction::Watch] {
+        apply(&mut model, Action::Practice(msg));
     }
     let titles: Vec<_> = stops::of_notes(&model).0.list.into_iter().map(|stop| stop.title).collect();
     assert!(titles.last().unwrap().contains("SET y 2 is lost"), "{titles:?}");
@@ -117,6 +120,6 @@ fn a_picture_has_an_address_only_while_that_leads_to_its_run() {
     let [mut scenario, demo] = stories();
     assert_eq!(find_fragment(&scenario).as_deref(), Some("#scenario=split-brain"));
     assert_eq!(find_fragment(&demo), None);
-    apply(&mut scenario, Msg::Try("kill S1".into()));
+    apply(&mut scenario, Action::Command(Command::Try("kill S1".into())));
     assert_eq!(find_fragment(&scenario), None);
 }

@@ -2,13 +2,13 @@
 
 use super::*;
 use crate::first_screen::guide;
+use crate::model::action::{Command, OpenAction, SeekAction, TimeAction, ToolAction};
 use crate::model::lesson::progress::FILE_HEADER;
-use crate::model::runs::RunsMsg;
-use crate::model::sharing::ShareMsg;
+use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 use crate::run::autosave::needs_saving;
 use crate::run::plan::Plan;
-use crate::story::{self, Action, Step};
+use crate::story::{self, Action as Button, Step};
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     for line in lines {
@@ -37,8 +37,8 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
     assert_eq!((statements(&model).len(), guide::suggestion(&model)), (1, Some(ServerId(1))));
     assert!(!needs_saving(&model), "the next visit starts fresh");
     assert_eq!(card(&model), None);
-    update(&mut model, Msg::Seek(Time(220_000)));
-    update(&mut model, Msg::Act(Action::Crash));
+    update(&mut model, SeekAction::ToTime(Time(220_000)));
+    update(&mut model, Command::Act(Button::Crash));
     assert!(guide::suggestion(&model).is_none() && needs_saving(&model));
 }
 
@@ -48,7 +48,7 @@ fn only_a_first_visit_gets_the_example_and_is_told_so() {
     watch(&mut first, 12);
     let line = guide::second_line::choose(&first, &story::narrate(&first.run.frame.cluster), None, &[]);
     assert!(line.text.starts_with("We wrote a = 5 as an example"), "{line:?}");
-    update(&mut first, Msg::Stage(StageMsg::OpeningScreen));
+    update(&mut first, OpenAction::OpeningScreen);
     let progress = format!("{FILE_HEADER}\nstep a b seen\n");
     let returning = page_fixture::in_new_tab(StartupInput { progress, ..StartupInput::default() });
     for mut model in [first, returning] {
@@ -60,7 +60,7 @@ fn only_a_first_visit_gets_the_example_and_is_told_so() {
 #[test]
 fn the_idle_write_never_changes_a_users_run() {
     let mut touched = new_model();
-    update(&mut touched, Msg::Share(ShareMsg::Show));
+    update(&mut touched, ShareAction::Show);
     let linked = page_fixture::in_new_tab(StartupInput {
         fragment: touched.sharing.fragment.clone(),
         ..StartupInput::default()
@@ -79,7 +79,7 @@ fn the_idle_write_never_changes_a_users_run() {
 
 #[test]
 fn the_suggested_actions_finish_within_ninety_seconds() {
-    use Action::{Crash, Heal, Split, Start, Write};
+    use Button::{Crash, Heal, Split, Start, Write};
     let (mut model, mut pressed) = (new_model(), Vec::new());
     for _ in 0..45 {
         watch(&mut model, 2);
@@ -90,7 +90,7 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
                 assert!(insight.writes[0].starts_with("x = 2 is not saved"), "{insight:?}");
                 assert_eq!(insight.writes[1], "x = 3 is saved.");
             }
-            update(&mut model, Msg::Act(action));
+            update(&mut model, Command::Act(action));
             pressed.push(action);
         }
     }
@@ -117,7 +117,7 @@ fn the_card_speaks_of_the_last_action_before_the_playhead() {
         moments.push((model.run.now, Some(title.to_string())));
     }
     for (at, title) in moments {
-        update(&mut model, Msg::Seek(at));
+        update(&mut model, SeekAction::ToTime(at));
         assert_eq!(card(&model).map(|card| card.title.to_string()), title);
     }
 }
@@ -125,9 +125,9 @@ fn the_card_speaks_of_the_last_action_before_the_playhead() {
 #[test]
 fn a_write_does_not_wait_for_a_dead_server() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::PlayOrPause);
-    update(&mut model, Msg::Act(Action::Crash));
-    update(&mut model, Msg::Act(Action::Write));
+    update(&mut model, TimeAction::PlayOrPause);
+    update(&mut model, Command::Act(Button::Crash));
+    update(&mut model, Command::Act(Button::Write));
     watch(&mut model, 20);
     let leader = model.run.frame.cluster.leader().unwrap();
     assert_eq!(statements(&model), ["kill S1".into(), format!("SET x 1 @{leader}")]);
@@ -155,10 +155,10 @@ fn a_cluster_in_trouble_is_not_called_healthy() {
 #[test]
 fn why_explains_a_partition_pauses_and_offers_to_heal() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::PlayOrPause);
-    update(&mut model, Msg::Act(Action::Split));
+    update(&mut model, TimeAction::PlayOrPause);
+    update(&mut model, Command::Act(Button::Split));
     watch(&mut model, 20);
-    update(&mut model, Msg::Explain);
+    update(&mut model, ToolAction::Explain);
     let reason = story::reason(&model.run.frame.cluster, &[], model.run.player.events());
     assert!(
         reason.cause.starts_with("S1 is cut off from S3, S4 and S5") && !model.run.playback.is_advancing(),
@@ -167,16 +167,16 @@ fn why_explains_a_partition_pauses_and_offers_to_heal() {
     let portrait = |id| story::portrait(&model.run.frame.cluster, model.run.player.events(), ServerId(id));
     assert_eq!((portrait(1).commit_problem, portrait(2).commit_problem), (Some(reason.clone()), None));
     assert!(portrait(2).text.starts_with("It follows S1"));
-    update(&mut model, Msg::Remedy(reason.remedy));
+    update(&mut model, Command::Remedy(reason.remedy));
     assert!(model.run.playback.is_advancing() && !model.run.frame.cluster.network.any_cut());
 }
 
 #[test]
 fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::PlayOrPause);
-    update(&mut model, Msg::Act(Action::Crash));
-    update(&mut model, Msg::Stage(StageMsg::OpeningScreen));
+    update(&mut model, TimeAction::PlayOrPause);
+    update(&mut model, Command::Act(Button::Crash));
+    update(&mut model, OpenAction::OpeningScreen);
     assert!(statements(&model).is_empty() && console_lines(&model).is_empty() && model.run.playback.playing);
     assert_eq!((model.runs.name.as_str(), model.run.guide.tried.latest), ("Run 2", None));
 }
@@ -185,7 +185,7 @@ fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
 fn opening_an_example_clears_the_previous_console_lines() {
     let mut model = new_model();
     for script in ["cluster 3\nkill S1", "cluster 3\nkill S2"] {
-        update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
+        update(&mut model, OpenAction::Begin { name: None, script: script.into(), play: false });
     }
     assert_eq!(console_lines(&model), ["kill S2"]);
 }
@@ -195,7 +195,7 @@ fn a_new_run_has_no_script_bar_in_place_of_its_card() {
     for clients in [0, 2] {
         let mut model = new_model();
         let script = Plan { servers: 3, clients, ..Plan::default() }.script();
-        update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script, play: true }));
+        update(&mut model, OpenAction::Begin { name: None, script, play: true });
         let cluster = &model.run.frame.cluster;
         assert_eq!((cluster.machines.len(), cluster.loads.len()), (3, usize::from(clients)));
         assert!(model.run.script.is_none(), "with {clients} clients");

@@ -1,6 +1,8 @@
 //! Tests of highlighting across views.
 
 use super::*;
+use crate::model::action::{Action, SeekAction, ToolAction};
+use crate::model::input::Input;
 use crate::raft::Index;
 use crate::tools::find::highlight::{highlighted, parse_attribute};
 use crate::tools::find::history_highlights::collect;
@@ -10,8 +12,8 @@ fn sample_run() -> Model {
     for line in ["SET x 1", "run 300ms"] {
         command::run_command_line(&mut model, line);
     }
-    update(&mut model, Msg::Select(None));
-    update(&mut model, Msg::Toggle(crate::model::panes::Pane::History));
+    update(&mut model, Action::Select(None));
+    update(&mut model, ToolAction::Toggle(crate::model::panes::Pane::History));
     model
 }
 
@@ -27,7 +29,7 @@ fn event_highlights_its_row_servers_message_and_entry() {
     let committed =
         known.iter().rev().find(|event| crate::words::caption(event).text.contains("commits up to index 2"));
     let event = committed.expect("x is committed").id;
-    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
+    update(&mut model, Input::PointAt(Some(("data-event", event.0.to_string()))));
     let leader = model.run.frame.cluster.leader().unwrap();
     for selector in [
         format!("[data-event=\"{}\"]", event.0),
@@ -39,7 +41,7 @@ fn event_highlights_its_row_servers_message_and_entry() {
     }
     assert_eq!(collect(&model).points.len(), 1);
     assert_eq!(collect(&model).lines.len(), 1, "the message that brought it");
-    update(&mut model, Msg::PointAt(None));
+    update(&mut model, Input::PointAt(None));
     assert!(highlighted(&model).is_empty());
 }
 
@@ -55,7 +57,7 @@ fn crash_highlights_its_server_and_console_line() {
         parse_attribute(&model, "data-said", &statement_event.0.to_string()),
         Some(Selection::Event(event))
     );
-    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
+    update(&mut model, Input::PointAt(Some(("data-event", event.0.to_string()))));
     for selector in ["[data-server=\"S3\"]".into(), format!("[data-said=\"{}\"]", statement_event.0)] {
         assert!(is_highlighted(&model, &selector), "{selector} of {:?}", highlighted(&model));
     }
@@ -65,7 +67,7 @@ fn crash_highlights_its_server_and_console_line() {
 fn entry_highlights_its_events_only_while_paused() {
     let mut model = sample_run();
     model.run.playback.playing = false;
-    update(&mut model, Msg::PointAt(Some(("data-entry", "S3:2".into()))));
+    update(&mut model, Input::PointAt(Some(("data-entry", "S3:2".into()))));
     assert!(is_highlighted(&model, "[data-entry$=\":2\"]"));
     let known = model.run.player.kept_events();
     let committed =
@@ -110,12 +112,12 @@ fn seek_shows_the_most_important_skipped_event() {
 fn future_event_is_not_highlighted() {
     let mut model = sample_run();
     let event = model.run.frame.event.as_ref().unwrap().id;
-    update(&mut model, Msg::Select(Some(Selection::Event(event))));
-    update(&mut model, Msg::PointAt(Some(("data-event", event.0.to_string()))));
+    update(&mut model, Action::Select(Some(Selection::Event(event))));
+    update(&mut model, Input::PointAt(Some(("data-event", event.0.to_string()))));
     assert!(!highlighted(&model).is_empty());
-    update(&mut model, Msg::Start);
+    update(&mut model, SeekAction::Start);
     assert!(highlighted(&model).is_empty(), "{:?}", highlighted(&model));
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Latest);
     assert!(!highlighted(&model).is_empty(), "it is selected yet");
 }
 

@@ -6,12 +6,14 @@ use super::{new_model, watch};
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::diagram::{Entry, Level, Target};
-use crate::model::explain::ExplainMsg;
+use crate::model::action::{Action, Command, HistoryAction, PageAction, SeekAction, TimeAction, ToolAction};
+use crate::model::explain::ExplainAction;
+use crate::model::input::Input;
 use crate::model::msg::Msg;
-use crate::model::palette::PaletteMsg;
+use crate::model::palette::PaletteAction;
 use crate::model::panes::{Pane, Panes};
 use crate::model::screen::Dialog;
-use crate::model::sharing::ShareMsg;
+use crate::model::sharing::ShareAction;
 use crate::model::{Model, StartupInput};
 use crate::page_fixture;
 use crate::recording::link::Link;
@@ -23,12 +25,12 @@ use crate::tools::history;
 /// Returns a paused model with the History open, after running an election and then the command lines in `lines`.
 fn showing(lines: &[&str]) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::PlayOrPause);
-    update(&mut model, Msg::Toggle(Pane::History));
+    update(&mut model, TimeAction::PlayOrPause);
+    update(&mut model, ToolAction::Toggle(Pane::History));
     for line in ["timeout S1", "run 100ms"].iter().chain(lines) {
         assert!(run_command_line(&mut model, line), "{line}");
     }
-    update(&mut model, Msg::Dismiss);
+    update(&mut model, PageAction::Dismiss);
     model
 }
 
@@ -52,7 +54,13 @@ fn find_arrow(model: &Model, words: &str) -> (Target, (f64, f64)) {
 }
 
 fn press(model: &mut Model, (x, y): (f64, f64)) {
-    [Msg::Grab { x, y }, Msg::Drag(x + 2.0), Msg::LetGo].into_iter().for_each(|msg| _ = update(model, msg));
+    [
+        Msg::Input(Input::PointerDown { x, y }),
+        Msg::Input(Input::PointerMove(x + 2.0)),
+        Msg::Input(Input::PointerUp),
+    ]
+    .into_iter()
+    .for_each(|msg| _ = update(model, msg));
 }
 
 #[test]
@@ -60,7 +68,7 @@ fn while_the_run_plays_the_picture_only_grows_and_scrolls_onward() {
     let mut model = showing(&writes(3));
     let (_, first) = find_arrow(&model, "S1 → S5: sends data");
     let before = (in_sight(&model), model.run.viewport.visible().0);
-    update(&mut model, Msg::Try("kill S1".into()));
+    update(&mut model, Command::Try("kill S1".into()));
     model.run.playback.playing = true;
     watch(&mut model, 40);
     let (from, to) = model.run.viewport.visible();
@@ -68,7 +76,7 @@ fn while_the_run_plays_the_picture_only_grows_and_scrolls_onward() {
         from > before.1 && (f64::from(from)..f64::from(to)).contains(&model.run.viewport.offsets().playhead)
     );
     assert!(in_sight(&model).iter().any(|entry| entry.words.ends_with("elected")));
-    update(&mut model, Msg::Pan(f64::from(before.1 - from)));
+    update(&mut model, HistoryAction::Pan(f64::from(before.1 - from)));
     assert!(in_sight(&model).starts_with(&before.0));
     assert!((find_arrow(&model, "S1 → S5: sends data").1.0 - first.0).abs() <= 1.0);
 }
@@ -77,7 +85,7 @@ fn while_the_run_plays_the_picture_only_grows_and_scrolls_onward() {
 fn a_press_on_an_arrow_opens_its_message_and_the_picture_stays() {
     let mut model = showing(&[]);
     let ((target, point), before) = (find_arrow(&model, "S1 → S5: asks for a vote"), in_sight(&model));
-    assert!(update(&mut model, Msg::Hover { x: point.0, y: point.1 }) && collect(&model).lines.len() == 1);
+    assert!(update(&mut model, Input::Hover { x: point.0, y: point.1 }) && collect(&model).lines.len() == 1);
     press(&mut model, point);
     let Target::Message { id, .. } = target else { unreachable!() };
     assert_eq!(model.run.selection, Some(Selection::Message(id)));
@@ -91,7 +99,7 @@ fn a_change_of_the_past_leaves_the_earlier_part_in_its_place() {
     let (_, vote) = find_arrow(&model, "S1 → S5: asks for a vote");
     let (_, entry) = find_arrow(&model, "c1 → S1");
     press(&mut model, entry);
-    update(&mut model, Msg::Try("kill S1".into()));
+    update(&mut model, Command::Try("kill S1".into()));
     assert_eq!(find_arrow(&model, "S1 → S5: asks for a vote").1, vote);
     let words: Vec<String> = in_sight(&model).into_iter().map(|entry| entry.words).collect();
     assert!(words.contains(&"S1: crashes".into()) && !words.contains(&"c1: OK".into()), "{words:?}");
@@ -101,8 +109,12 @@ fn a_change_of_the_past_leaves_the_earlier_part_in_its_place() {
 fn a_press_on_an_empty_place_goes_there_and_a_drag_or_a_pinch_does_not() {
     let mut model = showing(&writes(6));
     let (end, left) = (model.run.now, model.run.viewport.visible().0);
-    for gesture in [Msg::Drag(300.0), Msg::Pinch { apart: 80.0, x: 440.0 }, Msg::Leave] {
-        [Msg::Grab { x: 200.0, y: 10.0 }, gesture, Msg::LetGo]
+    for gesture in [
+        Msg::Input(Input::PointerMove(300.0)),
+        Msg::Input(Input::Pinch { apart: 80.0, x: 440.0 }),
+        Msg::Input(Input::PointerCancel),
+    ] {
+        [Msg::Input(Input::PointerDown { x: 200.0, y: 10.0 }), gesture, Msg::Input(Input::PointerUp)]
             .into_iter()
             .for_each(|msg| _ = update(&mut model, msg));
         assert_eq!((model.run.now, model.run.selection), (end, None));
@@ -121,11 +133,11 @@ fn a_press_on_an_empty_place_goes_there_and_a_drag_or_a_pinch_does_not() {
 fn dragging_the_playhead_moves_through_the_run() {
     let mut model = showing(&writes(1));
     let x = model.run.viewport.offsets().playhead + model.run.viewport.offsets().shift;
-    update(&mut model, Msg::Grab { x, y: 10.0 });
-    update(&mut model, Msg::Drag(x - 150.0));
+    update(&mut model, Input::PointerDown { x, y: 10.0 });
+    update(&mut model, Input::PointerMove(x - 150.0));
     assert!(model.run.now < model.run.latest && model.run.viewport.is_scrubbing());
-    update(&mut model, Msg::Drag(1e9));
-    update(&mut model, Msg::LetGo);
+    update(&mut model, Input::PointerMove(1e9));
+    update(&mut model, Input::PointerUp);
     assert!(
         model.run.now == model.run.latest && Rc::ptr_eq(&model.run.throttled_frame.frame, &model.run.frame)
     );
@@ -135,8 +147,8 @@ fn dragging_the_playhead_moves_through_the_run() {
 fn why_highlights_the_messages_that_led_to_a_leader() {
     let mut model = showing(&[]);
     let leader = model.run.frame.cluster.leader().map(Selection::Server);
-    update(&mut model, Msg::Select(leader));
-    update(&mut model, Msg::Ask(ExplainMsg::Selected));
+    update(&mut model, Action::Select(leader));
+    update(&mut model, ExplainAction::Selected);
     let lines = collect(&model).lines;
     assert!(
         lines.len() >= 2 && lines[0].to.1 == lines[1].from.1 && lines[0].from.1 == lines[1].to.1,
@@ -148,7 +160,7 @@ fn why_highlights_the_messages_that_led_to_a_leader() {
 fn the_whole_run_is_shown_at_the_nearest_level_that_fits() {
     let choose_level = |count| {
         let mut model = showing(&writes(count));
-        update(&mut model, Msg::Whole);
+        update(&mut model, HistoryAction::Whole);
         assert!(model.run.viewport.shows_whole_run(&model.run.player), "{count} writes");
         model.run.viewport.level
     };
@@ -159,17 +171,17 @@ fn the_whole_run_is_shown_at_the_nearest_level_that_fits() {
 fn scrolling_back_reaches_the_beginning_of_a_run_that_was_laid_out_from_a_keyframe() {
     let mut model = showing(&["load c1 rate=100/s", "run 4s", "load c1 off", "run 1s"]);
     writes(5).into_iter().for_each(|line| assert!(run_command_line(&mut model, line)));
-    (0..2).for_each(|_| _ = update(&mut model, Msg::Toggle(Pane::History)));
+    (0..2).for_each(|_| _ = update(&mut model, ToolAction::Toggle(Pane::History)));
     assert!(model.run.viewport.figure().unwrap().step_before(0).0.0 > 0);
-    (0..6).for_each(|_| _ = update(&mut model, Msg::Pan(-2_000.0)));
+    (0..6).for_each(|_| _ = update(&mut model, HistoryAction::Pan(-2_000.0)));
     assert_eq!(in_sight(&model)[0].words, "S1: vote?");
 }
 
 #[test]
 fn an_older_link_that_names_a_visible_part_opens_at_its_moment() {
     let mut model = showing(&writes(2));
-    update(&mut model, Msg::Turn(Direction::Back));
-    update(&mut model, Msg::Share(ShareMsg::Show));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
+    update(&mut model, ShareAction::Show);
     let (mut link, _) = Link::decode(&model.sharing.fragment).unwrap();
     link.view.seen = Some((0, 20_000));
     let other = page_fixture::in_new_tab(StartupInput {
@@ -192,9 +204,9 @@ fn a_picture_has_the_visible_part_or_the_whole_run() {
 fn the_palette_finds_the_history_under_its_other_names() {
     for word in ["diagram", "sequence", "timeline"] {
         let mut model = new_model();
-        update(&mut model, Msg::Show(Dialog::Palette));
-        update(&mut model, Msg::Palette(PaletteMsg::Query(word.into())));
-        assert_eq!(model.palette.shown[0].does, Msg::Toggle(Pane::History), "{word}");
+        update(&mut model, Action::Show(Dialog::Palette));
+        update(&mut model, PaletteAction::Query(word.into()));
+        assert_eq!(model.palette.shown[0].does, Action::Tool(ToolAction::Toggle(Pane::History)), "{word}");
     }
 }
 
@@ -211,7 +223,7 @@ fn a_pressed_event_stays_in_the_middle_when_its_explanation_narrows_the_picture(
     let point = points.find(is_event).unwrap();
     press(&mut model, point);
     for width in [1_276.0, 900.0] {
-        update(&mut model, Msg::Measured { width, height: 520.0 });
+        update(&mut model, Input::Measured { width, height: 520.0 });
         let (from, to) = model.run.viewport.visible();
         assert!((model.run.viewport.offsets().playhead - f64::from(from + to) / 2.0).abs() <= 1.0, "{width}");
     }

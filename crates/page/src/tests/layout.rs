@@ -3,12 +3,11 @@
 use super::*;
 use crate::first_screen::stage::{log_editor, menu};
 use crate::first_screen::stops;
+use crate::model::action::{Action, OpenAction, PageAction, RingAction, SelectableKind, ToolAction};
 use crate::model::layout::{Narrator, Picture, Tool};
-use crate::model::log_editor::LogEditorMsg;
-use crate::model::msg::SelectableKind;
+use crate::model::log_editor::LogEditorAction;
+use crate::model::msg::Msg;
 use crate::model::panes::{Pane, Panes};
-use crate::model::runs::RunsMsg;
-use crate::model::stage::StageMsg;
 use crate::page_fixture;
 
 fn visit_with(panes: &str) -> Model {
@@ -19,9 +18,9 @@ fn visit_with(panes: &str) -> Model {
 fn of_several_remembered_panes_the_first_opens_and_the_last_tool_is_remembered() {
     let mut model = visit_with("inspector legend");
     assert_eq!(model.layout().tool, Some(Tool::Inside));
-    update(&mut model, Msg::Toggle(Pane::Legend));
+    update(&mut model, ToolAction::Toggle(Pane::Legend));
     assert_eq!(model.screen.tool(), Some(Tool::Legend));
-    assert!(model.effects.contains(&Effect::KeepPanes));
+    assert!(model.effects.contains(&Effect::SavePanes));
     assert_eq!(visit_with(&model.screen.panes_to_save().write()).layout().tool, Some(Tool::Legend));
 }
 
@@ -30,8 +29,8 @@ fn on_a_small_screen_the_history_takes_the_place_of_the_list_of_events() {
     for panes in ["", "history"] {
         let mut model = visit_with(panes);
         model.screen.is_small = true;
-        update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Events)));
-        update(&mut model, Msg::Toggle(Pane::History));
+        update(&mut model, ToolAction::Open(Tool::Events));
+        update(&mut model, ToolAction::Toggle(Pane::History));
         assert_eq!((model.layout().tool, model.layout().picture), (None, Picture::History));
     }
 }
@@ -39,24 +38,28 @@ fn on_a_small_screen_the_history_takes_the_place_of_the_list_of_events() {
 #[test]
 fn presenting_puts_the_tool_away_and_brings_it_back() {
     let mut model = visit_with("console");
-    update(&mut model, Msg::Present);
-    update(&mut model, Msg::Toggle(Pane::History));
+    update(&mut model, PageAction::Present);
+    update(&mut model, ToolAction::Toggle(Pane::History));
     assert_eq!(model.layout().tool, None);
-    update(&mut model, Msg::Present);
+    update(&mut model, PageAction::Present);
     assert_eq!((model.layout().tool, model.layout().picture), (Some(Tool::Commands), Picture::History));
 }
 
 #[test]
 fn a_server_a_link_and_a_message_open_a_menu_and_leave_the_layout_alone() {
-    for mode in [Msg::Dismiss, Msg::Present, Msg::Toggle(Pane::Inspector), Msg::Stage(StageMsg::SwitchWords)]
-    {
+    for mode in [
+        Action::Page(PageAction::Dismiss),
+        Action::Page(PageAction::Present),
+        Action::Tool(ToolAction::Toggle(Pane::Inspector)),
+        Action::Page(PageAction::SwitchWords),
+    ] {
         let (mut model, _) = with_a_leader();
         update(&mut model, mode.clone());
         let layout = model.layout();
         for (press, action) in [
-            (Msg::SelectNth(1), "Crash"),
-            (Msg::SelectNext(SelectableKind::Link), "Cut"),
-            (Msg::SelectNext(SelectableKind::Message), "Drop"),
+            (Action::Ring(RingAction::SelectNth(1)), "Crash"),
+            (Action::Ring(RingAction::SelectNext(SelectableKind::Link)), "Cut"),
+            (Action::Ring(RingAction::SelectNext(SelectableKind::Message)), "Drop"),
         ] {
             update(&mut model, press);
             assert!(
@@ -72,7 +75,7 @@ fn a_server_a_link_and_a_message_open_a_menu_and_leave_the_layout_alone() {
 fn why_waits_until_another_tool_opens() {
     let mut model = new_model();
     for (tool, is_playing) in [(Tool::Why, false), (Tool::Legend, true)] {
-        update(&mut model, Msg::Stage(StageMsg::OpenTool(tool)));
+        update(&mut model, ToolAction::Open(tool));
         assert_eq!(model.run.playback.playing, is_playing, "{tool:?}");
     }
 }
@@ -80,23 +83,23 @@ fn why_waits_until_another_tool_opens() {
 #[test]
 fn the_list_the_buttons_and_the_clicker_go_through_the_same_stops() {
     for open in
-        [Msg::Runs(RunsMsg::Scenario("figure-8")), stops::open_situation(&crate::examples::EXAMPLES[1])]
+        [Action::Open(OpenAction::Scenario("figure-8")), stops::open_situation(&crate::examples::EXAMPLES[1])]
     {
         let mut model = new_model();
         update(&mut model, open);
         model.run.playback.still = true;
         assert_eq!(model.layout().narrator, Some(Narrator::Notes));
-        let mut go = |msg: Option<Msg>, stop: usize| {
+        let mut go = |msg: Option<Action>, stop: usize| {
             update(&mut model, msg.unwrap());
             let (stops, _) = stops::of_notes(&model);
             assert_eq!(stops.list.iter().position(|it| it.is_current), Some(stop), "{}", stops.title);
             stops
         };
-        let first = go(Some(Msg::Page(Direction::Onward)), 1);
+        let first = go(Some(Action::GoToStop(Direction::Onward)), 1);
         go(first.next.msg, 2);
         let fifth = go(Some(first.list[5].open.clone()), 5);
         go(fifth.back.msg, 4);
-        go(Some(Msg::Page(Direction::Back)), 3);
+        go(Some(Action::GoToStop(Direction::Back)), 3);
     }
 }
 
@@ -105,11 +108,11 @@ fn the_editor_changes_a_puzzles_table_and_starts_a_run_from_it() {
     let mut model = new_model();
     update(&mut model, Msg::linked("#logs=1,2/1/1".into()));
     assert_eq!(model.layout().tool, Some(Tool::Editor));
-    let edit = |msg| Msg::Stage(StageMsg::LogEditor(msg));
-    update(&mut model, edit(LogEditorMsg::SetTerm { server: 1, index: 2, term: 2 }));
+    let edit = |msg| Action::LogEditor(msg);
+    update(&mut model, edit(LogEditorAction::SetTerm { server: 1, index: 2, term: 2 }));
     assert_eq!(model.puzzles.as_ref().unwrap().solution().table.logs, [vec![1, 2], vec![1, 2], vec![1]]);
-    update(&mut model, edit(LogEditorMsg::Start));
+    update(&mut model, edit(LogEditorAction::Start));
     assert_eq!((model.layout().picture, model.layout().tool), (Picture::Ring, None));
-    update(&mut model, Msg::Stage(StageMsg::EditLogs));
+    update(&mut model, ToolAction::EditLogs);
     assert_eq!(log_editor::current(&model).unwrap().text, "S1: 1 2\nS2: 1 2\nS3: 1");
 }

@@ -2,9 +2,10 @@
 
 use super::story::demo;
 use super::*;
+use crate::model::action::OpenAction;
 use crate::model::layout::Shelf;
 use crate::model::lecture::NamedRun;
-use crate::model::runs::RunsMsg;
+use crate::model::msg::Msg;
 use crate::recording::link::packed::Format;
 use crate::tools::lecture::link::decode;
 
@@ -33,8 +34,7 @@ fn a_link_and_a_file_offer_the_runs_with_their_names_in_their_order() {
     let link = pack_first_format(&two_runs());
     let (start, end) = link.split_at(60);
     let mailed = format!("Here it is:\r\n> https://example.org/{start}\r\n> {end}\r\n\r\n-- Me");
-    for msg in
-        [Msg::linked(link), Msg::Runs(RunsMsg::Opened { name: "Playlist.txt".into(), text: Ok(mailed) })]
+    for msg in [Msg::linked(link), OpenAction::Text { name: "Playlist.txt".into(), text: Ok(mailed) }.into()]
     {
         let mut model = new_model();
         update(&mut model, msg);
@@ -84,6 +84,6 @@ fn a_damaged_or_oversized_playlist_is_refused_with_its_cause() {
 fn a_caption_that_mentions_a_playlist_does_not_make_its_run_one() {
     let text = demo().replace("\"one\"", "\"see #playlist=AQ\"");
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "Demo".into(), text: Ok(text) }));
+    update(&mut model, OpenAction::Text { name: "Demo".into(), text: Ok(text) });
     assert_eq!(statements(&model).len(), 4);
 }

@@ -21,12 +21,12 @@ use crate::activities::lesson;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::{AnswerMethod, Part};
 use crate::lesson::json;
+use crate::model::action::{Action, PageAction, ToolAction};
 use crate::model::lesson::LoadState;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::lesson::progress::{Progress, StepOutcome};
-use crate::model::runs::RunsMsg;
 use crate::page_fixture::{course, learn};
 pub(crate) use crate::page_fixture::{files, open_lesson as open, serve_requested_files};
 use crate::words::{self, Weight};
@@ -45,7 +45,7 @@ fn watch(model: &mut Model) {
 
 fn enter_line(model: &mut Model, line: &str) {
     command::run_command_line(model, line);
-    update(model, Msg::Dismiss);
+    update(model, PageAction::Dismiss);
 }
 
 fn step_outcome(model: &Model, step: &str) -> Option<StepOutcome> {
@@ -56,7 +56,7 @@ fn step_outcome(model: &Model, step: &str) -> Option<StepOutcome> {
 fn every_lesson_step_loads_and_its_run_decides_the_answer() {
     let LoadState::Here(index) = ({
         let mut model = new_model();
-        learn(&mut model, LessonMsg::Show);
+        learn(&mut model, LessonAction::Show);
         model.lesson.index.clone()
     }) else {
         panic!("the list did not come")
@@ -65,16 +65,16 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
     for listed in index.lessons.iter().step_by(crate::long_runs::sized(5, 1)) {
         let mut model = open(Link::lesson(&listed.id, None));
         for step in 0..listed.steps.len() {
-            learn(&mut model, LessonMsg::Step(step));
-            learn(&mut model, LessonMsg::Skip);
+            learn(&mut model, LessonAction::Step(step));
+            learn(&mut model, LessonAction::Skip);
             let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.lesson.trouble);
             assert!(model.lesson.trouble.is_none() && model.lesson.at.shown, "{context}");
             let notes = model.lesson.step().is_some_and(|step| step.show.contains("note \""));
             assert_eq!(model.lesson.at.remark.is_some(), notes, "{context}: {:?}", model.lesson.at.remark);
             match model.lesson.step().map(|step| step.part.clone()) {
                 Some(Part::Ask(ask)) => {
-                    learn(&mut model, LessonMsg::Answer(None));
-                    learn(&mut model, LessonMsg::Skip);
+                    learn(&mut model, LessonAction::Answer(None));
+                    learn(&mut model, LessonAction::Skip);
                     let AnswerState::Told(None, happened) = &model.lesson.at.answer else {
                         panic!("{context}")
                     };
@@ -93,9 +93,9 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
 
 fn assert_solution_reaches_goal(model: &mut Model, context: &str) {
     assert_eq!(model.lesson.at.reached, None, "{context}");
-    learn(model, LessonMsg::Solution);
-    learn(model, LessonMsg::Solution);
-    learn(model, LessonMsg::Skip);
+    learn(model, LessonAction::Solution);
+    learn(model, LessonAction::Solution);
+    learn(model, LessonAction::Skip);
     assert!(matches!(model.lesson.at.reached, Some(Ok((_, None)))), "{context}: {:?}", model.lesson.at);
     assert_eq!(model.lesson.at.solution, SolutionState::Played);
 }
@@ -107,13 +107,13 @@ fn a_step_pauses_for_its_question_and_then_reveals_the_answer() {
     watch(&mut model);
     assert_eq!(model.run.now, Time(100_000));
     assert!(!model.run.playback.playing && model.lesson.at.shown);
-    learn(&mut model, LessonMsg::Answer(Some(1)));
+    learn(&mut model, LessonAction::Answer(Some(1)));
     assert_eq!(model.lesson.at.answer, AnswerState::Given(Some(1)));
     watch(&mut model);
     assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
     assert_eq!(model.lesson.at.remark.as_deref(), Some("S3's timer ran out first"));
     assert_eq!(step_outcome(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
-    learn(&mut model, LessonMsg::Answer(Some(0)));
+    learn(&mut model, LessonAction::Answer(Some(0)));
     assert_eq!(
         step_outcome(&model, "nobody-leads-yet"),
         Some(StepOutcome::Wrong),
@@ -127,7 +127,7 @@ fn playback_is_neither_too_short_nor_too_long() {
     for id in ["02-leader-election", "05-replication", "16-pre-vote"] {
         let mut model = open(Link::lesson(id, None));
         for step in 0..model.lesson.lesson.as_ref().unwrap().steps.len() {
-            learn(&mut model, LessonMsg::Step(step));
+            learn(&mut model, LessonAction::Step(step));
             let mut wall = 0.0;
             while lesson::show::is_under_way(&model) {
                 model.run.playback.playing = true;
@@ -146,9 +146,9 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
     for lesson in ["03-split-votes", "06-committed", "07-partitions"] {
         let mut model = open(Link::lesson(lesson, None));
         for step in 0..model.lesson.lesson.as_ref().unwrap().steps.len() - 1 {
-            learn(&mut model, LessonMsg::Step(step));
+            learn(&mut model, LessonAction::Step(step));
             watch(&mut model);
-            learn(&mut model, LessonMsg::Answer(None));
+            learn(&mut model, LessonAction::Answer(None));
             watch(&mut model);
             let since =
                 model.run.player.events().iter().filter(|event| Some(event.id) >= model.run.caption.event());
@@ -185,10 +185,14 @@ fn reading_and_writing_a_rendered_file_changes_nothing() {
 #[test]
 fn only_the_switch_and_a_lesson_choose_the_words() {
     use crate::model::panes::Pane;
-    let switch = || Msg::Stage(crate::model::stage::StageMsg::SwitchWords);
+    let switch = || PageAction::SwitchWords;
     let mut model = new_model();
     for has_paper_words in [false, true] {
-        for msg in [Msg::Toggle(Pane::Console), Msg::Toggle(Pane::History), Msg::Present] {
+        for msg in [
+            Action::Tool(ToolAction::Toggle(Pane::Console)),
+            Action::Tool(ToolAction::Toggle(Pane::History)),
+            Action::Page(PageAction::Present),
+        ] {
             update(&mut model, msg);
             assert_eq!(model.has_paper_words(), has_paper_words);
         }

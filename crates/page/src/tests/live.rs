@@ -12,12 +12,16 @@ use crate::live::memory::MemoryCluster;
 use crate::live::order::{Order, ProcessAction};
 use crate::live::settings::ClusterInfo;
 use crate::model::Model;
-use crate::model::branches::BranchMsg;
-use crate::model::live::{LiveMsg, Reply};
+use crate::model::action::{
+    Action, Command, LeaveAction, OpenAction, PageAction, RingAction, SeekAction, TimeAction, ToolAction,
+};
+use crate::model::branches::BranchAction;
+use crate::model::input::Input;
+use crate::model::live::{LiveAction, LiveReport, OrderReply};
 use crate::model::msg::{Effect, Msg};
 use crate::model::press::{Focus, KeyPress};
-use crate::model::runs::RunsMsg;
-use crate::model::sharing::ShareMsg;
+use crate::model::reply::Reply;
+use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 use crate::raft::membership::Change;
 use crate::raft::{Micros, ServerId, Time};
@@ -26,7 +30,7 @@ use crate::recording::{Origin, Player};
 use crate::run::saved_run;
 use crate::shell::update::apply as update;
 use crate::sim::statement::Statement;
-use crate::story::{self, Action};
+use crate::story::{self, Action as Button};
 use crate::tools::console::command::run_command_line;
 
 /// A page and its cluster. It does what the browser and the cluster's routes would do.
@@ -47,8 +51,8 @@ fn showing(model: &Model) -> Option<DisplayMode> {
     Banner::of(model).map(|banner| banner.showing)
 }
 
-fn file(text: &str) -> Msg {
-    Msg::Runs(RunsMsg::Opened { name: "run.raft".into(), text: Ok(text.into()) })
+fn file(text: &str) -> Action {
+    Action::Open(OpenAction::Text { name: "run.raft".into(), text: Ok(text.into()) })
 }
 
 impl LiveFixture {
@@ -81,13 +85,13 @@ impl LiveFixture {
         merger.advance(Micros::millis(80)).unwrap();
         let whole = merger.take_text();
         let text = whole.lines().skip(self.lines_sent).collect::<Vec<_>>().join("\n");
-        self.live(if self.lines_sent == 0 { LiveMsg::Run(text) } else { LiveMsg::More(text) });
+        self.live(if self.lines_sent == 0 { LiveReport::Run(text) } else { LiveReport::More(text) });
         self.lines_sent = whole.lines().count() - 1;
     }
 
     fn run_sent_statements(&mut self) {
         while let Some(effect) = self.model.effects.pop() {
-            assert!(effect != Effect::KeepRun || !self.model.run.player.recording().is_real());
+            assert!(effect != Effect::SaveRun || !self.model.run.player.recording().is_real());
             let Effect::Order(statement) = effect else { continue };
             match Order::of(&statement).unwrap() {
                 Order::Process(id, ProcessAction::Kill) => self.cluster.kill(id, 0),
@@ -106,7 +110,7 @@ impl LiveFixture {
                 other => panic!("{other:?}"),
             }
             self.orders.push(statement.to_string());
-            self.live(LiveMsg::Answered(statement, Reply::Done("done".into())));
+            self.live(LiveReport::Answered(statement, OrderReply::Done("done".into())));
         }
     }
 
@@ -114,16 +118,16 @@ impl LiveFixture {
         self.cluster.leader().unwrap()
     }
 
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Msg>) {
         update(&mut self.model, msg);
     }
 
-    fn live(&mut self, msg: LiveMsg) {
-        self.send(Msg::Live(msg));
+    fn live(&mut self, msg: LiveReport) {
+        self.send(Reply::Live(msg));
     }
 
     fn enter(&mut self, line: &str) {
-        self.send(Msg::Try(line.into()));
+        self.send(Command::Try(line.into()));
     }
 
     fn highlight(&self) -> Option<String> {
@@ -148,26 +152,26 @@ fn the_buttons_act_on_the_real_cluster_and_nothing_happens_unasked() {
     let mut page = LiveFixture::new();
     let old = page.leader();
     page.advance(12);
-    for action in [Action::Write, Action::Crash, Action::Start] {
-        page.send(Msg::Act(action));
+    for action in [Button::Write, Button::Crash, Button::Start] {
+        page.send(Command::Act(action));
         page.advance(1);
         page.assert_shows(DisplayMode::Live);
     }
     assert_ne!(page.leader(), old);
     assert_eq!(page.orders, ["SET x 1".into(), format!("kill {old}"), format!("start {old}")]);
     assert!(console_lines(&page.model).contains(&"SET x 1 → done".into()));
-    page.send(Msg::Fork(BranchMsg::Undo));
+    page.send(BranchAction::Undo);
     assert!(page.notice().contains("can't be undone"));
 }
 
 #[test]
 fn an_election_is_replayed_slowly_and_explained() {
     let mut page = LiveFixture::new();
-    page.send(Msg::Act(Action::Crash));
+    page.send(Command::Act(Button::Crash));
     page.advance(2);
     let sentence = page.highlight().unwrap();
     assert!(sentence.starts_with(&format!("{} won", page.leader())), "{sentence}");
-    page.live(LiveMsg::ReplayHighlight);
+    page.send(LiveAction::ReplayHighlight);
     page.advance(2);
     page.assert_shows(DisplayMode::Past);
     assert_eq!(page.model.run.frame.cluster.leader(), None);
@@ -176,14 +180,14 @@ fn an_election_is_replayed_slowly_and_explained() {
         (page.model.run.playback.playing, page.model.run.frame.cluster.leader()),
         (false, Some(page.leader()))
     );
-    page.live(LiveMsg::Return);
+    page.send(LiveAction::Return);
     page.advance(1);
     page.assert_shows(DisplayMode::Live);
-    page.live(LiveMsg::ExplainHighlight);
+    page.send(LiveAction::ExplainHighlight);
     assert!(page.model.run.explanation.as_ref().unwrap().why.steps.len() > 2);
     let usual = story::Suggestion { step: story::Step::Learn, text: String::new() };
     assert!(adapt_suggestion(&page.model, usual.clone()).text.contains("Back to live"));
-    page.live(LiveMsg::Return);
+    page.send(LiveAction::Return);
     page.advance(1);
     assert!(adapt_suggestion(&page.model, usual).text.contains("The seat adds one"));
 }
@@ -203,7 +207,7 @@ fn a_write_is_replayed_slowly_and_explained() {
     page.advance(2);
     assert!(page.highlight().unwrap().starts_with("It took 1.5"), "{:?}", page.highlight());
 
-    page.live(LiveMsg::ReplayHighlight);
+    page.send(LiveAction::ReplayHighlight);
     page.advance(10);
     assert_eq!(
         (page.model.run.playback.slowdown(), page.model.run.playback.playing, has_x(&page)),
@@ -211,12 +215,12 @@ fn a_write_is_replayed_slowly_and_explained() {
     );
     page.advance(10);
     assert_eq!((page.model.run.playback.playing, has_x(&page)), (false, true));
-    page.live(LiveMsg::ExplainHighlight);
+    page.send(LiveAction::ExplainHighlight);
     assert!(page.model.run.explanation.as_ref().unwrap().why.steps.len() > 2);
 
-    page.live(LiveMsg::Return);
+    page.send(LiveAction::Return);
     page.advance(1);
-    page.send(Msg::Speed(0));
+    page.send(TimeAction::Speed(0));
     assert_eq!(page.model.run.playback.slowdown(), 1_000);
 }
 
@@ -227,14 +231,14 @@ fn leaving_a_scenario_returns_to_the_real_past_and_its_speed_while_the_recording
     };
     for has_new_recording in [false, true] {
         let mut page = LiveFixture::new();
-        page.send(Msg::Seek(Time(page.model.run.now.0 - 300_000)));
-        page.send(Msg::Speed(1));
+        page.send(SeekAction::ToTime(Time(page.model.run.now.0 - 300_000)));
+        page.send(TimeAction::Speed(1));
         let left = stop(&page.model);
-        page.send(Msg::Runs(RunsMsg::Scenario("crash")));
+        page.send(OpenAction::Scenario("crash"));
         if has_new_recording {
             page.begin_epoch();
         }
-        page.send(Msg::LeaveScenario);
+        page.send(LeaveAction::Scenario);
         page.advance(1);
         page.assert_shows(if has_new_recording { DisplayMode::Live } else { DisplayMode::Past });
         assert_eq!(stop(&page.model) == left, !has_new_recording);
@@ -252,7 +256,7 @@ fn a_membership_change_can_be_replayed() {
 #[test]
 fn writes_of_other_clients_leave_an_election_on_the_bar() {
     let mut page = LiveFixture::new();
-    page.send(Msg::Act(Action::Crash));
+    page.send(Command::Act(Button::Crash));
     page.advance(2);
     let Statement::Ask { operation, .. } = story::first_write(page.leader()) else { unreachable!() };
     page.cluster.with_node(page.leader(), |node, uptime| node.submit(0, operation, None, uptime));
@@ -273,11 +277,11 @@ fn a_write_that_a_new_leader_overwrote_is_called_gone() {
     let write = |page: &LiveFixture| story::narrate(&page.model.run.frame.cluster).write.unwrap();
     page.advance(7);
     assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
-    page.send(Msg::Act(Action::Heal));
+    page.send(Command::Act(Button::Heal));
     page.advance(2);
     assert!(write(&page).starts_with("a = 5 is gone"), "{}", write(&page));
     assert!(page.highlight().unwrap().starts_with(&format!("{old} caught up")));
-    page.live(LiveMsg::ReplayHighlight);
+    page.send(LiveAction::ReplayHighlight);
     page.advance(1);
     assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
 }
@@ -285,23 +289,25 @@ fn a_write_that_a_new_leader_overwrote_is_called_gone() {
 #[test]
 fn an_unsupported_statement_opens_a_simulated_branch() {
     let kill = Statement::Kill(ServerId(1));
-    let refused = LiveMsg::Answered(kill.clone(), Reply::OnlySimulated("no".into()));
-    let in_the_past = vec![Msg::Step(Direction::Back), Msg::Say(kill)];
-    for messages in [vec![Msg::Try("set loss=10%".into())], vec![Msg::Live(refused)], in_the_past] {
+    let refused = LiveReport::Answered(kill.clone(), OrderReply::OnlySimulated("no".into()));
+    let in_the_past = vec![Msg::from(SeekAction::Step(Direction::Back)), Command::Say(kill).into()];
+    for messages in
+        [vec![Msg::from(Command::Try("set loss=10%".into()))], vec![Reply::Live(refused).into()], in_the_past]
+    {
         let mut page = LiveFixture::new();
         messages.into_iter().for_each(|msg| page.send(msg));
         assert!(page.notice().contains("simulated branch"));
-        page.send(Msg::Fork(BranchMsg::Undo));
+        page.send(BranchAction::Undo);
         page.assert_shows(DisplayMode::Past);
-        page.send(Msg::Fork(BranchMsg::Redo));
+        page.send(BranchAction::Redo);
         page.enter("kill S2");
         page.advance(2);
         page.assert_shows(DisplayMode::Simulated);
-        page.live(LiveMsg::Return);
+        page.send(LiveAction::Return);
         page.lines_sent = 0;
         page.advance(1);
         page.assert_shows(DisplayMode::Live);
-        page.send(Msg::Fork(BranchMsg::Open(1)));
+        page.send(BranchAction::Open(1));
         assert_eq!(statements(&page.model).last().unwrap(), "kill S2");
         assert!(page.orders.is_empty());
     }
@@ -313,7 +319,7 @@ fn a_branch_survives_a_new_recording() {
     page.enter("set loss=10%");
     page.begin_epoch();
     page.assert_shows(DisplayMode::Simulated);
-    page.live(LiveMsg::Return);
+    page.send(LiveAction::Return);
     (0..3).for_each(|_| page.begin_epoch());
     page.assert_shows(DisplayMode::Live);
     assert_eq!(page.model.run.branches.undo_stack.len(), 1);
@@ -329,7 +335,7 @@ fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
         page.advance(1);
     }
     page.assert_shows(DisplayMode::Past);
-    page.send(Msg::PlayOrPause);
+    page.send(TimeAction::PlayOrPause);
     page.advance(3);
     page.assert_shows(DisplayMode::Live);
     assert!(page.model.run.now < Time(20_000_000));
@@ -340,15 +346,17 @@ fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
 fn files_links_and_scenarios_send_nothing() {
     let mut other = LiveFixture::new();
     let script = other.model.run.player.recording().to_script(other.model.run.now) + "kill S1\nSET x 1\n";
-    other.send(Msg::Share(ShareMsg::Show));
-    let begin = Msg::Runs(RunsMsg::Begin { name: None, script: script.clone(), play: true });
+    other.send(ShareAction::Show);
+    let begin = Action::Open(OpenAction::Begin { name: None, script: script.clone(), play: true });
     let links = [other.model.sharing.fragment, "#scenario=crash".into()].map(Msg::linked);
-    for msg in [file("kill S1\nSET x 1\n"), file(&script), begin].into_iter().chain(links) {
+    for msg in
+        [Msg::from(file("kill S1\nSET x 1\n")), file(&script).into(), begin.into()].into_iter().chain(links)
+    {
         let mut page = LiveFixture::new();
         page.send(msg);
         page.advance(1);
         assert!(Banner::of(&page.model).unwrap().can_return);
-        page.live(LiveMsg::Return);
+        page.send(LiveAction::Return);
         page.advance(1);
         page.assert_shows(DisplayMode::Live);
         assert!(page.orders.is_empty());
@@ -359,13 +367,13 @@ fn files_links_and_scenarios_send_nothing() {
 fn a_word_that_begins_with_a_shortcut_sends_nothing() {
     for (keys, orders) in [("in", vec![]), ("i", vec!["partition S1 | S2 S3"])] {
         let mut page = LiveFixture::new();
-        page.send(Msg::SelectNth(0));
+        page.send(RingAction::SelectNth(0));
         for key in keys.chars() {
             let press =
                 KeyPress { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
-            page.send(Msg::Key { press, at: 0.0 });
+            page.send(Input::Key { press, at: 0.0 });
             page.stream(1);
-            page.send(Msg::Tick(50_000.0));
+            page.send(Msg::Frame(50_000.0));
             page.run_sent_statements();
         }
         page.advance(1);
@@ -379,17 +387,17 @@ fn a_word_that_begins_with_a_shortcut_sends_nothing() {
 fn the_bar_reports_delay_silence_a_difference_and_a_lost_connection() {
     let mut page = LiveFixture::new();
     page.stream(30);
-    page.send(Msg::Tick(16_000.0));
+    page.send(Msg::Frame(16_000.0));
     page.assert_shows(DisplayMode::Behind);
     watch(&mut page.model, 4);
     page.assert_shows(DisplayMode::Waiting);
     for wrong in ["at 40s/0 real digest S1 1\nat 40s", "nonsense"] {
-        page.live(LiveMsg::More(wrong.into()));
+        page.live(LiveReport::More(wrong.into()));
         watch(&mut page.model, 1);
         page.assert_shows(DisplayMode::Differs);
         page.begin_epoch();
     }
-    page.live(LiveMsg::Disconnected { is_busy: false });
+    page.live(LiveReport::Disconnected { is_busy: false });
     page.assert_shows(DisplayMode::Disconnected);
     assert!(matches!(page.model.effects[..], [Effect::Connect { after_millis: 1.. }]));
     page.begin_epoch();
@@ -401,7 +409,7 @@ fn a_page_that_has_played_all_needs_no_frames_until_the_servers_are_back() {
     let mut page = LiveFixture::new();
     assert!(page.model.needs_frames());
     page.stream(1);
-    page.live(LiveMsg::Disconnected { is_busy: false });
+    page.live(LiveReport::Disconnected { is_busy: false });
     assert!(page.model.needs_frames(), "a second is left to play");
     watch(&mut page.model, 1);
     assert!(!page.model.needs_frames());
@@ -417,7 +425,7 @@ fn a_page_that_has_played_all_needs_no_frames_until_the_servers_are_back() {
 #[test]
 fn a_static_host_says_how_to_get_real_servers() {
     let mut model = connecting();
-    update(&mut model, Msg::Live(LiveMsg::Disconnected { is_busy: false }));
+    update(&mut model, Reply::Live(LiveReport::Disconnected { is_busy: false }));
     watch(&mut model, 3);
     assert!(showing(&model).is_none() && model.run.frame.cluster.leader().is_some());
     assert!(model.notice.unwrap().text.contains("raftarium cluster"));
@@ -432,15 +440,15 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
         page.advance(1);
     }
     page.begin_epoch();
-    page.send(Msg::Act(Action::Start));
+    page.send(Command::Act(Button::Start));
     page.advance(1);
-    page.send(Msg::Compare);
+    page.send(ToolAction::CompareReads);
     let crate::model::run::Run { player, frame, read_comparison: comparison, now, .. } = &page.model.run;
     assert_eq!(player.timeline().lanes[&page.leader()].spans[0].part, Part::Leads);
     assert!(player.timeline().lanes[&old].spans[1].term.is_some_and(|term| term.0 > 0));
     let total = frame.figures.total();
     assert_eq!((total.commands, total.time[Availability::NoLeader as usize]), (0, Micros(0)));
-    assert_eq!(story::offer(&frame.cluster, Action::Write).title, "Write x = 8");
+    assert_eq!(story::offer(&frame.cluster, Button::Write).title, "Write x = 8");
     assert_eq!(comparison.tried.len(), 4);
     for form in [Form::JsonLines, Form::ShiViz, Form::Tla] {
         assert!(export::export(player.recording(), *now, form).unwrap().lines().count() > 50);
@@ -452,15 +460,16 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
 #[test]
 fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulation() {
     let mut page = LiveFixture::new();
-    page.send(Msg::Share(ShareMsg::Show));
-    for msg in [file(&saved_run::write(&page.model)), Msg::linked(page.model.sharing.fragment.clone())] {
+    page.send(ShareAction::Show);
+    for msg in [file(&saved_run::write(&page.model)).into(), Msg::linked(page.model.sharing.fragment.clone())]
+    {
         let mut model = new_model();
         update(&mut model, msg);
         assert_eq!(
             (showing(&model), model.run.player.digest()),
             (Some(DisplayMode::Recorded), page.model.run.player.digest())
         );
-        update(&mut model, Msg::PlayOrPause);
+        update(&mut model, TimeAction::PlayOrPause);
         watch(&mut model, 1);
         assert_eq!(
             (showing(&model), model.run.frame.cluster.leader()),
@@ -473,7 +482,7 @@ fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulat
 fn a_difference_from_before_the_page_was_opened_is_shown() {
     let mut page = LiveFixture::new();
     page.model = connecting();
-    page.live(LiveMsg::Differs("S2 has another digest".into()));
+    page.live(LiveReport::Differs("S2 has another digest".into()));
     page.begin_epoch();
     page.assert_shows(DisplayMode::Live);
     assert!(page.model.notice.unwrap().text.contains("S2 has another digest"));
@@ -483,13 +492,13 @@ fn a_difference_from_before_the_page_was_opened_is_shown() {
 fn closing_the_share_dialog_returns_to_what_was_shown() {
     let mut page = LiveFixture::new();
     for expected in [DisplayMode::Live, DisplayMode::Past] {
-        page.send(Msg::Share(ShareMsg::Show));
+        page.send(ShareAction::Show);
         page.advance(1);
-        page.send(Msg::CloseDialog);
+        page.send(PageAction::CloseDialog);
         page.advance(1);
         page.assert_shows(expected);
         assert_eq!(page.model.screen.dialog, None);
-        page.send(Msg::Step(Direction::Back));
+        page.send(SeekAction::Step(Direction::Back));
     }
 }
 

@@ -9,8 +9,8 @@ use super::stage::{enter, press_menu, press_offer, replies};
 use super::*;
 use crate::facts::{self, ChangeState};
 use crate::first_screen::guide;
-use crate::model::branches::BranchMsg;
-use crate::model::stage::StageMsg;
+use crate::model::action::Command;
+use crate::model::branches::BranchAction;
 use crate::story::{self, sides::sides};
 
 /// Returns a paused cluster in which S1 was elected, after these lines were typed.
@@ -117,7 +117,7 @@ fn the_offer_to_promote_outlasts_the_next_change() {
     };
     let (label, msg) = find_offer(&model).unwrap();
     assert_eq!(label, "Promote S4");
-    update(&mut model, Msg::Stage(msg));
+    update(&mut model, msg);
     enter(&mut model, "run 200ms");
     assert!(facts::configuration(&model.run.frame.cluster).unwrap().is_voter(ServerId(4)));
     assert!(find_offer(&model).is_none());
@@ -133,12 +133,12 @@ fn a_new_server_joins_the_side_of_the_leader_that_gets_the_request() {
     }
     let mut model = after(5, split);
     let before = statements(&model);
-    update(&mut model, Msg::Stage(StageMsg::AddServer));
+    update(&mut model, Command::AddServer);
     assert_eq!(statements(&model)[before.len()..], ["add S6", "partition S3 S4 S5 S6 | S1 S2"]);
     assert_eq!(replies(&model)[0], "add S6 → Joins on S3's side of the wall.");
     let line = guide::advise(&model).unwrap().1.unwrap().line().unwrap().to_string();
     assert!(line.ends_with("S6 joins on S3's side."), "{line}");
-    update(&mut model, Msg::Fork(BranchMsg::Undo));
+    update(&mut model, BranchAction::Undo);
     assert_eq!(statements(&model), before);
     assert!(command::run_command_line(&mut model, "add S6"));
     assert!(list_sides(&model).is_empty(), "in a script, all links of a new server work");

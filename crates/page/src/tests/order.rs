@@ -221,7 +221,7 @@ fn a_waiting_request_says_why_and_can_be_sent_now() {
     paste(&mut model, &["kill S2 S3", "SET a 1", "GET a", "run 2s", "GET b @S1", "GET c @S1 local"]);
     let answer = answers::latest(&model).remove(0);
     assert_eq!((&*answer.command, &*answer.detail), ("GET a", "Waits so as not to overtake SET a 1."));
-    update(&mut model, Msg::Stage(answer.send_now.unwrap()));
+    update(&mut model, answer.send_now.unwrap());
     assert!(model.run.stage.queue.is_empty() && statements(&model).last().unwrap().ends_with("GET a @S1"));
 }
 

@@ -1,8 +1,9 @@
 //! Tests of opening runs that another version recorded.
 
 use super::*;
-use crate::model::branches::BranchMsg;
-use crate::model::runs::RunsMsg;
+use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
+use crate::model::branches::BranchAction;
+use crate::model::reply::Reply;
 use crate::recording::{CORE, DigestTrail, Origin};
 use crate::run::saved_run;
 
@@ -15,7 +16,7 @@ fn as_other_version(text: &str, trail: DigestTrail) -> String {
 
 fn open(text: String) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "theirs".into(), text: Ok(text) }));
+    update(&mut model, OpenAction::Text { name: "theirs".into(), text: Ok(text) });
     assert_eq!(model.runs.said, "theirs is open.");
     model
 }
@@ -36,10 +37,13 @@ fn difference_is_reported_once_with_a_link_to_the_original_release() {
     assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
     assert!(console_lines(&model).contains(&notice.text));
     let address = "https://example.org/v/0.1.0/#run=AQ".to_string();
-    update(&mut model, Msg::Released(address.clone()));
-    assert_eq!(model.notice.as_ref().unwrap().offer, Some(("Open it there", Msg::Visit(address))));
-    update(&mut model, Msg::Dismiss);
-    update(&mut model, Msg::Start);
+    update(&mut model, Reply::ReleaseFound(address.clone()));
+    assert_eq!(
+        model.notice.as_ref().unwrap().offer,
+        Some(("Open it there", Action::Page(PageAction::Visit(address))))
+    );
+    update(&mut model, PageAction::Dismiss);
+    update(&mut model, SeekAction::Start);
     assert_eq!(model.notice, None, "it is said once");
 
     let text = saved_run::write(&model);
@@ -62,7 +66,7 @@ fn run_that_plays_the_same_opens_without_a_notice() {
 fn each_branch_keeps_its_origin() {
     let mut model = sample_run("kill S3");
     let before = Time(model.run.now.0 - 1_200_000);
-    update(&mut model, Msg::Seek(before));
+    update(&mut model, SeekAction::ToTime(before));
     command::run_command_line(&mut model, "SET y 1");
     let text = saved_run::write(&model);
     assert_eq!(text.matches("# Core ").count(), 2, "{text}");
@@ -71,7 +75,7 @@ fn each_branch_keeps_its_origin() {
     assert_eq!(again.notice, None);
     assert!(saved_run::write(&again).contains(&format!("#| # Core {} ", CORE + 1)));
     let left = again.run.branches.all.iter().find(|branch| branch.id != again.run.branches.open).unwrap().id;
-    update(&mut again, Msg::Fork(BranchMsg::Open(left)));
+    update(&mut again, BranchAction::Open(left));
     assert!(again.run.player.is_foreign());
     assert_eq!(again.notice, None, "it plays alike");
 }

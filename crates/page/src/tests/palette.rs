@@ -2,23 +2,24 @@
 
 use super::*;
 use crate::base::paper_rules::VARIABLES;
+use crate::model::action::{Action, SeekAction};
 use crate::model::figure_2::ROWS;
 use crate::model::keys::ACTIONS;
-use crate::model::palette::PaletteMsg;
+use crate::model::palette::PaletteAction;
 use crate::model::picture::{Format, View};
 use crate::raft::Term;
 use crate::raft::rules::Rule;
 
 fn open(model: &mut Model, typed: &str) -> Vec<String> {
-    update(model, Msg::Show(Dialog::Palette));
-    update(model, Msg::Palette(PaletteMsg::Query(typed.into())));
+    update(model, Action::Show(Dialog::Palette));
+    update(model, PaletteAction::Query(typed.into()));
     model.palette.shown.iter().map(|item| item.name.clone()).collect()
 }
 
 /// Types a query and runs the first result.
 fn run_first_match(model: &mut Model, typed: &str) {
     open(model, typed);
-    update(model, Msg::Palette(PaletteMsg::Take(None)));
+    update(model, PaletteAction::Take(None));
 }
 
 #[test]
@@ -102,14 +103,14 @@ fn search_for_the_next_turning_point_is_bounded() {
     let (mut model, _) = with_a_leader();
     command::run_command_line(&mut model, "run 2s");
     let (here, event) = (model.run.moment(), model.run.frame.event.as_ref().map(|event| event.id));
-    update(&mut model, Msg::Turn(Direction::Onward));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     assert_eq!(model.run.caption.told.text, "This is the last stop: nothing more changes by itself.");
     assert_eq!((model.run.moment(), model.run.frame.event.as_ref().map(|event| event.id)), (here, event));
     command::run_command_line(&mut model, "go next commit");
     assert_eq!(model.run.caption.told.text, "No commit comes in the next 10 s.");
     command::run_command_line(&mut model, "c1: SET x 1");
-    update(&mut model, Msg::Turn(Direction::Onward));
-    update(&mut model, Msg::Turn(Direction::Onward));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
+    update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     assert!(
         model.run.now > here.at && model.run.caption.told.text.contains("appends entry 2"),
         "{}",
@@ -155,10 +156,10 @@ fn go_to_item_starts_a_query() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "go to a term");
     assert_eq!((model.palette.query.as_str(), model.screen.dialog), ("term ", Some(Dialog::Palette)));
-    update(&mut model, Msg::Palette(PaletteMsg::Choose(Direction::Back)));
+    update(&mut model, PaletteAction::Choose(Direction::Back));
     assert_eq!(model.palette.chosen, model.palette.shown.len() - 1, "before the first comes the last");
     assert_eq!(open(&mut model, "no such gizmo at all"), [""; 0]);
-    update(&mut model, Msg::Palette(PaletteMsg::Take(None)));
+    update(&mut model, PaletteAction::Take(None));
     assert_eq!(model.screen.dialog, Some(Dialog::Palette));
 }
 
@@ -166,7 +167,7 @@ fn go_to_item_starts_a_query() {
 fn lessons_situations_sizes_presets_and_branches_are_found() {
     let (mut model, leader) = with_a_leader();
     open(&mut model, "");
-    update(&mut model, Msg::Palette(PaletteMsg::Query("lesson".into())));
+    update(&mut model, PaletteAction::Query("lesson".into()));
     lesson::serve_requested_files(&mut model);
     let shown = |kind: &str| model.palette.shown.iter().any(|item| item.name.starts_with(kind));
     assert!(shown("Lesson: "), "the list is asked for, and taken up when it comes");
@@ -174,7 +175,7 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     assert_eq!(model.run.frame.cluster.settings.link.loss.0, 100_000);
     let end = model.run.now;
     command::run_command_line(&mut model, "run 500ms");
-    update(&mut model, Msg::Seek(end));
+    update(&mut model, SeekAction::ToTime(end));
     command::run_command_line(&mut model, &format!("kill {leader}"));
     assert_eq!(open(&mut model, "compare with the branch").len(), 1);
     let figure_8 = open(&mut model, "figure 8");
@@ -203,7 +204,7 @@ fn palette_cuts_and_heals_links_and_exports() {
     assert!(!open(&mut model, "cut S1 S2").contains(&"Cut S1 → S2".to_string()), "it is cut already");
     run_first_match(&mut model, "shiviz");
     let name =
-        |effect: &Effect| matches!(effect, Effect::HandOver { name, .. } if name.ends_with("shiviz.log"));
+        |effect: &Effect| matches!(effect, Effect::Download { name, .. } if name.ends_with("shiviz.log"));
     assert!(model.effects.iter().any(name));
     run_first_match(&mut model, "save png ring");
     assert!(model.effects.contains(&Effect::SavePicture(View::Ring, Format::Png)));
@@ -214,7 +215,7 @@ fn palette_cuts_and_heals_links_and_exports() {
 #[test]
 fn likeliest_match_comes_first() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Select(None));
+    update(&mut model, Action::Select(None));
     let crash = format!("Crash {leader}, the leader");
     for (typed, first) in [
         ("crash leader", crash.as_str()),

@@ -2,15 +2,23 @@
 
 use crate::model::Model;
 use crate::model::activity::{HistoryChange, HistoryEntry};
+use crate::model::input::Input;
 use crate::model::layout::Shelf;
 use crate::model::msg::Msg;
-use crate::model::stage::StageMsg;
+use crate::model::reply::{Reply, Ticket};
 use crate::tools::runs::set_trouble;
 
 impl Msg {
     /// Returns what the browser reports when the visitor follows a link to this fragment.
     pub(crate) fn linked(fragment: String) -> Msg {
-        Msg::Stage(StageMsg::Arrive(fragment, None))
+        Msg::Input(Input::Arrive(fragment, None))
+    }
+}
+
+/// Most tests don't care who has asked for a reply.
+impl From<Reply> for Msg {
+    fn from(reply: Reply) -> Msg {
+        Msg::Reply(Ticket::Page, reply)
     }
 }
 

@@ -2,7 +2,10 @@
 
 use super::*;
 use crate::activities::puzzles::find_neighbour;
-use crate::model::puzzles::{Disclosure, Mode, PuzzleMsg};
+use crate::model::action::{Action, PageAction, TimeAction};
+use crate::model::msg::Msg;
+use crate::model::puzzles::{Disclosure, Mode, PuzzleAction};
+use crate::model::reply::Reply;
 use crate::page_fixture;
 use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
 
@@ -21,9 +24,9 @@ fn the_specimens_of_links_open_their_tables() {
 #[test]
 fn a_mistake_keeps_the_address_and_hides_the_answers() {
     let mut model = page_fixture::at_address("#logs");
-    update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1".into())));
+    update(&mut model, PuzzleAction::Type("1 2\n1".into()));
     assert_eq!(model.rewritten_addresses().last(), Some(&"#logs=1,2/1"));
-    update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1 x".into())));
+    update(&mut model, PuzzleAction::Type("1 2\n1 x".into()));
     assert!(matches!(model.puzzles.as_ref().unwrap().mode, Mode::Own { error: Some(_), .. }));
     assert_eq!(table(&model), "1,2/1");
     assert_eq!(model.puzzles.as_ref().unwrap().answer(), None);
@@ -33,8 +36,8 @@ fn a_mistake_keeps_the_address_and_hides_the_answers() {
 fn a_long_search_goes_on_after_the_keystroke() {
     let (mut model, hard) =
         (page_fixture::at_address("#logs=1/1"), "1,2,5,9,12/1,3,7,14/1,4,8,11/1,6,10/1,2,13/1,3,15/16");
-    let solved = |text| Msg::Puzzle(PuzzleMsg::Solved(Box::new(Solution::of(Table::read(text).unwrap()))));
-    update(&mut model, Msg::Puzzle(PuzzleMsg::Type(hard.into())));
+    let solved = |text| Reply::PuzzleSolved(Box::new(Solution::of(Table::read(text).unwrap())));
+    update(&mut model, PuzzleAction::Type(hard.into()));
     update(&mut model, solved("2/2"));
     assert_eq!(table(&model), "1/1");
     update(&mut model, solved(hard));
@@ -44,19 +47,19 @@ fn a_long_search_goes_on_after_the_keystroke() {
 #[test]
 fn a_clicker_reaches_every_question_and_then_plays_a_run() {
     let mut model = page_fixture::at_address("#logs=1,2,4/1,2/1,2/1/1,3");
-    update(&mut model, Msg::Present);
+    update(&mut model, PageAction::Present);
     for question in 0..3 {
         let shown = |model: &Model| model.puzzles.as_ref().map(|it| (it.question, it.progress));
         assert_eq!(shown(&model), Some((question, Disclosure::Hidden)));
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
         assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
     }
     assert!(!model.shows_puzzles() && model.run.playback.playing);
     for _ in 0..20 {
         assert_eq!(model.lesson.trouble, None);
         if !model.shows_puzzles() {
-            update(&mut model, Msg::Page(Direction::Onward));
+            update(&mut model, Action::GoToStop(Direction::Onward));
         }
     }
     assert!(model.shows_puzzles() && model.lesson.progress.is_empty());
@@ -65,14 +68,14 @@ fn a_clicker_reaches_every_question_and_then_plays_a_run() {
 #[test]
 fn going_back_from_a_run_keeps_the_guess() {
     let mut model = page_fixture::at_address("#puzzle=20");
-    update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(Some(Guess::Safe(3)))));
+    update(&mut model, PuzzleAction::Answer(Some(Guess::Safe(3))));
     assert_eq!(model.lesson.aside, Some(("misconceptions", "an-entry-on-a-majority-is-committed".into())));
     let before = model.puzzles.as_ref().unwrap().mode.clone();
-    update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Loss(0))));
+    update(&mut model, PuzzleAction::Watch(Run::Loss(0)));
     assert!(!model.shows_puzzles());
     update(&mut model, Msg::linked("#puzzle=20".into()));
     assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().mode == before);
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     assert!(!model.run.playback.playing, "shortcuts don't reach the run behind the puzzle");
     update(&mut model, Msg::linked(String::new()));
     assert!(model.puzzles.is_none() && model.run.playback.playing);
@@ -81,9 +84,9 @@ fn going_back_from_a_run_keeps_the_guess() {
 #[test]
 fn a_lock_on_solutions_hides_the_answer() {
     let mut model = page_fixture::at_address("#puzzle=20&locks=solutions");
-    update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(None)));
-    update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Past)));
-    update(&mut model, Msg::Page(Direction::Onward));
+    update(&mut model, PuzzleAction::Answer(None));
+    update(&mut model, PuzzleAction::Watch(Run::Past));
+    update(&mut model, Action::GoToStop(Direction::Onward));
     assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().answer().is_none());
 }
 
@@ -106,7 +109,7 @@ fn the_trap_of_figure_8_comes_early_and_often_and_every_puzzle_comes_once() {
 fn only_the_first_answer_to_a_puzzle_counts() {
     let mut model = page_fixture::at_address("#puzzle=20");
     for guess in [None, Some(Guess::Safe(3)), Some(Guess::Safe(2))] {
-        update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(guess)));
+        update(&mut model, PuzzleAction::Answer(guess));
     }
     assert!(model.lesson.progress.write().ends_with("\npuzzle 20 wrong\n"));
 }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::{has_leader, new_model, play_until};
 use crate::model::Model;
+use crate::model::action::{TimeAction, ToolAction};
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
 use crate::model::time::playback::REAL_TIME;
@@ -14,8 +15,8 @@ use crate::tools::console::command::run_command_line;
 fn under_load() -> Model {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    update(&mut model, Msg::Speed(REAL_TIME));
-    update(&mut model, Msg::Toggle(Pane::History));
+    update(&mut model, TimeAction::Speed(REAL_TIME));
+    update(&mut model, ToolAction::Toggle(Pane::History));
     assert!(run_command_line(&mut model, "load c1 rate=100/s"));
     play(&mut model, 60, |_| ());
     model
@@ -25,7 +26,7 @@ fn under_load() -> Model {
 fn play<T: PartialEq>(model: &mut Model, frames: u32, mut part: impl FnMut(&Model) -> T) -> usize {
     let mut before = part(model);
     let has_changed = |_: &u32| {
-        update(model, Msg::Tick(1_000_000.0 / f64::from(frames)));
+        update(model, Msg::Frame(1_000_000.0 / f64::from(frames)));
         std::mem::replace(&mut before, part(model)) != before
     };
     (0..frames).filter(has_changed).count()
@@ -39,7 +40,7 @@ fn texts_change_ten_times_a_second_and_less_often_on_a_slow_device() {
         let updates = play(&mut model, frames, |model| model.run.throttled_frame.frame.cluster.now);
         assert!(expected.contains(&updates), "{updates} updates in {frames} frames");
     }
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     assert!(Rc::ptr_eq(&model.run.throttled_frame.frame, &model.run.frame));
 }
 
@@ -79,14 +80,14 @@ fn the_ring_lags_only_while_nothing_but_its_canvas_changes() {
         assert!(run_command_line(&mut model, line));
     }
     assert!((8..=11).contains(&count_drawings(&mut model)), "the clock moves without events");
-    update(&mut model, Msg::Slower);
+    update(&mut model, TimeAction::Slower);
     assert!(count_drawings(&mut model) > 50, "at other speeds the ring never lags");
 }
 
 #[test]
 fn in_slow_motion_a_load_changes_the_texts_at_most_four_times_a_second() {
     let mut model = under_load();
-    update(&mut model, Msg::Slower);
+    update(&mut model, TimeAction::Slower);
     play(&mut model, 60, |_| ());
     let updates = play(&mut model, 60, |model| model.run.throttled_frame.frame.cluster.now);
     assert!((3..=4).contains(&updates), "{updates} updates");

@@ -88,7 +88,7 @@ fn a_lock_that_is_not_understood_is_reported_and_closes_hints_and_solutions() {
         let mut model = open_address(&format!("#challenge=elect-s3&locks={locks}"));
         assert!(model.notice.as_ref().unwrap().text.contains(quoted), "{:?}", model.notice);
         assert_eq!(address::derive(&model), format!("#challenge=elect-s3&locks={expected}"));
-        update(&mut model, Msg::Learn(LessonMsg::Hint));
+        update(&mut model, LessonAction::Hint);
         assert_eq!(model.lesson.at.hints, 0);
     }
 }

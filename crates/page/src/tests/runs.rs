@@ -1,14 +1,18 @@
 //! Tests of saving, closing and opening runs.
 
 use super::*;
-use crate::model::runs::{RunsMsg, SavedRunInfo};
-use crate::model::script_runner::ScriptMsg;
+use crate::model::action::{Action, Command, OpenAction, SeekAction, TimeAction, UserAction};
+use crate::model::msg::Msg;
+use crate::model::reply::Reply;
+use crate::model::runs::{RunsAction, SavedRunInfo};
+use crate::model::script_runner::ScriptAction;
+use crate::model::storage::StorageReport;
 use crate::page_fixture;
 use crate::run::autosave::needs_saving;
 use crate::run::saved_run;
 
-fn change(model: &mut Model, change: RunsMsg) {
-    update(model, Msg::Runs(change));
+fn change(model: &mut Model, change: impl Into<Msg>) {
+    update(model, change);
 }
 
 fn saved_run_info(name: &str) -> SavedRunInfo {
@@ -33,9 +37,9 @@ fn model_and_saved_text() -> (Model, String) {
     for line in ["set loss=5%".to_string(), "SET x 1".into(), "run 300ms".into(), format!("kill {leader}")] {
         command::run_command_line(&mut model, &line);
     }
-    update(&mut model, Msg::Speed(4));
+    update(&mut model, TimeAction::Speed(4));
     let before = Time(model.run.now.0 - 40_000);
-    update(&mut model, Msg::Seek(before));
+    update(&mut model, SeekAction::ToTime(before));
     let text = saved_run::write(&model);
     (model, text)
 }
@@ -54,7 +58,7 @@ fn saved_run_reopens_at_the_same_position() {
     assert_eq!(again.run.frame.event, model.run.frame.event);
     assert_eq!((again.runs.name.as_str(), again.run.playback.stop), ("Mine", 4));
     assert!(!again.run.playback.playing);
-    update(&mut again, Msg::Latest);
+    update(&mut again, SeekAction::Latest);
     assert_eq!(again.run.frame.cluster.settings.link.loss.0, 50_000);
 }
 
@@ -62,9 +66,9 @@ fn saved_run_reopens_at_the_same_position() {
 fn run_is_saved_after_its_first_change() {
     let mut model = new_model();
     assert!(!needs_saving(&model));
-    update(&mut model, Msg::Do(UserAction::SetX));
-    update(&mut model, Msg::Do(UserAction::SetX));
-    assert_eq!(model.effects, [Effect::KeepRun]);
+    update(&mut model, Command::Do(UserAction::SetX));
+    update(&mut model, Command::Do(UserAction::SetX));
+    assert_eq!(model.effects, [Effect::SaveRun]);
 }
 
 #[test]
@@ -73,23 +77,23 @@ fn unreadable_file_is_reported_and_changes_nothing() {
     let before = saved_run::write(&model);
     let cut: Vec<&str> = (60..text.len()).map(|length| &text[..length]).collect();
     for bad in ["PK\u{3}\u{4}\0\0", "hello", "{\"a\": 1}", "cluster 99\n"].into_iter().chain(cut) {
-        change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(bad.into()) });
+        change(&mut model, OpenAction::Text { name: "theirs".into(), text: Ok(bad.into()) });
         assert!(model.runs.said.starts_with("theirs cannot be opened: "), "{bad:?}: {}", model.runs.said);
         assert_eq!(saved_run::write(&model), before, "{bad:?}");
     }
-    change(&mut model, RunsMsg::Opened { name: "big".into(), text: Err("it is larger than 16 MB".into()) });
+    change(&mut model, OpenAction::Text { name: "big".into(), text: Err("it is larger than 16 MB".into()) });
     assert_eq!(model.runs.said, "big cannot be opened: it is larger than 16 MB. Your run is unchanged.");
 }
 
 #[test]
 fn altered_recording_opens_with_a_warning() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Msg::Say(Statement::Kill(leader)));
-    update(&mut model, Msg::Say(Statement::Start(leader)));
+    update(&mut model, Command::Say(Statement::Kill(leader)));
+    update(&mut model, Command::Say(Statement::Start(leader)));
     let text = saved_run::write(&model);
     for (altered, refused) in [(text.clone(), false), (text.replace("kill S", "pause S"), true)] {
         let mut model = new_model();
-        change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok(altered) });
+        change(&mut model, OpenAction::Text { name: "theirs".into(), text: Ok(altered) });
         let has_notice = model.notice.as_ref().is_some_and(|notice| notice.text.contains("runs already"));
         assert_eq!(has_notice, refused, "{:?}", model.notice);
     }
@@ -99,7 +103,7 @@ fn altered_recording_opens_with_a_warning() {
 fn opening_a_script_runs_its_lines() {
     let mut model = new_model();
     let text = "cluster 3\nset reads=log\ngiven S1 term=1 log=1\ntimeout S1\nrun 100ms\nexpect leader S1\n";
-    change(&mut model, RunsMsg::Opened { name: "story".into(), text: Ok(text.into()) });
+    change(&mut model, OpenAction::Text { name: "story".into(), text: Ok(text.into()) });
     assert_eq!(model.run.frame.cluster.machines.len(), 3);
     assert_eq!(model.run.player.recording().setup.given.len(), 1);
     assert_eq!(
@@ -115,13 +119,13 @@ fn opening_a_script_runs_its_lines() {
     let next = |model: &Model| model.run.script.as_ref().unwrap().next().cloned();
     assert_eq!((next(&model), model.run.now), (Some((4, "timeout S1".into())), Time(0)));
     assert_eq!(statements(&model), [""; 0]);
-    update(&mut model, Msg::Lines(ScriptMsg::Next));
+    update(&mut model, ScriptAction::Next);
     assert_eq!(next(&model), Some((5, "run 100ms".into())));
-    update(&mut model, Msg::Page(crate::base::direction::Direction::Onward));
+    update(&mut model, Action::GoToStop(crate::base::direction::Direction::Onward));
     assert_eq!(model.run.now, Time(100_000), "the clicker runs a line too");
-    update(&mut model, Msg::Lines(ScriptMsg::Rest));
+    update(&mut model, ScriptAction::Rest);
     assert_eq!((next(&model), model.run.now), (None, end));
-    update(&mut model, Msg::Lines(ScriptMsg::Close));
+    update(&mut model, ScriptAction::Close);
     assert_eq!(model.run.script, None);
 }
 
@@ -131,22 +135,24 @@ fn unsaved_run_cannot_be_closed() {
     model.report_saving(Some("It does not fit."));
     assert_eq!(model.run.caption.told.text, "Refused: It does not fit.");
     let before = saved_run::write(&model);
-    for leaving in
-        [RunsMsg::New, RunsMsg::Opened { name: "a".into(), text: Ok(text) }, RunsMsg::Open("b".into())]
-    {
+    for leaving in [
+        OpenAction::New,
+        OpenAction::Text { name: "a".into(), text: Ok(text) },
+        OpenAction::Saved("b".into()),
+    ] {
         change(&mut model, leaving);
         assert!(model.runs.said.contains("is not saved. Export"), "{}", model.runs.said);
         assert_eq!(saved_run::write(&model), before);
     }
     // Deleting another run retries the save at once.
     model.effects.clear();
-    change(&mut model, RunsMsg::Forget("another".into()));
+    change(&mut model, RunsAction::Delete("another".into()));
     assert_eq!(
         model.effects,
-        [Effect::DeleteRun { name: "another".into(), was_open: false }, Effect::KeepRun]
+        [Effect::TrashRun { name: "another".into(), was_open: false }, Effect::SaveRun]
     );
     let name = model.runs.name.clone();
-    change(&mut model, RunsMsg::Forget(name));
+    change(&mut model, RunsAction::Delete(name));
     assert!(model.run.player.recording().acts.is_empty());
 }
 
@@ -156,11 +162,11 @@ fn run_names_are_unique() {
     let kept = vec![saved_run_info("Mine"), saved_run_info("Run 1")];
     model.runs.kept = kept;
     model.effects.clear();
-    change(&mut model, RunsMsg::Name("Mine".into()));
+    change(&mut model, RunsAction::Name("Mine".into()));
     assert_eq!(model.runs.name, "Mine 2");
     // The old copy is deleted only after the new one is saved, because that save may fail.
     assert_eq!(model.effects, [Effect::RenameRun("Run 1".into())]);
-    change(&mut model, RunsMsg::Name("  ".into()));
+    change(&mut model, RunsAction::Name("  ".into()));
     assert_eq!(model.runs.name, "Mine 2");
 }
 
@@ -168,7 +174,7 @@ fn run_names_are_unique() {
 fn run_saved_by_another_tab_is_not_overwritten() {
     let mut model = new_model();
     let name = model.runs.name.clone();
-    change(&mut model, RunsMsg::Moved("Mine 2".into()));
+    change(&mut model, Reply::Storage(StorageReport::Moved("Mine 2".into())));
     assert_eq!(model.runs.name, "Mine 2");
     assert!(model.runs.said.starts_with(&format!("Another run is saved as {name}")), "{}", model.runs.said);
 }
@@ -176,7 +182,7 @@ fn run_saved_by_another_tab_is_not_overwritten() {
 #[test]
 fn a_file_from_the_prompt_that_is_cut_gets_a_notice() {
     let (mut model, _) = model_and_saved_text();
-    change(&mut model, RunsMsg::Opened { name: "theirs".into(), text: Ok("# Core 3\ncluster 3\n".into()) });
+    change(&mut model, OpenAction::Text { name: "theirs".into(), text: Ok("# Core 3\ncluster 3\n".into()) });
     let notice = model.notice.unwrap().text;
     assert!(notice.contains("cut short"), "{notice}");
 }

@@ -3,11 +3,12 @@
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::first_screen::stops::{heading, of_notes};
-use crate::model::runs::RunsMsg;
-use crate::model::sharing::ShareMsg;
+use crate::model::action::{Action, Command, OpenAction, SeekAction, TimeAction};
+use crate::model::msg::Msg;
+use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 use crate::run::autosave::needs_saving;
-use crate::story::Action;
+use crate::story::Action as Button;
 use crate::time::notes::slide;
 
 /// How long a scenario may play from one caption to the next.
@@ -22,7 +23,7 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
         assert_eq!(model.run.now, Time(0), "{}: its summary is being read", scenario.id);
         for number in 1..=slide(&model).count {
             if number > 1 {
-                update(&mut model, Msg::PlayOrPause);
+                update(&mut model, TimeAction::PlayOrPause);
             }
             watch(&mut model, MAX_STEP_SECONDS);
             assert_eq!(
@@ -33,7 +34,7 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
             );
         }
         assert!(!needs_saving(&model));
-        update(&mut model, Msg::Share(ShareMsg::Show));
+        update(&mut model, ShareAction::Show);
         assert_eq!(model.sharing.fragment, scenario.fragment());
     }
 }
@@ -41,8 +42,8 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
 #[test]
 fn the_back_button_returns_to_the_run_before() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::Act(Action::Crash));
-    update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
+    update(&mut model, Command::Act(Button::Crash));
+    update(&mut model, OpenAction::Scenario("slow-disk"));
     assert!(model.has_pushed("#scenario=slow-disk"));
     update(&mut model, Msg::linked("#scenario=crash).".into()));
     assert_eq!(model.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
@@ -55,8 +56,8 @@ fn the_back_button_returns_to_the_run_before() {
 fn a_changed_scenario_is_the_visitors_own_run() {
     let mut model = page_fixture::at_address("#scenario=crash");
     watch(&mut model, 3);
-    update(&mut model, Msg::Act(Action::Split));
-    assert!(model.unmodified_scenario().is_none() && model.effects.contains(&Effect::KeepRun));
+    update(&mut model, Command::Act(Button::Split));
+    assert!(model.unmodified_scenario().is_none() && model.effects.contains(&Effect::SaveRun));
 }
 
 #[test]
@@ -76,7 +77,7 @@ fn without_notes_the_clicker_goes_to_turning_points() {
     model.run.playback.still = true;
     // A timeout, the requests in flight, the first vote, and the vote that makes a majority.
     let leaders = [(); 4].map(|()| {
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
         has_leader(&model)
     });
     assert_eq!(leaders, [false, false, false, true]);
@@ -89,12 +90,12 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     let mut model = page_fixture::at_address("#scenario=figure-8");
     model.run.playback.still = true;
     for _ in 0..5 {
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
     }
     let (step, next) = (slide(&model), crate::story::next(&model.run.frame.cluster, &model.run.guide.tried));
-    update(&mut model, Msg::Act(Action::Start));
+    update(&mut model, Command::Act(Button::Start));
     assert!(guide::card(&model, &next).is_some());
-    update(&mut model, Msg::Step(Direction::Back));
+    update(&mut model, SeekAction::Step(Direction::Back));
     assert_eq!(guide::card(&model, &next), None);
     let way_back = heading::of(&model).unwrap().stops.leave.msg.unwrap();
     update(&mut model, way_back);
@@ -110,6 +111,6 @@ fn the_previous_turning_point_turns_the_clock_back_to_the_latest_event() {
     );
     model.run.go_to_latest();
     assert_eq!(model.run.now, Time(60_000));
-    update(&mut model, Msg::Page(Direction::Back));
+    update(&mut model, Action::GoToStop(Direction::Back));
     assert_eq!(model.run.now, Time(10_000));
 }

@@ -1,9 +1,10 @@
 //! Tests of running long scripts in batches.
 
 use super::*;
-use crate::model::branches::BranchMsg;
-use crate::model::runs::RunsMsg;
-use crate::model::script_runner::ScriptMsg;
+use crate::model::action::{Command, OpenAction, TimeAction};
+use crate::model::branches::BranchAction;
+use crate::model::msg::Msg;
+use crate::model::script_runner::ScriptAction;
 use crate::recording::Recording;
 use crate::script::Script;
 use crate::tools::console::script_runner::is_running;
@@ -16,7 +17,7 @@ fn long_script(asks: usize) -> String {
 
 pub(super) fn opened(text: &str) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "long".into(), text: Ok(text.into()) }));
+    update(&mut model, OpenAction::Text { name: "long".into(), text: Ok(text.into()) });
     model
 }
 
@@ -36,7 +37,7 @@ fn progress(model: &Model) -> (usize, bool) {
 
 /// Runs frames until the script ends, and returns their number.
 pub(super) fn run_to_end(model: &mut Model) -> usize {
-    let frame = |model: &mut Model| is_running(model) && update(model, Msg::Tick(16_000.0));
+    let frame = |model: &mut Model| is_running(model) && update(model, Msg::Frame(16_000.0));
     (0..1_000).take_while(|_| frame(model)).count()
 }
 
@@ -47,12 +48,12 @@ fn batched_script_gives_the_same_recording() {
     let mut model = opened(&text);
     let (lines_run, more) = progress(&model);
     assert!((1..4_000).contains(&lines_run) && more && model.needs_frames(), "{lines_run} said at once");
-    assert!(!model.effects.contains(&Effect::KeepRun), "half of it is not kept");
-    assert!(update(&mut model, Msg::Tick(16_000.0)), "how far it is is drawn");
+    assert!(!model.effects.contains(&Effect::SaveRun), "half of it is not kept");
+    assert!(update(&mut model, Msg::Frame(16_000.0)), "how far it is is drawn");
     assert!(progress(&model).0 > lines_run);
     assert!(run_to_end(&mut model) > 1);
     assert_eq!(progress(&model), (8_000, false));
-    assert!(model.effects.contains(&Effect::KeepRun) && !model.needs_frames());
+    assert!(model.effects.contains(&Effect::SaveRun) && !model.needs_frames());
     let (recording, end) = Recording::of_script(&Script::parse(&text).unwrap()).unwrap();
     assert_eq!((model.run.player.recording(), model.run.now), (&recording, end));
     assert_eq!(model.run.frame.event.as_ref(), model.run.player.events().last(), "what it came to is shown");
@@ -63,18 +64,18 @@ fn batched_script_gives_the_same_recording() {
 fn user_action_stops_a_script_and_it_can_resume() {
     let mut model = opened(&long_script(3_000));
     let lines_run = progress(&model).0;
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     assert_eq!((progress(&model), model.run.playback.playing), ((lines_run, false), false));
-    update(&mut model, Msg::Lines(ScriptMsg::Next));
+    update(&mut model, ScriptAction::Next);
     assert_eq!(progress(&model), (lines_run + 1, false));
     let before = model.run.now;
-    update(&mut model, Msg::Lines(ScriptMsg::Rest));
+    update(&mut model, ScriptAction::Rest);
     run_to_end(&mut model);
     assert_eq!(progress(&model), (6_000, false));
     // The last lines are undone one by one, and all batches before them in one step.
     let mut undone = 0;
     while model.run.branches.can_undo_and_redo().0 && model.run.now > before {
-        update(&mut model, Msg::Fork(BranchMsg::Undo));
+        update(&mut model, BranchAction::Undo);
         undone += 1;
     }
     assert!((2..=100).contains(&undone) && model.run.now <= before, "{undone}");
@@ -99,7 +100,7 @@ fn each_run_of_a_file_can_be_opened() {
         (cases.names[*index].clone(), stepping.said, model.run.player.recording().acts.len())
     };
     assert_eq!(opened(&model), ("one".into(), 1, 1));
-    update(&mut model, Msg::Lines(ScriptMsg::Case(1)));
+    update(&mut model, ScriptAction::Case(1));
     assert_eq!(opened(&model), ("two".into(), 2, 2));
 }
 
@@ -122,13 +123,13 @@ fn action_during_a_long_seek_applies_at_the_time_reached() {
     let (mut model, leader) = with_a_leader();
     command::run_command_line(&mut model, "run 1000s");
     let reached = model.run.now;
-    update(&mut model, Msg::Say(Statement::Kill(leader)));
+    update(&mut model, Command::Say(Statement::Kill(leader)));
     assert_eq!(
         (model.run.now, model.run.latest, model.run.goal),
         (reached, reached, None),
         "that no future was there is known"
     );
     command::run_command_line(&mut model, "run 1000s");
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     assert!(model.run.goal.is_none() && model.run.playback.playing, "it goes on as slowly as usual");
 }

@@ -11,12 +11,12 @@ use super::*;
 use crate::activities::lesson::subject;
 use crate::listing::list_folder;
 use crate::long_runs::sized;
-use crate::model::branches::BranchMsg;
+use crate::model::action::{Action, Command, OpenAction, SeekAction};
+use crate::model::branches::BranchAction;
 use crate::model::layout::Narrator;
-use crate::model::runs::RunsMsg;
-use crate::model::script_runner::ScriptMsg;
-use crate::model::stage::StageMsg;
-use crate::model::storage::StorageMsg;
+use crate::model::msg::Msg;
+use crate::model::runs::RunsAction;
+use crate::model::script_runner::ScriptAction;
 use crate::recording::Recording;
 use crate::run::saved_run;
 use crate::script::run::{NoObserver, Report, run_case};
@@ -83,7 +83,7 @@ fn check_everywhere(text: &str) -> Outcome {
         );
         assert!(file.run.branches.all.is_empty(), "{text}");
         file = opened_before_first_line(text);
-        update(&mut file, Msg::Lines(ScriptMsg::Rest));
+        update(&mut file, ScriptAction::Rest);
     }
     // A link's work is limited.
     if text.len() < 64 << 10 && file.run.player.timeline().last().0 < 100_000 {
@@ -193,7 +193,7 @@ fn a_file_with_captions_is_a_story_and_can_be_stepped_through() {
     let mut model = opened_before_first_line(text);
     assert_eq!((model.layout().narrator, model.run.latest), (Some(Narrator::Script), Time(0)));
     for executed in [0, 1, 2, 2, 2, 2, 3] {
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
         assert_eq!(model.run.player.executed_statement_count(), executed);
         // A reload keeps only the lines and their count.
         model.run.script_progress = Default::default();
@@ -208,15 +208,15 @@ proptest::proptest! {
         let mut model = opened_before_first_line(&format!("timeout S1\n{}", lines.concat()));
         for (kind, percent) in moves {
             let msg = match kind {
-                0..=2 => Msg::Lines(ScriptMsg::Next),
-                3 => Msg::Seek(Time(model.run.latest.0 * percent / 100)),
-                4 => Msg::Try(["heal", "run 30ms"][percent as usize % 2].into()),
-                5 => Msg::Fork(BranchMsg::Open(percent as u32 % 2)),
-                _ => Msg::Lines(ScriptMsg::Stop),
+                0..=2 => Action::Script(ScriptAction::Next),
+                3 => Action::Seek(SeekAction::ToTime(Time(model.run.latest.0 * percent / 100))),
+                4 => Action::Command(Command::Try(["heal", "run 30ms"][percent as usize % 2].into())),
+                5 => Action::Branch(BranchAction::Open(percent as u32 % 2)),
+                _ => Action::Script(ScriptAction::Stop),
             };
             update(&mut model, msg);
         }
-        update(&mut model, Msg::Lines(ScriptMsg::Rest));
+        update(&mut model, ScriptAction::Rest);
         let runs = model.run.branches.all.iter().map(|branch| &*branch.run).chain([model.run.player.recording()]);
         let mut recorded = std::collections::BTreeSet::new();
         for run in runs {
@@ -234,7 +234,7 @@ fn a_story_names_the_lines_of_its_script_that_failed() {
     let mut model = new_model();
     enter(&mut model, "kill S1");
     let text = Ok("note \"Look\"\nexpect leader\nstart S1".into());
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "mine".into(), text }));
+    update(&mut model, OpenAction::Text { name: "mine".into(), text });
     let notice = model.notice.unwrap().text;
     assert!(notice.contains("Line 2") && notice.contains("Line 3"), "{notice}");
 }
@@ -242,9 +242,9 @@ fn a_story_names_the_lines_of_its_script_that_failed() {
 #[test]
 fn a_script_goes_on_in_the_branch_that_the_visitor_has_begun() {
     let mut model = opened_before_first_line("run 1ms\nrun 1ms\nkill S1\nexpect S2 state=running\n");
-    update(&mut model, Msg::Lines(ScriptMsg::Next));
+    update(&mut model, ScriptAction::Next);
     enter(&mut model, "kill S2");
-    update(&mut model, Msg::Lines(ScriptMsg::Rest));
+    update(&mut model, ScriptAction::Rest);
     assert_eq!(
         (statements(&model).join("; "), model.run.script_progress.failures.len()),
         ("kill S2; kill S1".into(), 1)
@@ -282,13 +282,10 @@ fn a_script_names_the_subjects_of_its_stops_and_its_saved_run_keeps_them() {
 fn a_file_with_wrong_lines_can_be_corrected_and_opened() {
     let mut model = opened("kill S1\nkill S9");
     assert_eq!(model.run.script_progress.draft.as_ref().unwrap().text, "kill S1\nkill S9");
-    let edit = StorageMsg::DraftEdited(Some("kill S1\nkill S2".into()));
-    update(&mut model, Msg::Stage(StageMsg::Storage(edit)));
+    let edit = RunsAction::EditDraft(Some("kill S1\nkill S2".into()));
+    update(&mut model, edit);
     let draft = model.run.script_progress.draft.clone().unwrap();
-    update(
-        &mut model,
-        Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name: draft.name, text: Ok(draft.text) })),
-    );
+    update(&mut model, OpenAction::File { name: draft.name, text: Ok(draft.text) });
     assert_eq!(statements(&model), ["kill S1", "kill S2"]);
     assert!(model.run.script_progress.draft.is_none());
 }

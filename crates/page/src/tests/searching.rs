@@ -3,20 +3,22 @@
 use super::*;
 use crate::activities::story::failure;
 use crate::first_screen::stage::faults;
+use crate::model::action::{Command, OpenAction};
 use crate::model::layout::Tool;
 use crate::model::lesson::link::Link;
-use crate::model::runs::RunsMsg;
+use crate::model::msg::Msg;
+use crate::model::reply::Reply;
 use crate::model::search::worker::{BestRun, SearchRequest, WorkerReport};
-use crate::model::search::{SearchMsg, SearchStatus};
+use crate::model::search::{SearchAction, SearchStatus};
 use crate::raft::rules::Rule;
 use crate::time::notes;
 
-fn step(model: &mut Model, step: SearchMsg) {
-    update(model, Msg::Search(step));
+fn step(model: &mut Model, step: impl Into<Msg>) {
+    update(model, step);
 }
 
 fn status_after(model: &mut Model, message: WorkerReport) -> String {
-    step(model, SearchMsg::Told(Some(message)));
+    step(model, Reply::Search(Some(message)));
     model.search.describe()
 }
 
@@ -47,9 +49,9 @@ fn best_result(order: SearchRequest) -> BestRun {
 #[test]
 fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     let (mut model, _) = with_a_leader();
-    step(&mut model, SearchMsg::Servers(3));
-    step(&mut model, SearchMsg::Runs(100));
-    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    step(&mut model, SearchAction::Servers(3));
+    step(&mut model, SearchAction::Runs(100));
+    step(&mut model, SearchAction::Begin(Rule::MajorityElects));
     let order = sent_request(&mut model);
     assert_eq!(
         (order.rule, order.servers, order.actions, order.budget),
@@ -73,7 +75,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     let spanish = "Aquí habría intervenido la regla: ";
     let text = Ok(saved_run::write(&model).replace("Here is the mistake: ", spanish));
     assert!(text.as_ref().is_ok_and(|text: &String| text.contains(spanish)));
-    update(&mut reopened, Msg::Runs(RunsMsg::Opened { name: "Demo".into(), text }));
+    update(&mut reopened, OpenAction::Text { name: "Demo".into(), text });
     for model in [&mut model, &mut reopened] {
         let mut tools = Vec::new();
         for number in 2..=notes::slide(model).count {
@@ -89,7 +91,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
             && !model.run.frame.violations.is_empty()
     );
     assert!(faults::list(&model).is_empty(), "the story hides the search's settings");
-    update(&mut model, Msg::Try("kill S3".into()));
+    update(&mut model, Command::Try("kill S3".into()));
     let named = format!("{:?}", faults::list(&model));
     assert!(named.contains("Timers are stopped") && !named.contains("Messages take"), "{named}");
 }
@@ -97,13 +99,13 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
 #[test]
 fn an_empty_search_result_is_not_reported_as_proof() {
     let mut model = new_model();
-    step(&mut model, SearchMsg::Begin(Rule::PersistVote));
+    step(&mut model, SearchAction::Begin(Rule::PersistVote));
     assert_eq!(
         status_after(&mut model, WorkerReport::Over(20_000)),
         "No violation in 20,000 runs. That is not a proof."
     );
     let first = sent_request(&mut model);
-    step(&mut model, SearchMsg::Begin(Rule::PersistVote));
+    step(&mut model, SearchAction::Begin(Rule::PersistVote));
     assert_ne!(sent_request(&mut model).seed, first.seed, "to search again is to try other runs");
 }
 
@@ -111,8 +113,8 @@ fn an_empty_search_result_is_not_reported_as_proof() {
 fn a_worker_that_fails_changes_nothing() {
     let (mut model, _) = with_a_leader();
     let before = model.run.player.recording().clone();
-    step(&mut model, SearchMsg::Begin(Rule::PersistVote));
-    step(&mut model, SearchMsg::Told(None));
+    step(&mut model, SearchAction::Begin(Rule::PersistVote));
+    step(&mut model, Reply::Search(None));
     assert_eq!(model.search.describe(), "The search stopped unexpectedly. Your cluster is unaffected.");
     assert_eq!(model.run.player.recording(), &before);
 }
@@ -120,12 +122,12 @@ fn a_worker_that_fails_changes_nothing() {
 #[test]
 fn reports_after_cancelling_are_ignored() {
     let (mut model, _) = with_a_leader();
-    step(&mut model, SearchMsg::Runs(100));
+    step(&mut model, SearchAction::Runs(100));
     let name = model.runs.name.clone();
-    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    step(&mut model, SearchAction::Begin(Rule::MajorityElects));
     let best = best_result(sent_request(&mut model));
     status_after(&mut model, WorkerReport::Tried(60));
-    step(&mut model, SearchMsg::Cancel);
+    step(&mut model, SearchAction::Cancel);
     assert_eq!(model.search.describe(), "Cancelled after 60 runs");
     status_after(&mut model, WorkerReport::Found(best));
     status_after(&mut model, WorkerReport::Over(100));
@@ -135,28 +137,28 @@ fn reports_after_cancelling_are_ignored() {
 #[test]
 fn result_does_not_replace_an_unsaved_run() {
     let (mut model, _) = with_a_leader();
-    step(&mut model, SearchMsg::Runs(100));
-    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    step(&mut model, SearchAction::Runs(100));
+    step(&mut model, SearchAction::Begin(Rule::MajorityElects));
     let best = best_result(sent_request(&mut model));
     model.report_saving(Some("It does not fit."));
     status_after(&mut model, WorkerReport::Found(best));
-    step(&mut model, SearchMsg::Take);
+    step(&mut model, SearchAction::Take);
     assert!(matches!(model.search.latest, Some((_, SearchStatus::Waits { .. }))));
     model.report_saving(None);
-    step(&mut model, SearchMsg::Take);
+    step(&mut model, SearchAction::Take);
     assert_eq!(model.runs.name, "Without “a majority elects”");
 }
 
 #[test]
 fn result_does_not_close_a_challenge_by_itself() {
     let mut model = lesson::open(Link::challenge("keep-the-leader"));
-    step(&mut model, SearchMsg::Runs(100));
-    step(&mut model, SearchMsg::Begin(Rule::MajorityElects));
+    step(&mut model, SearchAction::Runs(100));
+    step(&mut model, SearchAction::Begin(Rule::MajorityElects));
     let best = best_result(sent_request(&mut model));
     status_after(&mut model, WorkerReport::Found(best));
     let text = status_after(&mut model, WorkerReport::Over(100));
     assert!(model.lesson.task().is_some(), "{text}");
 
-    step(&mut model, SearchMsg::Take);
+    step(&mut model, SearchAction::Take);
     assert_eq!(model.runs.name, "Without “a majority elects”");
 }

@@ -6,8 +6,8 @@ use crate::first_screen::guide::alarm::{self, Alarm};
 use crate::first_screen::guide::second_line::ShownLine;
 use crate::first_screen::guide::short_answer::ShortAnswer;
 use crate::first_screen::guide::{advise, shows_headline, write_headline};
-use crate::model::stage::StageMsg;
-use crate::story::Action;
+use crate::model::action::OpenAction;
+use crate::story::Action as Button;
 use crate::story::data::{Data, Sight};
 use crate::story::second_line::Topic;
 
@@ -38,7 +38,7 @@ impl Page {
         }
     }
 
-    fn send(&mut self, msg: Msg) {
+    fn send(&mut self, msg: impl Into<Msg>) {
         update(&mut self.model, msg);
         self.look();
     }
@@ -46,7 +46,7 @@ impl Page {
     fn enter(&mut self, lines: &str) {
         for line in lines.split("; ") {
             assert!(command::run_command_line(&mut self.model, line), "{line}");
-            self.send(Msg::Tick(0.0));
+            self.send(Msg::Frame(0.0));
         }
     }
 
@@ -111,9 +111,9 @@ fn a_lone_server_is_not_said_to_ask_the_others() {
 #[test]
 fn after_a_jump_back_the_headline_describes_the_situation_and_after_a_step_the_event() {
     let mut page = Page::new();
-    page.send(Msg::Seek(Time(400_000)));
+    page.send(SeekAction::ToTime(Time(400_000)));
     assert_eq!(page.headline(), "S1 leads. The other servers copy what it writes.");
-    page.send(Msg::Step(Direction::Onward));
+    page.send(SeekAction::Step(Direction::Onward));
     assert!(!shows_headline(&page.model));
     page.enter("cut S2 -> S1; cut S3 -> S1; cut S4 -> S1; SET b 2; run 1s");
     assert_eq!(page.headline(), "S1 leads, but too few servers can answer it.");
@@ -141,7 +141,7 @@ fn the_red_line_tells_the_harm_once_and_shrinks_when_the_visitor_has_gone_on() {
     page.enter("set reads=index; heal; run 1s; remove S1; run 2s");
     assert_eq!(Alarm::of(&page.model), Alarm::Shrunk);
     assert!(page.shown.line.text.starts_with("The removed server asks for votes"), "{}", page.read());
-    page.send(Msg::Stage(StageMsg::ReopenAlarm));
+    page.send(RingAction::ReopenAlarm);
     assert_eq!(page.shown.line.text, format!("Client c1 got a wrong answer to GET a. {cause}"));
     page.enter("SET b 2; run 100ms");
     assert_eq!(Alarm::of(&page.model), Alarm::Shrunk);
@@ -186,10 +186,10 @@ fn only_servers_that_have_a_write_are_said_to_have_it_to_apply() {
 #[test]
 fn the_invitation_ends_the_tour_keeps_its_place_for_a_while_and_never_returns() {
     let press = |page: &mut Page, action| {
-        page.send(Msg::Act(action));
+        page.send(Command::Act(action));
         page.enter("run 1s");
     };
-    let tour = [Action::Write, Action::Crash, Action::Start, Action::Split, Action::Heal];
+    let tour = [Button::Write, Button::Crash, Button::Start, Button::Split, Button::Heal];
     let mut page = Page::new();
     tour.iter().for_each(|action| press(&mut page, *action));
     assert!(page.shown.invitation.is_new());
@@ -201,7 +201,7 @@ fn the_invitation_ends_the_tour_keeps_its_place_for_a_while_and_never_returns() 
 
     let mut experiment = Page::new();
     experiment.enter("SET a 1; run 1s; kill S2; run 1s; start S2; run 1s; isolate S3; run 100ms");
-    press(&mut experiment, Action::Heal);
+    press(&mut experiment, Button::Heal);
     assert!(advise(&experiment.model).unwrap().1.unwrap().is_your_turn);
     assert!(!experiment.shown.invitation.is_shown());
 }
@@ -232,7 +232,7 @@ fn a_new_run_has_no_earlier_explanations() {
     let mut page = Page::new();
     page.enter("SET a 1; run 20ms");
     assert!(!page.shown.explanations.is_empty());
-    page.send(Msg::Stage(StageMsg::OpeningScreen));
+    page.send(OpenAction::OpeningScreen);
     assert!(page.shown.explanations.is_empty(), "{:?}", page.shown.explanations);
 }
 
@@ -243,7 +243,7 @@ fn no_explanation_from_the_future_is_listed_in_the_past() {
     page.enter("run 300ms");
     let later = page.shown.explanations.to_vec();
     assert!(!later.is_empty());
-    page.send(Msg::Start);
+    page.send(SeekAction::Start);
     assert!(
         later.iter().all(|text| !page.shown.explanations.contains(text)),
         "{:?}",
@@ -256,6 +256,6 @@ fn a_write_without_a_leader_is_said_to_wait() {
     let mut page = Page::new();
     page.enter("kill S1; kill S2; kill S3; run 1s");
     super::stage::enter(&mut page.model, "SET x 1");
-    page.send(Msg::PlayOrPause);
+    page.send(TimeAction::PlayOrPause);
     assert_eq!(page.shown.line.text, "1 command is not sent yet. The page waits until a server leads.");
 }

@@ -12,9 +12,9 @@ use std::path::Path;
 use serde_json::Value;
 
 use super::*;
-use crate::model::branches::BranchMsg;
+use crate::model::action::OpenAction;
+use crate::model::branches::BranchAction;
 use crate::model::lesson::progress::Progress;
-use crate::model::runs::RunsMsg;
 use crate::page_fixture;
 use crate::recording::link::Link;
 
@@ -31,7 +31,7 @@ fn stored_item(name: &str) -> String {
 
 fn open(name: &str, text: String) -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text) }));
+    update(&mut model, OpenAction::Text { name: name.into(), text: Ok(text) });
     assert_eq!(model.runs.said, format!("{} is open.", name.trim_end_matches(".raft")));
     model
 }
@@ -53,7 +53,7 @@ fn a_run_opens_with_its_branches() {
         assert_eq!(found, [("Main", 6), ("remove S5", 8), ("set sessions=off", 5)]);
         assert_eq!((model.run.branches.name(), model.run.latest), ("set sessions=off", Time(latest)));
         let main = model.run.branches.all[0].id;
-        update(&mut model, Msg::Fork(BranchMsg::Open(main)));
+        update(&mut model, BranchAction::Open(main));
         assert_eq!((model.run.player.recording().acts.len(), model.run.latest), (6, Time(4_800_000)));
     }
 }

@@ -4,24 +4,26 @@ use super::*;
 use crate::commands::queue;
 use crate::facts::{is_member, seated_servers};
 use crate::first_screen::stage::{answers, menu, network, transcript};
+use crate::model::action::{Action, Command, FieldAction, PageAction, QueueAction, TimeAction, ToolAction};
 use crate::model::editing::Edit;
+use crate::model::msg::Msg;
 use crate::model::panes::Pane;
-use crate::model::sharing::ShareMsg;
-use crate::model::stage::{Help, StageMsg};
+use crate::model::sharing::ShareAction;
+use crate::model::stage::Help;
 use crate::model::transcript::Answer;
-use crate::story::Action;
+use crate::story::Action as Button;
 
 /// Returns a playing model whose first leader, S1, has saved its first entry.
 pub(super) fn settled() -> Model {
     let mut model = new_model();
-    update(&mut model, Msg::Escape);
+    update(&mut model, Action::Escape);
     play_until(&mut model, |model| model.run.frame.cluster.highest_applied().0 > 0);
     model
 }
 
 pub(super) fn enter(model: &mut Model, line: &str) {
-    update(model, Msg::Edit(Edit::Type(line.into())));
-    update(model, Msg::Stage(StageMsg::Submit));
+    update(model, Edit::Type(line.into()));
+    update(model, Command::Submit);
 }
 
 /// Returns the answers as `SET x 1 → OK. Saved. [GET x]`.
@@ -41,7 +43,7 @@ fn await_reply(model: &mut Model, expected: &str) -> f64 {
         if replies(model).iter().any(|reply| reply == expected) {
             return f64::from(frame) / 20.0;
         }
-        update(model, Msg::Tick(50_000.0));
+        update(model, Msg::Frame(50_000.0));
     }
     panic!("no {expected:?} in {:?} after {:?}", replies(model), statements(model));
 }
@@ -50,13 +52,13 @@ pub(super) fn press_offer(model: &mut Model, label: &str) {
     transcript::sync(model, false);
     let offers = model.run.transcript.items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
     let (_, msg) = { offers }.find(|(text, _)| text == label).expect(label);
-    update(model, Msg::Stage(msg));
+    update(model, msg);
 }
 
 pub(super) fn press_menu(model: &mut Model, server: u16, label: &str) {
-    update(model, Msg::Select(Some(Selection::Server(ServerId(server)))));
+    update(model, Action::Select(Some(Selection::Server(ServerId(server)))));
     let item = menu::open(model).unwrap().items.into_iter().find(|item| item.label == label).expect(label);
-    update(model, Msg::Stage(item.action));
+    update(model, item.action);
 }
 
 #[test]
@@ -97,7 +99,7 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
         enter(&mut model, line);
         assert_eq!((&*model.run.console.input, statements(&model)), (line, before));
         assert_eq!(model.run.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
-        update(&mut model, Msg::Stage(StageMsg::Run(offer.into())));
+        update(&mut model, Command::Run(offer.into()));
         assert_eq!((&*model.run.console.input, &model.run.stage.mistake), ("", &None));
         assert!(replies(&model)[0].starts_with(offer));
     }
@@ -110,7 +112,7 @@ fn help_opens_on_the_stage_and_escape_closes_it() {
     assert_eq!(model.run.stage.help, Some(Help::Overview));
     enter(&mut model, "help HSET");
     assert!(matches!(&model.run.stage.help, Some(Help::Topic(text)) if text.contains("HSET")));
-    update(&mut model, Msg::Escape);
+    update(&mut model, Action::Escape);
     assert_eq!(model.run.stage.help, None);
 }
 
@@ -140,19 +142,19 @@ fn a_command_waits_for_the_election_and_can_be_cancelled() {
 fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
     for (seconds_before_healing, remark) in [(0, ""), (40, " The client only timed out.")] {
         let mut model = settled();
-        update(&mut model, Msg::Act(Action::Split));
+        update(&mut model, Command::Act(Button::Split));
         while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
             watch(&mut model, 1);
         }
-        update(&mut model, Msg::Stage(StageMsg::Target(ServerId(1))));
+        update(&mut model, QueueAction::Target(ServerId(1)));
         enter(&mut model, "SET x 2");
         let other = queue::other_target(&model.run.stage, &model.run.frame.cluster).unwrap();
-        update(&mut model, Msg::Stage(StageMsg::Target(other)));
+        update(&mut model, QueueAction::Target(other));
         enter(&mut model, "SET x 3");
         await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
         watch(&mut model, seconds_before_healing);
         assert_eq!(replies(&model)[1], "SET x 2 → No answer yet.");
-        update(&mut model, Msg::Act(Action::Heal));
+        update(&mut model, Command::Act(Button::Heal));
         await_reply(&mut model, &format!("SET x 2 → Not saved. It never will be.{remark} [Send again]"));
         watch(&mut model, 20);
         enter(&mut model, "GET x");
@@ -166,8 +168,8 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
 #[test]
 fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
     let mut model = settled();
-    update(&mut model, Msg::Stage(StageMsg::AddServer));
-    update(&mut model, Msg::Stage(StageMsg::AddServer));
+    update(&mut model, Command::AddServer);
+    update(&mut model, Command::AddServer);
     press_menu(&mut model, 3, "Remove");
     assert_eq!(statements(&model), ["add S6"]);
     assert_eq!(
@@ -210,7 +212,7 @@ fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_v
     assert_eq!(model.run.frame.cluster.leader(), Some(ServerId(1)));
     assert!(is_member(&model.run.frame.cluster, ServerId(6)));
     ["heal", "run 2s"].iter().for_each(|line| enter(&mut model, line));
-    update(&mut model, Msg::Select(Some(Selection::Server(ServerId(6)))));
+    update(&mut model, Action::Select(Some(Selection::Server(ServerId(6)))));
     assert!(menu::open(&model).unwrap().items.iter().any(|item| item.label == "Promote" && item.is_main));
 }
 
@@ -220,15 +222,15 @@ fn closing_a_messages_menu_ends_its_pause_unless_the_user_has_paused_or_acted() 
         let mut model = settled();
         play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
         if is_paused {
-            update(&mut model, Msg::PlayOrPause);
+            update(&mut model, TimeAction::PlayOrPause);
         }
         let message = *model.run.frame.cluster.network.in_flight.keys().next().unwrap();
-        update(&mut model, Msg::Select(Some(Selection::Message(message))));
+        update(&mut model, Action::Select(Some(Selection::Message(message))));
         assert!(!model.run.playback.playing);
         if !line.is_empty() {
             enter(&mut model, line);
         }
-        update(&mut model, Msg::Select(None));
+        update(&mut model, Action::Select(None));
         assert_eq!(model.run.playback.playing, plays, "{is_paused}, {line}");
     }
 }
@@ -257,7 +259,7 @@ fn a_removed_leader_is_switched_off_too() {
         [2, 3, 4, 5],
         "crashed members keep their seats, and nobody else gets one back"
     );
-    update(&mut model, Msg::Act(Action::Start));
+    update(&mut model, Command::Act(Button::Start));
     assert_eq!(seats(&model), [2, 3, 4, 5]);
 }
 
@@ -294,14 +296,14 @@ fn a_further_split_heals_nothing() {
 #[test]
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
-    update(&mut model, Msg::Act(Action::Split));
+    update(&mut model, Command::Act(Button::Split));
     while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
         watch(&mut model, 1);
     }
     let new_leader = queue::target(&model.run.stage, &model.run.frame.cluster).unwrap();
     for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
-        update(&mut model, Msg::Stage(StageMsg::Target(leader)));
-        update(&mut model, Msg::Act(Action::Write));
+        update(&mut model, QueueAction::Target(leader));
+        update(&mut model, Command::Act(Button::Write));
         assert!(statements(&model).pop().unwrap().ends_with(&format!("SET x {value} @{leader}")));
         watch(&mut model, 2);
     }
@@ -310,7 +312,7 @@ fn the_write_button_goes_to_the_chosen_side() {
 #[test]
 fn a_name_that_the_card_asks_for_needs_no_quotes() {
     let mut model = settled();
-    update(&mut model, Msg::Stage(StageMsg::AskName));
+    update(&mut model, FieldAction::AskName);
     let line = format!("{}Sam Lee", model.run.console.input);
     enter(&mut model, &line);
     assert_eq!(statements(&model), ["SET name \"Sam Lee\" @S1"]);
@@ -319,7 +321,7 @@ fn a_name_that_the_card_asks_for_needs_no_quotes() {
 #[test]
 fn run_exactly_remove_does_only_what_it_says() {
     let mut model = settled();
-    update(&mut model, Msg::Stage(StageMsg::SwitchExactness));
+    update(&mut model, FieldAction::SwitchExactness);
     enter(&mut model, "remove S3");
     watch(&mut model, 30);
     assert_eq!(statements(&model), ["remove S3"]);
@@ -333,16 +335,20 @@ fn details_opens_the_inspector_in_the_place_of_the_menu() {
             .map(|it| it.items.into_iter().filter(|it| it.is_main).map(|it| it.label).collect::<Vec<_>>())
     };
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
-    update(&mut model, Msg::Toggle(Pane::Inspector));
+    update(&mut model, ToolAction::Toggle(Pane::Inspector));
     assert_eq!((labels(&model), model.screen.tool()), (None, Some(Tool::Inside)));
 }
 
 #[test]
 fn closing_share_resumes_only_a_run_that_was_playing() {
-    for (was_playing, close) in [(true, Msg::CloseDialog), (true, Msg::Escape), (false, Msg::CloseDialog)] {
+    for (was_playing, close) in [
+        (true, Action::Page(PageAction::CloseDialog)),
+        (true, Action::Escape),
+        (false, Action::Page(PageAction::CloseDialog)),
+    ] {
         let mut model = settled();
         model.run.playback.playing = was_playing;
-        update(&mut model, Msg::Share(ShareMsg::Show));
+        update(&mut model, ShareAction::Show);
         assert!(!model.run.playback.playing);
         update(&mut model, close);
         assert_eq!(model.run.playback.playing, was_playing);

@@ -6,22 +6,24 @@ use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
 use crate::first_screen::stops;
 use crate::first_screen::stops::heading;
-use crate::model::branches::BranchMsg;
-use crate::model::compare_runs::CompareMsg;
-use crate::model::event_list::EventListMsg;
+use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, StoryAction};
+use crate::model::branches::BranchAction;
+use crate::model::compare_runs::CompareAction;
+use crate::model::event_list::EventListAction;
+use crate::model::input::Input;
 use crate::model::keys::message_while_presenting;
-use crate::model::lecture::LectureMsg;
+use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
+use crate::model::msg::Msg;
 use crate::model::press::{Focus, KeyPress};
-use crate::model::runs::{RunsMsg, SavedRunInfo};
-use crate::model::sharing::ShareMsg;
-use crate::model::stage::StageMsg;
+use crate::model::runs::{RunsAction, SavedRunInfo};
+use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 use crate::run::saved_run;
 use crate::time::notes::slide;
 
-const NEXT: Msg = Msg::Page(Direction::Onward);
-const BACK: Msg = Msg::Page(Direction::Back);
+const NEXT: Action = Action::GoToStop(Direction::Onward);
+const BACK: Action = Action::GoToStop(Direction::Back);
 const FRAME_MICROS: f64 = 100_000.0;
 const MAX_FRAMES_TO_A_STOP: usize = 41;
 
@@ -30,7 +32,7 @@ fn play_to_stop(model: &mut Model) -> Vec<Vec<&'static str>> {
     update(model, NEXT);
     let mut frames = Vec::new();
     while model.run.playback.playing {
-        update(model, Msg::Tick(FRAME_MICROS));
+        update(model, Msg::Frame(FRAME_MICROS));
         frames.push(model.run.frame.cluster.network.in_flight.values().map(|it| it.packet.kind()).collect());
         assert!(frames.len() <= MAX_FRAMES_TO_A_STOP, "{}: {:?}", model.runs.name, slide(model));
     }
@@ -46,11 +48,11 @@ pub(super) fn demo() -> String {
     saved_run::write(&model)
 }
 
-fn open_demo() -> Msg {
-    Msg::Runs(RunsMsg::Opened { name: "<b>Crash ü".into(), text: Ok(demo()) })
+fn open_demo() -> Action {
+    Action::Open(OpenAction::Text { name: "<b>Crash ü".into(), text: Ok(demo()) })
 }
 
-fn opened(msg: Msg) -> Model {
+fn opened(msg: impl Into<Msg>) -> Model {
     let mut model = new_model();
     update(&mut model, msg);
     model
@@ -63,7 +65,7 @@ fn place(model: &Model) -> String {
 
 #[test]
 fn next_plays_to_each_caption_within_four_seconds_and_back_returns() {
-    let scenarios = SCENARIOS.iter().map(|scenario| Msg::Runs(RunsMsg::Scenario(scenario.id)));
+    let scenarios = SCENARIOS.iter().map(|scenario| Action::Open(OpenAction::Scenario(scenario.id)));
     for open in scenarios.chain(EXAMPLES.iter().map(stops::open_situation)).chain([open_demo()]) {
         let mut model = opened(open);
         let mut visited = Vec::new();
@@ -85,7 +87,7 @@ fn a_second_press_and_reduced_motion_arrive_where_playing_does() {
     for mut played in [new_model(), opened(open_demo())] {
         let mut pressed = played.clone();
         let mut still = played.clone();
-        update(&mut still, Msg::Still(true));
+        update(&mut still, Input::ReducedMotion(true));
         for _ in 0..7 {
             play_to_stop(&mut played);
             update(&mut pressed, NEXT);
@@ -112,7 +114,7 @@ fn a_saved_run_opens_as_its_link_does() {
     let mut saved = opened(open_demo());
     assert_eq!(place(&saved), "<b>Crash ü (1, 3) one");
     let layout = saved.layout();
-    update(&mut saved, Msg::Share(ShareMsg::Show));
+    update(&mut saved, ShareAction::Show);
     let linked = opened(Msg::linked(saved.sharing.fragment.clone()));
     assert_eq!((place(&linked), linked.run.now, linked.layout()), (place(&saved), saved.run.now, layout));
 }
@@ -126,19 +128,19 @@ fn the_clicker_goes_through_the_playlist_in_both_directions() {
         update(&mut model, msg);
         for effect in std::mem::take(&mut model.effects) {
             if let Effect::FetchRun(name) = effect {
-                update(&mut model, Msg::Runs(RunsMsg::Opened { name, text: Ok(demo()) }));
+                update(&mut model, OpenAction::Text { name, text: Ok(demo()) });
             }
         }
         format!("{}{}", model.runs.name, slide(&model).number)
     };
-    let edit = LectureMsg::wrap;
-    send(edit(LectureMsg::Add(Item::of_run("A"))));
-    send(edit(LectureMsg::Add(Item::of_run("B"))));
-    send(edit(LectureMsg::Move(Item::of_run("B"), Direction::Back)));
-    let presses = [edit(LectureMsg::Present(0)), BACK, NEXT, NEXT, NEXT, BACK, NEXT, NEXT, NEXT, NEXT];
+    let edit = Action::from;
+    send(edit(LectureAction::Add(Item::of_run("A"))));
+    send(edit(LectureAction::Add(Item::of_run("B"))));
+    send(edit(LectureAction::Move(Item::of_run("B"), Direction::Back)));
+    let presses = [edit(LectureAction::Present(0)), BACK, NEXT, NEXT, NEXT, BACK, NEXT, NEXT, NEXT, NEXT];
     assert_eq!(presses.map(send).join(" "), "B1 B1 B2 B3 A1 B3 A1 A2 A3 A3");
-    update(&mut model, Msg::Runs(RunsMsg::Name("C".into())));
-    update(&mut model, Msg::Runs(RunsMsg::Forget("B".into())));
+    update(&mut model, RunsAction::Name("C".into()));
+    update(&mut model, RunsAction::Delete("B".into()));
     assert!(model.lecture.items == [Item::of_run("C")] && model.screen.present);
 }
 
@@ -150,22 +152,25 @@ fn while_presenting_the_arrows_are_the_clickers_unless_a_text_needs_them() {
     }
     assert_eq!(message_while_presenting(&key("ArrowLeft", Focus::Text), true), None);
     let shifted = KeyPress { shift: true, ..key("ArrowLeft", Focus::Page) };
-    assert_eq!(message_while_presenting(&shifted, false), Some(Msg::Step(Direction::Back)));
+    assert_eq!(
+        message_while_presenting(&shifted, false),
+        Some(Action::Seek(SeekAction::Step(Direction::Back)))
+    );
 }
 
 #[test]
 fn blanking_and_escape_keep_the_stop() {
-    let scenario = Msg::Runs(RunsMsg::Scenario("crash"));
+    let scenario = Action::Open(OpenAction::Scenario("crash"));
     for open in [scenario, stops::open_situation(&EXAMPLES[0]), open_demo()] {
         let mut model = opened(open);
-        update(&mut model, Msg::Present);
+        update(&mut model, PageAction::Present);
         play_to_stop(&mut model);
         play_to_stop(&mut model);
         let state = |it: &Model| (slide(it), it.run.now, it.run.playback.playing, it.layout().narrator);
         let stop = state(&model);
 
         for (name, is_blank) in [("b", true), ("b", false), (".", true), (".", false), ("Escape", false)] {
-            update(&mut model, Msg::Key { press: key(name, Focus::Page), at: 0.0 });
+            update(&mut model, Input::Key { press: key(name, Focus::Page), at: 0.0 });
             assert_eq!((state(&model), model.is_blank), (stop.clone(), is_blank), "{name}");
         }
         assert!(!model.screen.present);
@@ -175,14 +180,14 @@ fn blanking_and_escape_keep_the_stop() {
 #[test]
 fn compared_runs_play_on_one_clock_and_stop_for_either() {
     let mut model = new_model();
-    update(&mut model, Msg::Beside(CompareMsg::With("prevote=on".into())));
+    update(&mut model, CompareAction::With("prevote=on".into()));
     let mut visited = Vec::new();
     let mut told = Vec::new();
     for _ in 0..10 {
         visited.push(model.run.run_comparison.as_ref().unwrap().at);
         update(&mut model, NEXT);
         for _ in 0..MAX_FRAMES_TO_A_STOP {
-            update(&mut model, Msg::Tick(FRAME_MICROS));
+            update(&mut model, Msg::Frame(FRAME_MICROS));
             let both = model.run.run_comparison.as_ref().unwrap();
             assert_eq!(both.players.each_ref().map(|player| player.now()), [both.at; 2]);
         }
@@ -201,8 +206,8 @@ fn compared_runs_play_on_one_clock_and_stop_for_either() {
 #[test]
 fn a_comparison_stops_at_the_captions_if_there_are_any() {
     let mut model = opened(open_demo());
-    update(&mut model, Msg::Still(true));
-    update(&mut model, Msg::Beside(CompareMsg::With("prevote=on".into())));
+    update(&mut model, Input::ReducedMotion(true));
+    update(&mut model, CompareAction::With("prevote=on".into()));
     for (press, at, caption) in [(NEXT, 1_000_000, "one"), (NEXT, 2_000_000, "two"), (BACK, 1_000_000, "one")]
     {
         update(&mut model, press);
@@ -215,20 +220,20 @@ fn a_comparison_stops_at_the_captions_if_there_are_any() {
 #[test]
 fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
     let mut model = opened(open_demo());
-    for msg in [Msg::Still(true), Msg::Present] {
+    for msg in [Msg::Input(Input::ReducedMotion(true)), PageAction::Present.into()] {
         update(&mut model, msg);
     }
     let prepared = (place(&model), statements(&model));
-    update(&mut model, Msg::Stage(StageMsg::Run("kill S1\nSET y 2".into())));
+    update(&mut model, Command::Run("kill S1\nSET y 2".into()));
     assert!(model.layout().narrator.is_none() && !model.run.stage.queue.is_empty());
     model.runs.kept.push(SavedRunInfo { name: model.runs.name.clone(), size: 1, modified: false });
     let reopen =
-        Msg::Runs(RunsMsg::Opened { name: model.runs.name.clone(), text: Ok(saved_run::write(&model)) });
+        Action::Open(OpenAction::Text { name: model.runs.name.clone(), text: Ok(saved_run::write(&model)) });
     for way_back in [
         heading::of(&model).unwrap().stops.leave.msg.unwrap(),
         BACK,
         NEXT,
-        Msg::Fork(BranchMsg::Undo),
+        Action::Branch(BranchAction::Undo),
         reopen,
     ] {
         let mut model = model.clone();
@@ -245,11 +250,11 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
 #[test]
 fn the_clicker_returns_from_a_what_if_that_never_settles() {
     let mut model = opened(open_demo());
-    for msg in [Msg::Still(true), Msg::Present] {
+    for msg in [Msg::Input(Input::ReducedMotion(true)), PageAction::Present.into()] {
         update(&mut model, msg);
     }
     let prepared = place(&model);
-    update(&mut model, Msg::Stage(StageMsg::Run("kill S1\nkill S2\nkill S3".into())));
+    update(&mut model, Command::Run("kill S1\nkill S2\nkill S3".into()));
     let presses = (1..=16).find(|_| {
         update(&mut model, NEXT);
         model.layout().narrator.is_some()
@@ -261,8 +266,8 @@ fn the_clicker_returns_from_a_what_if_that_never_settles() {
 #[test]
 fn a_replaced_caption_stays_before_the_statement_of_the_same_moment() {
     let mut model = opened(open_demo());
-    update(&mut model, Msg::Stage(StageMsg::GoToStop(2)));
-    update(&mut model, Msg::List(EventListMsg::Note("new".into())));
+    update(&mut model, StoryAction::GoTo(2));
+    update(&mut model, EventListAction::Note("new".into()));
     assert_eq!(statements(&model)[2..], ["note \"new\"", "kill S1"]);
     assert!(has_leader(&model));
 }

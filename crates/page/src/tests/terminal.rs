@@ -6,11 +6,12 @@ use super::commands::{paste, paused_cluster};
 use super::stage::{enter, replies};
 use super::*;
 use crate::first_screen::stage::answers;
+use crate::model::action::{Command, PageAction, SeekAction, TimeAction, ToolAction};
 use crate::model::layout::Section;
-use crate::model::stage::StageMsg;
+use crate::model::msg::Msg;
 use crate::model::transcript::{Content, Item};
 use crate::page_fixture;
-use crate::story::Action;
+use crate::story::Action as Button;
 use crate::tools::find::highlight;
 
 /// Returns a paused cluster with an empty transcript, in which S1 leads.
@@ -64,7 +65,7 @@ fn commands_stand_as_typed_with_their_answers_entries_and_servers() {
 #[test]
 fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() {
     let mut model = five_servers();
-    update(&mut model, Msg::Act(Action::Crash));
+    update(&mut model, Command::Act(Button::Crash));
     enter_all(&mut model, &["timeout S2", "SET a 1", ""]);
     let expected = [
         "You crashed S1.",
@@ -74,7 +75,7 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
     ];
     assert_eq!(items(&model), expected);
     let crash = model.run.transcript.items[0].moment.unwrap();
-    update(&mut model, Msg::GoTo(crash));
+    update(&mut model, SeekAction::GoTo(crash));
     assert_eq!(model.run.now, Time(60_000));
     assert_eq!(items(&model), ["You crashed S1.", "timeout S2", "SET a 1"]);
 }
@@ -111,7 +112,7 @@ fn equal_requests_keep_their_own_answers_also_after_a_reload() {
     let left_open = Some(("Run".into(), saved_run::write(&model)));
     let mut reloaded =
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
-    update(&mut reloaded, Msg::Tick(0.0));
+    update(&mut reloaded, Msg::Frame(0.0));
     let mut items = items(&reloaded);
     items.retain(|item| item.starts_with("INCR"));
     assert_eq!(
@@ -144,7 +145,7 @@ fn a_skip_without_an_answer_stops_after_the_timeout_and_says_why() {
     ] {
         let mut model = five_servers();
         enter_all(&mut model, &lines);
-        update(&mut model, Msg::Stage(StageMsg::SkipToAnswers));
+        update(&mut model, TimeAction::SkipToAnswers);
         assert!((Time(300_000)..=Time(560_000)).contains(&model.run.now), "{:?}", model.run.now);
         assert!(model.notice.as_ref().unwrap().text.ends_with(cause), "{lines:?}");
     }
@@ -174,7 +175,7 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
             "{question}"
         );
         assert_eq!(statements(&model), recorded);
-        update(&mut model, Msg::Seek(Time(100_000)));
+        update(&mut model, SeekAction::ToTime(Time(100_000)));
         assert_eq!(model.run.transcript.items.last().unwrap().answer(), None, "it wasn't asked yet");
     }
 }
@@ -182,7 +183,7 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
 #[test]
 fn a_class_keeps_seeing_the_last_two_store_commands() {
     let mut model = five_servers();
-    update(&mut model, Msg::Present);
+    update(&mut model, PageAction::Present);
     let list =
         |model: &Model| Vec::from_iter(answers::under_field(model).into_iter().map(|(it, _)| it.command));
     for line in ["SET a 1", "run 100ms", "SET b 2", "run 100ms", "GET a", "run 100ms", "heal"] {
@@ -202,10 +203,10 @@ fn a_class_keeps_seeing_the_last_two_store_commands() {
 fn a_phone_uncovers_the_ring_for_a_command() {
     let mut model = five_servers();
     model.screen.is_small = true;
-    update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::Transcript)));
+    update(&mut model, ToolAction::OpenSection(Section::Transcript));
     enter(&mut model, "kill S1");
     assert_eq!(model.screen.section(), None);
     model.effects.clear();
-    update(&mut model, Msg::Stage(StageMsg::CloseDialog));
+    update(&mut model, ToolAction::Close);
     assert!(model.effects.contains(&Effect::LeaveLine));
 }

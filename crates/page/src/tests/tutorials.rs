@@ -3,7 +3,7 @@
 use super::commands::{paste, paused_cluster};
 use super::stage::{enter, press_offer, replies};
 use super::*;
-use crate::model::stage::StageMsg;
+use crate::model::action::Command;
 
 /// Returns the requests that were sent, after time has passed for all of them.
 fn list_requests(model: &mut Model) -> Vec<String> {
@@ -18,7 +18,7 @@ fn list_requests(model: &mut Model) -> Vec<String> {
 /// Presses the button that a refused paste offers, and returns its label.
 fn run_rest(model: &mut Model) -> String {
     let (label, _) = model.run.stage.mistake.clone().unwrap().rest.unwrap();
-    update(model, Msg::Stage(StageMsg::RunRest));
+    update(model, Command::RunRest);
     assert_eq!((&*model.run.console.input, &model.run.stage.mistake), ("", &None));
     label
 }
@@ -93,7 +93,7 @@ fn the_lines_that_depend_on_a_wrong_one_stay_for_editing() {
         paste(&mut model, &["", "SET a 1", kept]);
         let (label, _) = model.run.stage.mistake.clone().and_then(|it| it.rest).expect(kept);
         assert!(!model.run.stage.mistake.clone().unwrap().reason.contains("`DEL a`"), "{kept}");
-        update(&mut model, Msg::Stage(StageMsg::RunRest));
+        update(&mut model, Command::RunRest);
         assert_eq!((&*label, &*model.run.console.input), ("Run the lines before line 3", kept));
         assert_eq!(list_requests(&mut model), ["SET a 1"], "{kept}");
     }
@@ -122,7 +122,7 @@ fn restarting_a_running_server_offers_both_steps() {
     let mut model = paused_cluster(3, true);
     enter(&mut model, "restart leader");
     let offer = model.run.stage.mistake.clone().unwrap().offer.unwrap();
-    update(&mut model, Msg::Stage(StageMsg::Run(offer)));
+    update(&mut model, Command::Run(offer));
     assert_eq!(statements(&model)[1..], ["kill S1", "start S1"]);
 }
 

@@ -1,6 +1,8 @@
 //! Typing outside the command line.
 
 use super::*;
+use crate::model::action::FieldAction;
+use crate::model::input::Input;
 use crate::model::press::{Focus, KeyPress};
 use crate::script::{self, KnownNames};
 
@@ -9,7 +11,7 @@ fn type_keys(model: &mut Model, text: &str, pause: f64) {
     for (number, key) in text.chars().enumerate() {
         let press =
             KeyPress { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
-        update(model, Msg::Key { press, at: number as f64 * pause });
+        update(model, Input::Key { press, at: number as f64 * pause });
     }
 }
 
@@ -17,7 +19,7 @@ fn type_keys(model: &mut Model, text: &str, pause: f64) {
 fn every_word_goes_to_the_console_and_changes_nothing_else() {
     let (mut before, _) = with_a_leader();
     command::run_command_line(&mut before, "cut S2 - S3");
-    update(&mut before, Msg::GoToCommand);
+    update(&mut before, FieldAction::Focus);
     let mut words = script::complete("", &KnownNames::of(&before.run.frame.cluster)).words;
     assert!(
         ["partition", "timeout", "INCR"].iter().all(|word| words.contains(&word.to_string())),
@@ -60,7 +62,7 @@ fn letters_more_than_half_a_second_apart_are_two_shortcuts() {
 fn undoing_a_shortcut_deletes_the_run_that_it_saved() {
     let (mut model, _) = with_a_leader();
     type_keys(&mut model, "ti", 499.0);
-    assert!(model.effects.contains(&Effect::ForgetRun("Run 1".into())));
+    assert!(model.effects.contains(&Effect::DeleteRun("Run 1".into())));
 }
 
 #[test]

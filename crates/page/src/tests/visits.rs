@@ -7,10 +7,10 @@ use rand_pcg::Pcg32;
 use super::*;
 use crate::commands::queue;
 use crate::first_screen::stage::{self, answers};
-use crate::model::stage::StageMsg;
+use crate::model::action::{Action, Command, SeekAction};
 use crate::raft::log::Payload;
 use crate::store;
-use crate::story::Action;
+use crate::story::Action as Button;
 
 const VISITS: u64 = 24;
 const PRESSES: usize = 10;
@@ -33,9 +33,14 @@ fn press_at_random(model: &mut Model, seed: u64) {
     let mut below = |count: usize| rng.next_u32() as usize % count;
     for _ in 0..PRESSES {
         let (press, times) = match below(9) {
-            0 => (Msg::Stage(StageMsg::AddServer), 1),
-            n @ 1..=4 => (Msg::Act([Action::Crash, Action::Start, Action::Split, Action::Heal][n - 1]), 1),
-            _ => (Msg::Act(Action::Write), 1 + below(3)),
+            0 => (Action::Command(Command::AddServer), 1),
+            n @ 1..=4 => (
+                Action::Command(Command::Act(
+                    [Button::Crash, Button::Start, Button::Split, Button::Heal][n - 1],
+                )),
+                1,
+            ),
+            _ => (Action::Command(Command::Act(Button::Write)), 1 + below(3)),
         };
         for _ in 0..times {
             update(model, press.clone());
@@ -46,8 +51,8 @@ fn press_at_random(model: &mut Model, seed: u64) {
 
 /// Undoes all faults, and plays until no command waits.
 fn recover(model: &mut Model) {
-    for action in [Action::Heal, Action::Start] {
-        update(model, Msg::Act(action));
+    for action in [Button::Heal, Button::Start] {
+        update(model, Command::Act(action));
     }
     for _ in 0..600 {
         watch(model, 1);
@@ -78,7 +83,7 @@ fn check_failures(model: &Model) -> bool {
 fn check_way_back(model: &mut Model) {
     let now = model.run.now;
     assert!(stage::way_on(model).is_none());
-    update(model, Msg::Seek(Time(now.0 / 2)));
+    update(model, SeekAction::ToTime(Time(now.0 / 2)));
     let (label, press) = stage::way_on(model).expect("a way back");
     update(model, press);
     assert_eq!((label, model.run.now), ("Back to now", now));
@@ -89,7 +94,7 @@ fn writes_keep_their_order_failures_offer_another_try_and_the_past_leads_back() 
     let mut failures = 0;
     for seed in 0..crate::long_runs::sized(VISITS / 5, VISITS) {
         let mut model = new_model();
-        update(&mut model, Msg::Escape);
+        update(&mut model, Action::Escape);
         play_until(&mut model, has_leader);
         press_at_random(&mut model, seed);
         recover(&mut model);
@@ -106,7 +111,7 @@ fn twenty_quick_presses_are_all_saved_in_their_order() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     for _ in 0..20 {
-        update(&mut model, Msg::Act(Action::Write));
+        update(&mut model, Command::Act(Button::Write));
     }
     recover(&mut model);
     assert_eq!(written_values(&model), Vec::from_iter(1..=20));

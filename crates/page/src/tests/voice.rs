@@ -7,9 +7,10 @@ use crate::first_screen::guide;
 use crate::first_screen::guide::alarm;
 use crate::first_screen::guide::second_line::{self, ShownLine};
 use crate::first_screen::stops::heading;
-use crate::model::runs::RunsMsg;
+use crate::model::action::{Command, OpenAction};
+use crate::model::msg::Msg;
 use crate::story::second_line::{SecondLine, Topic};
-use crate::story::{Action, Step};
+use crate::story::{Action as Button, Step};
 
 const FRAME_MS: f64 = 100.0;
 
@@ -33,9 +34,9 @@ impl Reader {
     }
 
     /// Lets one frame pass. Returns the action of the black button, if there is one.
-    fn watch_frame(&mut self) -> Option<Action> {
+    fn watch_frame(&mut self) -> Option<Button> {
         CLOCK_MS.set(CLOCK_MS.get() + FRAME_MS);
-        update(&mut self.model, Msg::Tick(FRAME_MS * 1_000.0));
+        update(&mut self.model, Msg::Frame(FRAME_MS * 1_000.0));
         let (step, card) = guide::advise(&self.model).unwrap();
         self.shown.update(&self.model, &alarm::narrate(&self.model), card.as_ref());
         match self.read.last_mut() {
@@ -65,7 +66,7 @@ fn the_guided_path_answers_a_newcomers_five_questions() {
         if let Some(action) = reader.watch_frame() {
             before_presses.push(reader.shown.line.text.clone());
             reader.watch(2);
-            update(&mut reader.model, Msg::Act(action));
+            update(&mut reader.model, Command::Act(action));
         }
     }
     let answers = [
@@ -89,7 +90,7 @@ fn the_guided_path_answers_a_newcomers_five_questions() {
 fn a_reason_stays_until_it_is_read_or_the_user_acts() {
     let mut reader = Reader::new();
     reader.watch(5);
-    update(&mut reader.model, Msg::Act(Action::Write));
+    update(&mut reader.model, Command::Act(Button::Write));
     let is_saved = (0..100).any(|_| {
         reader.watch_frame();
         line(&reader.model).text.starts_with("A write is saved once")
@@ -97,7 +98,7 @@ fn a_reason_stays_until_it_is_read_or_the_user_acts() {
     assert!(is_saved, "{:#?}", reader.read);
     assert!(reader.shown.line.text.starts_with("Each server copies"), "{:#?}", reader.read);
     assert!(reader.shown.is_overtaken);
-    update(&mut reader.model, Msg::Act(Action::Crash));
+    update(&mut reader.model, Command::Act(Button::Crash));
     reader.watch_frame();
     assert!(reader.shown.line.text.starts_with("The outer arc"), "{:#?}", reader.read);
 }
@@ -123,7 +124,7 @@ fn the_line_takes_the_first_topic_that_applies() {
 fn the_way_back_says_where_it_leads() {
     let mut model = new_model();
     assert_eq!(heading::of(&model), None);
-    update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
+    update(&mut model, OpenAction::Scenario("slow-disk"));
     assert!(command::run_command_line(&mut model, "kill S2"));
     for (label, is_what_if) in [("Back to the scenario", true), ("Back to your run", false)] {
         let heading = heading::of(&model).unwrap();

@@ -10,9 +10,9 @@ use super::stage::enter;
 use super::*;
 use crate::commands::queue::write_waiting;
 use crate::first_screen::stage::{answers, skip};
-use crate::model::branches::BranchMsg;
-use crate::model::runs::RunsMsg;
-use crate::model::stage::StageMsg;
+use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction};
+use crate::model::branches::BranchAction;
+use crate::model::msg::Msg;
 use crate::model::transcript::Content;
 
 fn enter_all(model: &mut Model, lines: &[&str]) {
@@ -27,9 +27,9 @@ fn list_writes(model: &Model) -> Vec<String> {
 }
 
 /// Returns the buttons *Cancel* and *Send now* of the waiting command at this position.
-fn find_buttons(model: &Model, nth: usize) -> [Msg; 2] {
+fn find_buttons(model: &Model, nth: usize) -> [Action; 2] {
     let answer = answers::of_waiting(model, model.run.stage.queue.commands().nth(nth).unwrap());
-    [answer.offer.unwrap().1, answer.send_now.unwrap()].map(Msg::Stage)
+    [answer.offer.unwrap().1, answer.send_now.unwrap()]
 }
 
 fn last_sentence(model: &Model) -> String {
@@ -95,16 +95,16 @@ proptest! {
                 }
                 4 => {
                     let time = Time(60_000 + (model.run.latest.0 - 60_000) * number / 100);
-                    update(&mut model, Msg::Seek(time));
+                    update(&mut model, SeekAction::ToTime(time));
                     continue;
                 }
                 5 if let Some(earlier) = done.pop() => {
-                    update(&mut model, Msg::Fork(BranchMsg::Undo));
+                    update(&mut model, BranchAction::Undo);
                     undone.push(std::mem::replace(&mut expected, earlier));
                     continue;
                 }
                 6 if let Some(later) = undone.pop() => {
-                    update(&mut model, Msg::Fork(BranchMsg::Redo));
+                    update(&mut model, BranchAction::Redo);
                     done.push(std::mem::replace(&mut expected, later));
                     continue;
                 }
@@ -117,7 +117,7 @@ proptest! {
             undone.clear();
         }
         for (branch, writes) in expected.writes {
-            update(&mut model, Msg::Fork(BranchMsg::Open(branch)));
+            update(&mut model, BranchAction::Open(branch));
             enter_all(&mut model, &["go end", "run 1500ms"]);
             prop_assert_eq!(list_writes(&model), writes, "branch {}", branch);
         }
@@ -133,7 +133,7 @@ fn cancel_and_send_now_act_on_the_command_beside_them() {
     update(&mut model, cancel);
     assert_eq!(write_waiting(&model.run.stage), ["SET door shut", "SET door open"]);
     let [_, send_now] = find_buttons(&sent, 2);
-    update(&mut sent, Msg::Seek(Time(30_000)));
+    update(&mut sent, SeekAction::ToTime(Time(30_000)));
     update(&mut sent, send_now);
     assert_eq!(write_waiting(&sent.run.stage), ["SET door open", "SET door shut"]);
     assert!(sent.run.branches.all.is_empty());
@@ -166,10 +166,7 @@ fn a_reopened_run_says_which_commands_were_never_sent() {
     let mut model = paused_cluster(5, true);
     paste(&mut model, &["SET k1 v", "SET k2 v", "SET k3 v"]);
     let mut reopened = new_model();
-    update(
-        &mut reopened,
-        Msg::Runs(RunsMsg::Opened { name: "run".into(), text: Ok(saved_run::write(&model)) }),
-    );
+    update(&mut reopened, OpenAction::Text { name: "run".into(), text: Ok(saved_run::write(&model)) });
     let text = &reopened.notice.as_ref().unwrap().text;
     assert!(text.starts_with("2 commands were still waiting") && text.contains("`SET k2 v`"), "{text}");
     assert!(!saved_run::write(&reopened).contains("Not sent"));
@@ -182,18 +179,18 @@ fn a_long_skip_shows_its_progress_and_can_be_stopped() {
     enter(&mut model, "");
     let remaining = skip::count_remaining(&model).unwrap();
     assert!(remaining < 900 && model.needs_frames());
-    update(&mut model, Msg::Tick(16_000.0));
+    update(&mut model, Msg::Frame(16_000.0));
     assert!(skip::count_remaining(&model).unwrap() < remaining);
     let stopped_at = model.run.now;
-    update(&mut model, Msg::Stage(StageMsg::StopSkip));
-    update(&mut model, Msg::Tick(16_000.0));
+    update(&mut model, TimeAction::StopSkip);
+    update(&mut model, Msg::Frame(16_000.0));
     assert_eq!((model.run.now, skip::is_offered(&model)), (stopped_at, true));
 }
 
 #[test]
 fn a_write_that_may_yet_be_saved_can_be_skipped_to_while_presenting() {
     let mut model = paused_cluster(5, true);
-    update(&mut model, Msg::Present);
+    update(&mut model, PageAction::Present);
     enter_all(&mut model, &["kill S3 S4 S5", "SET a 1", "", "start S3", ""]);
     assert_eq!(answers::latest(&model)[1].result, "Saved.");
     assert!(!skip::is_offered(&model));
@@ -208,7 +205,7 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
         [question.offer.unwrap(), question.alternative.unwrap()],
         ["set prevote=on", "SET \"prevote\" on"]
     );
-    update(&mut model, Msg::Stage(StageMsg::Run("SET \"prevote\" on".into())));
+    update(&mut model, Command::Run("SET \"prevote\" on".into()));
     enter_all(&mut model, &["set prevote maybe", "set colour on", "SET prevote \"off\""]);
     paste(&mut model, &["set timers off"]);
     assert!(model.run.stage.mistake.is_some());

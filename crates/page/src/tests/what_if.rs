@@ -7,26 +7,30 @@ use crate::examples::EXAMPLES;
 use crate::first_screen::guide::awaits_play;
 use crate::first_screen::stage::network::{self, Choice};
 use crate::first_screen::stage::{faults, repair};
-use crate::model::log_editor::LogEditorMsg;
-use crate::model::palette::PaletteMsg;
-use crate::model::runs::{RunsMsg, SavedRunInfo};
+use crate::model::action::{
+    Action, Command, OpenAction, RingAction, SeekAction, StoryAction, TimeAction, ToolAction, UserAction,
+};
+use crate::model::log_editor::LogEditorAction;
+use crate::model::msg::Msg;
+use crate::model::palette::PaletteAction;
+use crate::model::reply::Reply;
+use crate::model::runs::SavedRunInfo;
 use crate::model::screen::LanguageChoice;
-use crate::model::stage::StageMsg;
 use crate::page_fixture;
 use crate::recording::link::locks::Lock;
 use crate::run::autosave::needs_saving;
 use crate::run::starting_logs;
-use crate::story::Action;
+use crate::story::Action as Button;
 use crate::time::notes::slide;
 
 fn paused() -> Model {
     let mut model = settled();
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     model
 }
 
-fn send(model: &mut Model, msg: StageMsg) {
-    update(model, Msg::Stage(msg));
+fn send(model: &mut Model, msg: impl Into<Msg>) {
+    update(model, msg);
 }
 
 fn logs(model: &Model) -> String {
@@ -40,11 +44,11 @@ fn choice(model: &Model, title: &str, label: &str) -> Choice {
 
 fn open_situation(model: &mut Model, title: &str) {
     let script = EXAMPLES.iter().find(|example| example.title == title).unwrap().script.into();
-    update(model, Msg::Runs(RunsMsg::Begin { name: Some(title.into()), script, play: false }));
+    update(model, OpenAction::Begin { name: Some(title.into()), script, play: false });
 }
 
 fn first_found(model: &mut Model, query: &str) -> String {
-    update(model, Msg::Palette(PaletteMsg::Query(query.into())));
+    update(model, PaletteAction::Query(query.into()));
     model.palette.shown.first().expect(query).name.clone()
 }
 
@@ -54,18 +58,18 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
         |model| press_menu(model, 2, "Time out"),
         |model| enter(model, "kill S3"),
         |model| enter(model, "cluster 3"),
-        |model| _ = update(model, Msg::Act(Action::Write)),
-        |model| _ = update(model, Msg::Remedy(vec![Statement::Kill(ServerId(2))])),
-        |model| send(model, StageMsg::FreshCluster(5)),
-        |model| send(model, StageMsg::AddServer),
+        |model| _ = update(model, Command::Act(Button::Write)),
+        |model| _ = update(model, Command::Remedy(vec![Statement::Kill(ServerId(2))])),
+        |model| send(model, Action::Open(OpenAction::FreshCluster(5))),
+        |model| send(model, Action::Command(Command::AddServer)),
     ];
     let (paused, mut stepped) = (paused(), settled());
-    update(&mut stepped, Msg::Step(Direction::Onward));
+    update(&mut stepped, SeekAction::Step(Direction::Onward));
     for (nth, change) in changes.into_iter().enumerate() {
         for mut model in [paused.clone(), stepped.clone()] {
             change(&mut model);
             assert!(!model.run.playback.playing && awaits_play(&model), "change {nth}");
-            update(&mut model, Msg::PlayOrPause);
+            update(&mut model, TimeAction::PlayOrPause);
             assert!(model.run.playback.playing && !awaits_play(&model), "change {nth}");
         }
     }
@@ -75,13 +79,13 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
 #[test]
 fn a_scenario_ends_the_pause_and_an_action_ends_one_that_the_page_made() {
     let mut model = paused();
-    update(&mut model, Msg::Runs(RunsMsg::Scenario("crash")));
+    update(&mut model, OpenAction::Scenario("crash"));
     assert!(model.run.playback.playing);
 
     let left_open = Some(("Run 1".into(), saved_run::write(&paused())));
     let mut model = page_fixture::in_new_tab(StartupInput { left_open, ..StartupInput::default() });
     assert!(!model.run.playback.playing);
-    update(&mut model, Msg::Act(Action::Write));
+    update(&mut model, Command::Act(Button::Write));
     assert!(model.run.playback.playing);
 }
 
@@ -92,8 +96,8 @@ fn the_key_and_the_menu_cut_a_server_off_without_healing_other_cuts() {
         enter(&mut by_menu, earlier);
         let mut by_key = by_menu.clone();
         press_menu(&mut by_menu, 2, "Cut off");
-        update(&mut by_key, Msg::SelectNth(1));
-        update(&mut by_key, Msg::Do(UserAction::Isolate));
+        update(&mut by_key, RingAction::SelectNth(1));
+        update(&mut by_key, Command::Do(UserAction::Isolate));
         assert_eq!(statements(&by_key), statements(&by_menu));
         let is_cut =
             |from, to| by_key.run.frame.cluster.network.is_cut(ServerId(from).into(), ServerId(to).into());
@@ -138,7 +142,7 @@ fn everything_that_is_not_normal_is_listed_and_undone_by_one_press() {
 fn start_over_keeps_the_size_of_a_fresh_cluster() {
     let mut model = settled();
     let three = choice(&model, "Start over", "3").msg.unwrap();
-    for msg in [three, Msg::Stage(StageMsg::OpeningScreen)] {
+    for msg in [three, Action::Open(OpenAction::OpeningScreen)] {
         update(&mut model, msg);
         assert_eq!(model.run.frame.cluster.machines.len(), 3);
     }
@@ -153,7 +157,7 @@ fn locks_disable_the_new_controls_and_offers() {
     ["kill S3", "wipe S3", "start S3"].iter().for_each(|line| enter(&mut model, line));
     assert_eq!(model.notice, None);
     enter(&mut model, "given S2 log=1,1");
-    send(&mut model, StageMsg::EditLogs);
+    send(&mut model, Action::Tool(ToolAction::EditLogs));
     assert!(model.run.stage.log_editor.is_none() && model.run.now > Time(0));
     model.locks = model.locks.with(Lock::Faults);
     assert_eq!(network::separable_servers(&model), []);
@@ -169,7 +173,7 @@ fn a_refusal_offers_to_try_it_without_its_rule() {
     enter(&mut model, "start S3");
     assert_eq!(model.notice, None, "no rule refuses that");
 
-    update(&mut model, Msg::Say(Statement::Reconfigure { voters: vec![ServerId(1)], at: None }));
+    update(&mut model, Command::Say(Statement::Reconfigure { voters: vec![ServerId(1)], at: None }));
     assert!(model.notice.unwrap().text.contains("change one voter at a time"));
 }
 
@@ -178,16 +182,18 @@ fn edited_logs_keep_their_commands_and_the_earlier_run() {
     let mut model = settled();
     ["SET x 7", "kill S5"].iter().for_each(|line| enter(&mut model, line));
     play_until(&mut model, |model| model.run.frame.cluster.highest_applied().0 > 1);
-    send(&mut model, StageMsg::EditLogs);
+    send(&mut model, Action::Tool(ToolAction::EditLogs));
     let edits = [
-        LogEditorMsg::SetTerm { server: 1, index: 3, term: 3 },
-        LogEditorMsg::Truncate { server: 3, index: 2 },
-        LogEditorMsg::Start,
+        LogEditorAction::SetTerm { server: 1, index: 3, term: 3 },
+        LogEditorAction::Truncate { server: 3, index: 2 },
+        LogEditorAction::Start,
     ];
-    edits.into_iter().for_each(|edit| send(&mut model, StageMsg::LogEditor(edit)));
+    edits.into_iter().for_each(|edit| send(&mut model, Action::LogEditor(edit)));
     assert_eq!((logs(&model).as_str(), model.run.playback.playing), ("1,1/1,1,3/1,1/1/1,down", false));
     assert_eq!(starting_logs::read(&model.run.frame.cluster).commands[&(2, 1)].to_string(), "SET x 7");
-    assert!(model.effects.iter().any(|it| matches!(it, Effect::KeepText { name, .. } if name == "Run 1")));
+    assert!(
+        model.effects.iter().any(|it| matches!(it, Effect::SaveClosedRun { name, .. } if name == "Run 1"))
+    );
     assert_ne!(model.runs.name, "Run 1");
     let (_, undo) = model.notice.clone().unwrap().offer.unwrap();
     update(&mut model, undo);
@@ -198,18 +204,18 @@ fn edited_logs_keep_their_commands_and_the_earlier_run() {
 fn logs_that_cannot_begin_stay_in_the_editor() {
     for typed in ["1 2 1\n1", "1 ?\n1", "1\n?", "nonsense!"] {
         let mut model = new_model();
-        send(&mut model, StageMsg::EditLogs);
-        send(&mut model, StageMsg::LogEditor(LogEditorMsg::Type(typed.into())));
-        send(&mut model, StageMsg::LogEditor(LogEditorMsg::Start));
+        send(&mut model, Action::Tool(ToolAction::EditLogs));
+        send(&mut model, Action::LogEditor(LogEditorAction::Type(typed.into())));
+        send(&mut model, Action::LogEditor(LogEditorAction::Start));
         assert!(model.run.stage.log_editor.as_ref().is_some_and(|editor| editor.error.is_some()), "{typed}");
     }
 }
 
 /// Opens the log editor, makes the edits, and starts a run.
-fn start_edited(model: &mut Model, edits: &[LogEditorMsg]) {
-    send(model, StageMsg::EditLogs);
-    for edit in edits.iter().chain([&LogEditorMsg::Start]) {
-        send(model, StageMsg::LogEditor(edit.clone()));
+fn start_edited(model: &mut Model, edits: &[LogEditorAction]) {
+    send(model, Action::Tool(ToolAction::EditLogs));
+    for edit in edits.iter().chain([&LogEditorAction::Start]) {
+        send(model, Action::LogEditor(edit.clone()));
     }
     assert_eq!(model.run.stage.log_editor, None);
 }
@@ -219,7 +225,7 @@ fn an_entry_with_a_clashing_command_can_be_erased() {
     let mut model = new_model();
     start_edited(
         &mut model,
-        &[LogEditorMsg::Type("1a / 1b / 1".into()), LogEditorMsg::Truncate { server: 0, index: 1 }],
+        &[LogEditorAction::Type("1a / 1b / 1".into()), LogEditorAction::Truncate { server: 0, index: 1 }],
     );
     assert_eq!(logs(&model), "-/1/1");
 }
@@ -227,7 +233,7 @@ fn an_entry_with_a_clashing_command_can_be_erased() {
 #[test]
 fn a_single_typed_log_starts_a_single_server() {
     let mut model = new_model();
-    start_edited(&mut model, &[LogEditorMsg::Type("S1: 1 1".into())]);
+    start_edited(&mut model, &[LogEditorAction::Type("S1: 1 1".into())]);
     assert_eq!(logs(&model), "1,1");
 }
 
@@ -235,8 +241,8 @@ fn a_single_typed_log_starts_a_single_server() {
 fn compacted_entries_keep_their_terms_and_commands_in_the_editor() {
     let check = |script: &str, expected: &str, commands: usize| {
         let mut model = new_model();
-        update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
-        update(&mut model, Msg::Latest);
+        update(&mut model, OpenAction::Begin { name: None, script: script.into(), play: false });
+        update(&mut model, SeekAction::Latest);
         start_edited(&mut model, &[]);
         assert_eq!(logs(&model), expected);
         assert_eq!(starting_logs::read(&model.run.frame.cluster).commands.len(), commands);
@@ -255,11 +261,11 @@ fn edited_logs_start_in_a_term_by_which_they_can_happen() {
     };
     let mut model = new_model();
     for (typed, term) in [("1 2 / 1 4 4 / 1 2 3 3", 5), ("- / - / -", 0), ("1 / 1 3 / 1", 3)] {
-        start_edited(&mut model, &[LogEditorMsg::Type(typed.into())]);
+        start_edited(&mut model, &[LogEditorAction::Type(typed.into())]);
         assert_eq!(terms(&model), [term; 3], "{typed}");
     }
     for (line, term) in [("given S1 log=1,1", 3), ("given S1 log=1,6", 6)] {
-        update(&mut model, Msg::Try("run 1ms".into()));
+        update(&mut model, Command::Try("run 1ms".into()));
         enter(&mut model, line);
         assert_eq!(terms(&model), [term; 3], "{line}");
     }
@@ -299,8 +305,8 @@ fn another_candidate_can_stand_in_figure_7_and_the_situation_opens_fresh_again()
     press_menu(&mut model, 3, "Time out");
     assert_eq!((statements(&model), &model.notice), (vec!["timeout S3".into()], &None));
     model.runs.kept.push(SavedRunInfo { name: "Figure 7".into(), size: 1, modified: false });
-    update(&mut model, Msg::Stage(StageMsg::OpeningScreen));
-    update(&mut model, Msg::Show(Dialog::Palette));
+    update(&mut model, OpenAction::OpeningScreen);
+    update(&mut model, Action::Show(Dialog::Palette));
     assert_eq!(first_found(&mut model, "Figure 7"), "Situation: Figure 7");
 }
 
@@ -308,9 +314,9 @@ fn another_candidate_can_stand_in_figure_7_and_the_situation_opens_fresh_again()
 fn a_repair_that_jumped_can_be_watched_again_entry_by_entry() {
     let mut model = new_model();
     open_situation(&mut model, "Figure 7");
-    send(&mut model, StageMsg::GoToStop(3));
+    send(&mut model, Action::Story(StoryAction::GoTo(3)));
     assert!(repair::is_offered(&model));
-    send(&mut model, StageMsg::RepairByEntry);
+    send(&mut model, Action::Open(OpenAction::RepairByEntry));
     let next_index = |model: &Model| {
         let leader = &model.run.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
         let crate::raft::server::Role::Leader(leader) = &leader.role else { unreachable!() };
@@ -318,7 +324,7 @@ fn a_repair_that_jumped_can_be_watched_again_entry_by_entry() {
     };
     let mut seen = vec![next_index(&model)];
     while seen.len() < 4 && model.run.player.next_at().is_some() {
-        update(&mut model, Msg::Step(Direction::Onward));
+        update(&mut model, SeekAction::Step(Direction::Onward));
         seen.push(next_index(&model));
         seen.dedup();
     }
@@ -328,10 +334,10 @@ fn a_repair_that_jumped_can_be_watched_again_entry_by_entry() {
 #[test]
 fn figure_8_changes_its_ending_at_picture_c_and_steps_back() {
     let mut model = new_model();
-    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
-    update(&mut model, Msg::Runs(RunsMsg::Scenario("figure-8")));
+    update(&mut model, ToolAction::Open(Tool::Inside));
+    update(&mut model, OpenAction::Scenario("figure-8"));
     assert_eq!((model.screen.tool(), model.shows_history()), (None, false));
-    send(&mut model, StageMsg::OpenEnding("figure-8-e"));
+    send(&mut model, Action::Open(OpenAction::Ending("figure-8-e")));
     assert!(slide(&model).text.unwrap().starts_with("(c)"));
     (0..4).for_each(|_| story::go(&mut model, Direction::Onward));
     assert!(slide(&model).text.unwrap().starts_with("(e)") && !model.run.playback.playing);
@@ -353,21 +359,21 @@ fn the_console_corrects_what_the_stage_corrects() {
 #[test]
 fn the_palette_finds_languages_settings_and_the_glossary() {
     let mut model = new_model();
-    update(&mut model, Msg::Show(Dialog::Palette));
+    update(&mut model, Action::Show(Dialog::Palette));
     let spanish =
         LanguageChoice { code: "es".into(), name: "Español".into(), other_names: "Spanish".into() };
-    send(&mut model, StageMsg::Languages(vec![spanish]));
+    send(&mut model, Reply::Languages(vec![spanish]));
     let text = Ok(
         r#"{"majority": {"title": "Majority", "html": "<p>Three of <em>five</em> servers &amp; more.</p>"}}"#
             .into(),
     );
-    update(&mut model, Msg::Learn(LessonMsg::Loaded { file: "glossary".into(), text }));
+    update(&mut model, Reply::CourseFile { file: "glossary".into(), text });
     for query in ["language", "Spanish", "Español"] {
         assert_eq!(first_found(&mut model, query), "Language: Español");
     }
     assert_eq!(first_found(&mut model, "slow network"), "Network and size");
     assert_eq!(first_found(&mut model, "why five servers"), "Glossary: Majority");
-    update(&mut model, Msg::Palette(PaletteMsg::Take(None)));
+    update(&mut model, PaletteAction::Take(None));
     assert_eq!(model.notice.unwrap().text, "Majority: Three of five servers & more.");
 }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::model::Model;
-use crate::model::inside::{Inside, InsideMsg, Viewpoint};
+use crate::model::inside::{Inside, InsideAction, Viewpoint};
 use crate::model::last_statement::last_event_id;
 use crate::model::layout::Tool;
 use crate::model::run::Run;
@@ -137,20 +137,20 @@ pub fn current(model: &Model) -> Option<&Rc<CloseUp>> {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: InsideMsg) {
+pub fn update(model: &mut Model, msg: InsideAction) {
     let run = &mut model.run;
     let screen = &mut model.screen;
     match msg {
-        InsideMsg::Step(direction) => step(run, screen, direction),
-        InsideMsg::Follow(message) => follow(run, screen, message),
-        InsideMsg::FollowWaiting(position) => follow_waiting(run, screen, position),
-        InsideMsg::Visit(server, event) => visit(run, screen, server, event),
-        InsideMsg::Show(server) => {
+        InsideAction::Step(direction) => step(run, screen, direction),
+        InsideAction::Follow(message) => follow(run, screen, message),
+        InsideAction::FollowWaiting(position) => follow_waiting(run, screen, position),
+        InsideAction::Visit(server, event) => visit(run, screen, server, event),
+        InsideAction::Show(server) => {
             run.selection = server.map(Selection::Server);
             screen.hides_menu = true;
             run.inside.server = None;
         }
-        InsideMsg::SwitchGuessing => {
+        InsideAction::SwitchGuessing => {
             run.inside.guesses_first ^= true;
             if run.inside.uncovered.take().is_some() {
                 run.inside.valid_at = None;

@@ -3,8 +3,9 @@
 
 use std::rc::Rc;
 
+use crate::model::action::{Action, PageAction};
 use crate::model::console::line::LineContent;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::recording::link::{Link, Options, View};
@@ -42,6 +43,6 @@ fn find_release(run: &Run, effects: &mut Vec<Effect>) {
 /// Adds a button to the warning that opens the run at `address`.
 pub fn add_release_button(run: &Run, notice: &mut Option<Notice>, address: String) {
     if let Some(notice) = notice.as_mut().filter(|notice| run.told_of_origin && notice.offer.is_none()) {
-        notice.offer = Some((phrase!("open.there").text(), Msg::Visit(address)));
+        notice.offer = Some((phrase!("open.there").text(), Action::Page(PageAction::Visit(address))));
     }
 }

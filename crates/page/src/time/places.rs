@@ -1,7 +1,7 @@
 //! Parses and seeks to named positions in a run: `1.862 s`, `event 12`, `term 3`, `index 4`.
 
 use crate::base::direction::Direction;
-use crate::model::msg::Msg;
+use crate::model::action::{Action, SeekAction};
 use crate::model::palette::items::Item;
 use crate::raft::{Index, Term, Time};
 use crate::recording::Player;
@@ -14,7 +14,12 @@ use crate::model::place::SeekTarget;
 /// Returns a "Go to" item for each reading of `typed`. A bare number has several.
 pub fn items(typed: &str) -> Vec<Item> {
     let item = |(target, name): (SeekTarget, String)| {
-        Item::new("Time", phrase!("go.to", name = name).to_string(), "", Msg::GoTo(target))
+        Item::new(
+            "Time",
+            phrase!("go.to", name = name).to_string(),
+            "",
+            Action::Seek(SeekAction::GoTo(target)),
+        )
     };
     parse_places(typed).into_iter().map(item).collect()
 }
@@ -25,7 +30,12 @@ pub fn turning_point_items() -> Vec<Item> {
         let next = phrase!("go.next", what = name_category(sort));
         let previous = phrase!("go.previous", what = name_category(sort));
         [(next, Direction::Onward), (previous, Direction::Back)].map(|(name, direction)| {
-            Item::new("Time", name.to_string(), "", Msg::GoTo(SeekTarget::Turn(direction, sort)))
+            Item::new(
+                "Time",
+                name.to_string(),
+                "",
+                Action::Seek(SeekAction::GoTo(SeekTarget::Turn(direction, sort))),
+            )
         })
     };
     Category::ALL.into_iter().flat_map(both).collect()

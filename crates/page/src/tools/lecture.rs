@@ -10,7 +10,7 @@ use std::mem::take;
 use crate::base::direction::Direction;
 use crate::model::layout::Shelf;
 use crate::model::lecture::item::{Item, LectureEdit};
-use crate::model::lecture::{LectureMsg, Parcel, Removal};
+use crate::model::lecture::{LectureAction, Parcel, Removal};
 use crate::model::msg::Effect;
 use crate::model::storage::Request;
 use crate::model::{Model, plan};
@@ -19,14 +19,14 @@ use crate::tools::screen;
 use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: LectureMsg) {
+pub fn update(model: &mut Model, msg: LectureAction) {
     let lecture = &mut model.lecture;
     lecture.status.clear();
     match msg {
-        LectureMsg::Add(item) => add(model, item),
-        LectureMsg::AddOpenRun => add(model, Item::of_run(&model.runs.name)),
-        LectureMsg::Remove(item) => remove(model, |listed| listed.key() == item.key()),
-        LectureMsg::Move(item, direction) => {
+        LectureAction::Add(item) => add(model, item),
+        LectureAction::AddOpenRun => add(model, Item::of_run(&model.runs.name)),
+        LectureAction::Remove(item) => remove(model, |listed| listed.key() == item.key()),
+        LectureAction::Move(item, direction) => {
             let neighbour = item.find_in(&lecture.items).and_then(|position| match direction {
                 Direction::Back => lecture.items[..position].last(),
                 Direction::Onward => lecture.items.get(position + 1),
@@ -35,43 +35,41 @@ pub fn update(model: &mut Model, msg: LectureMsg) {
                 edit(model, LectureEdit::Swap(item, neighbour));
             }
         }
-        LectureMsg::Annotate(item) => edit(model, LectureEdit::Annotate(item)),
-        LectureMsg::Tick(item) => match item.find_in(&lecture.ticked) {
+        LectureAction::Annotate(item) => edit(model, LectureEdit::Annotate(item)),
+        LectureAction::Tick(item) => match item.find_in(&lecture.ticked) {
             Some(position) => _ = lecture.ticked.remove(position),
             None => lecture.ticked.push(item),
         },
-        LectureMsg::RemoveUnticked => {
+        LectureAction::RemoveUnticked => {
             let ticked = take(&mut lecture.ticked);
             remove(model, |item| item.find_in(&ticked).is_none());
         }
-        LectureMsg::UndoRemoval => undo_removal(model),
-        LectureMsg::CopyPlan(minutes) => {
+        LectureAction::UndoRemoval => undo_removal(model),
+        LectureAction::CopyPlan(minutes) => {
             lecture.replacement = Some(minutes);
             if lecture.items.is_empty() {
                 replace_by_plan(model);
             }
             screen::open_library(model, Shelf::Runs);
         }
-        LectureMsg::Replace if lecture.replacement.is_some() => replace_by_plan(model),
-        LectureMsg::Replace => {
+        LectureAction::Replace if lecture.replacement.is_some() => replace_by_plan(model),
+        LectureAction::Replace => {
             lecture.is_replacing = true;
             store_received_runs(model, false);
         }
-        LectureMsg::Present(position) => playing::present(model, position),
-        LectureMsg::Resume => playing::resume(model),
-        LectureMsg::Jump(position, direction) => playing::jump(model, position, direction),
-        LectureMsg::GoToComparedStop(number) => playing::go_to_compared_stop(model, number),
-        LectureMsg::Finish => playing::finish(model),
-        LectureMsg::Keep { presents } => {
+        LectureAction::Present(position) => playing::present(model, position),
+        LectureAction::Resume => playing::resume(model),
+        LectureAction::Jump(position, direction) => playing::jump(model, position, direction),
+        LectureAction::GoToComparedStop(number) => playing::go_to_compared_stop(model, number),
+        LectureAction::Finish => playing::finish(model),
+        LectureAction::Keep { presents } => {
             lecture.is_replacing = false;
             store_received_runs(model, presents);
         }
-        LectureMsg::Kept { names, presents } => keep_received(model, &names, presents),
-        LectureMsg::Decline => {
+        LectureAction::Decline => {
             lecture.received = None;
             lecture.replacement = None;
         }
-        LectureMsg::Report(status) => lecture.status = status,
     }
 }
 
@@ -133,7 +131,7 @@ fn undo_removal(model: &mut Model) {
 fn set_wording(model: &mut Model, has_paper_words: Option<bool>) {
     if has_paper_words.is_some() {
         model.screen.wants_paper_words = has_paper_words;
-        model.effects.push(Effect::KeepLook);
+        model.effects.push(Effect::SavePreferences);
     }
 }
 
@@ -148,12 +146,12 @@ fn replace_by_plan(model: &mut Model) {
 
 fn store_received_runs(model: &mut Model, presents: bool) {
     if let Some(Parcel { runs, .. }) = model.lecture.received.clone() {
-        model.request_storage(Request::KeepLecture { runs, presents });
+        model.request_storage(Request::SaveLecture { runs, presents });
     }
 }
 
 /// Lists the received items, whose runs have been stored under these names, and takes over the lecture's wording.
-fn keep_received(model: &mut Model, names: &[String], presents: bool) {
+pub fn keep_received(model: &mut Model, names: &[String], presents: bool) {
     let Some(Parcel { mut items, runs, has_paper_words }) = model.lecture.received.take() else { return };
     let new_names = runs.iter().map(|run| &run.name).zip(names).collect();
     items.iter_mut().for_each(|item| item.rename_run(&new_names));

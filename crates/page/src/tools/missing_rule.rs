@@ -2,7 +2,6 @@
 
 use crate::activities::story::failure::{by_hand, write_story};
 use crate::model::Model;
-use crate::model::runs::RunsMsg;
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
 use crate::time::notes;
@@ -17,7 +16,7 @@ pub fn open(model: &mut Model, rule: Rule, script: String) {
         None => by_hand::record(&script).and_then(|run| write_story(&run, rule)),
     };
     let name = model.runs.unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
-    runs::change(model, RunsMsg::Opened { name, text: Ok(story.unwrap_or(script)) });
+    runs::opening::on_text_loaded(model, &name, Ok(story.unwrap_or(script)));
     if model.runs.trouble.is_none() {
         notes::open_at_first(model);
     }

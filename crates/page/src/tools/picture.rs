@@ -149,14 +149,15 @@ pub fn escape_xml(text: &str) -> String {
 mod tests {
     use super::*;
     use crate::model::StartupInput;
-    use crate::model::msg::Msg;
+    use crate::model::action::Command;
+
     use crate::page_fixture;
     use crate::shell::update::apply as update;
 
     fn model(lines: &[&str]) -> Model {
         let mut model = page_fixture::in_new_tab(StartupInput::default());
         for line in lines {
-            update(&mut model, Msg::Try((*line).into()));
+            update(&mut model, Command::Try((*line).into()));
         }
         model
     }

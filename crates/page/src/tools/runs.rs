@@ -6,8 +6,7 @@ pub mod file_kind;
 pub mod opening;
 pub mod storage_reports;
 
-use crate::run::autosave::may_leave;
-use crate::run::autosave::{needs_saving, schedule_save};
+use crate::run::autosave::needs_saving;
 pub use crate::tools::runs::opening::resume;
 
 use crate::export::{self, Form};
@@ -23,68 +22,45 @@ use crate::model::storage::Request;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
 use crate::sim::statement::Setup;
-use crate::tools::runs::opening::{on_text_loaded, start_from_script};
-use crate::tools::scenario;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
-use crate::model::runs::{Runs, RunsMsg};
+use crate::model::runs::{Runs, RunsAction};
 
-/// Applies a user action or a storage result to the runs.
-pub fn change(model: &mut Model, change: RunsMsg) {
+/// Applies an action to the saved runs.
+pub fn change(model: &mut Model, change: RunsAction) {
     match change {
-        RunsMsg::Moved(name) => {
-            let old = std::mem::replace(&mut model.runs.name, name);
-            let name = &model.runs.name;
-            model.run.branches.renamed(&old, name);
-            if model.visit.is_claimed(&old) {
-                model.visit.claim_run(name);
-            }
-            let status =
-                phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
-            model.run.print(LineContent::Remark(status.clone()));
-            model.runs.said = status;
-        }
-        RunsMsg::New => _ = start_new_run(model, Model::first_setup(), NewPace::AsBefore),
-        RunsMsg::Begin { name, script, play } => {
-            start_from_script(model, name, &script, play);
-        }
-        RunsMsg::Scenario(id) => _ = scenario::open(model, id),
-        RunsMsg::Name(name) => {
+        RunsAction::Name(name) => {
             let old = rename(&mut model.runs, &mut model.run.branches, &mut model.lecture, name.trim());
             if old.is_some() {
                 model.visit.claim_run(&model.runs.name);
             }
             if let Some(old) = old.filter(|_| needs_saving(model)) {
                 model.visit.rename_run(&old, &model.runs.name);
-                model.effects.retain(|effect| *effect != Effect::KeepRun);
+                model.effects.retain(|effect| *effect != Effect::SaveRun);
                 model.effects.push(Effect::RenameRun(old));
             }
         }
-        RunsMsg::Open(name) => {
-            if may_leave(&mut model.runs) {
-                schedule_save(model);
-                model.effects.push(Effect::FetchRun(name));
-            }
-        }
-        RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
-        RunsMsg::Forget(name) => deleting::delete(model, name),
-        RunsMsg::UndoDeletion => model.request_storage(Request::RestoreRun),
-        RunsMsg::Import => model.effects.push(Effect::Import),
-        RunsMsg::SaveAs => model.effects.push(Effect::SaveAs),
-        RunsMsg::Saved(status) => model.runs.said = status,
-        RunsMsg::Export => model.effects.push(Effect::Export),
-        RunsMsg::Tell(form) => match export_trace(model, form) {
+        RunsAction::Delete(name) => deleting::delete(model, name),
+        RunsAction::UndoDeletion => model.request_storage(Request::RestoreRun),
+        RunsAction::Import => model.effects.push(Effect::Import),
+        RunsAction::SaveAs => model.effects.push(Effect::SaveAs),
+        RunsAction::Export => model.effects.push(Effect::Export),
+        RunsAction::ExportTrace(form) => match export_trace(model, form) {
             Ok(download) => model.effects.push(download),
             Err(why) => model.runs.said = why,
         },
-        RunsMsg::ExportHistory => model.effects.push(Effect::ExportHistory),
+        RunsAction::EditDraft(text) => opening::edit_draft(model, text),
+        RunsAction::RestoreDraft { name, text } => opening::restore_draft(model, name, text),
+        RunsAction::Discard => deleting::discard_changes(model),
+        RunsAction::SaveBackup => model.request_storage(Request::SaveBackup),
+        RunsAction::ExportHistory => model.effects.push(Effect::ExportHistory),
     }
 }
 
 /// Returns the download of the whole run in another program's format, or says why there is none.
 fn export_trace(model: &Model, form: Form) -> Result<Effect, String> {
     match export::export(model.run.player.recording(), model.run.latest, form) {
-        Ok(text) => Ok(Effect::HandOver { name: format!("{} {}", model.runs.name, form.file()), text }),
+        Ok(text) => Ok(Effect::Download { name: format!("{} {}", model.runs.name, form.file()), text }),
         Err(refused) => Err(phrase!("open.export.failed", why = refused.to_string()).to_string()),
     }
 }

@@ -3,10 +3,9 @@
 use crate::examples::scenarios::Scenario;
 use crate::examples::{EXAMPLES, Example};
 use crate::model::Model;
+use crate::model::action::{Action, OpenAction};
 use crate::model::activity::{Activity, Move, Story};
-use crate::model::msg::Msg;
 use crate::model::notice::Notice;
-use crate::model::runs::RunsMsg;
 use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
 use crate::recording::{Player, Recording};
@@ -28,10 +27,11 @@ pub fn open(model: &mut Model, id: &str) -> bool {
             "" => phrase!("scenarios.unnamed").text().into(),
             id => phrase!("scenarios.unknown", id = text::cut(id, MAX_SHOWN_ID_LENGTH)).to_string(),
         };
-        model.notice = Some(Notice::new(text, phrase!("scenarios.all").text(), Msg::Show(Dialog::Scenarios)));
+        model.notice =
+            Some(Notice::new(text, phrase!("scenarios.all").text(), Action::Show(Dialog::Scenarios)));
         return false;
     };
-    let has_opened = !assignment::forbids(model, &Msg::Runs(RunsMsg::Scenario(scenario.id)))
+    let has_opened = !assignment::forbids(model, &Action::Open(OpenAction::Scenario(scenario.id)))
         && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
     if has_opened {
         model.run.playback.choose_slowdown(scenario.slowdown);

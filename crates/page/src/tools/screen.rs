@@ -7,17 +7,17 @@ use std::rc::Rc;
 use crate::activities::lesson;
 use crate::base::selection::Selection;
 use crate::model::Model;
+use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
 use crate::model::compare_runs::RunComparison;
 use crate::model::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
-use crate::model::lesson::LessonMsg;
+use crate::model::lesson::LessonAction;
 use crate::model::lesson::LessonState;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::press::Focus;
 use crate::model::puzzles::Mode;
 use crate::model::run::Run;
 use crate::model::runs::Runs;
 use crate::model::screen::TextSize;
-use crate::model::stage::StageMsg;
 use crate::model::time::playback::Pause;
 use crate::run::autosave;
 use crate::time::notes;
@@ -223,14 +223,14 @@ pub fn toggle_paper_words(model: &mut Model) {
     let screen = &mut model.screen;
     (screen.wants_paper_words, screen.overrules_lessons) = (Some(wants), !wants && is_chosen);
     screen.dialog = None;
-    model.effects.push(Effect::KeepLook);
+    model.effects.push(Effect::SavePreferences);
 }
 
 /// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
 pub fn set_text_size(model: &mut Model, size: TextSize) {
     if model.screen.present {
         model.screen.text_size = size;
-        model.effects.extend([Effect::Paint, Effect::KeepLook]);
+        model.effects.extend([Effect::Paint, Effect::SavePreferences]);
     }
 }
 
@@ -244,21 +244,21 @@ pub fn change_theme(screen: &mut Screen, errands: &mut Vec<Effect>) {
 /// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
 /// and last the presenter view. Escape never leaves a lesson, because that would lose work.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn message_for_escape(model: &Model, focus: Focus) -> Msg {
+pub fn message_for_escape(model: &Model, focus: Focus) -> Action {
     let screen = &model.screen;
     let is_typing = focus == Focus::Text || model.run.stage.mistake.is_some();
     if model.run.stage.skip.is_some() {
-        Msg::Stage(StageMsg::StopSkip)
+        Action::Time(TimeAction::StopSkip)
     } else if screen.sheet().is_some() || is_typing || model.has_menu() || screen.parting {
-        Msg::Escape
+        Action::Escape
     } else if screen.tool().is_some() && !model.shows_puzzles() {
-        Msg::Stage(StageMsg::CloseDialog)
+        Action::Tool(ToolAction::Close)
     } else if model.lesson.aside.is_some() && model.lesson.link.is_some() {
-        Msg::Learn(LessonMsg::CloseAside)
+        Action::Lesson(LessonAction::CloseAside)
     } else if screen.present && !screen.embedded && model.run.selection.is_none() {
-        Msg::Present
+        Action::Page(PageAction::Present)
     } else {
-        Msg::Escape
+        Action::Escape
     }
 }
 
@@ -278,7 +278,7 @@ pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &
 /// Applies and saves the user's preferences.
 pub fn apply_preferences(screen: &mut Screen, errands: &mut Vec<Effect>, look: Preferences) {
     screen.look = look;
-    errands.extend([Effect::Paint, Effect::KeepLook]);
+    errands.extend([Effect::Paint, Effect::SavePreferences]);
 }
 
 /// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.

@@ -1,7 +1,5 @@
 //! Creates and opens links that contain a whole run.
 
-use std::rc::Rc;
-
 use crate::activities::decide;
 use crate::activities::lesson::preview;
 use crate::activities::lesson::subject;
@@ -11,7 +9,7 @@ use crate::model::Model;
 use crate::model::activity::Move;
 use crate::model::figure_2;
 use crate::model::layout::Shelf;
-use crate::model::lesson::LessonMsg;
+use crate::model::lesson::LessonAction;
 use crate::model::lesson::link::Link as Goal;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
@@ -36,41 +34,37 @@ use crate::tools::screen;
 use crate::tools::script_link::{self, ScriptLink};
 use crate::words::language::{phrase, translate};
 
-use crate::model::sharing::{ShareMsg, Sharing};
+use crate::model::sharing::{ShareAction, Sharing};
 
 /// Applies a user action to the Share dialog.
-pub fn update(model: &mut Model, share: ShareMsg) {
+pub fn update(model: &mut Model, share: ShareAction) {
     match share {
-        ShareMsg::Show => show_dialog(model, Locks::default()),
-        ShareMsg::ShowWith(choice) => {
+        ShareAction::Show => show_dialog(model, Locks::default()),
+        ShareAction::ShowWith(choice) => {
             show_dialog(model, Locks::default());
             model.sharing.switch(choice);
             update_link(model);
         }
-        ShareMsg::Switch(choice) => {
+        ShareAction::Switch(choice) => {
             model.sharing.switch(choice);
             update_link(model);
         }
-        ShareMsg::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
-        ShareMsg::OfLesson(of_lesson) => {
+        ShareAction::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
+        ShareAction::OfLesson(of_lesson) => {
             model.sharing.of_lesson = of_lesson;
             update_link(model);
         }
-        ShareMsg::Lock(lock) => {
+        ShareAction::Lock(lock) => {
             model.sharing.options.locks.toggle(lock);
             update_link(model);
         }
-        ShareMsg::Copy => model.effects.push(copy(&model.sharing, None)),
-        ShareMsg::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
-        ShareMsg::CopySnippet => model.effects.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
-        ShareMsg::SaveLesson => {
+        ShareAction::Copy => model.effects.push(copy(&model.sharing, None)),
+        ShareAction::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
+        ShareAction::CopySnippet => model.effects.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
+        ShareAction::SaveLesson => {
             let name = format!("{}.txt", model.lesson.link.as_ref().map_or("lesson", |link| &link.file));
-            model.effects.push(Effect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
+            model.effects.push(Effect::Download { name, text: model.sharing.fragment.clone() + "\n" });
         }
-        ShareMsg::Copied(done) if model.lesson.at.copy_status == Some("") => {
-            Rc::make_mut(&mut model.lesson).at.copy_status = Some(describe_copy(done))
-        }
-        ShareMsg::Copied(done) => model.sharing.said = describe_copy(done).into(),
     }
 }
 
@@ -198,10 +192,10 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         Target::Live => live::open(model),
         Target::LessonList => {
             model.go(Move::Home);
-            lesson::update(model, LessonMsg::Show);
+            lesson::update(model, LessonAction::Show);
         }
-        Target::DailyChallenge => lesson::update(model, LessonMsg::OpenDaily),
-        Target::Verify(code) => lesson::update(model, LessonMsg::ShowResults(code)),
+        Target::DailyChallenge => lesson::update(model, LessonAction::OpenDaily),
+        Target::Verify(code) => lesson::update(model, LessonAction::ShowResults(code)),
         Target::Logs(table) => puzzles::open_table(model, &table),
         Target::Puzzle(number) => puzzles::open_puzzle(model, number),
         Target::Figure2(id) => screen::open_library(model, figure_2::find_shelf(&id)),

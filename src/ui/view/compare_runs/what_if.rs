@@ -6,9 +6,9 @@ use yew::prelude::*;
 use crate::recording::link::locks::Lock;
 use crate::ui::state::first_screen::stage::menu;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::compare_runs::{RunComparison, WhatIfMsg};
+use crate::ui::state::model::action::{Action, Command, RingAction, StoryAction};
+use crate::ui::state::model::compare_runs::{RunComparison, WhatIfAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::stage::menu::PressMenu;
@@ -20,7 +20,7 @@ pub(crate) fn draw_bar(model: &Model, send: &Callback<Msg>) -> Html {
     let actions = both.what_if.as_ref().map_or(0, |what_if| what_if.actions.len());
     html! {
         <>
-            if actions > 0 { { button("btn", phrase!("compare.resume").text(), Msg::Stage(StageMsg::ResumeStory), send) } }
+            if actions > 0 { { button("btn", phrase!("compare.resume").text(), Action::Story(StoryAction::Resume), send) } }
             if !model.locks.has(Lock::Console) { <CommandField {actions} send={send.clone()} /> }
             if !both.refusal.is_empty() { <p role="alert">{ sentence(&both.refusal) }</p> }
         </>
@@ -51,7 +51,7 @@ fn CommandField(FieldProps { actions, send }: &FieldProps) -> Html {
     let typed = field.clone();
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        WhatIfMsg::Submit(typed.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default()).wrap()
+        WhatIfAction::Submit(typed.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default()).into()
     });
     let label = phrase!("compare.command").text();
     html! {
@@ -67,10 +67,12 @@ pub(super) fn draw_menu(both: &RunComparison, send: &Callback<Msg>) -> Option<Ht
     let cluster = &both.players[pressed.side].checked().cluster;
     let menu = menu::of_part(cluster, pressed.subject)?;
     let send = send.reform(move |msg| match msg {
-        Msg::Stage(StageMsg::Run(lines)) => WhatIfMsg::Run(pressed.side, lines).wrap(),
-        Msg::Stage(StageMsg::ExpandMenu(expands)) => WhatIfMsg::ExpandMenu(expands).wrap(),
+        Msg::Action(Action::Command(Command::Run(lines))) => WhatIfAction::Run(pressed.side, lines).into(),
+        Msg::Action(Action::Ring(RingAction::ExpandMenu(expands))) => {
+            WhatIfAction::ExpandMenu(expands).into()
+        }
         // The menu's only other button closes it.
-        _ => WhatIfMsg::CloseMenu.wrap(),
+        _ => WhatIfAction::CloseMenu.into(),
     });
     Some(
         html! { <PressMenu {menu} servers={cluster.machines.len()} is_expanded={pressed.is_expanded} side={pressed.side} {send} /> },

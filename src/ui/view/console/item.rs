@@ -12,8 +12,8 @@ use yew::prelude::*;
 use crate::store::shown;
 use crate::ui::draw::glyph::client::fit_words;
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::model::action::{Action, Command, SeekAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::transcript::{Answer, Content, Item, ItemKey};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{sentence, transcript_line, typed_line};
@@ -76,7 +76,7 @@ pub(super) fn ItemView(Props { item, place, send }: &Props) -> Html {
             if item.is_later { <small class="not-yet">{ phrase!("console.later").text() }</small> }
             if let Some(moment) = item.moment {
                 <button class="go-back" title={label} aria-label={label} aria-describedby={element_id(item.key)} tabindex={if place.is_tab_stop { "0" } else { "-1" }}
-                    onclick={send_on_click(Msg::GoTo(moment), send)}>{ OutlineIcon::REWIND.view() }</button>
+                    onclick={send_on_click(Action::Seek(SeekAction::GoTo(moment)), send)}>{ OutlineIcon::REWIND.view() }</button>
             }
         </div>
     }
@@ -146,14 +146,16 @@ pub(crate) fn draw_detail(Answer { result, detail, obstacle, .. }: &Answer) -> H
 pub(crate) fn draw_offer(answer: &Answer, is_newest: bool, send: &Callback<Msg>) -> Html {
     let Some((label, msg)) = &answer.offer else { return Html::default() };
     let label = match msg {
-        StageMsg::Run(line) if line == label && !is_newest => return Html::default(),
-        StageMsg::Run(line) if line == label => fit_words(&shown::line(label), MAX_OFFER_LETTERS),
+        Action::Command(Command::Run(line)) if line == label && !is_newest => return Html::default(),
+        Action::Command(Command::Run(line)) if line == label => {
+            fit_words(&shown::line(label), MAX_OFFER_LETTERS)
+        }
         _ => label.clone(),
     };
     html! {
         <>
-            if let Some(msg) = &answer.send_now { { button("offer", phrase!("result.send_now").text(), Msg::Stage(msg.clone()), send) } }
-            { button("offer", &label, Msg::Stage(msg.clone()), send) }
+            if let Some(msg) = &answer.send_now { { button("offer", phrase!("result.send_now").text(), msg.clone(), send) } }
+            { button("offer", &label, msg.clone(), send) }
         </>
     }
 }

@@ -9,6 +9,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::is_for_input_method;
 use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::msg::Msg;
@@ -24,7 +25,7 @@ pub fn suggestion_list(console: &ConsoleState, send: &Callback<Msg>) -> Html {
         return html! { <ul key="offers" class="offers" id="offers" role="listbox" aria-label={phrase!("line.completions").text()} hidden=true></ul> };
     }
     let offer = |(index, word): (usize, &String)| {
-        let take = send.reform(move |_: MouseEvent| Msg::Edit(Edit::Take(index)));
+        let take = send.reform(move |_: MouseEvent| Edit::Take(index).into());
         let chosen = (console.offers.chosen == Some(index)).to_string();
         html! { <li key={index} id={format!("offer-{index}")} role="option" aria-selected={chosen} onclick={take}>{ word }</li> }
     };
@@ -77,7 +78,7 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
     });
     let oninput = send.reform(|event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
-        Msg::Edit(Edit::Type(field.value()))
+        Edit::Type(field.value()).into()
     });
     let onkeydown = {
         let (send, offered, submits) = (send.clone(), props.offered, props.chosen.is_none());
@@ -85,14 +86,14 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
             if let Some(edit) = edit_for_key(&event, offered) {
                 event.prevent_default();
                 // A key that is held down would submit its line, and then skip to the answer.
-                if edit == Edit::Enter && event.repeat() {
+                if edit == Command::Enter.into() && event.repeat() {
                     return;
                 }
                 // Clear the field now, because a fast typist may continue before the next render.
-                if edit == Edit::Enter && submits {
+                if edit == Command::Enter.into() && submits {
                     event.target_unchecked_into::<HtmlTextAreaElement>().set_value("");
                 }
-                send.emit(Msg::Edit(edit));
+                send.emit(edit.into());
             }
         })
     };
@@ -101,7 +102,7 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
         Callback::from(move |event: Event| {
             if let Some(script) = pasted_script(&event) {
                 event.prevent_default();
-                send.emit(Msg::Edit(Edit::Paste(script)));
+                send.emit(Command::Paste(script).into());
             }
         })
     };
@@ -115,18 +116,18 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
 
 /// Maps a key to an edit, or returns `None` to leave it to the browser: Tab on an empty line moves the focus,
 /// and arrows in a multi-line script move the cursor.
-fn edit_for_key(event: &KeyboardEvent, offered: bool) -> Option<Edit> {
+fn edit_for_key(event: &KeyboardEvent, offered: bool) -> Option<Action> {
     let field: HtmlTextAreaElement = event.target_unchecked_into();
     let text = field.value();
     let (plain, script) = (!event.shift_key() && !event.ctrl_key() && !event.meta_key(), text.contains('\n'));
     Some(match event.key().as_str() {
         _ if is_for_input_method(event) => return None,
-        "r" if event.ctrl_key() && !event.meta_key() => Edit::Search,
-        "Enter" if plain => Edit::Enter,
-        "ArrowUp" if plain && !script => Edit::Walk(Direction::Back),
-        "ArrowDown" if plain && !script => Edit::Walk(Direction::Onward),
-        "Tab" if plain && (offered || !text.trim().is_empty()) => Edit::Complete,
-        "Escape" if offered => Edit::Close,
+        "r" if event.ctrl_key() && !event.meta_key() => Edit::Search.into(),
+        "Enter" if plain => Command::Enter.into(),
+        "ArrowUp" if plain && !script => Edit::Walk(Direction::Back).into(),
+        "ArrowDown" if plain && !script => Edit::Walk(Direction::Onward).into(),
+        "Tab" if plain && (offered || !text.trim().is_empty()) => Edit::Complete.into(),
+        "Escape" if offered => Edit::Close.into(),
         _ => return None,
     })
 }

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use super::{words, wrap};
+use super::words;
 use crate::decide::{Mastery, MixUp, Skill, Topic};
-use crate::ui::state::model::decide::{PracticeMsg, Source};
+use crate::ui::state::model::decide::{PracticeAction, Source};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::figure_2;
@@ -58,7 +58,7 @@ pub(crate) fn list(mastery: &Mastery, send: &Callback<Msg>) -> Html {
 
 fn row(skill: Skill, mastery: &Mastery, send: &Callback<Msg>) -> Html {
     let topics: Vec<Topic> = skill.topics().collect();
-    let onclick = send_on_click(wrap(PracticeMsg::Start(Some(skill))), send);
+    let onclick = send_on_click(PracticeAction::Start(Some(skill)).into(), send);
     html! { <li><button {onclick}><b>{ name(skill).text() }</b>{ " " }{ status(&topics, mastery) }</button></li> }
 }
 
@@ -98,7 +98,7 @@ pub(crate) fn advice(mastery: &Mastery, send: &Callback<Msg>) -> Html {
             }
             <p class="diagnosis-buttons">
                 if let Some(skill) = weakest {
-                    { button("btn", &phrase!("practice.next", skill = name(skill)).to_string(), wrap(PracticeMsg::Start(Some(skill))), send) }
+                    { button("btn", &phrase!("practice.next", skill = name(skill)).to_string(), PracticeAction::Start(Some(skill)).into(), send) }
                 }
                 { figure_2::invitation(send) }
             </p>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::{heading, on_press, press, skills, value, words};
 use crate::decide::{Bank, Mastery};
-use crate::ui::state::model::decide::{Asked, PracticeMsg, Round};
+use crate::ui::state::model::decide::{Asked, PracticeAction, Round};
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 
@@ -31,7 +31,7 @@ pub(super) fn view(round: &Round, bank: &Bank, mastery: Option<&Mastery>, send: 
             </div>
             <div class="case-side">
                 { for mastery.map(|mastery| skills::advice(mastery, send)) }
-                <div class="case-buttons">{ press(&phrase!("decide.more"), true, PracticeMsg::Next, send) }</div>
+                <div class="case-buttons">{ press(&phrase!("decide.more"), true, PracticeAction::Next, send) }</div>
             </div>
         </>
     }
@@ -50,7 +50,7 @@ fn missed_case(position: usize, asked: Asked, bank: &Bank, send: &Callback<Msg>)
     };
     Some(html! {
         <li>
-            <button data-missed={case.number.to_string()} onclick={on_press(PracticeMsg::Reopen(position), send)}>
+            <button data-missed={case.number.to_string()} onclick={on_press(PracticeAction::Reopen(position), send)}>
                 <u>{ phrase!("decide.case", n = case.number).to_string() }</u>{ " " }{ question.to_string() }{ " " }
                 <small>{ remark.to_string() }</small>
             </button>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::{heading, on_press};
 use crate::decide::{Decision, SENDER, ValueQuestion, Variable};
 use crate::raft::Message;
-use crate::ui::state::model::decide::{Given, PracticeMsg};
+use crate::ui::state::model::decide::{Given, PracticeAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::figure_2;
 use crate::words::language::{Phrase, phrase};
@@ -27,7 +27,7 @@ pub(super) fn ask(question: ValueQuestion) -> Phrase {
 /// Draws the question, with a button for each number.
 pub(super) fn question(question: ValueQuestion, first_answer: &Phrase, send: &Callback<Msg>) -> Html {
     let choice = |value: u64| {
-        html! { <button class="btn" data-value={value.to_string()} onclick={on_press(PracticeMsg::Value(value), send)}>{ value }</button> }
+        html! { <button class="btn" data-value={value.to_string()} onclick={on_press(PracticeAction::Value(value), send)}>{ value }</button> }
     };
     html! {
         <div class="case-side">

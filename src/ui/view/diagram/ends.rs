@@ -19,6 +19,7 @@ use crate::ui::draw::geometry::{Point, Scale};
 use crate::ui::draw::glyph::server::{ServerMark, StateMark, named_disc};
 use crate::ui::draw::glyph::{px, timer};
 use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, children, use_motion};
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::time::room::Room;
 use crate::ui::view::ring::scene::{Scene, TimerMark};
@@ -112,13 +113,14 @@ fn use_timers(timers: &Rc<Vec<TimerMark>>, place: &dyn Fn(ServerId) -> Point, sc
 /// Draws the invisible button over a disc. A press selects the server, and a double press crashes or starts it.
 fn button(mark: &ServerMark, at: Point, side: f64, is_chosen: bool, send: &Callback<Msg>) -> Html {
     let (id, is_down) = (mark.id, mark.state == StateMark::Crashed);
-    let onclick = send.reform(move |_| Msg::Select(Some(Selection::Server(id))));
+    let onclick = send.reform(move |_| Action::Select(Some(Selection::Server(id))).into());
     let oncontextmenu = send.reform(move |event: MouseEvent| {
         event.prevent_default();
-        Msg::Select(Some(Selection::Server(id)))
+        Action::Select(Some(Selection::Server(id))).into()
     });
-    let ondblclick =
-        send.reform(move |_| Msg::Say(if is_down { Statement::Start(id) } else { Statement::Kill(id) }));
+    let ondblclick = send.reform(move |_| {
+        Command::Say(if is_down { Statement::Start(id) } else { Statement::Kill(id) }).into()
+    });
     html! {
         <foreignObject key={id.0} x={px(at.x - side / 2.0)} y={px(at.y - side / 2.0)} width={px(side)} height={px(side)}>
             <button xmlns={XHTML_NAMESPACE} class="hit" aria-label={mark.name.clone()} aria-pressed={is_chosen.to_string()} {onclick} {ondblclick} {oncontextmenu}
@@ -133,5 +135,8 @@ fn select_entry(event: MouseEvent) -> Option<Msg> {
     let entry = event.target()?.dyn_into::<Element>().ok()?.closest("[data-entry]").ok()??;
     let name = entry.get_attribute("data-entry")?;
     let (server, index) = name.strip_prefix('S')?.split_once(':')?;
-    Some(Msg::Select(Some(Selection::Entry(ServerId(server.parse().ok()?), Index(index.parse().ok()?)))))
+    Some(
+        Action::Select(Some(Selection::Entry(ServerId(server.parse().ok()?), Index(index.parse().ok()?))))
+            .into(),
+    )
 }

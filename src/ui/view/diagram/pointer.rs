@@ -6,6 +6,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Props, forward};
+use crate::ui::state::model::action::HistoryAction;
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 
 pub(super) struct Handlers {
@@ -39,21 +41,33 @@ pub(super) fn use_handlers(props: &Props) -> Handlers {
         // A failed capture is harmless: the drag then ends at the element's edge.
         let _ = find_picture(&event)?.set_pointer_capture(event.pointer_id());
         let (x, y) = point(&event);
-        (event.button() == 0).then_some(Msg::Grab { x, y })
+        (event.button() == 0).then_some(Msg::Input(Input::PointerDown { x, y }))
     });
     let moved = send.reform(move |event: PointerEvent| {
         let (x, y) = point(&event);
-        if event.buttons() & 1 == 1 { Msg::Drag(x) } else { Msg::Hover { x, y } }
+        if event.buttons() & 1 == 1 {
+            Msg::Input(Input::PointerMove(x))
+        } else {
+            Msg::Input(Input::Hover { x, y })
+        }
     });
-    let up = send
-        .reform(|event: PointerEvent| if event.type_() == "pointercancel" { Msg::Leave } else { Msg::LetGo });
+    let up = send.reform(|event: PointerEvent| {
+        if event.type_() == "pointercancel" {
+            Msg::Input(Input::PointerCancel)
+        } else {
+            Msg::Input(Input::PointerUp)
+        }
+    });
     let touch = forward(send, move |event: TouchEvent| {
         let touches = event.touches();
         let (Some(one), Some(other), 2) = (touches.get(0), touches.get(1), touches.length()) else {
             return None;
         };
         let [one, other] = [one, other].map(|it| locate(&event, (it.client_x(), it.client_y()), is_upright));
-        Some(Msg::Pinch { apart: (other.0 - one.0).hypot(other.1 - one.1), x: one.0.midpoint(other.0) })
+        Some(Msg::Input(Input::Pinch {
+            apart: (other.0 - one.0).hypot(other.1 - one.1),
+            x: one.0.midpoint(other.0),
+        }))
     });
     // In an embed, the wheel scrolls the article unless Ctrl is held. Likewise, it scrolls rows that don't all fit.
     let wheel = forward(send, move |event: WheelEvent| {
@@ -61,7 +75,7 @@ pub(super) fn use_handlers(props: &Props) -> Handlers {
         let message = (!scrolls || event.ctrl_key()).then(|| read_wheel(&event, point(&event).0, is_upright));
         message.inspect(|_| event.prevent_default())
     });
-    Handlers { down, moved, up, left: send.reform(|_| Msg::PointAt(None)), touch, wheel }
+    Handlers { down, moved, up, left: send.reform(|_| Input::PointAt(None).into()), touch, wheel }
 }
 
 /// Returns whether the wheel moves up or down over a History that is too low for its rows.
@@ -77,9 +91,9 @@ fn scrolls_rows(event: &WheelEvent) -> bool {
 fn read_wheel(event: &WheelEvent, x: f64, is_upright: bool) -> Msg {
     let (dx, dy) = (event.delta_x(), event.delta_y());
     if !event.ctrl_key() && (event.shift_key() || is_upright || dx.abs() > dy.abs()) {
-        return Msg::Pan(if dx.abs() > dy.abs() { dx } else { dy });
+        return HistoryAction::Pan(if dx.abs() > dy.abs() { dx } else { dy }).into();
     }
     // A touchpad pinch arrives as a wheel event with Ctrl and smaller deltas.
     let dy = if event.ctrl_key() { 5.0 * dy } else { dy };
-    Msg::Zoom { factor: (dy * 0.002).clamp(-0.7, 0.7).exp(), x: Some(x) }
+    HistoryAction::Zoom { factor: (dy * 0.002).clamp(-0.7, 0.7).exp(), x: Some(x) }.into()
 }

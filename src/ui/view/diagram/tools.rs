@@ -7,10 +7,10 @@ use crate::diagram::{Entry, Level};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, HistoryAction, SeekAction, ToolAction};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::place::SeekTarget;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::time::scrubbing::open_target;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::stage::{move_focus_with_arrows, tab_index};
@@ -23,12 +23,12 @@ const MAX_LINES: usize = 200;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(level: Level, send: &Callback<Msg>) -> Html {
     let zoom = |factor: f64, name: &'static str, sign: char, limit: Level| {
-        let onclick = send_on_click(Msg::Zoom { factor, x: None }, send);
+        let onclick = send_on_click(Action::History(HistoryAction::Zoom { factor, x: None }), send);
         html! { <button class="btn plain square" aria-label={name} title={name} aria-disabled={(level == limit).then_some("true")} {onclick}>{ sign }</button> }
     };
     html! {
         <div class="history-tools">
-            { button("btn plain", phrase!("history.list").text(), Msg::Stage(StageMsg::OpenSection(Section::InSight)), send) }
+            { button("btn plain", phrase!("history.list").text(), Action::Tool(ToolAction::OpenSection(Section::InSight)), send) }
             { zoom(2.0, phrase!("history.less").text(), '−', Level::Terms) }
             <output>{ name_level(level) }</output>
             { zoom(0.5, phrase!("history.more").text(), '+', Level::Messages) }
@@ -55,8 +55,8 @@ pub(crate) fn events_in_sight(model: &Model, send: &Callback<Msg>) -> Html {
 fn line(nth: usize, Entry { at, words, target, .. }: Entry, send: &Callback<Msg>) -> Html {
     let ((event, selection), send) = (open_target(target), send.clone());
     let onclick = move |_| {
-        event.into_iter().for_each(|event| send.emit(Msg::GoTo(SeekTarget::Event(event))));
-        send.emit(Msg::Select(Some(selection)));
+        event.into_iter().for_each(|event| send.emit(SeekAction::GoTo(SeekTarget::Event(event)).into()));
+        send.emit(Action::Select(Some(selection)).into());
     };
     html! { <li><button tabindex={tab_index(nth)} {onclick}><time>{ clock::seconds(at) }</time>{ " " }<span>{ words }</span></button></li> }
 }
@@ -75,5 +75,5 @@ fn name_level(level: Level) -> &'static str {
 /// Draws the button that scrolls back to a playhead that is out of sight.
 pub(super) fn show_playhead_button((side, fraction): (Direction, f64), send: &Callback<Msg>) -> Html {
     let class = classes!("btn", "way-back", (side == Direction::Onward).then_some("onward"));
-    html! { <button {class} onclick={send_on_click(Msg::LookAt(fraction), send)}>{ phrase!("history.show_playhead").text() }</button> }
+    html! { <button {class} onclick={send_on_click(Action::History(HistoryAction::LookAt(fraction)), send)}>{ phrase!("history.show_playhead").text() }</button> }
 }

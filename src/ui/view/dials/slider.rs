@@ -8,6 +8,7 @@ use crate::raft::Micros;
 use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
+use crate::ui::state::model::action::Command;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::dials::{help_text, name_setting};
 use crate::ui::view::open_task::use_open_task;
@@ -175,7 +176,7 @@ impl EndControls<'_> {
             preview.set(None);
             let (low, high) = move_end(set, end, to);
             if let Some(setting) = info.with_bounds(low, high) {
-                send.emit(Msg::Say(Statement::Set(vec![setting])));
+                send.emit(Command::Say(Statement::Set(vec![setting])).into());
             }
         })
     }

@@ -8,6 +8,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::{LinkSettings, Setting};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::moment::Moment;
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
@@ -107,7 +108,7 @@ fn to_settings(settings: &LinkSettings) -> [Setting; 3] {
 
 fn controls(cluster: &Cluster, ends: Ends, task: &OpenTask, send: &Callback<Msg>) -> Html {
     let button = |label: &'static str, title: &str, statement: Statement| {
-        html! { <StatementButton key={label} class="btn" title={title.to_string()} msg={Msg::Say(statement)} send={send.clone()}>{ label }</StatementButton> }
+        html! { <StatementButton key={label} class="btn" title={title.to_string()} msg={Action::Command(Command::Say(statement))} send={send.clone()}>{ label }</StatementButton> }
     };
     let cut = cluster.network.is_cut(ends.from, ends.to);
     let cut = match cut {
@@ -126,7 +127,7 @@ fn controls(cluster: &Cluster, ends: Ends, task: &OpenTask, send: &Callback<Msg>
     let may_set = task.allows(&defaults);
     let typed = send.reform(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        Msg::Try(format!("link {ends} {}", field.value().trim()))
+        Command::Try(format!("link {ends} {}", field.value().trim())).into()
     });
     html! {
         <>

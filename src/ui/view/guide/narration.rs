@@ -19,16 +19,18 @@ const PAGE_OVERLAP: i32 = 26;
 const MAX_STRAY_PRESS_DELAY: f64 = 500.0;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct Props<M: PartialEq> {
+pub(crate) struct Props<M: PartialEq, S: PartialEq> {
     pub stops: Stops<M>,
     /// The label of *Next* while a part of the text is unread.
     pub read_on: &'static str,
     pub children: Html,
-    pub send: Callback<M>,
+    pub send: Callback<S>,
 }
 
 #[component]
-pub(crate) fn Narration<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
+pub(crate) fn Narration<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'static>(
+    props: &Props<M, S>,
+) -> Html {
     let Props { stops, read_on, children, send } = props;
     let (window, window_size) = use_measure();
     let (text, text_size) = use_measure();
@@ -124,18 +126,18 @@ fn turn_page(window: &Element) {
     );
 }
 
-pub(crate) fn on_press<M: Clone + 'static>(
+pub(crate) fn on_press<M: Clone + 'static, S: From<M> + 'static>(
     control: &Control<M>,
-    send: &Callback<M>,
+    send: &Callback<S>,
 ) -> Option<Callback<MouseEvent>> {
     let msg = control.msg.clone()?;
-    Some(send.reform(move |_| msg.clone()))
+    Some(send.reform(move |_| msg.clone().into()))
 }
 
-pub(crate) fn draw_control<M: Clone + 'static>(
+pub(crate) fn draw_control<M: Clone + 'static, S: From<M> + 'static>(
     class: &'static str,
     control: &Control<M>,
-    send: &Callback<M>,
+    send: &Callback<S>,
 ) -> Html {
     draw_button(class, control.label, on_press(control, send))
 }

@@ -12,7 +12,7 @@ use crate::words::language::phrase;
 pub(crate) const CURRENT_STOP_ID: &str = "current-stop";
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct Props<M: PartialEq> {
+pub(crate) struct Props<M: PartialEq, S: PartialEq> {
     pub stops: Stops<M>,
     /// The items of a lecture, of which the current one unfolds to `stops`; empty outside a lecture.
     #[prop_or_default]
@@ -31,11 +31,13 @@ pub(crate) struct Props<M: PartialEq> {
     /// If set, the list opens by itself, and this message is then sent.
     #[prop_or_default]
     pub opening: Option<M>,
-    pub send: Callback<M>,
+    pub send: Callback<S>,
 }
 
 #[component]
-pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
+pub(crate) fn Place<M: Clone + PartialEq + 'static, S: From<M> + PartialEq + 'static>(
+    props: &Props<M, S>,
+) -> Html {
     let Props { stops, items, topics, destination, detour, own_list, opening, send } = props;
     let is_open = use_popover(".place");
     use_effect_with(*is_open, |is_open| {
@@ -48,7 +50,7 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
     use_effect_with(opening.clone(), move |opening| {
         if let Some(msg) = opening {
             setter.set(true);
-            report.emit(msg.clone());
+            report.emit(msg.clone().into());
         }
     });
     let setter = is_open.setter();
@@ -86,10 +88,10 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
 }
 
 /// Draws the arrow that leads back. A narrow bar shows `destination` instead of the control's label.
-pub(super) fn way_back<M: Clone + 'static>(
+pub(super) fn way_back<M: Clone + 'static, S: From<M> + 'static>(
     leave: &Control<M>,
     destination: &'static str,
-    send: &Callback<M>,
+    send: &Callback<S>,
 ) -> Html {
     let onclick = on_press(leave, send);
     html! {
@@ -99,11 +101,11 @@ pub(super) fn way_back<M: Clone + 'static>(
     }
 }
 
-fn draw_list<M: Clone + 'static>(
+fn draw_list<M: Clone + 'static, S: From<M> + 'static>(
     items: &[Stop<M>],
     topics: &[(usize, String)],
     stops: &[Stop<M>],
-    send: &Callback<M>,
+    send: &Callback<S>,
 ) -> Html {
     let inner = html! { <ol>{ for stops.iter().map(|stop| draw_stop(stop, None, send)) }</ol> };
     if items.is_empty() {
@@ -120,12 +122,16 @@ fn draw_list<M: Clone + 'static>(
 }
 
 /// Draws a stop, or an item with the list of its own stops.
-fn draw_stop<M: Clone + 'static>(stop: &Stop<M>, inner: Option<Html>, send: &Callback<M>) -> Html {
+fn draw_stop<M: Clone + 'static, S: From<M> + 'static>(
+    stop: &Stop<M>,
+    inner: Option<Html>,
+    send: &Callback<S>,
+) -> Html {
     let (sign, words) = stop.result;
     let msg = stop.open.clone();
     html! {
         <li>
-            <button id={(stop.is_current && inner.is_none()).then_some(CURRENT_STOP_ID)} aria-current={stop.is_current.then_some("step")} onclick={send.reform(move |_| msg.clone())}>
+            <button id={(stop.is_current && inner.is_none()).then_some(CURRENT_STOP_ID)} aria-current={stop.is_current.then_some("step")} onclick={send.reform(move |_| msg.clone().into())}>
                 <span>{ &stop.title }</span><i aria-hidden="true">{ sign }</i><span class="out-of-sight">{ words }</span>
             </button>
             { for inner }

@@ -7,6 +7,7 @@ use crate::script::settings::SettingInfo;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
@@ -27,7 +28,7 @@ pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
                 <ul class="sayings">{ for suggestions(cluster, a, b).into_iter().map(|line| suggestion_button(line, send)) }</ul>
                 <p>{ phrase!("links.keys").text() }</p>
             </div>
-            <div class="actions">{ listed_buttons(action_list::of_link(cluster, ends), &send.reform(Msg::Say)) }</div>
+            <div class="actions">{ listed_buttons(action_list::of_link(cluster, ends), &send.reform(|it| Command::Say(it).into())) }</div>
         </>
     }
 }
@@ -101,7 +102,7 @@ fn suggestions(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
 }
 
 fn suggestion_button(line: String, send: &Callback<Msg>) -> Html {
-    let msg = Msg::Try(line.clone());
+    let msg = Action::Command(Command::Try(line.clone()));
     html! { <li key={line.clone()}><StatementButton class="try" {msg} send={send.clone()}>{ line }</StatementButton></li> }
 }
 

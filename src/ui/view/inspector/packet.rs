@@ -9,6 +9,7 @@ use crate::sim::network::Flight;
 use crate::sim::packet::{Body, Packet, all_kinds};
 use crate::ui::base::clock;
 use crate::ui::base::label::entry_label;
+use crate::ui::state::model::action::Command;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
@@ -32,7 +33,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
                 <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
                 <p>{ phrase!("packet.pauses").text() }</p>
             </div>
-            <div class="actions five">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
+            <div class="actions five">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Say(it).into())) }</div>
         </>
     }
 }

@@ -12,6 +12,7 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::Ends;
 use crate::store::{self, Contents, Record, Store};
 use crate::ui::base::selection::Selection;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::faults::machine::clock_and_disk;
 use crate::ui::view::why;
@@ -319,7 +320,7 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
         let (a, b) = (id.into(), (*other).into());
         let cut = cluster.network.is_cut(a, b) || cluster.network.is_cut(b, a);
         let select = Selection::Link(Ends { from: a, to: b, both: true });
-        let press = send.reform(move |_: MouseEvent| Msg::Select(Some(select)));
+        let press = send.reform(move |_: MouseEvent| Action::Select(Some(select)).into());
         let state = if cut { phrase!("links.is_cut") } else { phrase!("menu.works") };
         let name =
             format!("{}, {state}", phrase!("menu.link", one = id.to_string(), other = other.to_string()));

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::msg::Msg;
@@ -21,14 +21,14 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
         LoadState::Failed(why) => (
             "",
             html! {
-                <><p>{ phrase!("lesson.not_loaded", why = translate(why)).to_string() }</p>{ button(send, "", phrase!("lesson.try_again").text(), LessonMsg::Retry) }</>
+                <><p>{ phrase!("lesson.not_loaded", why = translate(why)).to_string() }</p>{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }</>
             },
         ),
         LoadState::Not | LoadState::Coming => {
             ("", html! { <p class="loading">{ phrase!("lesson.loading").text() }</p> })
         }
     };
-    let close = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::CloseAside));
+    let close = send.reform(|_: MouseEvent| LessonAction::CloseAside.into());
     let over = if *list == "glossary" {
         phrase!("lesson.glossary").text()
     } else {

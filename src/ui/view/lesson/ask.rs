@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::lesson::data::{AnswerMethod, Ask, Choice};
 use crate::lesson::html::escape_text;
 use crate::ui::browser::{document, is_for_input_method};
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::place::{AnswerState, StepState};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::guide::narration::read_on;
@@ -36,7 +36,7 @@ pub fn view(ask: &Ask, at: &StepState, send: &Callback<Msg>) -> Html {
             if ask.by == AnswerMethod::Server { <p class="how">{ phrase!("ask.press_server").text() }</p> }
             { answers }
             if at.answer == AnswerState::Open {
-                { button(send, "quiet", phrase!("ask.just_show").text(), LessonMsg::Answer(None)) }
+                { button(send, "quiet", phrase!("ask.just_show").text(), LessonAction::Answer(None)) }
             }
         </div>
     }
@@ -55,14 +55,14 @@ fn picker(at: &StepState, send: &Callback<Msg>) -> Html {
     let is_closed = at.answer != AnswerState::Open;
     let picked = at.picked.clone().unwrap_or_default();
     let toggles = at.servers.iter().map(|&id| {
-        let pick = send.reform(move |_: MouseEvent| Msg::Learn(LessonMsg::Pick(id)));
+        let pick = send.reform(move |_: MouseEvent| LessonAction::Pick(id).into());
         html! {
             <button class="btn" data-pick={id.to_string()} aria-pressed={picked.contains(&id).to_string()} disabled={is_closed} onclick={pick}>
                 { id.to_string() }
             </button>
         }
     });
-    let answer = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::AnswerPicked));
+    let answer = send.reform(|_: MouseEvent| LessonAction::AnswerPicked.into());
     let none = phrase!("ask.answer_none").text();
     let label = if picked.is_empty() && !is_closed { none } else { phrase!("ask.answer").text() };
     html! {
@@ -102,7 +102,7 @@ fn NumberField(props: &NumberFieldProps) -> Html {
         let (field, send) = (field.clone(), props.send.clone());
         Callback::from(move |()| {
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                send.emit(Msg::Learn(LessonMsg::Number(field.value())));
+                send.emit(LessonAction::Number(field.value()).into());
             }
         })
     };
@@ -135,7 +135,7 @@ fn choice_button(choice: &Choice, index: usize, at: &StepState, send: &Callback<
         (None, true) => ("→ ", None),
         _ => ("", None),
     };
-    let predict = send.reform(move |_: MouseEvent| Msg::Learn(LessonMsg::Answer(Some(index))));
+    let predict = send.reform(move |_: MouseEvent| LessonAction::Answer(Some(index)).into());
     let class = classes!("choice", (happened == Some(true)).then_some("came-so"));
     // A disabled button would lose the focus. Presses after the first are ignored anyway.
     let is_open = at.answer == AnswerState::Open;
@@ -157,7 +157,7 @@ pub(super) fn feedback(ask: &Ask, at: &StepState, showing: bool, send: &Callback
                 <div class="asked-again" data-quiet="">{ prose(&ask.html) }</div>
                 { guess_feedback(ask, at, *chosen, happened, send) }
                 { for true_choices(ask, happened).map(|choice| correct_answer_view(ask.by, choice)) }
-                <p class="row">{ button(send, "quiet", phrase!("ask.try_again").text(), LessonMsg::Again) }</p>
+                <p class="row">{ button(send, "quiet", phrase!("ask.try_again").text(), LessonAction::Again) }</p>
             </>
         },
     }
@@ -180,7 +180,7 @@ fn guess_feedback(
         return html! { <p><b>{ phrase!("ask.yes_thats").text() }</b></p> };
     }
     let believed = choice.misconception.clone().map(|name| {
-        button(send, "quiet", phrase!("ask.common_mix").text(), LessonMsg::Explain("misconceptions", name))
+        button(send, "quiet", phrase!("ask.common_mix").text(), LessonAction::Explain("misconceptions", name))
     });
     html! {
         <>

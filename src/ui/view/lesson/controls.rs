@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::sim::statement::Statement;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::model::action::Command;
 use crate::ui::state::model::lesson::place::TaskControl;
 use crate::ui::state::model::msg::Msg;
 
@@ -56,6 +57,7 @@ pub(super) fn TaskControls(Props { controls, children, send }: &Props) -> Html {
 pub(super) fn statement_button(label: &str, statements: &[Statement], send: &Callback<Msg>) -> Html {
     let statements = statements.to_vec();
     let send = send.clone();
-    let run = move |_| statements.iter().for_each(|statement| send.emit(Msg::Say(statement.clone())));
+    let run =
+        move |_| statements.iter().for_each(|statement| send.emit(Command::Say(statement.clone()).into()));
     html! { <button class="btn" onclick={run}>{ label }</button> }
 }

@@ -2,14 +2,15 @@
 
 use yew::prelude::*;
 
+use crate::ui::state::model::action::LeaveAction;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson_preview::{LessonPreview, PreviewMsg};
+use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 
 /// Draws the banner above draft lessons.
 pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
-    let leave = send.reform(|_: MouseEvent| Msg::Draft(PreviewMsg::Leave));
+    let leave = send.reform(|_: MouseEvent| LeaveAction::Drafts.into());
     if drafts.received_link.is_some() {
         return html! {
             <section class="drafts" aria-label={phrase!("course.origin").text()}>

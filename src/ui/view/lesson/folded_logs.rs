@@ -5,8 +5,8 @@ use yew::prelude::*;
 use crate::sim::cluster::Cluster;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::activities::lesson::subject::{LogSummary, summarize_logs};
+use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::phrase;
 
@@ -19,7 +19,7 @@ pub(crate) fn view(cluster: &Cluster, send: &Callback<Msg>) -> Html {
         LogSummary::Different => phrase!("log.folded.different"),
     };
     html! {
-        <button class="folded-logs" aria-expanded="false" onclick={send_on_click(Msg::Stage(StageMsg::UnfoldLogs), send)}>
+        <button class="folded-logs" aria-expanded="false" onclick={send_on_click(Action::Page(PageAction::UnfoldLogs), send)}>
             <b>{ phrase!("log.title").text() }</b>{ " " }<span>{ summary.to_string() }</span>{ OutlineIcon::CHEVRON.view() }
         </button>
     }

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlAnchorElement};
 use yew::prelude::*;
 
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
 
 /// Opens glossary entries in place, and external pages and scenarios in a new tab. The browser handles other links.
@@ -20,7 +20,7 @@ pub fn handle_click(event: &MouseEvent, send: &Callback<Msg>) {
     // The steps of a generated lesson have numbers, and no address.
     if let Some(step) = to.strip_prefix("#lesson=&step=").and_then(|step| step.parse().ok()) {
         event.prevent_default();
-        send.emit(Msg::Learn(LessonMsg::Step(step)));
+        send.emit(LessonAction::Step(step).into());
     }
     let lists = ["glossary", "misconceptions"];
     let word =
@@ -28,6 +28,6 @@ pub fn handle_click(event: &MouseEvent, send: &Callback<Msg>) {
     let is_plain = !event.ctrl_key() && !event.meta_key() && !event.shift_key();
     if let Some((list, name)) = lists.iter().find_map(word).filter(|_| is_plain) {
         event.prevent_default();
-        send.emit(Msg::Learn(LessonMsg::Explain(list, name)));
+        send.emit(LessonAction::Explain(list, name).into());
     }
 }

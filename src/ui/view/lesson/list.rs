@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::model::lecture::LectureMsg;
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lecture::LectureAction;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::data::{Index, IndexEntry};
@@ -28,7 +28,7 @@ pub(crate) fn view(
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("course.lessons_didnt").text() }</h2>
                 <p>{ phrase!("lesson.why", why = translate(why)).to_string() }</p>
-                <p class="row">{ button(send, "primary", phrase!("course.try_again").text(), LessonMsg::Retry) }</p>
+                <p class="row">{ button(send, "primary", phrase!("course.try_again").text(), LessonAction::Retry) }</p>
             </div>
         },
         LoadState::Not | LoadState::Coming => {
@@ -64,7 +64,7 @@ pub(crate) fn teaching(index: &Index, learning: &LessonState, send: &Callback<Ms
     html! {
         <>
             <p class="row">
-                { button(send, "", phrase!("course.check_result").text(), LessonMsg::ShowResults(None)) }
+                { button(send, "", phrase!("course.check_result").text(), LessonAction::ShowResults(None)) }
                 if has_plans(index) { <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a> }
             </p>
             { for PLANS.iter().filter(|_| has_plans(index)).map(|(minutes, _)| plan(*minutes, send)) }
@@ -90,7 +90,7 @@ pub(crate) fn plans(index: &Index, _: &LessonState, send: &Callback<Msg>) -> Htm
 }
 
 fn plan(minutes: u8, send: &Callback<Msg>) -> Html {
-    let copy = send.reform(move |_: MouseEvent| LectureMsg::CopyPlan(minutes).wrap());
+    let copy = send.reform(move |_: MouseEvent| LectureAction::CopyPlan(minutes).into());
     html! {
         <p class="row" role="group" aria-label={phrase!("desk.plan", n = u32::from(minutes)).to_string()}>
             <a class="btn" href={format!("#plan={minutes}")}>{ phrase!("course.plan", minutes = u32::from(minutes)).to_string() }</a>

@@ -4,16 +4,15 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::lesson::marks::{Column, Mark, Marks, Row};
-use crate::ui::state::model::lesson::{MarksMsg, Results};
+use crate::ui::state::model::lesson::{MarksAction, Results};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::dialogs::RETURN_FOCUS_ID;
 use crate::words::language::phrase;
 
 pub(super) fn homework_field(results: &Results, send: &Callback<Msg>) -> Html {
     let oninput = send.reform(|event: InputEvent| {
-        wrap(MarksMsg::SetHomework(event.target_unchecked_into::<HtmlInputElement>().value()))
+        MarksAction::SetHomework(event.target_unchecked_into::<HtmlInputElement>().value()).into()
     });
     html! {
         <label class="marked-homework">{ phrase!("codes.homework").text() }
@@ -37,7 +36,7 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
             <div class="row marks-title">
                 <h3>{ phrase!("codes.marks").text() }</h3>
                 <span>{ phrase!("codes.marks.help").text() }</span>
-                { button("btn", phrase!("codes.marks.save").text(), wrap(MarksMsg::Save), send) }
+                { button("btn", phrase!("codes.marks.save").text(), MarksAction::Save.into(), send) }
             </div>
             if marks.pasted_columns.len() > 1 || marks.pasted_columns.iter().any(|column| !column.is_ticked) {
                 <fieldset class="student-columns">
@@ -59,7 +58,7 @@ fn draw_list(marks: &Marks, opened: Option<usize>, send: &Callback<Msg>) -> Html
 fn draw_checkbox(column: &Column, send: &Callback<Msg>) -> Html {
     let Column { id, title, example, is_ticked } = column;
     let text = if example.is_empty() { title.clone() } else { format!("{title} ({example})") };
-    let onclick = send_on_click(wrap(MarksMsg::ToggleColumn(id.clone())), send);
+    let onclick = send_on_click(MarksAction::ToggleColumn(id.clone()).into(), send);
     html! {
         <label key={id.as_str()} title={text.clone()}><input type="checkbox" checked={*is_ticked} {onclick} /><span>{ text }</span></label>
     }
@@ -71,7 +70,7 @@ fn draw_row(row: &Row, marks: &Marks, opened: Option<usize>, send: &Callback<Msg
             let text = phrase!("codes.cell", n = actions).to_string();
             let label = format!("{text} · {} · {title}", row.name);
             let id = (opened == Some(submission)).then_some(RETURN_FOCUS_ID);
-            let onclick = send_on_click(wrap(MarksMsg::OpenSolution(submission)), send);
+            let onclick = send_on_click(MarksAction::OpenSolution(submission).into(), send);
             html! { <td><button class="btn" {id} aria-label={label} {onclick}>{ text }</button></td> }
         }
         Mark::Undecided => html! { <td>{ phrase!("codes.undecided").text() }</td> },
@@ -89,8 +88,4 @@ fn draw_row(row: &Row, marks: &Marks, opened: Option<usize>, send: &Callback<Msg
             <td>{ &row.remarks }</td>
         </tr>
     }
-}
-
-fn wrap(msg: MarksMsg) -> Msg {
-    Msg::Stage(StageMsg::Marks(msg))
 }

@@ -107,9 +107,10 @@ fn count_rows(pieces: &[Piece]) -> usize {
 mod tests {
     use super::*;
     use crate::page_fixture::open_lesson as open;
-    use crate::ui::state::activities::lesson::LessonMsg;
+    use crate::ui::state::activities::lesson::LessonAction;
+    use crate::ui::state::model::action::Action;
     use crate::ui::state::model::lesson::link::Link;
-    use crate::ui::state::model::msg::Msg;
+
     use crate::ui::state::shell::update::apply;
     use crate::ui::state::tools::console::command::run_command_line;
 
@@ -145,10 +146,10 @@ mod tests {
     fn a_step_that_drops_the_learners_own_way_begins_a_new_run() {
         for (line, expected) in [("SET x 7", "This is a new run."), ("SET x 1", "")] {
             let mut model = open(Link::lesson("01-one-server", None));
-            apply(&mut model, Msg::Learn(LessonMsg::Skip));
+            apply(&mut model, Action::Lesson(LessonAction::Skip));
             run_command_line(&mut model, line);
-            apply(&mut model, Msg::Learn(LessonMsg::Skip));
-            apply(&mut model, Msg::Learn(LessonMsg::Step(1)));
+            apply(&mut model, Action::Lesson(LessonAction::Skip));
+            apply(&mut model, Action::Lesson(LessonAction::Step(1)));
             assert_eq!(read_line(&model), expected, "{line}");
         }
     }
@@ -159,11 +160,11 @@ mod tests {
         for is_solved in [false, true] {
             let mut model = open(Link::lesson("18-in-the-wild", Some("incident-two")));
             for _ in 0..2 * usize::from(is_solved) {
-                apply(&mut model, Msg::Learn(LessonMsg::Solution));
+                apply(&mut model, Action::Lesson(LessonAction::Solution));
             }
-            apply(&mut model, Msg::Learn(LessonMsg::Skip));
-            apply(&mut model, Msg::Learn(LessonMsg::Step(4)));
-            apply(&mut model, Msg::Learn(LessonMsg::Again));
+            apply(&mut model, Action::Lesson(LessonAction::Skip));
+            apply(&mut model, Action::Lesson(LessonAction::Step(4)));
+            apply(&mut model, Action::Lesson(LessonAction::Again));
             lines.push(read_line(&model).contains("prevote=off"));
         }
         lines.push(

@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use crate::decide::Mastery;
 use crate::ui::state::activities::lesson::LoadState;
-use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::decide::PracticeAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::Review;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
-use crate::ui::view::decide::{skills, wrap};
+use crate::ui::view::decide::skills;
 use crate::ui::view::lesson::review::draw_question;
 use crate::ui::view::puzzles::{self, use_stylesheet};
 use crate::words::language::phrase;
@@ -46,7 +46,7 @@ struct Props {
 fn Shelf(Props { children, send }: &Props) -> Html {
     let (stylesheet, is_styled) = use_stylesheet();
     let send = send.clone();
-    use_effect_with((), move |()| send.emit(wrap(PracticeMsg::LoadMissed)));
+    use_effect_with((), move |()| send.emit(PracticeAction::LoadMissed.into()));
     html! { <>{ stylesheet }if is_styled { <div class="lesson-list practice">{ children.clone() }</div> }</> }
 }
 
@@ -56,7 +56,7 @@ fn rounds(mastery: &Mastery, send: &Callback<Msg>) -> Html {
             <h2>{ phrase!("decide.title").text() }</h2>
             <p>{ phrase!("decide.about").text() }</p>
             <p class="row">
-                { button("btn primary", phrase!("decide.start").text(), wrap(PracticeMsg::Start(None)), send) }
+                { button("btn primary", phrase!("decide.start").text(), PracticeAction::Start(None).into(), send) }
             </p>
             { skills::advice(mastery, send) }
             { skills::list(mastery, send) }
@@ -77,14 +77,14 @@ fn missed(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let draw = |review: &Review| {
         html! {
             <li>
-                <button onclick={send_on_click(wrap(review.ask_again()), send)}><small>{ &review.lesson.title }</small>{ draw_question(review) }</button>
+                <button onclick={send_on_click(review.ask_again().into(), send)}><small>{ &review.lesson.title }</small>{ draw_question(review) }</button>
             </li>
         }
     };
     html! {
         <>
             if let Some(first) = questions.first() {
-                <p class="row">{ button("btn", phrase!("practice.ask_all").text(), wrap(first.ask_again()), send) }</p>
+                <p class="row">{ button("btn", phrase!("practice.ask_all").text(), first.ask_again().into(), send) }</p>
                 <ul class="missed">{ for questions.iter().map(draw) }</ul>
             } else if lessons.values().any(|lesson| matches!(lesson, LoadState::Coming)) {
                 <p class="loading">{ phrase!("course.loading_lessons").text() }</p>
@@ -92,7 +92,7 @@ fn missed(learning: &LessonState, send: &Callback<Msg>) -> Html {
                 <p>{ phrase!("practice.none_missed").text() }</p>
             }
             if has_failed {
-                <p class="row">{ phrase!("course.lessons_didnt").text() }{ button("btn", phrase!("course.try_again").text(), wrap(PracticeMsg::LoadMissed), send) }</p>
+                <p class="row">{ phrase!("course.lessons_didnt").text() }{ button("btn", phrase!("course.try_again").text(), PracticeAction::LoadMissed.into(), send) }</p>
             }
         </>
     }

@@ -11,7 +11,8 @@ use crate::lesson::marks::name_or_number;
 use crate::lesson::pasted::{Submission, group_identical};
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
-use crate::ui::state::activities::lesson::{LessonMsg, LoadState};
+use crate::ui::state::activities::lesson::{LessonAction, LoadState};
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::Results;
 use crate::ui::state::model::msg::Msg;
@@ -21,7 +22,7 @@ use crate::words::language::{phrase, translate};
 pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
-        Msg::Learn(LessonMsg::ShowResults(Some(field.value())))
+        LessonAction::ShowResults(Some(field.value())).into()
     });
     let table = match &learning.editions {
         LoadState::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
@@ -30,13 +31,13 @@ pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
         }
         LoadState::Failed(why) => html! {
             <p class="row" role="alert">
-                { phrase!("codes.not_loaded", why = translate(why)).to_string() }{ button(send, "", phrase!("lesson.try_again").text(), LessonMsg::Retry) }
+                { phrase!("codes.not_loaded", why = translate(why)).to_string() }{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }
             </p>
         },
     };
     html! {
         <>
-            { button(send, "", phrase!("dock.back").text(), LessonMsg::Leave) }
+            { button(send, "", phrase!("dock.back").text(), LessonAction::Leave) }
             <div class="lesson-text class-results">
                 <h2>{ phrase!("codes.title").text() }</h2>
                 <p>{ phrase!("codes.text").text() }</p>
@@ -62,7 +63,7 @@ fn Table(props: &TableProps) -> Html {
     let Results { submissions, verdicts, .. } = &*props.results;
     let (is_busy, send) = (verdicts.len() < submissions.len(), props.send.clone());
     use_effect(move || {
-        let timeout = is_busy.then(|| Timeout::new(0, move || send.emit(Msg::Learn(LessonMsg::JudgeNext))));
+        let timeout = is_busy.then(|| Timeout::new(0, move || send.emit(Input::JudgeNext.into())));
         move || drop(timeout)
     });
     let solved = verdicts.iter().filter(|verdict| verdict.is_ok()).count();

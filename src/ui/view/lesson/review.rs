@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use crate::lesson::data::Part;
 use crate::ui::browser::lessons::today;
-use crate::ui::state::activities::lesson::{LessonMsg, LoadState};
+use crate::ui::state::activities::lesson::{LessonAction, LoadState};
+use crate::ui::state::model::input::Input;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::Review;
 use crate::ui::state::model::lesson::link::Link;
@@ -21,7 +22,7 @@ pub(super) struct CalendarProps {
 #[component]
 pub(super) fn DateReporter(props: &CalendarProps) -> Html {
     let send = props.send.clone();
-    use_effect_with((), move |()| send.emit(Msg::Learn(LessonMsg::Today(today()))));
+    use_effect_with((), move |()| send.emit(Input::Today(today()).into()));
     html! {}
 }
 
@@ -31,7 +32,7 @@ pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
         learning.review_state.candidates.is_empty() && matches!(learning.index, LoadState::Here(_));
     let offers = [review_offer(learning).or_else(|| next_step(learning)), daily_offer(learning)];
     let draw = |Offer { label, topic, text, msg }| {
-        let press = send.reform(move |_: MouseEvent| Msg::Learn(msg.clone()));
+        let press = send.reform(move |_: MouseEvent| msg.clone().into());
         html! { <button onclick={press}><small>{ label }if let Some(topic) = topic { { " · " }{ topic } }</small><b>{ text }</b></button> }
     };
     html! {
@@ -46,7 +47,7 @@ struct Offer {
     /// The title of the lesson that the offer belongs to; `None` if there is none, or if `text` is that title.
     topic: Option<String>,
     text: Html,
-    msg: LessonMsg,
+    msg: LessonAction,
 }
 
 fn review_offer(learning: &LessonState) -> Option<Offer> {
@@ -55,7 +56,7 @@ fn review_offer(learning: &LessonState) -> Option<Offer> {
         label: phrase!("course.missed_one").text(),
         topic: Some(review.lesson.title.clone()),
         text: draw_question(review),
-        msg: LessonMsg::OpenReview,
+        msg: LessonAction::OpenReview,
     })
 }
 
@@ -78,7 +79,7 @@ fn next_step(learning: &LessonState) -> Option<Offer> {
         label,
         topic: None,
         text: lesson.title.clone().into(),
-        msg: LessonMsg::Open(Link::lesson(&lesson.id, Some(step))),
+        msg: LessonAction::Open(Link::lesson(&lesson.id, Some(step))),
     })
 }
 
@@ -96,6 +97,6 @@ fn daily_offer(learning: &LessonState) -> Option<Offer> {
         label,
         topic: lesson.map(|lesson| lesson.title.clone()),
         text: phrase!("course.daily", title = &daily.title, n = daily.weight).to_string().into(),
-        msg: LessonMsg::OpenDaily,
+        msg: LessonAction::OpenDaily,
     })
 }

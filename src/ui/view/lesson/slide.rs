@@ -5,9 +5,8 @@ use yew::prelude::*;
 
 use crate::lesson::data::{AnswerMethod, Ask, Part, Task};
 use crate::ui::state::activities::lesson::slide;
+use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::lesson::place::AnswerState;
-use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, aside, ask, plan_summary, prose};
@@ -44,7 +43,7 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
             <div class="lesson-text slide-title">
                 <h2 tabindex="-1">{ title }</h2>
                 if !at.away {
-                    <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Msg::Stage(StageMsg::SwitchProse), send)}>
+                    <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Action::Page(PageAction::SwitchProse), send)}>
                         { phrase!("slide.prose").text() }
                     </button>
                 }

@@ -10,14 +10,14 @@ use crate::recording::link::locks::Lock;
 use crate::script::{Line, print_span};
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::controls::label_delivery;
+use crate::ui::state::model::action::{FieldAction, ToolAction};
 use crate::ui::state::model::layout::Section;
-use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{SolutionState, StepState};
 use crate::ui::state::model::lesson::requests::delivery_statements;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::lesson::controls::{TaskControls, statement_button};
 use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, button, homework, prose};
@@ -42,7 +42,7 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
             }
             <p class="row">
                 if !props.locks.has(Lock::Console) {
-                    <button class="btn" onclick={send.reform(|_| Msg::GoToCommand)}>{ phrase!("task.type").text() }</button>
+                    <button class="btn" onclick={send.reform(|_| FieldAction::Focus.into())}>{ phrase!("task.type").text() }</button>
                 }
                 { help_buttons(task, at, props) }
             </p>
@@ -86,7 +86,7 @@ fn next_challenge(props: &Props) -> Html {
         return html! {};
     };
     let word = phrase!("task.next", title = &next.title, n = next.weight).to_string();
-    html! { <p class="row">{ button(&props.send, "quiet", word, LessonMsg::Open(Link::challenge(&next.id))) }</p> }
+    html! { <p class="row">{ button(&props.send, "quiet", word, LessonAction::Open(Link::challenge(&next.id))) }</p> }
 }
 
 /// Draws why the learner should start again, and the button for it.
@@ -94,7 +94,7 @@ fn dead_end(why: &str, send: &Callback<Msg>) -> Html {
     html! {
         <div class="dead-end">
             <p><b>{ phrase!("task.too_late").text() }</b>{ phrase!("task.because", why = why).to_string() }</p>
-            <p class="row">{ button(send, "primary", phrase!("task.reset").text(), LessonMsg::Again) }</p>
+            <p class="row">{ button(send, "primary", phrase!("task.reset").text(), LessonAction::Again) }</p>
         </div>
     }
 }
@@ -107,12 +107,12 @@ fn run_buttons(task: &Task, Props { learning, send, .. }: &Props) -> Html {
     let sets = task.dial.is_none() && lines.iter().any(|line| matches!(line, Line::Act(Statement::Set(_))));
     let delivery = delivery_statements(task);
     let deliver_all = label_delivery(phrase!("task.deliver_all"), learning.at.outlook.has_slow_writes);
-    let open_settings = send.reform(|_: MouseEvent| Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
+    let open_settings = send.reform(|_: MouseEvent| ToolAction::OpenSection(Section::AllSettings).into());
     html! {
         <>
             if sets { <button class="btn" onclick={open_settings}>{ phrase!("rail.settings").text() }</button> }
             if !delivery.is_empty() { { statement_button(&deliver_all, &delivery, send) } }
-            if waits && (!acts || learning.sheet.is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonMsg::Wait) } }
+            if waits && (!acts || learning.sheet.is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonAction::Wait) } }
         </>
     }
 }
@@ -148,17 +148,17 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
     } else {
         phrase!("task.play_solution").text()
     };
-    let one = |word: &'static str, is_usable: bool, learn: LessonMsg| {
-        let press = send.reform(move |_: MouseEvent| Msg::Learn(learn.clone()));
+    let one = |word: &'static str, is_usable: bool, learn: LessonAction| {
+        let press = send.reform(move |_: MouseEvent| learn.clone().into());
         html! { <button class="btn quiet" aria-disabled={(!is_usable).to_string()} onclick={is_usable.then_some(press)}>{ word }</button> }
     };
     html! {
         <>
             if !task.hints.is_empty() && !locks.has(Lock::Hints) {
-                { one(phrase!("task.hint").text(), at.hints < task.hints.len(), LessonMsg::Hint) }
+                { one(phrase!("task.hint").text(), at.hints < task.hints.len(), LessonAction::Hint) }
             }
-            { one(phrase!("task.reset").text(), at.actions > 0 || is_played || at.outlook.dead_end.is_some(), LessonMsg::Again) }
-            if task.has_solution() && !locks.has(Lock::Solutions) { { one(solution, !is_played, LessonMsg::Solution) } }
+            { one(phrase!("task.reset").text(), at.actions > 0 || is_played || at.outlook.dead_end.is_some(), LessonAction::Again) }
+            if task.has_solution() && !locks.has(Lock::Solutions) { { one(solution, !is_played, LessonAction::Solution) } }
         </>
     }
 }
@@ -187,8 +187,8 @@ fn verdict(task: &Task, challenge: Option<&Challenge>, Props { learning, send, .
                 if let Some(code) = code.as_ref().filter(|_| learning.homework_position().is_none()) {
                     <label class="code-of">{ phrase!("task.result_code").text() }<textarea readonly=true rows="3" value={code.clone()} /></label>
                     <p class="row">
-                        { button(send, "", phrase!("task.copy_code").text(), LessonMsg::CopyCode) }
-                        { button(send, "", phrase!("task.copy_link").text(), LessonMsg::CopyResultLink) }
+                        { button(send, "", phrase!("task.copy_code").text(), LessonAction::CopyCode) }
+                        { button(send, "", phrase!("task.copy_link").text(), LessonAction::CopyResultLink) }
                         <span role="status">{ at.copy_status.unwrap_or_default() }</span>
                     </p>
                 }

@@ -6,15 +6,15 @@ use crate::page_fixture::open_lesson as open;
 use crate::raft::ServerId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::glyph::label::Line;
-use crate::ui::state::activities::lesson::LessonMsg;
+use crate::ui::state::activities::lesson::LessonAction;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::lesson::link::Link;
-use crate::ui::state::model::msg::Msg;
 use crate::ui::state::shell::update::apply;
 
-fn play(lesson: &str, step: &str, answer: Option<Msg>) -> Model {
+fn play(lesson: &str, step: &str, answer: Option<Action>) -> Model {
     let mut model = open(Link::lesson(lesson, Some(step)));
-    for msg in answer.into_iter().chain([Msg::Learn(LessonMsg::Skip)]) {
+    for msg in answer.into_iter().chain([Action::Lesson(LessonAction::Skip)]) {
         apply(&mut model, msg);
     }
     model
@@ -31,7 +31,7 @@ fn the_bold_readings_show_the_point_of_their_step() {
         ("08-repairing-logs", "a-shortcut", true, "S6 11→10→9→8, S7 11→7"),
         ("08-repairing-logs", "what-the-leader-did-to-its-own-log", false, deleted),
     ] {
-        let model = play(lesson, step, is_answered.then_some(Msg::Learn(LessonMsg::Answer(None))));
+        let model = play(lesson, step, is_answered.then_some(Action::Lesson(LessonAction::Answer(None))));
         let mut bold = Vec::new();
         for (id, lines) in readings::list(&model) {
             if let Some(Line::Strong(text)) = lines.last() {
@@ -44,12 +44,17 @@ fn the_bold_readings_show_the_point_of_their_step() {
 
 #[test]
 fn the_cross_quotes_the_answer_to_every_kind_of_question() {
-    let press = Msg::Select(Some(Selection::Server(ServerId(1))));
+    let press = Action::Select(Some(Selection::Server(ServerId(1))));
     for (lesson, step, answer, expected) in [
-        ("10-figure-8", "d-overwritten", Msg::Learn(LessonMsg::Number("17".into())), Some("17")),
-        ("10-figure-8", "d-overwritten", Msg::Learn(LessonMsg::Answer(None)), None),
-        ("10-figure-8", "e-how-it-is-done", Msg::Learn(LessonMsg::AnswerPicked), Some("nobody")),
-        ("08-repairing-logs", "question-2", Msg::Learn(LessonMsg::Answer(Some(2))), Some("1, 3, 4, 2")),
+        ("10-figure-8", "d-overwritten", Action::Lesson(LessonAction::Number("17".into())), Some("17")),
+        ("10-figure-8", "d-overwritten", Action::Lesson(LessonAction::Answer(None)), None),
+        ("10-figure-8", "e-how-it-is-done", Action::Lesson(LessonAction::AnswerPicked), Some("nobody")),
+        (
+            "08-repairing-logs",
+            "question-2",
+            Action::Lesson(LessonAction::Answer(Some(2))),
+            Some("1, 3, 4, 2"),
+        ),
         ("02-leader-election", "nobody-leads-yet", press, Some("S1")),
     ] {
         let model = play(lesson, step, Some(answer));

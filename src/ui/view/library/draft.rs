@@ -4,10 +4,10 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::script::Script;
+use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::runs::RunsAction;
 use crate::ui::state::model::script_runner::ScriptDraft;
-use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::tools::script_link::describe_errors;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
@@ -15,15 +15,14 @@ use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn view(ScriptDraft { name, text }: &ScriptDraft, send: &Callback<Msg>) -> Html {
-    let wrap = |msg| Msg::Stage(StageMsg::Storage(msg));
     let oninput = send.reform(move |event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
-        wrap(StorageMsg::DraftEdited(Some(field.value())))
+        RunsAction::EditDraft(Some(field.value())).into()
     });
     let errors = Script::parse(text).err();
     let rows = text.split('\n').count();
     let numbers = Vec::from_iter((1..=rows).map(|number| number.to_string())).join("\n");
-    let open = wrap(StorageMsg::FileRead { name: name.clone(), text: Ok(text.clone()) });
+    let open = OpenAction::File { name: name.clone(), text: Ok(text.clone()) }.into();
     html! {
         <section class="script-draft">
             <h3><label for="script-draft">{ name }</label></h3>
@@ -35,7 +34,7 @@ pub(super) fn view(ScriptDraft { name, text }: &ScriptDraft, send: &Callback<Msg
             <div>
                 <p id="wrong-lines">{ sentence(&errors.as_ref().map_or(phrase!("open.corrected").to_string(), describe_errors)) }</p>
                 if errors.is_none() { { button("btn", phrase!("runs.open").text(), open, send) }{ " " } }
-                { button("btn", phrase!("open.discard").text(), wrap(StorageMsg::DraftEdited(None)), send) }
+                { button("btn", phrase!("open.discard").text(), RunsAction::EditDraft(None).into(), send) }
             </div>
         </section>
     }

@@ -9,10 +9,10 @@ use crate::ui::base::direction::Direction;
 use crate::ui::browser::lectures;
 use crate::ui::browser::storage::Local;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::action::{Action, StoryAction};
+use crate::ui::state::model::lecture::LectureAction;
 use crate::ui::state::model::lecture::item::{Item, Subject};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::storage::SavedWork;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::{items, link, playing};
@@ -35,14 +35,14 @@ pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
     let ticked = lecture.ticked.iter().filter(|item| item.find_in(&lecture.items).is_some()).count();
     // Undoing a replacement is offered above the list, which may be long.
     let undoes_replacement = lecture.removals.last().map(|removal| !removal.added.is_empty());
-    let undo = |label: Phrase| button("btn", label.text(), LectureMsg::UndoRemoval.wrap(), send);
+    let undo = |label: Phrase| button("btn", label.text(), LectureAction::UndoRemoval.into(), send);
     html! {
         <section class="runs playlist">
             <h3>{ title.text() }</h3>
             <p>{ phrase!("playlist.help").text() }</p>
             if !lecture.items.is_empty() {
                 <div class="row">
-                    { button("btn primary", phrase!("playlist.present").text(), LectureMsg::Present(0).wrap(), send) }
+                    { button("btn primary", phrase!("playlist.present").text(), LectureAction::Present(0).into(), send) }
                     <button class="btn" onclick={carry(lectures::copy_link)}>{ phrase!("playlist.copy_link").text() }</button>
                     <button class="btn" onclick={carry(lectures::save_file)}>{ phrase!("playlist.save_file").text() }</button>
                 </div>
@@ -52,9 +52,9 @@ pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
             <ol>{ for (0..lecture.items.len()).map(|position| row(model, position, send)) }</ol>
             <div class="row">{ offer_runs(model, send) }</div>
             <div class="row">
-                if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureMsg::RemoveUnticked.wrap(), send) } }
+                if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureAction::RemoveUnticked.into(), send) } }
                 if undoes_replacement == Some(false) { { undo(phrase!("branches.undo")) } }
-                if notes::exist(model) && model.lesson.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
+                if notes::exist(model) && model.lesson.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Action::Story(StoryAction::GoTo(1)), send) } }
             </div>
         </section>
     }
@@ -70,7 +70,7 @@ pub(super) fn ways_in(model: &Model, send: &Callback<Msg>) -> Html {
     });
     html! {
         <div class="runs"><div class="row">
-            if let Some(label) = resume { { button("btn", &label.to_string(), LectureMsg::Resume.wrap(), send) } }
+            if let Some(label) = resume { { button("btn", &label.to_string(), LectureAction::Resume.into(), send) } }
             { import_button(send) }
         </div></div>
     }
@@ -86,13 +86,13 @@ fn offer_runs(model: &Model, send: &Callback<Msg>) -> Html {
         let is_copy = model.activity().is_built_in_story() && !model.visit.is_claimed(name);
         let original = items::find_shown(model).filter(|_| name == model.runs.name && is_copy);
         let msg = if let Some(item) = original {
-            LectureMsg::Add(item)
+            LectureAction::Add(item)
         } else if name == model.runs.name {
-            LectureMsg::AddOpenRun
+            LectureAction::AddOpenRun
         } else {
-            LectureMsg::Add(Item::of_run(name))
+            LectureAction::Add(Item::of_run(name))
         };
-        button("btn", &label, msg.wrap(), send)
+        button("btn", &label, msg.into(), send)
     };
     model
         .runs
@@ -107,18 +107,19 @@ fn offer_runs(model: &Model, send: &Callback<Msg>) -> Html {
 /// Asks whether a plan may replace the lecture, or offers the lecture that has come in a link or a file.
 pub(super) fn offer(model: &Model, send: &Callback<Msg>) -> Html {
     let lecture = &model.lecture;
-    let decline = button("btn plain", phrase!("playlist.decline").text(), LectureMsg::Decline.wrap(), send);
+    let decline =
+        button("btn plain", phrase!("playlist.decline").text(), LectureAction::Decline.into(), send);
     if let Some(minutes) = lecture.replacement {
         return html! {
             <section class="runs playlist received" role="alert">
                 <h3>{ phrase!("lecture.replace.ask", minutes = u32::from(minutes)).to_string() }</h3>
                 <p>{ phrase!("lecture.replace.help").text() }</p>
-                <div class="row">{ button("btn primary", phrase!("lecture.replace").text(), LectureMsg::Replace.wrap(), send) }{ decline }</div>
+                <div class="row">{ button("btn primary", phrase!("lecture.replace").text(), LectureAction::Replace.into(), send) }{ decline }</div>
             </section>
         };
     }
     let Some(parcel) = &lecture.received else { return Html::default() };
-    let keep = |presents| send_on_click(LectureMsg::Keep { presents }.wrap(), send);
+    let keep = |presents| send_on_click(LectureAction::Keep { presents }.into(), send);
     let title = |(nth, item): (usize, &Item)| html! { <li><b>{ format!("{}. {}", nth + 1, items::describe(model, item)) }</b></li> };
     html! {
         <section class="runs playlist received">
@@ -128,7 +129,7 @@ pub(super) fn offer(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="row">
                 <button class="btn primary" onclick={keep(true)}>{ phrase!("playlist.keep_and_present").text() }</button>
                 <button class="btn" onclick={keep(false)}>{ phrase!("playlist.keep").text() }</button>
-                if !lecture.items.is_empty() { { button("btn", phrase!("playlist.replace").text(), LectureMsg::Replace.wrap(), send) } }
+                if !lecture.items.is_empty() { { button("btn", phrase!("playlist.replace").text(), LectureAction::Replace.into(), send) } }
                 { decline }
             </div>
             <p role="status">{ &lecture.status }</p>
@@ -141,25 +142,25 @@ fn row(model: &Model, position: usize, send: &Callback<Msg>) -> Html {
     let list = &model.lecture.items;
     let item = &list[position];
     let title = items::describe(model, item);
-    let control = |sign: &'static str, label: Phrase, msg: LectureMsg, disabled: bool| {
-        html! { <button class="btn" {disabled} aria-label={label.to_string()} title={label.to_string()} onclick={send_on_click(msg.wrap(), send)}>{ sign }</button> }
+    let control = |sign: &'static str, label: Phrase, msg: LectureAction, disabled: bool| {
+        html! { <button class="btn" {disabled} aria-label={label.to_string()} title={label.to_string()} onclick={send_on_click(msg.into(), send)}>{ sign }</button> }
     };
-    let shift = |direction| LectureMsg::Move(item.clone(), direction);
+    let shift = |direction| LectureAction::Move(item.clone(), direction);
     let checked = item.find_in(&model.lecture.ticked).is_some();
     let annotated = item.clone();
     let oninput = send.reform(move |event: InputEvent| {
         let note = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-        LectureMsg::Annotate(Item { note, ..annotated.clone() }).wrap()
+        LectureAction::Annotate(Item { note, ..annotated.clone() }).into()
     });
     html! {
         <li key={format!("{:?}", item.key())}>
             <label>
-                <input type="checkbox" {checked} onclick={send_on_click(LectureMsg::Tick(item.clone()).wrap(), send)} />
+                <input type="checkbox" {checked} onclick={send_on_click(LectureAction::Tick(item.clone()).into(), send)} />
                 { format!("{}. {title}", position + 1) }
             </label>
             { control("↑", phrase!("playlist.earlier", name = &title), shift(Direction::Back), position == 0) }
             { control("↓", phrase!("playlist.later", name = &title), shift(Direction::Onward), position + 1 == list.len()) }
-            { control("×", phrase!("playlist.remove", name = &title), LectureMsg::Remove(item.clone()), false) }
+            { control("×", phrase!("playlist.remove", name = &title), LectureAction::Remove(item.clone()), false) }
             if !matches!(item.subject, Subject::Unknown(_)) {
                 <textarea rows="1" placeholder={phrase!("lecture.note").text()} aria-label={format!("{}: {title}", phrase!("lecture.note"))}
                     value={item.note.clone()} {oninput} />

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::raft::{Index, ServerId};
 use crate::story::log::{Column, LogCell, LogTable};
 use crate::ui::base::selection::Selection;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::logs::row::describe_box;
 use crate::words::language::phrase;
@@ -30,13 +31,13 @@ pub(super) struct Cursor {
 impl Cursor {
     fn select(&self, selection: Selection) {
         self.set.set(None);
-        self.send.emit(Msg::Select(Some(selection)));
+        self.send.emit(Action::Select(Some(selection)).into());
     }
 
     fn return_to_newest(&self) {
         self.set.set(None);
         if self.is_entry_selected {
-            self.send.emit(Msg::Select(None));
+            self.send.emit(Action::Select(None).into());
         }
     }
 

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::diagram::svg::{self, Paint};
 use crate::diagram::{Level, draw_events};
 use crate::sim::event::EventId;
-use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::action::{Action, Command, TimeAction};
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply;
 
@@ -45,9 +45,9 @@ pub fn view(level: Level) -> Html {
 
 fn sample_run() -> Model {
     let mut model = Model::start(StartupInput::default(), Default::default(), None);
-    apply(&mut model, Msg::PlayOrPause);
+    apply(&mut model, Action::Time(TimeAction::PlayOrPause));
     for line in SCRIPT {
-        apply(&mut model, Msg::Try(line.into()));
+        apply(&mut model, Action::Command(Command::Try(line.into())));
     }
     model
 }

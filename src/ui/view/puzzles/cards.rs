@@ -8,8 +8,9 @@ use crate::raft::Term;
 use crate::recording::link::locks::Lock;
 use crate::ui::base::term::hue;
 use crate::ui::draw::icons;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg};
+use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleAction};
 use crate::ui::state::run::assignment::append_locks;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
@@ -41,7 +42,8 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>, misconception
     let Props { puzzles, locks, send, .. } = props;
     let link = |class: &'static str, text: &'static str, href: String| html! { <a {class} href={append_locks(&href, *locks)}>{ text }</a> };
     let later = |number: u32, by: usize| format!("{PUZZLE_FRAGMENT}={}", number.saturating_add(by as u32));
-    let reveal = button("btn", phrase!("puzzle.reveal").text(), Msg::Puzzle(PuzzleMsg::Answer(None)), send);
+    let reveal =
+        button("btn", phrase!("puzzle.reveal").text(), Action::Puzzle(PuzzleAction::Answer(None)), send);
     let inside = match (&puzzles.mode, answer) {
         (mode, _) if locks.has(Lock::Solutions) => html! {
             <>
@@ -91,10 +93,11 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>, misconception
 }
 
 fn choices(puzzle: &Puzzle, picked: &[usize], send: &Callback<Msg>) -> Html {
-    let guess =
-        |class, text: &str, guess| button(class, text, Msg::Puzzle(PuzzleMsg::Answer(Some(guess))), send);
+    let guess = |class, text: &str, guess| {
+        button(class, text, Action::Puzzle(PuzzleAction::Answer(Some(guess))), send)
+    };
     let pick = |server: usize| {
-        let onclick = send_on_click(Msg::Puzzle(PuzzleMsg::Pick(server)), send);
+        let onclick = send_on_click(Action::Puzzle(PuzzleAction::Pick(server)), send);
         html! { <button class="btn" aria-pressed={picked.contains(&server).to_string()} {onclick}>{ puzzle.solution.table.name(server) }</button> }
     };
     let table = &puzzle.solution.table;
@@ -136,7 +139,7 @@ fn reasons(answer: &Answer) -> Html {
 /// Draws a button for each run. With `is_next`, the first is the thing to do.
 fn runs(table: &Table, answer: &Answer, is_next: bool, send: &Callback<Msg>) -> Html {
     let run = |(nth, (label, run)): (usize, &(String, Run))| {
-        let onclick = send_on_click(Msg::Puzzle(PuzzleMsg::Watch(*run)), send);
+        let onclick = send_on_click(Action::Puzzle(PuzzleAction::Watch(*run)), send);
         let title = if let Run::Election(server) = run {
             Some(phrase!("puzzle.watch.try", s = table.name(*server)).to_string())
         } else {

@@ -6,7 +6,7 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Ends, Statement};
 use crate::ui::base::selection::Selection;
-use crate::ui::state::model::msg;
+use crate::ui::state::model::action::UserAction;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
 use crate::ui::view::ring::Props;
@@ -36,7 +36,7 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, action: &Callb
             <div key="deeds" class="stage-bar">
                 { selected_actions(scene, &props.frame.cluster, selected, action) }
                 if matches!(selected, Selection::Client(_)) {
-                    <button class="btn" onclick={props.deed.reform(|_| msg::UserAction::SetX)}>{ props.next_set.statement().to_string() }</button>
+                    <button class="btn" onclick={props.deed.reform(|_| UserAction::SetX)}>{ props.next_set.statement().to_string() }</button>
                 }
             </div>
         }

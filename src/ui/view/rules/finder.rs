@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::{
-    CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
+    CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchAction, SearchState, SearchStatus, with_separators,
 };
 use crate::ui::view::drop_down::DropDown;
 use crate::words::language::{name_rule, phrase};
@@ -17,9 +17,9 @@ pub fn view(searching: &SearchState, send: &Callback<Msg>) -> Html {
         <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label={phrase!("finder.title").text()}>
             <div class="choices">
                 <h3>{ phrase!("finder.limits").text() }</h3>
-                { limit_select(phrase!("finder.servers").text(), &CLUSTER_SIZES, searching.servers, is_running, send.reform(|n| Msg::Search(SearchMsg::Servers(n)))) }
-                { limit_select(phrase!("rail.events").text(), &EVENT_LIMITS, searching.events, is_running, send.reform(|n| Msg::Search(SearchMsg::Events(n)))) }
-                { limit_select(phrase!("finder.runs").text(), &RUN_LIMITS, searching.runs, is_running, send.reform(|n| Msg::Search(SearchMsg::Runs(n)))) }
+                { limit_select(phrase!("finder.servers").text(), &CLUSTER_SIZES, searching.servers, is_running, send.reform(|n| SearchAction::Servers(n).into())) }
+                { limit_select(phrase!("rail.events").text(), &EVENT_LIMITS, searching.events, is_running, send.reform(|n| SearchAction::Events(n).into())) }
+                { limit_select(phrase!("finder.runs").text(), &RUN_LIMITS, searching.runs, is_running, send.reform(|n| SearchAction::Runs(n).into())) }
             </div>
             <div class="standing">
                 <p role="status">
@@ -60,26 +60,26 @@ fn progress(searching: &SearchState) -> Html {
 }
 
 fn buttons(searching: &SearchState, send: &Callback<Msg>) -> Vec<Html> {
-    let button = |label: &'static str, step: SearchMsg| {
-        let class = classes!("btn", matches!(step, SearchMsg::Take).then_some("opens-run"));
-        let press = send.reform(move |_: MouseEvent| Msg::Search(step.clone()));
+    let button = |label: &'static str, step: SearchAction| {
+        let class = classes!("btn", matches!(step, SearchAction::Take).then_some("opens-run"));
+        let press = send.reform(move |_: MouseEvent| step.clone().into());
         html! { <button key={label} {class} onclick={press}>{ label }</button> }
     };
     let Some((rule, standing)) = &searching.latest else { return Vec::new() };
     match standing {
         SearchStatus::Tries { best: None, .. } => {
-            vec![button(phrase!("finder.cancel").text(), SearchMsg::Cancel)]
+            vec![button(phrase!("finder.cancel").text(), SearchAction::Cancel)]
         }
         SearchStatus::Tries { best: Some(_), .. } => {
             vec![
-                button(phrase!("finder.cancel").text(), SearchMsg::Cancel),
-                button(phrase!("finder.open").text(), SearchMsg::Take),
+                button(phrase!("finder.cancel").text(), SearchAction::Cancel),
+                button(phrase!("finder.open").text(), SearchAction::Take),
             ]
         }
-        SearchStatus::Waits { .. } => vec![button(phrase!("finder.open").text(), SearchMsg::Take)],
-        SearchStatus::Failed => vec![button(phrase!("lesson.try_again").text(), SearchMsg::Begin(*rule))],
+        SearchStatus::Waits { .. } => vec![button(phrase!("finder.open").text(), SearchAction::Take)],
+        SearchStatus::Failed => vec![button(phrase!("lesson.try_again").text(), SearchAction::Begin(*rule))],
         SearchStatus::Nothing(_) | SearchStatus::Cancelled(_) | SearchStatus::Opened { .. } => {
-            vec![button(phrase!("finder.again").text(), SearchMsg::Begin(*rule))]
+            vec![button(phrase!("finder.again").text(), SearchAction::Begin(*rule))]
         }
     }
 }

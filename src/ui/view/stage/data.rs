@@ -12,9 +12,10 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, TimeAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::{SkipTarget, StageMsg};
+use crate::ui::state::model::stage::SkipTarget;
 use crate::ui::state::time::notes;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
@@ -210,7 +211,7 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     };
     let agreement = if quiz { "hidden" } else { name_agreement(data.agreement) };
     html! {
-        <button class="brief-data" onclick={send_on_click(Msg::Stage(StageMsg::OpenTool(Tool::Data)), send)}>
+        <button class="brief-data" onclick={send_on_click(Action::Tool(ToolAction::Open(Tool::Data)), send)}>
             <b>{ phrase!("data.title").text() }</b><>{ for values.into_iter().map(value) }</>
             if omitted > 0 { <small>{ format!("+{}", phrase!("data.keys", n = omitted)) }</small> }
             <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
@@ -375,12 +376,12 @@ fn value_button(
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn skip_button(key: &[u8], deadline: Time, expiry: &Expiry, send: &Callback<Msg>) -> Html {
     let (text, name, msg) = if expiry.skip == Some(SkipTarget::Deadline(deadline)) {
-        (phrase!("data.skip.stop"), None, StageMsg::StopSkip)
+        (phrase!("data.skip.stop"), None, Action::Time(TimeAction::StopSkip))
     } else {
         let name = phrase!("data.skip.named", key = shown::whole(key)).to_string();
-        (phrase!("data.skip"), Some(name), StageMsg::SkipToDeadline(deadline))
+        (phrase!("data.skip"), Some(name), Action::Time(TimeAction::SkipToDeadline(deadline)))
     };
-    let onclick = send_on_click(Msg::Stage(msg), send);
+    let onclick = send_on_click(msg, send);
     html! { <button class="btn to-deadline" aria-label={name.clone()} title={name} {onclick}>{ text.text() }</button> }
 }
 

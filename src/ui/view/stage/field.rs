@@ -15,12 +15,13 @@ use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::first_screen::stage::{self, skip};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, Command, QueueAction, TimeAction, ToolAction};
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::{Help, Mistake, StageMsg};
+use crate::ui::state::model::stage::{Help, Mistake};
 use crate::ui::state::model::transcript::Answer;
 use crate::ui::state::model::transcript::Item;
 use crate::ui::view::button::{button, send_on_click};
@@ -86,7 +87,7 @@ fn keep_focus(event: MouseEvent) {
 }
 
 fn help_button(tabindex: &'static str, send: &Callback<Msg>) -> Html {
-    html! { <button {tabindex} onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button> }
+    html! { <button {tabindex} onclick={send_on_click(Action::Command(Command::Run("help".into())), send)}>{ "help" }</button> }
 }
 
 /// Returns whether the transcript begins with explained examples: in free play, until a command has been typed.
@@ -132,10 +133,13 @@ fn needs_transcript(model: &Model) -> bool {
 /// Draws the button with which a phone shows or hides the transcript.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn transcript_switch(is_open: bool, send: &Callback<Msg>) -> Html {
-    let msg =
-        if is_open { StageMsg::OpenTool(Tool::Commands) } else { StageMsg::OpenSection(Section::Transcript) };
+    let msg = if is_open {
+        Action::Tool(ToolAction::Open(Tool::Commands))
+    } else {
+        Action::Tool(ToolAction::OpenSection(Section::Transcript))
+    };
     html! {
-        <button class="link-button earlier" aria-expanded={is_open.to_string()} onclick={send_on_click(Msg::Stage(msg), send)}>
+        <button class="link-button earlier" aria-expanded={is_open.to_string()} onclick={send_on_click(msg, send)}>
             { phrase!("field.earlier").text() }
         </button>
     }
@@ -174,7 +178,7 @@ fn Field(Props { talk, targets, completes, can_skip, skipping, client, placehold
     let chosen = talk.offers.chosen;
     let is_listing = chosen.is_some() || talk.offers.of_history || *completes && talk.offers.are_open();
     let edit = send.reform(move |msg| match msg {
-        Msg::Edit(Edit::Enter) if chosen.is_none() => Msg::Stage(StageMsg::Submit),
+        Msg::Action(Action::Command(Command::Enter)) if chosen.is_none() => Command::Submit.into(),
         other => other,
     });
     let props = line::Props { input: talk.input.clone(), offered: is_listing, chosen, send: edit };
@@ -182,7 +186,7 @@ fn Field(Props { talk, targets, completes, can_skip, skipping, client, placehold
     let input = line::use_input(&props, phrase!("field.title").to_string(), placeholder, false);
     let target = targets.map(|(now, other)| {
         let hint = phrase!("field.target.hint", s = now, other = other).to_string();
-        let choose = send_on_click(Msg::Stage(StageMsg::Target(other)), send);
+        let choose = send_on_click(Action::Queue(QueueAction::Target(other)), send);
         html! { <button class="btn" title={hint} onclick={choose}>{ phrase!("field.target", s = now).to_string() }{ " ⇄" }</button> }
     });
     let no_list = ConsoleState::default();
@@ -192,7 +196,7 @@ fn Field(Props { talk, targets, completes, can_skip, skipping, client, placehold
             { input }
             { target.unwrap_or_default() }
             if !talk.input.trim().is_empty() {
-                { button("btn", &phrase!("field.send").to_string(), Msg::Stage(StageMsg::Submit), send) }
+                { button("btn", &phrase!("field.send").to_string(), Action::Command(Command::Submit), send) }
             } else if *can_skip {
                 { skip_button(*skipping, send) }
             }
@@ -206,12 +210,18 @@ fn Field(Props { talk, targets, completes, can_skip, skipping, client, placehold
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn skip_button(skipping: Option<usize>, send: &Callback<Msg>) -> Html {
     let (label, hint, msg) = match skipping {
-        Some(remaining) => (phrase!("console.skip.stop", n = remaining), None, StageMsg::StopSkip),
-        None => (phrase!("console.skip"), Some(phrase!("console.skip.hint").text()), StageMsg::SkipToAnswers),
+        Some(remaining) => {
+            (phrase!("console.skip.stop", n = remaining), None, Action::Time(TimeAction::StopSkip))
+        }
+        None => (
+            phrase!("console.skip"),
+            Some(phrase!("console.skip.hint").text()),
+            Action::Time(TimeAction::SkipToAnswers),
+        ),
     };
     html! {
         <button class="btn skip-wait" title={hint} onmousedown={|event: MouseEvent| event.prevent_default()}
-            onclick={send_on_click(Msg::Stage(msg), send)}>
+            onclick={send_on_click(msg, send)}>
             { label.to_string() }
         </button>
     }
@@ -231,7 +241,7 @@ fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<M
             let _ =
                 field.set_selection_range(command.find('[').unwrap_or(text.len()) as u32, text.len() as u32);
         }
-        Msg::Edit(Edit::Type(text))
+        Edit::Type(text).into()
     });
     html! { <button {tabindex} {title} onclick={fill}>{ label }</button> }
 }
@@ -269,7 +279,7 @@ fn draw_answer(answer: &Answer, is_main: bool, is_news: bool, send: &Callback<Ms
             if let Some(server) = answer.server { <small>{ server.to_string() }</small> }
             if !answer.took.is_empty() { <small class="took" title={phrase!("result.took").text()}>{ &answer.took }</small> }
             if letters > MAX_ANSWER_LETTERS && !is_explained {
-                { button("link-button", phrase!("field.more").text(), Msg::Stage(StageMsg::OpenSection(Section::Transcript)), send) }
+                { button("link-button", phrase!("field.more").text(), Action::Tool(ToolAction::OpenSection(Section::Transcript)), send) }
             }
             { item::draw_offer(answer, is_main && letters <= MAX_ANSWER_LETTERS, send) }
         </p>
@@ -286,7 +296,7 @@ fn mistake(Mistake { offer, alternative, reason, rest }: &Mistake, send: &Callba
                 </p>
             }
             <p class="reason">
-                if let Some((label, _)) = rest { { button("offer", label, Msg::Stage(StageMsg::RunRest), send) }{ " " } }
+                if let Some((label, _)) = rest { { button("offer", label, Action::Command(Command::RunRest), send) }{ " " } }
                 { sentence(reason) }
             </p>
         </>
@@ -307,7 +317,7 @@ fn task_topics(model: &Model, send: &Callback<Msg>) -> Html {
     let mut buttons = Vec::new();
     for topic in model.lesson.list_help_topics() {
         let line = format!("help {topic}");
-        buttons.push(button("", &line, Msg::Stage(StageMsg::Run(line.clone())), send));
+        buttons.push(button("", &line, Action::Command(Command::Run(line.clone())), send));
     }
     html! { if !buttons.is_empty() { <dt>{ phrase!("help.task").text() }</dt><dd class="chips">{ for buttons }</dd> } }
 }
@@ -331,8 +341,12 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         }
         html! { if !buttons.is_empty() { <dt>{ ToString::to_string(&title) }</dt><dd class="chips">{ for buttons }</dd> } }
     };
-    let all =
-        button("link-button", &phrase!("help.all").to_string(), Msg::Edit(Edit::Hear("help".into())), send);
+    let all = button(
+        "link-button",
+        &phrase!("help.all").to_string(),
+        Action::Command(Command::Hear("help".into())),
+        send,
+    );
     html! {
         <>
             <dl>{ task_topics(model, send) }{ for topics.into_iter().map(topic) }</dl>

@@ -12,9 +12,9 @@ use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::first_screen::stage::menu::{self, Menu, MenuItem};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::action_list::Symbol;
 use crate::ui::state::run::zone::Zone;
 use crate::ui::view::button::{button, icon_button, send_on_click};
@@ -49,7 +49,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 /// Returns the handler that expands the menu after a right click has selected something in the ring or the History.
 pub(crate) fn expand_on_right_click(send: &Callback<Msg>) -> Callback<MouseEvent> {
     forward(send, |event: MouseEvent| {
-        event.default_prevented().then_some(Msg::Stage(StageMsg::ExpandMenu(true)))
+        event.default_prevented().then_some(RingAction::ExpandMenu(true).into())
     })
 }
 
@@ -81,11 +81,11 @@ pub(crate) fn PressMenu(Props { menu, sentence, servers, is_expanded, side, send
     // In a window so low that the page scrolls, the menu may open under its edge.
     use_effect_with(menu.subject, |_| scroll_into_view(MENU_ID));
     use_effect_with(is_expanded, |_| focus_revealed_action());
-    let toggle = send_on_click(Msg::Stage(StageMsg::ExpandMenu(!is_expanded)), send);
+    let toggle = send_on_click(Action::Ring(RingAction::ExpandMenu(!is_expanded)), send);
     let (main, more): (Vec<&MenuItem>, Vec<_>) = menu.items.iter().partition(|item| item.is_main);
     let has_more = !more.is_empty();
     let item = |MenuItem { symbol, label, action, .. }: &MenuItem| {
-        let run = send_on_click(Msg::Stage(action.clone()), send);
+        let run = send_on_click(action.clone(), send);
         html! { <button onclick={run}>{ icon(*symbol).view() }{ label }</button> }
     };
     html! {
@@ -101,8 +101,8 @@ pub(crate) fn PressMenu(Props { menu, sentence, servers, is_expanded, side, send
                     if has_more {
                         <button class="link-button" aria-expanded={is_expanded.to_string()} onclick={toggle}>{ phrase!("menu.more").text() }</button>
                     }
-                    if side.is_none() { { button("link-button", &phrase!("menu.details").to_string(), Msg::Stage(StageMsg::OpenTool(Tool::Inside)), send) } }
-                    { icon_button("btn plain square", icons::close(), phrase!("menu.close").text(), Msg::Escape, send) }
+                    if side.is_none() { { button("link-button", &phrase!("menu.details").to_string(), Action::Tool(ToolAction::Open(Tool::Inside)), send) } }
+                    { icon_button("btn plain square", icons::close(), phrase!("menu.close").text(), Action::Escape, send) }
                 </div>
             </div>
         </div>

@@ -15,10 +15,9 @@ use crate::story::log::name_term;
 use crate::ui::base::term::hue;
 use crate::ui::state::first_screen::stage::log_editor;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::model::log_editor::{LogEditor, LogEditorAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode};
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::assignment::append_locks;
 use crate::words::language::phrase;
 
@@ -41,7 +40,7 @@ const FIGURES: [(usize, &str); 2] = [
 
 pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(editor) = log_editor::current(model) else { return Html::default() };
-    let edit = send.reform(|msg| Msg::Stage(StageMsg::LogEditor(msg)));
+    let edit = send.reform(|action: LogEditorAction| action.into());
     let table = log_editor::puzzle_table(&editor);
     // A puzzle may have gaps and unknown logs, from which no run can start.
     let puzzle = model.puzzles.as_deref().map(|open| &open.mode);
@@ -66,7 +65,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         <div class="panel log-editor">
             if puzzle.is_some() { { text.clone() }{ signs() } } else { { grid.clone() } }
             <p class="row">
-                <button class="btn primary" disabled={editor.error.is_some()} title={editor.error.clone()} onclick={edit.reform(|_| LogEditorMsg::Start)}>{ phrase!("editor.start").text() }</button>
+                <button class="btn primary" disabled={editor.error.is_some()} title={editor.error.clone()} onclick={edit.reform(|_| LogEditorAction::Start)}>{ phrase!("editor.start").text() }</button>
                 { for FIGURES.iter().map(figure) }
             </p>
             if puzzle.is_none() && table.is_ok() { { text } }
@@ -82,9 +81,9 @@ fn link_to(logs: &str, model: &Model) -> String {
     append_locks(&format!("{LOGS_FRAGMENT}={logs}"), model.locks)
 }
 
-fn text_field(text: &str, is_invalid: bool, edit: &Callback<LogEditorMsg>) -> Html {
+fn text_field(text: &str, is_invalid: bool, edit: &Callback<LogEditorAction>) -> Html {
     let oninput = edit.reform(|event: InputEvent| {
-        LogEditorMsg::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+        LogEditorAction::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
     html! {
         <label>
@@ -108,7 +107,7 @@ fn signs() -> Html {
 #[derive(Properties, PartialEq)]
 struct GridProps {
     editor: Rc<LogEditor>,
-    edit: Callback<LogEditorMsg>,
+    edit: Callback<LogEditorAction>,
 }
 
 /// Draws a button for each term, and the table of entries. Pressing an entry gives it the chosen term.
@@ -128,7 +127,7 @@ fn Grid(GridProps { editor, edit }: &GridProps) -> Html {
     let indexes = latest(MIN_COLUMNS.max(table.width() + 1), MAX_COLUMNS);
     let row = |server: usize| {
         let (is_down, toggle) =
-            (table.down.contains(&server), edit.reform(move |_| LogEditorMsg::ToggleDown(server)));
+            (table.down.contains(&server), edit.reform(move |_| LogEditorAction::ToggleDown(server)));
         html! {
             <tr>
                 <th scope="row">{ name(server) }</th>
@@ -160,12 +159,12 @@ fn cell(
     server: usize,
     index: usize,
     chosen: Option<usize>,
-    edit: &Callback<LogEditorMsg>,
+    edit: &Callback<LogEditorAction>,
 ) -> Html {
     let term = table.logs[server].get(index - 1).copied();
     let onclick = edit.reform(move |_| match chosen {
-        Some(term) => LogEditorMsg::SetTerm { server, index, term },
-        None => LogEditorMsg::Truncate { server, index },
+        Some(term) => LogEditorAction::SetTerm { server, index, term },
+        None => LogEditorAction::Truncate { server, index },
     });
     let label = match term {
         Some(term) => phrase!("editor.entry", s = name(server), index = index, term = term),

@@ -24,11 +24,11 @@ use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::Command;
 use crate::ui::state::model::activity::Activity;
-use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::action_list;
 use crate::ui::state::time::inside;
 use crate::ui::view::button::{button, listed_buttons, send_on_click};
@@ -70,23 +70,19 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 <Decision close_up={close_up.clone()} moment={Moment(model.run.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
             if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
-                <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
+                <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Say(it).into())) }</div>
             }
             { fold(Section::More, phrase!("menu.more").text(), model, send, more) }
             <div class="decision-controls">
-                if model.activity() == Activity::FreePlay { { button("link-button", phrase!("inside.all").text(), wrap(InsideMsg::Show(None)), send) } }
-                <button class="btn plain" role="switch" aria-checked={state.guesses_first.to_string()} onclick={send_on_click(wrap(InsideMsg::SwitchGuessing), send)}>
+                if model.activity() == Activity::FreePlay { { button("link-button", phrase!("inside.all").text(), InsideAction::Show(None).into(), send) } }
+                <button class="btn plain" role="switch" aria-checked={state.guesses_first.to_string()} onclick={send_on_click(InsideAction::SwitchGuessing.into(), send)}>
                     <i class="switch"></i>{ phrase!("inside.guess").text() }
                 </button>
-                { button("btn", phrase!("dock.back").text(), wrap(InsideMsg::Step(Direction::Back)), send) }
-                { button("btn primary", &next.to_string(), wrap(InsideMsg::Step(Direction::Onward)), send) }
+                { button("btn", phrase!("dock.back").text(), InsideAction::Step(Direction::Back).into(), send) }
+                { button("btn primary", &next.to_string(), InsideAction::Step(Direction::Onward).into(), send) }
             </div>
         </>
     }
-}
-
-fn wrap(msg: InsideMsg) -> Msg {
-    Msg::Stage(StageMsg::Inside(msg))
 }
 
 /// Draws everything about a server, a message, a link, an entry or a client.
@@ -143,7 +139,7 @@ fn Decision(
         Some(count) => checks::partly_covered(
             close_up,
             count,
-            &send_on_click(wrap(InsideMsg::Step(Direction::Onward)), send),
+            &send_on_click(InsideAction::Step(Direction::Onward).into(), send),
             send,
         ),
         None if let Some(rule) = *mistake => mistake::view(close_up, rule, send),

@@ -8,8 +8,8 @@ use crate::story::advice::{Proposals, Repair};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::first_screen::guide::short_answer::{offers_new_run, propose_repairs};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::words::language::phrase;
@@ -19,14 +19,14 @@ use crate::words::with_gap;
 pub(super) fn view(model: &Model, diagnosis: &Diagnosis, send: &Callback<Msg>) -> Html {
     let proposals = propose_repairs(model, diagnosis);
     if proposals.need_trial() && model.run.playback.playing && !model.is_live() {
-        return draw_question(Msg::Explain, send);
+        return draw_question(Action::Tool(ToolAction::Explain), send);
     }
     let offers_new_run = offers_new_run(model, &diagnosis.reason);
     html! { <TriedRepairs moment={Moment(model.run.frame.clone())} {proposals} {offers_new_run} send={send.clone()} /> }
 }
 
 /// Draws a button that asks for the repairs with `msg`.
-pub(super) fn draw_question(msg: Msg, send: &Callback<Msg>) -> Html {
+pub(super) fn draw_question(msg: Action, send: &Callback<Msg>) -> Html {
     html! { <p>{ button("btn", phrase!("why.helps.ask").text(), msg, send) }</p> }
 }
 
@@ -44,7 +44,7 @@ fn TriedRepairs(Props { moment, proposals, offers_new_run, send }: &Props) -> Ht
     html! {
         <>
             { draw_all(&proposals.try_on(&moment.cluster), send) }
-            if *offers_new_run { <p>{ button("btn", phrase!("top.start_over").text(), Msg::Stage(StageMsg::OpeningScreen), send) }</p> }
+            if *offers_new_run { <p>{ button("btn", phrase!("top.start_over").text(), Action::Open(OpenAction::OpeningScreen), send) }</p> }
         </>
     }
 }
@@ -65,7 +65,7 @@ fn draw(Repair { text, statements, remark, .. }: &Repair, is_first: bool, send: 
     html! {
         <>
             if !text.is_empty() { <p><b>{ with_gap(heading.text()) }</b>{ sentence(text) }</p> }
-            if !statements.is_empty() { <p>{ button(class, &label.to_string(), Msg::Remedy(statements.clone()), send) }</p> }
+            if !statements.is_empty() { <p>{ button(class, &label.to_string(), Action::Command(Command::Remedy(statements.clone())), send) }</p> }
             if !remark.is_empty() { <p class="trial">{ sentence(remark) }</p> }
         </>
     }

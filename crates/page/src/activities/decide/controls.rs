@@ -2,19 +2,18 @@
 
 use std::rc::Rc;
 
-use super::{open, read_bank, record, start};
+use super::{open, record, start};
 use crate::activities::lesson::{LoadState, progress_file, review};
 use crate::activities::story::failure::case_story;
 use crate::base::direction::Direction;
 use crate::decide::{Bank, Case, MixUp, Skill};
 use crate::model::Model;
+use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, Story};
-use crate::model::decide::{Given, PracticeMsg, Round, Source};
-use crate::model::msg::Msg;
+use crate::model::decide::{Given, PracticeAction, Round, Source};
 use crate::model::notice::Notice;
 use crate::model::press::{Focus, KeyPress};
 use crate::model::puzzles::Disclosure;
-use crate::model::stage::StageMsg;
 use crate::recording::Player;
 use crate::recording::link::locks::Lock;
 use crate::time::notes;
@@ -22,39 +21,38 @@ use crate::time::seek::BEGINNING;
 use crate::words::language::{Phrase, phrase};
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: PracticeMsg) {
+pub fn update(model: &mut Model, msg: PracticeAction) {
     match (msg, model.practice.as_mut().map(Rc::make_mut)) {
-        (PracticeMsg::Start(skill), _) => start(model, Source::Own(skill)),
-        (PracticeMsg::StartRule(id), _) => open(model, Source::of_round(id)),
-        (PracticeMsg::Loaded(text), _) => Rc::make_mut(&mut model.lesson).bank = read_bank(text),
-        (PracticeMsg::Retry, _) => Rc::make_mut(&mut model.lesson).bank = LoadState::Not,
-        (PracticeMsg::LoadMissed, _) => review::load_missed(model),
-        (PracticeMsg::AskAgain(lesson, step), _) => review::open_missed(model, &lesson, &step),
+        (PracticeAction::Start(skill), _) => start(model, Source::Own(skill)),
+        (PracticeAction::StartRule(id), _) => open(model, Source::of_round(id)),
+        (PracticeAction::Retry, _) => Rc::make_mut(&mut model.lesson).bank = LoadState::Not,
+        (PracticeAction::LoadMissed, _) => review::load_missed(model),
+        (PracticeAction::AskAgain(lesson, step), _) => review::open_missed(model, &lesson, &step),
         (_, None) => {}
-        (PracticeMsg::Answer(answer), Some(round)) => {
+        (PracticeAction::Answer(answer), Some(round)) => {
             // A right yes or no counts only together with its value.
             if let Some(given) = round.answer(answer).filter(|it| !it.is_right || round.is_revealed()) {
                 add_to_progress(model, given, true);
             }
         }
-        (PracticeMsg::Value(value), Some(round)) => {
+        (PracticeAction::Value(value), Some(round)) => {
             if let Some(given) = round.answer_value(value) {
                 add_to_progress(model, given, given.is_right);
             }
         }
-        (PracticeMsg::SwitchTwin, Some(round)) => round.state.shows_twin ^= round.is_revealed(),
-        (PracticeMsg::Watch, Some(round)) => {
+        (PracticeAction::SwitchTwin, Some(round)) => round.state.shows_twin ^= round.is_revealed(),
+        (PracticeAction::Watch, Some(round)) => {
             if let Some(shown) = round.shown.clone().filter(|it| round.is_revealed() && it.is_dangerous()) {
                 round.disclose(Disclosure::Played);
                 open_mistake(model, &shown.case);
             }
         }
-        (PracticeMsg::Reopen(position), Some(round)) => {
+        (PracticeAction::Reopen(position), Some(round)) => {
             round.go_to(position.min(round.state.cases.len()));
             round.state.is_reopened = !round.is_over();
         }
-        (PracticeMsg::Next, Some(_)) if model.lecture.pass_on(Direction::Onward) => {}
-        (PracticeMsg::Next, Some(round)) => match round.source {
+        (PracticeAction::Next, Some(_)) if model.lecture.pass_on(Direction::Onward) => {}
+        (PracticeAction::Next, Some(round)) => match round.source {
             Source::Own(_) | Source::Rule(_) | Source::Numbered(_) if !round.is_over() => {
                 round.go_to((round.state.position + 1).min(round.state.cases.len()));
             }
@@ -105,9 +103,9 @@ pub fn turn(model: &mut Model, direction: Direction) {
             round.disclose(Disclosure::Revealed);
         }
         Direction::Onward if has_unseen_mistake(round, model.screen.present) => {
-            update(model, PracticeMsg::Watch)
+            update(model, PracticeAction::Watch)
         }
-        Direction::Onward => update(model, PracticeMsg::Next),
+        Direction::Onward => update(model, PracticeAction::Next),
     }
 }
 
@@ -118,31 +116,25 @@ fn has_unseen_mistake(round: &Round, is_presenting: bool) -> bool {
     is_wanted && asked.disclosure == Disclosure::Revealed && shown.is_dangerous()
 }
 
-/// Returns what a key means in a round: Y, N and the digits answer, Enter goes on after a verdict, and the arrows act as
-/// a clicker.
+/// Returns what a key means in a round, if anything: Y, N and the digits answer, and Enter goes on after a verdict.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn translate_key(msg: Msg, round: &Round) -> Msg {
-    let practise = |msg| Msg::Stage(StageMsg::Practice(msg));
-    match &msg {
-        Msg::Step(direction) => Msg::Page(*direction),
-        Msg::Key { press: KeyPress { key, on: Focus::Page, .. }, .. }
-            if key == "Enter" && round.is_revealed() =>
-        {
-            Msg::Page(Direction::Onward)
+pub fn translate_key(press: &KeyPress, round: &Round) -> Option<Action> {
+    match press {
+        KeyPress { key, on: Focus::Page, .. } if key == "Enter" && round.is_revealed() => {
+            Some(Action::GoToStop(Direction::Onward))
         }
-        Msg::Key {
-            press: KeyPress { key, letters: true, command: false, on: Focus::Page | Focus::Button, .. },
-            ..
-        } => {
+        KeyPress { key, letters: true, command: false, on: Focus::Page | Focus::Button, .. } => {
             // With choices from 10 on, a 1 may only be the first digit.
             let highest = round.shown.as_ref().and_then(|it| it.value).map_or(0, |it| it.highest_choice);
             match key.parse::<u64>() {
-                Ok(digit) if digit != 1 || highest < 10 => practise(PracticeMsg::Value(digit)),
-                Err(_) if matches!(key.as_str(), "y" | "n") => practise(PracticeMsg::Answer(key == "y")),
-                Ok(_) | Err(_) => msg,
+                Ok(digit) if digit != 1 || highest < 10 => Some(PracticeAction::Value(digit).into()),
+                Err(_) if matches!(key.as_str(), "y" | "n") => {
+                    Some(PracticeAction::Answer(key == "y").into())
+                }
+                Ok(_) | Err(_) => None,
             }
         }
-        _ => msg,
+        _ => None,
     }
 }
 

@@ -13,26 +13,14 @@ use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::model::Model;
 use crate::model::activity::{Activity, Move};
-use crate::model::lesson::LessonMsg;
+use crate::model::lesson::LessonAction;
 use crate::model::lesson::data;
 use crate::model::lesson::link::Link;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::words::language::phrase;
 
-use crate::model::lesson_preview::{LessonPreview, PreviewMsg};
-
-/// Handles a message about the drafts.
-pub fn update(model: &mut Model, draft: PreviewMsg) {
-    match draft {
-        PreviewMsg::Read(report) => on_folder_read(model, &report),
-        PreviewMsg::Judged(report) => show_preview(model, report.as_deref()),
-        PreviewMsg::Leave => {
-            close(model);
-            lesson::opening::show_list(model);
-        }
-    }
-}
+use crate::model::lesson_preview::LessonPreview;
 
 /// Returns to the course, if other lessons are open.
 pub fn close(model: &mut Model) {
@@ -62,7 +50,7 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
         lesson::reload(model);
     }
     model.screen.dialog = None;
-    lesson::update(model, step.map_or(LessonMsg::Show, LessonMsg::Open));
+    lesson::update(model, step.map_or(LessonAction::Show, LessonAction::Open));
     Ok(())
 }
 
@@ -94,7 +82,7 @@ fn begin(model: &mut Model) -> &mut LessonPreview {
     Rc::make_mut(model.drafts.get_or_insert_default())
 }
 
-fn on_folder_read(model: &mut Model, report: &str) {
+pub fn on_folder_read(model: &mut Model, report: &str) {
     let value: Value = serde_json::from_str(report).unwrap_or_default();
     let name = value["name"].as_str().unwrap_or("lessons").to_string();
     let drafts = begin(model);
@@ -109,11 +97,11 @@ fn on_folder_read(model: &mut Model, report: &str) {
     }
     // An author who saves a file stays at the open step.
     if model.lesson.link.is_none() {
-        lesson::update(model, LessonMsg::Show);
+        lesson::update(model, LessonAction::Show);
     }
 }
 
-fn show_preview(model: &mut Model, report: Option<&str>) {
+pub fn show_preview(model: &mut Model, report: Option<&str>) {
     let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
     if let Some(why) = value["refusal"].as_str().filter(|_| model.drafts.is_some()) {
         close(model);
@@ -150,7 +138,7 @@ fn show_preview(model: &mut Model, report: Option<&str>) {
         is_first
             && model.lesson.link.as_ref().is_none_or(|open| open.file != *id && open.to_challenge().is_none())
     }) {
-        lesson::update(model, LessonMsg::Open(Link::lesson(&id, None)));
+        lesson::update(model, LessonAction::Open(Link::lesson(&id, None)));
     }
 }
 

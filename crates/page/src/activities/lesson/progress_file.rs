@@ -40,6 +40,7 @@ pub fn report(model: &mut Model, text: String) {
 
 /// Saves the progress in the course in the browser.
 pub fn save(errands: &mut Vec<Effect>, learning: &LessonState) {
-    let effect = LessonEffect::Keep(learning.course_progress.as_ref().unwrap_or(&learning.progress).write());
+    let effect =
+        LessonEffect::SaveProgress(learning.course_progress.as_ref().unwrap_or(&learning.progress).write());
     errands.push(Effect::Learn(effect));
 }

@@ -12,7 +12,7 @@ use crate::model::Model;
 use crate::model::activity::Activity;
 use crate::model::layout::Shelf;
 use crate::model::lesson::LoadState;
-use crate::model::lesson::{LessonState, MarksMsg, Results};
+use crate::model::lesson::{LessonState, MarksAction, Results};
 use crate::model::msg::Effect;
 
 pub const VERIFY_FRAGMENT: &str = "#verify";
@@ -109,16 +109,16 @@ pub fn judge_next(learning: &mut Rc<LessonState>) {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: MarksMsg) {
+pub fn update(model: &mut Model, msg: MarksAction) {
     let Some(results) = &mut Rc::make_mut(&mut model.lesson).results else { return };
     match msg {
-        MarksMsg::SetHomework(homework) => {
+        MarksAction::SetHomework(homework) => {
             let results = Rc::make_mut(results);
             results.homework = homework;
             results.opened = None;
             judge_next(&mut model.lesson);
         }
-        MarksMsg::ToggleColumn(id) => {
+        MarksAction::ToggleColumn(id) => {
             let results = Rc::make_mut(results);
             let Some(Ok(marks)) = &results.marks else { return };
             let ticked = marks.pasted_columns.iter().filter(|column| column.is_ticked != (column.id == id));
@@ -126,14 +126,14 @@ pub fn update(model: &mut Model, msg: MarksMsg) {
             results.opened = None;
             judge_next(&mut model.lesson);
         }
-        MarksMsg::OpenSolution(position) => {
+        MarksAction::OpenSolution(position) => {
             Rc::make_mut(results).opened = Some(position);
             let results = results.clone();
             student_solution::open(model, &results, position);
         }
-        MarksMsg::Save => {
+        MarksAction::Save => {
             if let Some(Ok(marks)) = &results.marks {
-                model.effects.push(Effect::HandOver { name: MARKS_FILE_NAME.into(), text: marks.to_csv() });
+                model.effects.push(Effect::Download { name: MARKS_FILE_NAME.into(), text: marks.to_csv() });
             }
         }
     }

@@ -12,9 +12,10 @@ use crate::base::direction::Direction;
 use crate::lesson::data::{Lesson, Part, Sheet};
 use crate::lesson::stage::begins_new_run;
 use crate::model::Model;
-use crate::model::branches::{BranchMsg, UndoStep};
+use crate::model::action::Action;
+use crate::model::branches::{BranchAction, UndoStep};
 use crate::model::layout::Tool;
-use crate::model::lesson::LessonMsg;
+use crate::model::lesson::LessonAction;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::data;
@@ -22,7 +23,7 @@ use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, Explanation, SolutionState, StepState};
 use crate::model::lesson::progress::StepOutcome;
 use crate::model::lesson::stage::{self, StagedRun};
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::model::segment::Segment;
@@ -64,70 +65,70 @@ pub fn carry_out(model: &mut Model, sequel: Sequel) {
 }
 
 /// Handles a message for the open lesson or challenge.
-pub fn step(model: &mut Model, learn: LessonMsg) {
+pub fn step(model: &mut Model, learn: LessonAction) {
     let has_clicker = model.screen.present || model.lesson.is_in_lecture;
     let is_missing_item = model.lesson.is_in_lecture && pending_file(&model.lesson).is_some();
     let find_explanation =
         |direction| slide::find_explanation(&model.lesson, direction).filter(|_| model.screen.present);
     let sequel = match learn {
-        LessonMsg::Next | LessonMsg::Back if is_missing_item && model.lesson.trouble.is_none() => return,
-        LessonMsg::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
-        LessonMsg::Back if is_missing_item => Sequel::PassOn(Direction::Back),
+        LessonAction::Next | LessonAction::Back if is_missing_item && model.lesson.trouble.is_none() => {
+            return;
+        }
+        LessonAction::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
+        LessonAction::Back if is_missing_item => Sequel::PassOn(Direction::Back),
         _ if model.lesson.lesson.is_none() && model.lesson.sheet.is_none() => return show_list(model),
-        LessonMsg::Next if let Some(part) = find_explanation(Direction::Onward) => {
+        LessonAction::Next if let Some(part) = find_explanation(Direction::Onward) => {
             return explain(model, part);
         }
-        LessonMsg::Back if let Some(part) = find_explanation(Direction::Back) => return explain(model, part),
-        LessonMsg::Next if has_clicker || model.lesson.is_staged() && model.lesson.at.has_more_notes => {
+        LessonAction::Back if let Some(part) = find_explanation(Direction::Back) => {
+            return explain(model, part);
+        }
+        LessonAction::Next if has_clicker || model.lesson.is_staged() && model.lesson.at.has_more_notes => {
             advance_within_step(&mut model.run, &mut model.lesson, model.locks)
                 .unwrap_or_else(|| find_next(model))
         }
-        LessonMsg::Next => find_next(model),
+        LessonAction::Next => find_next(model),
         // The clicker must find its way back from the run of a lecture's puzzle.
-        LessonMsg::Back
+        LessonAction::Back
             if model.lecture.is_on() && model.lesson.is_generated() && model.lesson.at.step == 0 =>
         {
             Sequel::Leave
         }
-        LessonMsg::Back if has_clicker => {
+        LessonAction::Back if has_clicker => {
             let cue = notes::find(model, Direction::Back);
             go_back_within_step(&mut model.run, &mut model.lesson, cue)
                 .unwrap_or_else(|| go_back(&mut model.lesson))
         }
-        LessonMsg::Back => go_back(&mut model.lesson),
-        LessonMsg::Step(step) => Sequel::OpenStep(step),
-        LessonMsg::Skip => return show::finish(model),
-        LessonMsg::Answer(choice) => answers::choose(&mut model.lesson, choice),
-        LessonMsg::Number(text) => answers::type_number(&mut model.lesson, &text),
-        LessonMsg::AnswerPicked => answers::answer_picked(&mut model.lesson),
-        LessonMsg::Solution if !model.lesson.has_solution() => Sequel::Nothing,
-        LessonMsg::Solution => show_or_play_solution(&mut state_mut(model).at),
-        LessonMsg::Again => return start_again(model),
-        LessonMsg::TakeOver => {
+        LessonAction::Back => go_back(&mut model.lesson),
+        LessonAction::Step(step) => Sequel::OpenStep(step),
+        LessonAction::Skip => return show::finish(model),
+        LessonAction::Answer(choice) => answers::choose(&mut model.lesson, choice),
+        LessonAction::Number(text) => answers::type_number(&mut model.lesson, &text),
+        LessonAction::AnswerPicked => answers::answer_picked(&mut model.lesson),
+        LessonAction::Solution if !model.lesson.has_solution() => Sequel::Nothing,
+        LessonAction::Solution => show_or_play_solution(&mut state_mut(model).at),
+        LessonAction::Again => return start_again(model),
+        LessonAction::TakeOver => {
             mark_stop(&mut model.lesson, &model.run.player);
             return adopt_run(model);
         }
-        LessonMsg::ComeBack => return return_to_step(model),
+        LessonAction::ComeBack => return return_to_step(model),
         // `update` handles these.
-        LessonMsg::Show
-        | LessonMsg::Open(_)
-        | LessonMsg::Hint
-        | LessonMsg::Leave
-        | LessonMsg::Explain(..)
-        | LessonMsg::CloseAside
-        | LessonMsg::Loaded { .. }
-        | LessonMsg::Retry
-        | LessonMsg::CopyCode
-        | LessonMsg::Pick(_)
-        | LessonMsg::Sweep(_)
-        | LessonMsg::Wait
-        | LessonMsg::Today(_)
-        | LessonMsg::OpenReview
-        | LessonMsg::OpenDaily
-        | LessonMsg::ShowResults(_)
-        | LessonMsg::JudgeNext
-        | LessonMsg::CopyResultLink
-        | LessonMsg::Import(_) => Sequel::Nothing,
+        LessonAction::Show
+        | LessonAction::Open(_)
+        | LessonAction::Hint
+        | LessonAction::Leave
+        | LessonAction::Explain(..)
+        | LessonAction::CloseAside
+        | LessonAction::Retry
+        | LessonAction::CopyCode
+        | LessonAction::Pick(_)
+        | LessonAction::Sweep(_)
+        | LessonAction::Wait
+        | LessonAction::OpenReview
+        | LessonAction::OpenDaily
+        | LessonAction::ShowResults(_)
+        | LessonAction::CopyResultLink => Sequel::Nothing,
     };
     carry_out(model, sequel);
 }
@@ -417,7 +418,7 @@ fn start_again(model: &mut Model) {
     carry_out(model, sequel);
     if let Some(attempt) = attempt {
         model.run.branches.undo_stack.push(attempt);
-        let undo = Msg::Fork(BranchMsg::Undo);
+        let undo = Action::Branch(BranchAction::Undo);
         model.notice =
             Some(Notice::new(phrase!("task.is_reset").to_string(), phrase!("branches.undo").text(), undo));
     }
@@ -434,7 +435,7 @@ fn return_to_step(model: &mut Model) {
         return;
     }
     if autosave::needs_saving(model) {
-        model.effects.retain(|effect| *effect != Effect::KeepRun);
+        model.effects.retain(|effect| *effect != Effect::SaveRun);
         let text = saved_run::write(model);
         autosave::save_closed_run(model, &text);
         model.runs.seen = Rc::default();

@@ -8,7 +8,7 @@ use crate::base::clock;
 use crate::live::order::Order;
 use crate::model::LastKey;
 use crate::model::console::line::LineContent;
-use crate::model::live::{Live, Reply, Tracking};
+use crate::model::live::{Live, OrderReply, Tracking};
 use crate::model::run::Run;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
@@ -88,16 +88,16 @@ pub(super) fn on_reply(
     live: &mut Live,
     is_live: bool,
     statement: Statement,
-    reply: Reply,
+    reply: OrderReply,
 ) -> Option<Vec<Statement>> {
     live.outbox.sent.take_if(|sent| *sent == statement);
     let line = match reply {
-        Reply::OnlySimulated(why) if is_live => {
+        OrderReply::OnlySimulated(why) if is_live => {
             let rest = std::mem::take(&mut live.outbox.queue);
             run.print(LineContent::Remark(why));
             return Some([statement].into_iter().chain(rest).collect());
         }
-        Reply::Done(answer) => {
+        OrderReply::Done(answer) => {
             Rc::make_mut(&mut run.console).record_real_reply(&statement, &answer);
             let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
             live.answer = if is_sentence { answer } else { join_answer(&statement, &answer) };
@@ -106,7 +106,7 @@ pub(super) fn on_reply(
             }
             LineContent::Remark(live.answer.clone())
         }
-        Reply::Failed(why) | Reply::OnlySimulated(why) => {
+        OrderReply::Failed(why) | OrderReply::OnlySimulated(why) => {
             Rc::make_mut(&mut run.console).record_real_reply(&statement, &why);
             live.answer = join_answer(&statement, &why);
             LineContent::Refused(live.answer.clone())

@@ -5,11 +5,12 @@ use std::rc::Rc;
 
 use crate::activities::live::{highlight, report_difference, warn};
 use crate::model::Model;
+use crate::model::action::Action;
 use crate::model::activity::{Activity, Move};
-use crate::model::branches::BranchMsg;
+use crate::model::branches::BranchAction;
 use crate::model::branches::UndoStep;
 use crate::model::live::{Connection, Live, Loading, Tracking};
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::time::playback::REAL_TIME;
 use crate::raft::{Micros, Time};
@@ -114,7 +115,7 @@ pub(super) fn start(model: &mut Model) {
         model.go(Move::Open(Activity::Live));
     }
     if let Some(root) = model.run.branches.all.first().filter(|_| is_of_this_cluster(model)) {
-        branches::change(model, BranchMsg::Open(root.id));
+        branches::change(model, BranchAction::Open(root.id));
     }
     let is_continued = own_feed(model).is_some();
     if is_continued {
@@ -200,8 +201,11 @@ fn show_loaded(model: &mut Model, player: Player) {
     } else {
         if was_real && is_worth_keeping {
             let text = phrase!("live.recording_has").text();
-            model.notice =
-                Some(Notice::new(text.into(), phrase!("live.open").text(), Msg::Fork(BranchMsg::Undo)));
+            model.notice = Some(Notice::new(
+                text.into(),
+                phrase!("live.open").text(),
+                Action::Branch(BranchAction::Undo),
+            ));
             model.live.iter_mut().for_each(|live| live.answer.clear());
         }
         // Each step can hold a whole recording, so only one is kept.

@@ -6,12 +6,13 @@ use crate::facts::{
 };
 use crate::first_screen::stage::mistakes;
 use crate::model::Model;
+use crate::model::action::Command::Run;
+use crate::model::action::{Action, QueueAction};
 use crate::model::activity::Activity;
 use crate::model::console::answer::{describe_watch, list_changes};
 use crate::model::console::issued::IssuedCommand;
 use crate::model::console::line::{Line, LineContent};
 use crate::model::queue::Waiting;
-use crate::model::stage::StageMsg;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
@@ -135,8 +136,9 @@ pub fn of_waiting(model: &Model, Waiting { id, statement, line, .. }: &Waiting) 
         command: typed.as_deref().map_or_else(|| print_statement(statement), shown::line),
         is_typed: typed.is_some(),
         is_stuck: scene.working_leader().is_none(),
-        offer: Some((phrase!("result.cancel").to_string(), StageMsg::CancelWaiting(*id))),
-        send_now: matches!(statement, Statement::Ask { .. }).then_some(StageMsg::SendNow(*id)),
+        offer: Some((phrase!("result.cancel").to_string(), Action::Queue(QueueAction::Cancel(*id)))),
+        send_now: matches!(statement, Statement::Ask { .. })
+            .then_some(Action::Queue(QueueAction::SendNow(*id))),
         ..pending(detail)
     }
 }
@@ -191,7 +193,7 @@ fn offer_unchecked_read(answer: &mut Answer, cluster: &Cluster) {
     let read = Operation { at: Some(call.asked), how: ReadMode::Local, ..Operation::clone(&call.operation) };
     // A line that names its client doesn't wait for the requests that are stuck at this leader.
     let line = format!("{}: {read}", idle_client(cluster));
-    answer.offer = Some((phrase!("result.read_unchecked").to_string(), StageMsg::Run(line)));
+    answer.offer = Some((phrase!("result.read_unchecked").to_string(), Action::Command(Run(line))));
     answer.can_change = true;
 }
 
@@ -235,7 +237,7 @@ fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
     let remedy = Vec::from_iter(why::stop_loss(cluster).iter().map(Statement::to_string));
     (!remedy.is_empty()).then(|| Answer {
         detail: phrase!("story.loss").to_string(),
-        offer: Some((phrase!("card.stop_loss").to_string(), StageMsg::Run(remedy.join("\n")))),
+        offer: Some((phrase!("card.stop_loss").to_string(), Action::Command(Run(remedy.join("\n"))))),
         ..result(phrase!("result.done"))
     })
 }
@@ -386,7 +388,7 @@ fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answ
         took: answer.took.filter(|time| time.0 > 0).map_or_else(String::new, words::span),
         is_pending: answer.state == AnswerState::Pending,
         has_failed,
-        offer: has_failed.then(retry).map(|(label, line)| (label.to_string(), StageMsg::Run(line))),
+        offer: has_failed.then(retry).map(|(label, line)| (label.to_string(), Action::Command(Run(line)))),
         ..Answer::default()
     }
 }
@@ -446,7 +448,7 @@ fn of_read_or_write(cluster: &Cluster, client: ClientId, call: &Call) -> Answer 
         add_expiry(&mut answer, cluster, call);
     }
     if let Some(read) = written.map(|kind| mistakes::read_of(kind, command.key()).to_string()) {
-        answer.offer = Some((read.clone(), StageMsg::Run(read)));
+        answer.offer = Some((read.clone(), Action::Command(Run(read))));
     }
     answer
 }
@@ -458,7 +460,7 @@ fn add_expiry(answer: &mut Answer, cluster: &Cluster, call: &Call) {
     answer.can_change = true;
     if TimeLeft::of_key(cluster, &key) == Some(TimeLeft::AwaitsEntry) {
         let lines = format!("{ANY_WRITE}\n{}", command_line(&call.operation));
-        answer.offer = Some((phrase!("result.write_and_read").to_string(), StageMsg::Run(lines)));
+        answer.offer = Some((phrase!("result.write_and_read").to_string(), Action::Command(Run(lines))));
     }
 }
 
@@ -518,15 +520,15 @@ fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
             || cluster.leader().is_none()
             || facts::list_learners(cluster).contains(server);
         let promotion = answers::offer_promotion(cluster, request);
-        answer.offer =
-            promotion.map(|(label, statement)| (label.to_string(), StageMsg::Run(statement.to_string())));
+        answer.offer = promotion
+            .map(|(label, statement)| (label.to_string(), Action::Command(Run(statement.to_string()))));
     }
     if let Some(obstacle) = ChangeObstacle::of(cluster, request)
         && let Some(remedy) = obstacle.remedy(cluster)
     {
         let retry = if answer.has_failed { goal.statement().to_string() } else { String::new() };
         let label = answers::name_remedy(obstacle).to_string();
-        answer.offer = Some((label, StageMsg::Run(format!("{remedy}\n{retry}"))));
+        answer.offer = Some((label, Action::Command(Run(format!("{remedy}\n{retry}")))));
     }
     if matches!(statement, Statement::Remove { server, .. } if request.state == ChangeState::Done && is_gone(cluster, *server))
     {

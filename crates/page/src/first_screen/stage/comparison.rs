@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::base::selection::Selection;
 use crate::commands;
 use crate::model::Model;
-use crate::model::compare_runs::{Pressed, RunComparison, WhatIfMsg};
+use crate::model::compare_runs::{Pressed, RunComparison, WhatIfAction};
 use crate::model::msg::Effect;
 use crate::model::stage::{Mistake, Stage};
 use crate::recording::link::locks::Locks;
@@ -19,37 +19,39 @@ use crate::tools::console::{command, mistakes};
 use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn update(model: &mut Model, msg: WhatIfMsg) {
+pub fn update(model: &mut Model, msg: WhatIfAction) {
     let Some(both) = model.run.run_comparison.as_mut().map(Rc::make_mut) else { return };
     let is_item = model.lecture.is_at_comparison();
     let pressed = both.pressed.take();
     let refusal = std::mem::take(&mut both.refusal);
     both.edition = both.edition.wrapping_add(1);
     match msg {
-        WhatIfMsg::Press(side, subject) => {
+        WhatIfAction::Press(side, subject) => {
             both.pause();
             both.pressed = Some(Pressed { side, subject, is_expanded: false });
         }
-        WhatIfMsg::ExpandMenu(is_expanded) => both.pressed = pressed.map(|it| Pressed { is_expanded, ..it }),
-        WhatIfMsg::CloseMenu => {}
-        WhatIfMsg::Escape if pressed.is_some() || !refusal.is_empty() => {}
-        WhatIfMsg::Escape if both.what_if.is_some() => both.resume(),
+        WhatIfAction::ExpandMenu(is_expanded) => {
+            both.pressed = pressed.map(|it| Pressed { is_expanded, ..it })
+        }
+        WhatIfAction::CloseMenu => {}
+        WhatIfAction::Escape if pressed.is_some() || !refusal.is_empty() => {}
+        WhatIfAction::Escape if both.what_if.is_some() => both.resume(),
         // As in any other item of a lecture, the stop stays.
-        WhatIfMsg::Escape if is_item && model.screen.present => {
+        WhatIfAction::Escape if is_item && model.screen.present => {
             model.screen.set_presenting(false);
             model.effects.push(Effect::Paint);
         }
-        WhatIfMsg::Escape => model.screen.dialog = None,
-        WhatIfMsg::CrashOrStart => {
+        WhatIfAction::Escape => model.screen.dialog = None,
+        WhatIfAction::CrashOrStart => {
             let Some(Pressed { side, subject: Selection::Server(id), .. }) = pressed else { return };
             let machine = both.players[side].checked().cluster.machines.get(&id);
             let is_up = machine.is_some_and(|machine| machine.host.is_some());
             let statement = if is_up { Statement::Kill(id) } else { Statement::Start(id) };
             run(both, model.locks, side, &statement.to_string());
         }
-        WhatIfMsg::Run(side, lines) => run(both, model.locks, side, &lines),
-        WhatIfMsg::Submit(line) if line.trim().is_empty() => {}
-        WhatIfMsg::Submit(line) => run(both, model.locks, 0, &line),
+        WhatIfAction::Run(side, lines) => run(both, model.locks, side, &lines),
+        WhatIfAction::Submit(line) if line.trim().is_empty() => {}
+        WhatIfAction::Submit(line) => run(both, model.locks, 0, &line),
     }
 }
 

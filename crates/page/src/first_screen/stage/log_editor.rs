@@ -6,9 +6,9 @@ use crate::activities::puzzles;
 use crate::first_screen::stage::network;
 use crate::model::Model;
 use crate::model::layout::Tool;
-use crate::model::log_editor::{LogEditor, LogEditorMsg};
+use crate::model::log_editor::{LogEditor, LogEditorAction};
 use crate::model::notice::Notice;
-use crate::model::puzzles::{Mode, PuzzleMsg};
+use crate::model::puzzles::{Mode, PuzzleAction};
 use crate::puzzle::{Table, name};
 use crate::run::starting_logs;
 use crate::words::language::{Phrase, phrase};
@@ -40,14 +40,14 @@ pub fn reopen(model: &mut Model, text: Option<String>) {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
+pub fn update(model: &mut Model, msg: LogEditorAction) {
     let Some(mut editor) = current(model) else { return };
-    if msg == LogEditorMsg::Start {
+    if msg == LogEditorAction::Start {
         return start(model, &editor);
     }
     edit(Rc::make_mut(&mut editor), msg);
     match model.shows_puzzles() {
-        true => puzzles::update(model, PuzzleMsg::Type(editor.text.clone())),
+        true => puzzles::update(model, PuzzleAction::Type(editor.text.clone())),
         false => model.run.stage.log_editor = Some(editor),
     }
 }
@@ -62,21 +62,23 @@ pub fn current(model: &Model) -> Option<Rc<LogEditor>> {
     Some(Rc::new(editor))
 }
 
-fn edit(editor: &mut LogEditor, msg: LogEditorMsg) {
+fn edit(editor: &mut LogEditor, msg: LogEditorAction) {
     let Table { logs, down, .. } = &mut editor.logs.table;
     match msg {
-        LogEditorMsg::SetTerm { server, index, term } => {
+        LogEditorAction::SetTerm { server, index, term } => {
             let Some(log) = logs.get_mut(server).filter(|_| index > 0 && term > 0) else { return };
             log.resize(log.len().max(index), term);
             log[index - 1] = term;
         }
-        LogEditorMsg::Truncate { server, index } => {
+        LogEditorAction::Truncate { server, index } => {
             logs.get_mut(server).into_iter().for_each(|log| log.truncate(index.saturating_sub(1)));
         }
-        LogEditorMsg::ToggleDown(server) if down.contains(&server) => down.retain(|other| *other != server),
-        LogEditorMsg::ToggleDown(server) => down.push(server),
-        LogEditorMsg::Type(text) => return retype(editor, text),
-        LogEditorMsg::Start => return,
+        LogEditorAction::ToggleDown(server) if down.contains(&server) => {
+            down.retain(|other| *other != server)
+        }
+        LogEditorAction::ToggleDown(server) => down.push(server),
+        LogEditorAction::Type(text) => return retype(editor, text),
+        LogEditorAction::Start => return,
     }
     // The clash and the notes describe the text that was typed, which the edit replaces.
     editor.logs.table.clash = None;

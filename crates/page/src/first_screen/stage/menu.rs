@@ -5,8 +5,7 @@ use crate::base::selection::Selection;
 use crate::facts::{Connection, find_refusal, is_slow_link};
 use crate::first_screen::stage::network::{self, Choice};
 use crate::model::Model;
-use crate::model::msg::Msg;
-use crate::model::stage::StageMsg;
+use crate::model::action::{Action, Command};
 use crate::raft::ServerId;
 use crate::run::action_list::{self, ListedAction, Symbol};
 use crate::run::set_button::NextSetCommand;
@@ -35,7 +34,7 @@ pub struct Menu {
 pub struct MenuItem {
     pub symbol: Symbol,
     pub label: String,
-    pub action: StageMsg,
+    pub action: Action,
     /// Whether the button is shown at once, rather than only after a press on *More*.
     pub is_main: bool,
 }
@@ -47,7 +46,9 @@ pub fn open(model: &Model) -> Option<Menu> {
         Selection::Client(id) => of_client(model, id)?,
         _ => of_part(&model.run.frame.cluster, subject)?,
     };
-    menu.items.retain(|item| !matches!(&item.action, StageMsg::Run(lines) if refuses_script(model, lines)));
+    menu.items.retain(
+        |item| !matches!(&item.action, Action::Command(Command::Run(lines)) if refuses_script(model, lines)),
+    );
     if let Selection::Server(_) = subject {
         add_page_actions(&mut menu.items, model);
     }
@@ -86,14 +87,14 @@ pub fn explain_refused_votes(model: &Model, Ends { from, to, .. }: Ends) -> Opti
 fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
     let item = |ListedAction { symbol, label, statements, is_main, .. }| {
         let lines = statements.iter().map(|statement| format!("{statement}\n")).collect();
-        MenuItem { symbol, label, action: StageMsg::Run(lines), is_main }
+        MenuItem { symbol, label, action: Action::Command(Command::Run(lines)), is_main }
     };
     actions.into_iter().filter(|action| action.is_enabled).map(item).collect()
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn add_page_actions(items: &mut Vec<MenuItem>, model: &Model) {
-    if let Choice { label, msg: Some(Msg::Stage(action)), .. } = network::edit_logs(model)
+    if let Choice { label, msg: Some(action), .. } = network::edit_logs(model)
         && network::is_offered(model)
     {
         items.push(MenuItem { symbol: Symbol::Log, label, action, is_main: false });
@@ -153,7 +154,7 @@ fn of_client(model: &Model, id: ClientId) -> Option<Menu> {
     let item = |symbol, label: String, statement: Statement| MenuItem {
         symbol,
         label,
-        action: StageMsg::Run(statement.to_string()),
+        action: Action::Command(Command::Run(statement.to_string())),
         is_main: true,
     };
     let write = NextSetCommand::of(model).statement();

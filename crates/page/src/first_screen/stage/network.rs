@@ -3,8 +3,7 @@
 use crate::commands::statements::are_allowed;
 use crate::facts::Connection;
 use crate::model::Model;
-use crate::model::msg::Msg;
-use crate::model::stage::StageMsg;
+use crate::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};
 use crate::run::assignment;
@@ -31,7 +30,7 @@ pub struct Row {
 pub struct Choice {
     pub label: String,
     /// The message that a press sends; `None` if an assignment or a lesson forbids the change.
-    pub msg: Option<Msg>,
+    pub msg: Option<Action>,
     /// Whether the button's value is the cluster's current setting; `None` for a button that performs an action instead
     /// of choosing a value.
     pub is_current: Option<bool>,
@@ -42,13 +41,13 @@ impl Choice {
         let lines = statements.iter().map(|statement| format!("{statement}\n")).collect();
         Choice {
             label,
-            msg: are_allowed(model, statements).then_some(Msg::Stage(StageMsg::Run(lines))),
+            msg: are_allowed(model, statements).then_some(Action::Command(Command::Run(lines))),
             is_current: None,
         }
     }
 
-    pub(super) fn of_message(model: &Model, label: String, msg: StageMsg) -> Choice {
-        let msg = Some(Msg::Stage(msg)).filter(|msg| assignment::lock_against(model, msg).is_none());
+    pub(super) fn of_message(model: &Model, label: String, msg: Action) -> Choice {
+        let msg = Some(msg).filter(|msg| assignment::lock_against(model, msg).is_none());
         Choice { label, msg, is_current: None }
     }
 }
@@ -80,7 +79,9 @@ pub fn rows(model: &Model) -> Vec<Row> {
         (phrase!("network.very_slow"), Setting::Latency(Micros::millis(100), Micros::millis(150))),
     ];
     let repairs = [(phrase!("network.by_term"), BackUp::Term), (phrase!("network.by_entry"), BackUp::Entry)];
-    let size = |servers: u16| Choice::of_message(model, servers.to_string(), StageMsg::FreshCluster(servers));
+    let size = |servers: u16| {
+        Choice::of_message(model, servers.to_string(), Action::Open(OpenAction::FreshCluster(servers)))
+    };
     let row = |title: &'static str, choices: &[Choice]| Row { title, choices: choices.to_vec() };
     // A new cluster would end a lesson or a challenge.
     let mut rows = Vec::from_iter(
@@ -103,7 +104,7 @@ pub fn rows(model: &Model) -> Vec<Row> {
 
 /// Returns the button that opens the log editor.
 pub fn edit_logs(model: &Model) -> Choice {
-    Choice::of_message(model, phrase!("editor.title").to_string(), StageMsg::EditLogs)
+    Choice::of_message(model, phrase!("editor.title").to_string(), Action::Tool(ToolAction::EditLogs))
 }
 
 /// Returns the servers that can be split off. The list is empty if splitting is forbidden.
@@ -116,14 +117,14 @@ pub fn separable_servers(model: &Model) -> Vec<ServerId> {
 
 /// Returns the message that splits the chosen servers off; `None` unless some of the separable `servers` are chosen and
 /// some aren't, and a link between them still works.
-pub fn split(cluster: &Cluster, servers: &[ServerId], chosen: &[ServerId]) -> Option<Msg> {
+pub fn split(cluster: &Cluster, servers: &[ServerId], chosen: &[ServerId]) -> Option<Action> {
     let (near, far): (Vec<ServerId>, Vec<ServerId>) = servers.iter().partition(|id| chosen.contains(id));
     let is_linked = |one: &ServerId| {
         far.iter()
             .any(|other| Connection::between(cluster, (*one).into(), (*other).into()) != Connection::Cut)
     };
     let lines = || split_off(cluster, &near).iter().map(|statement| format!("{statement}\n")).collect();
-    near.iter().any(is_linked).then(|| Msg::Stage(StageMsg::Run(lines())))
+    near.iter().any(is_linked).then(|| Action::Command(Command::Run(lines())))
 }
 
 /// Returns a link's latency, loss and duplicates as settings.

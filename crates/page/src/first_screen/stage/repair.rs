@@ -3,8 +3,7 @@
 use crate::commands::statements::apply_from_ui;
 use crate::first_screen::stage::network;
 use crate::model::Model;
-use crate::model::msg::Msg;
-use crate::model::stage::StageMsg;
+use crate::model::action::{Action, OpenAction};
 use crate::raft::ServerId;
 use crate::raft::note::Note;
 use crate::raft::options::BackUp;
@@ -36,14 +35,14 @@ pub fn is_offered(model: &Model) -> bool {
         && network::is_offered(model)
         && !model.run.player.recording().is_real()
         && model.run.frame.cluster.settings.server.back_up == BackUp::Term
-        && assignment::lock_against(model, &Msg::Stage(StageMsg::RepairByEntry)).is_none()
+        && assignment::lock_against(model, &Action::Open(OpenAction::RepairByEntry)).is_none()
         && first_jump(model).is_some()
 }
 
 /// Goes back to just before nextIndex jumped, and plays from there with `back-up=entry`. The original run is kept as a
 /// branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn replay_by_entry(model: &mut Model) {
+pub fn replay_by_entry(model: &mut Model) {
     let Some(jump) = first_jump(model) else { return };
     model.run.player.seek_event(EventId(jump.0 - 1));
     model.run.sync();

@@ -7,7 +7,7 @@ use crate::commands::order::{measure_patience, own_clients};
 use crate::facts::{self, Reply, Trace, WriteState};
 use crate::first_screen::stage::{answers, is_free_play};
 use crate::model::Model;
-use crate::model::msg::Msg;
+use crate::model::action::{Action, ToolAction};
 use crate::model::notice::Notice;
 use crate::model::stage::{Skip, SkipTarget};
 use crate::raft::{Micros, Time};
@@ -41,7 +41,7 @@ pub fn count_remaining(model: &Model) -> Option<usize> {
 
 /// Begins a skip. Playback stays paused or playing, as it was.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn start(model: &mut Model, target: SkipTarget) {
+pub fn start(model: &mut Model, target: SkipTarget) {
     model.run.finish_seek();
     let now = model.run.player.now();
     let has_way_to_go = match target {
@@ -50,7 +50,7 @@ pub(super) fn start(model: &mut Model, target: SkipTarget) {
     };
     if has_way_to_go {
         // An earlier skip may have said that no answer comes.
-        model.notice.take_if(|notice| matches!(notice.offer, Some((_, Msg::Explain))));
+        model.notice.take_if(|notice| matches!(notice.offer, Some((_, Action::Tool(ToolAction::Explain)))));
         model.run.stage.skip = Some(Skip { target, began_at: now, reached: now });
         run_slice(model);
     }
@@ -158,5 +158,5 @@ fn report_missing_answer(model: &mut Model, start: Time) {
     let cause = cause.or(held.or(lost).map(|it| it.to_string()));
     let stopped = phrase!("console.skip.stopped", time = span(find_longest_wait(cluster))).to_string();
     let text = join_sentences([stopped].into_iter().chain(cause));
-    model.notice = Some(Notice::new(text, phrase!("stage.why").text(), Msg::Explain));
+    model.notice = Some(Notice::new(text, phrase!("stage.why").text(), Action::Tool(ToolAction::Explain)));
 }

@@ -4,7 +4,7 @@ use super::comparison;
 use crate::activities::story::find_way_back;
 use crate::commands::statements::apply_from_ui;
 use crate::model::Model;
-use crate::model::compare_runs::WhatIfMsg;
+use crate::model::compare_runs::WhatIfAction;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
 use crate::sim::settings::Setting;
@@ -23,7 +23,7 @@ pub fn start_if_needed(model: &mut Model) -> bool {
             return false;
         }
         // The line about the "what if" names this statement.
-        comparison::update(model, WhatIfMsg::Submit(start.to_string()));
+        comparison::update(model, WhatIfAction::Submit(start.to_string()));
         return model.comparison_shown().is_some_and(|both| both.refusal.is_empty());
     }
     // After Undo, a step is as its lesson left it, and starting the timers would begin another "what if".

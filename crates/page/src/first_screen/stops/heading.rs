@@ -4,10 +4,9 @@ use super::lecture;
 use crate::activities::story::find_way_back;
 use crate::first_screen::demo_editor;
 use crate::model::Model;
+use crate::model::action::{Action, LeaveAction, StoryAction};
 use crate::model::activity::{Activity, Story};
-use crate::model::lecture::LectureMsg;
-use crate::model::msg::Msg;
-use crate::model::stage::StageMsg;
+use crate::model::lecture::LectureAction;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::stored::bookmark::Kind;
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
@@ -16,12 +15,12 @@ use crate::words::language::{Phrase, phrase, scenario_text, translate};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Heading {
     /// Its control `leave` is the way back.
-    pub stops: Stops<Msg>,
+    pub stops: Stops<Action>,
     /// The way back in a word or two, for a narrow bar.
     pub destination: &'static str,
     pub is_what_if: bool,
     /// The lecture's items; empty outside a lecture. `stops` then belongs to the current item.
-    pub items: Vec<Stop<Msg>>,
+    pub items: Vec<Stop<Action>>,
     /// The headings between the items, each with the position of the item under it.
     pub topics: Vec<(usize, String)>,
 }
@@ -40,13 +39,15 @@ pub fn of(model: &Model) -> Option<Heading> {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Heading {
-    let resume = Msg::Stage(StageMsg::ResumeStory);
+fn describe(model: &Model, stops: Option<Stops<Action>>, is_what_if: bool) -> Heading {
+    let resume = Action::Story(StoryAction::Resume);
     let mut stops =
         stops.unwrap_or_else(|| Stops { title: name_story(model), ..super::untitled(resume.clone()) });
     let changes_place = match &stops.leave.msg {
-        Some(Msg::LeaveScenario) => model.activity().is_built_in_story() || model.is_run_of_figure_2(),
-        msg => *msg == Some(Msg::Stage(StageMsg::LeaveCourse)),
+        Some(Action::Leave(LeaveAction::Scenario)) => {
+            model.activity().is_built_in_story() || model.is_run_of_figure_2()
+        }
+        msg => *msg == Some(Action::Leave(LeaveAction::Course)),
     };
     let mut destination = stops.leave.label;
     if is_what_if {
@@ -63,7 +64,7 @@ fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Headi
         stops.leave.label = label.text();
         destination = name.text();
     } else if model.lecture.is_on() {
-        stops.leave = Control::new(phrase!("lesson.finish").text(), LectureMsg::Finish.wrap());
+        stops.leave = Control::new(phrase!("lesson.finish").text(), LectureAction::Finish.into());
         destination = stops.leave.label;
     }
     match model.lecture.position() {

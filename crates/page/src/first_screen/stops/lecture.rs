@@ -3,38 +3,37 @@
 use crate::base::direction::Direction;
 use crate::first_screen::demo_editor as editor;
 use crate::lesson::data::Part;
-use crate::model::demo::DemoMsg;
+use crate::model::action::{Action, PageAction};
+use crate::model::demo::DemoAction;
 use crate::model::layout::Shelf;
-use crate::model::lecture::LectureMsg;
+use crate::model::lecture::LectureAction;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::place::AnswerState;
-use crate::model::msg::Msg;
 use crate::model::puzzles::Disclosure;
-use crate::model::stage::StageMsg;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::model::{Model, plan};
 use crate::time::notes;
 use crate::tools::lecture::items;
 use crate::words::language::{phrase, scenario_text};
 
-const OPEN_EDITOR: Msg = Msg::Stage(StageMsg::OpenLibrary(Shelf::Runs));
+const OPEN_EDITOR: Action = Action::Page(PageAction::OpenLibrary(Shelf::Runs));
 
 /// Returns *Add to lecture* for what is on the screen, or the way to the lecture that has it already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn offer_to_add(model: &Model) -> Option<Control<Msg>> {
+pub fn offer_to_add(model: &Model) -> Option<Control<Action>> {
     let item = items::find_shown(model).filter(|_| !model.screen.embedded && model.locks.is_empty())?;
     Some(match item.find_in(&model.lecture.items) {
         Some(_) => Control::new(phrase!("lecture.added").text(), OPEN_EDITOR),
-        None => Control::new(phrase!("lecture.add").text(), LectureMsg::Add(item).wrap()),
+        None => Control::new(phrase!("lecture.add").text(), LectureAction::Add(item).into()),
     })
 }
 
 /// Lists the lecture's items; empty outside a lecture.
-pub(super) fn list_items(model: &Model) -> Vec<Stop<Msg>> {
+pub(super) fn list_items(model: &Model) -> Vec<Stop<Action>> {
     let Some(current) = model.lecture.position() else { return Vec::new() };
     let mut list = Vec::new();
     for (position, item) in model.lecture.list().iter().enumerate() {
-        let jump = LectureMsg::Jump(position, Direction::Onward);
+        let jump = LectureAction::Jump(position, Direction::Onward);
         let time = if model.lecture.plan().is_some() { plan::start_time(position) } else { "" };
         list.push(Stop {
             result: (time, time),
@@ -51,7 +50,7 @@ pub(super) fn list_topics(model: &Model) -> Vec<(usize, String)> {
 }
 
 /// Turns an activity's stops into those of the lecture's item at this position.
-pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
+pub(super) fn adapt(model: &Model, stops: &mut Stops<Action>, position: usize) {
     let all = model.lecture.list().len();
     let counter = match model.lecture.plan() {
         Some(minutes) => phrase!("lesson.plan", minutes = u32::from(minutes), n = position + 1, all = all),
@@ -67,7 +66,7 @@ pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
         let captions = notes::in_run(player).map(|(_, text)| scenario_text(text));
         stops.list.clear();
         for (number, title) in [phrase!("stops.beginning").text()].into_iter().chain(captions).enumerate() {
-            stops.list.push(stop(title, number == passed, LectureMsg::GoToComparedStop(number)));
+            stops.list.push(stop(title, number == passed, LectureAction::GoToComparedStop(number)));
         }
         stops.position = (stops.list.len() > 1).then_some((passed + 1, stops.list.len()));
         stops.extras.clear();
@@ -80,24 +79,24 @@ pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
                 stop.result = ("⚠\u{fe0e}", phrase!("demo.check").text());
             }
         }
-        stops
-            .extras
-            .push(Control::new(phrase!("demo.edit").text(), Msg::Stage(StageMsg::Demo(DemoMsg::Open))));
+        stops.extras.push(Control::new(phrase!("demo.edit").text(), Action::Demo(DemoAction::Open)));
     }
     if model.screen.embedded {
         return;
     }
-    if stops.extras.iter().all(|extra| extra.msg != Some(Msg::OpenNotes)) {
-        stops.extras.push(Control::new(phrase!("lesson.notes").text(), Msg::OpenNotes));
+    if stops.extras.iter().all(|extra| extra.msg != Some(Action::Page(PageAction::OpenNotes))) {
+        stops.extras.push(Control::new(phrase!("lesson.notes").text(), Action::Page(PageAction::OpenNotes)));
     }
     stops.extras.push(match model.lecture.plan() {
-        Some(minutes) => Control::new(phrase!("lecture.copy").text(), LectureMsg::CopyPlan(minutes).wrap()),
+        Some(minutes) => {
+            Control::new(phrase!("lecture.copy").text(), LectureAction::CopyPlan(minutes).into())
+        }
         None => Control::new(phrase!("lecture.edit").text(), OPEN_EDITOR),
     });
 }
 
 /// Lists the two stops of a question, a task, a case or a puzzle; empty for a step that asks nothing.
-fn list_question_and_answer(model: &Model, position: usize) -> Vec<Stop<Msg>> {
+fn list_question_and_answer(model: &Model, position: usize) -> Vec<Stop<Action>> {
     if model.lesson.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         return Vec::new();
     }
@@ -107,11 +106,15 @@ fn list_question_and_answer(model: &Model, position: usize) -> Vec<Stop<Msg>> {
         None => model.lesson.at.answer != AnswerState::Open || model.lesson.at.reached.is_some(),
     };
     vec![
-        stop(phrase!("lecture.question").text(), !is_answered, LectureMsg::Jump(position, Direction::Onward)),
-        stop(phrase!("lecture.answer").text(), is_answered, LectureMsg::Jump(position, Direction::Back)),
+        stop(
+            phrase!("lecture.question").text(),
+            !is_answered,
+            LectureAction::Jump(position, Direction::Onward),
+        ),
+        stop(phrase!("lecture.answer").text(), is_answered, LectureAction::Jump(position, Direction::Back)),
     ]
 }
 
-fn stop(title: &str, is_current: bool, open: LectureMsg) -> Stop<Msg> {
-    Stop { title: title.into(), result: ("", ""), is_current, open: open.wrap() }
+fn stop(title: &str, is_current: bool, open: LectureAction) -> Stop<Action> {
+    Stop { title: title.into(), result: ("", ""), is_current, open: open.into() }
 }

@@ -1,21 +1,20 @@
 //! Lists the steps of the open lesson or challenge as stops.
 
-use crate::activities::lesson::{LessonMsg, LoadState, homework, slide, steps};
+use crate::activities::lesson::{LessonAction, LoadState, homework, slide, steps};
 use crate::base::direction::Direction;
 use crate::lesson::data::Part;
-use crate::model::lecture::LectureMsg;
+use crate::model::action::{Action, LeaveAction, PageAction};
+use crate::model::lecture::LectureAction;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::link::Link;
 use crate::model::lesson::place::AnswerState;
 use crate::model::lesson::progress::StepOutcome;
-use crate::model::msg::Msg;
-use crate::model::stage::StageMsg;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the stops. `is_playing` says whether the step is still playing its part of the run.
-pub fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops<Msg> {
-    let mut stops = super::untitled(Msg::Stage(StageMsg::LeaveCourse));
+pub fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops<Action> {
+    let mut stops = super::untitled(Action::Leave(LeaveAction::Course));
     stops.title = title(learning);
     stops.list = list(learning);
     stops.extras = extras(learning, is_playing);
@@ -54,7 +53,7 @@ pub fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops
 }
 
 /// Makes the homework's challenges the stops.
-fn list_homework(stops: &mut Stops<Msg>, learning: &LessonState, position: usize) {
+fn list_homework(stops: &mut Stops<Action>, learning: &LessonState, position: usize) {
     let known = if let LoadState::Here(index) = &learning.index { &index.challenges[..] } else { &[] };
     for (nth, id) in learning.homework.iter().enumerate() {
         let is_solved = learning.progress.solution(id).is_some();
@@ -62,23 +61,23 @@ fn list_homework(stops: &mut Stops<Msg>, learning: &LessonState, position: usize
             title: known.iter().find(|listed| listed.id == *id).map_or(id, |listed| &listed.title).clone(),
             result: if is_solved { ("✓", phrase!("lesson.step_right").text()) } else { ("", "") },
             is_current: nth == position,
-            open: Msg::Learn(LessonMsg::Open(Link::challenge(id))),
+            open: Action::Lesson(LessonAction::Open(Link::challenge(id))),
         });
     }
     stops.title = phrase!("homework.title").text().into();
     stops.position = Some((position + 1, learning.homework.len()));
-    stops.back = control(&phrase!("dock.back"), LessonMsg::Back).only_if(position > 0);
+    stops.back = control(&phrase!("dock.back"), LessonAction::Back).only_if(position > 0);
     // There is no button that finishes the homework, because leaving would hide the codes to hand in.
-    stops.next = control(&phrase!("stops.next_challenge"), LessonMsg::Next)
+    stops.next = control(&phrase!("stops.next_challenge"), LessonAction::Next)
         .only_if(homework::next(learning).is_some());
 }
 
-fn control(label: &Phrase, msg: LessonMsg) -> Control<Msg> {
-    Control::new(label.text(), Msg::Learn(msg))
+fn control(label: &Phrase, msg: LessonAction) -> Control<Action> {
+    Control::new(label.text(), Action::Lesson(msg))
 }
 
-fn turn(label: &Phrase, direction: Direction) -> Control<Msg> {
-    Control::new(label.text(), Msg::Page(direction))
+fn turn(label: &Phrase, direction: Direction) -> Control<Action> {
+    Control::new(label.text(), Action::GoToStop(direction))
 }
 
 fn is_done(learning: &LessonState) -> bool {
@@ -89,39 +88,39 @@ fn is_done(learning: &LessonState) -> bool {
     }
 }
 
-fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
+fn next(learning: &LessonState, is_playing: bool) -> Control<Action> {
     if learning.is_in_lecture {
         return if learning.has_ended_plan() {
-            Control::new(phrase!("lesson.finish").text(), LectureMsg::Finish.wrap())
+            Control::new(phrase!("lesson.finish").text(), LectureAction::Finish.into())
         } else {
             turn(&phrase!("dock.next"), Direction::Onward)
         };
     }
     let Some(lesson) = &learning.lesson else {
-        let next = learning.next_challenge().map(|next| LessonMsg::Open(Link::challenge(&next.id)));
-        return Control { label: phrase!("stops.next_challenge").text(), msg: next.map(Msg::Learn) };
+        let next = learning.next_challenge().map(|next| LessonAction::Open(Link::challenge(&next.id)));
+        return Control { label: phrase!("stops.next_challenge").text(), msg: next.map(Action::Lesson) };
     };
     if is_playing && matches!(learning.at.answer, AnswerState::Given(_)) {
-        control(&phrase!("lesson.skip_end"), LessonMsg::Skip)
+        control(&phrase!("lesson.skip_end"), LessonAction::Skip)
     } else if let Some(next) = learning.is_review.then(|| learning.find_next_missed()).flatten() {
-        Control::new(phrase!("practice.next_missed").text(), Msg::Stage(StageMsg::Practice(next.ask_again())))
+        Control::new(phrase!("practice.next_missed").text(), Action::Practice(next.ask_again()))
     } else if learning.is_review {
-        control(&phrase!("lesson.done"), LessonMsg::Leave)
+        control(&phrase!("lesson.done"), LessonAction::Leave)
     } else if learning.at.step + 1 < lesson.steps.len() {
         turn(
             &if is_done(learning) { phrase!("dock.next") } else { phrase!("lesson.skip_step") },
             Direction::Onward,
         )
     } else if learning.is_generated() {
-        control(&phrase!("puzzle.back"), LessonMsg::Leave)
+        control(&phrase!("puzzle.back"), LessonAction::Leave)
     } else if steps::next_lesson(learning).is_some() {
-        control(&phrase!("lesson.next_lesson"), LessonMsg::Next)
+        control(&phrase!("lesson.next_lesson"), LessonAction::Next)
     } else {
-        control(&phrase!("lesson.finish"), LessonMsg::Leave)
+        control(&phrase!("lesson.finish"), LessonAction::Leave)
     }
 }
 
-fn list(learning: &LessonState) -> Vec<Stop<Msg>> {
+fn list(learning: &LessonState) -> Vec<Stop<Action>> {
     let Some(lesson) = learning.lesson.as_ref().filter(|_| !learning.is_review) else { return Vec::new() };
     let mut list = Vec::new();
     for (nth, step) in lesson.steps.iter().enumerate() {
@@ -131,24 +130,25 @@ fn list(learning: &LessonState) -> Vec<Stop<Msg>> {
             Some(StepOutcome::Wrong) => ("✕", phrase!("lesson.step_wrong").text()),
             Some(StepOutcome::Right) => ("✓", phrase!("lesson.step_right").text()),
         };
-        let open = Msg::Learn(LessonMsg::Step(nth));
+        let open = Action::Lesson(LessonAction::Step(nth));
         list.push(Stop { title: step.title.clone(), result, is_current: nth == learning.at.step, open });
     }
     list
 }
 
-fn extras(learning: &LessonState, is_playing: bool) -> Vec<Control<Msg>> {
+fn extras(learning: &LessonState, is_playing: bool) -> Vec<Control<Action>> {
     let mut extras = vec![
-        control(&phrase!("scenarios.replay"), LessonMsg::Again),
-        control(&phrase!("lesson.skip_end"), LessonMsg::Skip).only_if(is_playing),
+        control(&phrase!("scenarios.replay"), LessonAction::Again),
+        control(&phrase!("lesson.skip_end"), LessonAction::Skip).only_if(is_playing),
     ];
     if learning.is_review {
-        extras.push(control(&phrase!("lesson.open_lesson"), LessonMsg::Step(learning.at.step)));
+        extras.push(control(&phrase!("lesson.open_lesson"), LessonAction::Step(learning.at.step)));
     } else if learning.lesson.is_some() {
-        extras.push(control(&phrase!("lesson.experiment"), LessonMsg::TakeOver).only_if(!learning.at.away));
-        extras.push(Control::new(phrase!("lesson.notes").text(), Msg::OpenNotes));
+        extras
+            .push(control(&phrase!("lesson.experiment"), LessonAction::TakeOver).only_if(!learning.at.away));
+        extras.push(Control::new(phrase!("lesson.notes").text(), Action::Page(PageAction::OpenNotes)));
     }
-    extras.push(control(&phrase!("lesson.all_lessons"), LessonMsg::Show));
+    extras.push(control(&phrase!("lesson.all_lessons"), LessonAction::Show));
     extras
 }
 

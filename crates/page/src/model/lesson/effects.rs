@@ -6,5 +6,5 @@ pub enum LessonEffect {
     /// Load a file of the lessons.
     Fetch(String),
     /// Save this progress, merged with what other tabs have saved.
-    Keep(String),
+    SaveProgress(String),
 }

@@ -1,6 +1,6 @@
 //! The state of the command palette.
 
-use crate::model::msg::Msg;
+use crate::model::action::Action;
 
 /// The palette's query and results.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -25,12 +25,12 @@ pub struct Item {
     /// The item's keyboard shortcuts.
     pub keys: Vec<String>,
     /// The message sent when the item is chosen.
-    pub does: Msg,
+    pub does: Action,
 }
 
 impl Item {
     /// Creates an item without a shortcut.
-    pub fn new(group: &'static str, name: impl Into<String>, hint: impl Into<String>, does: Msg) -> Item {
+    pub fn new(group: &'static str, name: impl Into<String>, hint: impl Into<String>, does: Action) -> Item {
         Item { name: name.into(), hint: hint.into(), group, keys: Vec::new(), does }
     }
 }

@@ -4,13 +4,12 @@ use std::rc::Rc;
 
 use super::captions;
 use crate::base::direction::Direction;
-use crate::model::compare_runs::{CompareMsg, ComparedStop, ComparedView, Leg, RunComparison};
+use crate::model::action::{Action, SeekAction, StoryAction, TimeAction, ToolAction};
+use crate::model::compare_runs::{CompareAction, ComparedStop, ComparedView, Leg, RunComparison};
 use crate::model::last_statement::last_event_id;
 use crate::model::layout::Tool;
-use crate::model::msg::Msg;
 use crate::model::panes::Pane;
 use crate::model::segment::Segment;
-use crate::model::stage::StageMsg;
 use crate::model::time::playback::Playback;
 use crate::model::time::stop_search::StopSearch;
 use crate::raft::Time;
@@ -23,19 +22,19 @@ use crate::words::language::scenario_text;
 
 /// Applies the page's own messages about time and the picture to the comparison. Returns `false` for other messages.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn intercept(beside: &mut Option<Rc<RunComparison>>, playback: &Playback, msg: &Msg) -> bool {
+pub fn intercept(beside: &mut Option<Rc<RunComparison>>, playback: &Playback, msg: &Action) -> bool {
     let Some(both) = beside.as_mut().map(Rc::make_mut) else { return false };
-    if let Msg::Page(direction) = msg {
+    if let Action::GoToStop(direction) = msg {
         both.turn(*direction, playback);
-    } else if let Msg::Step(direction) = msg {
-        both.move_playhead(&CompareMsg::Step(*direction));
-    } else if matches!(msg, Msg::PlayOrPause) {
+    } else if let Action::Seek(SeekAction::Step(direction)) = msg {
+        both.move_playhead(&CompareAction::Step(*direction));
+    } else if matches!(msg, Action::Time(TimeAction::PlayOrPause)) {
         both.play_or_pause();
-    } else if matches!(msg, Msg::Toggle(Pane::History)) {
+    } else if matches!(msg, Action::Tool(ToolAction::Toggle(Pane::History))) {
         both.toggle(ComparedView::Histories);
-    } else if matches!(msg, Msg::Stage(StageMsg::OpenTool(Tool::Figures))) {
+    } else if matches!(msg, Action::Tool(ToolAction::Open(Tool::Figures))) {
         both.toggle(ComparedView::Results);
-    } else if matches!(msg, Msg::Stage(StageMsg::ResumeStory)) && both.what_if.is_some() {
+    } else if matches!(msg, Action::Story(StoryAction::Resume)) && both.what_if.is_some() {
         both.resume();
     } else {
         return false;
@@ -114,18 +113,18 @@ impl RunComparison {
         self.refusal.clear();
     }
 
-    pub(super) fn move_playhead(&mut self, msg: &CompareMsg) {
+    pub(super) fn move_playhead(&mut self, msg: &CompareAction) {
         let at = match msg {
-            CompareMsg::Seek(at) => *at,
-            CompareMsg::First => self.comparison.first.as_ref().map_or(self.end, |first| first.at),
-            CompareMsg::Step(Direction::Onward) => {
+            CompareAction::Seek(at) => *at,
+            CompareAction::First => self.comparison.first.as_ref().map_or(self.end, |first| first.at),
+            CompareAction::Step(Direction::Onward) => {
                 self.players.iter().filter_map(Player::next_at).min().unwrap_or(self.end)
             }
-            CompareMsg::Step(Direction::Back) => {
+            CompareAction::Step(Direction::Back) => {
                 let times = self.players.iter().flat_map(Player::events).map(|event| event.at);
                 times.filter(|at| *at < self.at).max().unwrap_or_default()
             }
-            CompareMsg::Branch(_) | CompareMsg::With(_) => return,
+            CompareAction::Branch(_) | CompareAction::With(_) => return,
         };
         if self.view == ComparedView::Results {
             self.view = ComparedView::Rings;

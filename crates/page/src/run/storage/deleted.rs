@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::SavedWork;
 use crate::model::lecture::item::LectureEdit;
-use crate::model::storage::{DeletedRun, Reopening, StorageMsg, UndoPosition, UnsavedRun};
+use crate::model::storage::{DeletedRun, Reopening, StorageReport, UndoPosition, UnsavedRun};
 
 impl SavedWork<'_> {
     /// Deletes a run and its items in the lecture, and remembers both.
@@ -20,7 +20,7 @@ impl SavedWork<'_> {
 
     /// Stores the run that was deleted last, and its items. It overwrites no run that has taken its name meanwhile.
     /// Returns the report; `None` if nothing was deleted.
-    pub(super) fn restore_run(&self, now: UndoPosition) -> Option<StorageMsg> {
+    pub(super) fn restore_run(&self, now: UndoPosition) -> Option<StorageReport> {
         let DeletedRun { name: old, text, mut items, was_open, undo_position } =
             self.pending.borrow_mut().deleted.pop()?;
         let name = self.write_run(&self.find_free_name(&old), UnsavedRun { text, replaces: None });
@@ -33,6 +33,6 @@ impl SavedWork<'_> {
             true if name == old => Reopening::Return,
             true => Reopening::Open,
         };
-        Some(StorageMsg::Restored { name, reopening })
+        Some(StorageReport::Restored { name, reopening })
     }
 }

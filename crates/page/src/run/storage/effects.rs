@@ -6,12 +6,12 @@ use std::mem::take;
 use super::{SavedWork, Storage, backup, describe_runs, is_seen};
 use crate::model::Model;
 use crate::model::activity::Activity;
-use crate::model::lecture::{LectureMsg, NamedRun};
+use crate::model::lecture::NamedRun;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::{Effect, Msg};
-use crate::model::runs::{RunsMsg, is_numbered};
-use crate::model::stage::StageMsg;
-use crate::model::storage::{Request, StorageMsg};
+use crate::model::reply::{Reply, Ticket};
+use crate::model::runs::is_numbered;
+use crate::model::storage::{Request, StorageReport};
 use crate::run::branches::undo;
 use crate::run::{autosave, saved_run};
 use crate::words::language::phrase;
@@ -22,14 +22,14 @@ pub fn run_effect(storage: &dyn Storage, model: &Model, effect: &Effect) -> Vec<
     let mut access = Access::new(storage, model);
     match effect {
         Effect::FetchRun(name) => return vec![access.fetch_run(name)],
-        Effect::Learn(LessonEffect::Keep(text)) => access.work.save_progress(text),
+        Effect::Learn(LessonEffect::SaveProgress(text)) => access.work.save_progress(text),
         // An embed neither restores nor saves the visitor's runs.
         _ if model.screen.embedded => return Vec::new(),
-        Effect::KeepRun => access.save_open_run(),
-        Effect::KeepText { name, text } => access.save_closed_run(name, text),
+        Effect::SaveRun => access.save_open_run(),
+        Effect::SaveClosedRun { name, text } => access.save_closed_run(name, text),
         Effect::RenameRun(old) => access.rename_open_run(old),
-        Effect::ForgetRun(name) => access.work.delete_run(name),
-        Effect::DeleteRun { name, was_open } => {
+        Effect::DeleteRun(name) => access.work.delete_run(name),
+        Effect::TrashRun { name, was_open } => {
             access.work.delete_for_undo(name, *was_open, undo::find_position(model));
         }
         Effect::OpenNoRun => access.work.set_open(""),
@@ -57,12 +57,12 @@ pub fn run_requests(storage: &dyn Storage, model: &Model) -> Vec<Msg> {
                     access.report(report);
                 }
             }
-            Request::KeepLecture { runs, presents } => access.keep_lecture(&runs, presents),
-            Request::KeepLecturePlace(_) if model.screen.embedded => {}
-            Request::KeepLecturePlace(place) => access.work.save_lecture_place(place),
+            Request::SaveLecture { runs, presents } => access.keep_lecture(&runs, presents),
+            Request::SaveLecturePlace(_) if model.screen.embedded => {}
+            Request::SaveLecturePlace(place) => access.work.save_lecture_place(place),
             Request::SaveBackup => access.save_backup(),
             Request::MergeBackup(backup) => {
-                access.report(StorageMsg::BackupMerged(access.work.merge_backup(&backup)));
+                access.report(StorageReport::BackupMerged(access.work.merge_backup(&backup)));
             }
         }
     }
@@ -86,13 +86,13 @@ impl<'a> Access<'a> {
         Access { work, model, name: model.runs.name.clone(), is_reused: false, replies: Vec::new() }
     }
 
-    fn report(&mut self, msg: StorageMsg) {
-        self.replies.push(Msg::Stage(StageMsg::Storage(msg)));
+    fn report(&mut self, msg: StorageReport) {
+        self.replies.push(Msg::Reply(Ticket::Page, Reply::Storage(msg)));
     }
 
     fn fetch_run(&self, name: &str) -> Msg {
         let text = self.work.load_run(name).ok_or_else(|| phrase!("storage.gone").to_string());
-        Msg::Runs(RunsMsg::Opened { name: name.into(), text })
+        Msg::Reply(Ticket::Page, Reply::SavedRun { name: name.into(), text })
     }
 
     /// Returns whether the run with this name is the version that the model last read or wrote.
@@ -102,7 +102,7 @@ impl<'a> Access<'a> {
 
     fn report_if_outdated(&mut self) {
         if self.model.runs.seen.get().is_some() && !self.is_open_version(&self.name) {
-            self.report(StorageMsg::Outdated(self.name.clone()));
+            self.report(StorageReport::Outdated(self.name.clone()));
         }
     }
 
@@ -157,22 +157,22 @@ impl<'a> Access<'a> {
             // A program that makes this side effect by itself means to replace the run.
             None => self.work.load_run(name).as_deref().map(saved_run::hash_content),
         };
-        self.report(StorageMsg::Closed(self.work.save_run(name, text, &Cell::new(seen))));
+        self.report(StorageReport::Closed(self.work.save_run(name, text, &Cell::new(seen))));
     }
 
     fn keep_lecture(&mut self, runs: &[NamedRun], presents: bool) {
         let outcome = match self.work.add_runs(runs) {
-            Some((names, _)) => LectureMsg::Kept { names, presents },
-            None => LectureMsg::Report(phrase!("playlist.no_room").to_string()),
+            Some((names, _)) => Reply::Storage(StorageReport::LectureSaved { names, presents }),
+            None => Reply::LectureStatus(phrase!("playlist.no_room").to_string()),
         };
-        self.replies.push(outcome.wrap());
+        self.replies.push(Msg::Reply(Ticket::Page, outcome));
     }
 
     fn save_backup(&mut self) {
         if autosave::needs_saving(self.model) && !self.model.screen.embedded {
             self.save_open_run();
         }
-        self.report(StorageMsg::BackupWritten(backup::write(self.work.make_backup())));
+        self.report(StorageReport::BackupWritten(backup::write(self.work.make_backup())));
     }
 
     /// Retries what is pending, and returns the replies. The new lists come before the replies that rely on them.
@@ -187,7 +187,7 @@ impl<'a> Access<'a> {
         lecture.retain(|item| item.run_name().is_none_or(|name| runs.contains_key(name)));
         let place = self.work.load_lecture_place();
         self.work.pending.borrow_mut().lecture_place = place;
-        let listed = StorageMsg::Listed {
+        let listed = StorageReport::Listed {
             runs: describe_runs(&runs),
             lecture,
             progress: self.work.load_progress().write(),
@@ -198,9 +198,14 @@ impl<'a> Access<'a> {
             self.work.pending.borrow_mut().texts = runs;
         }
         let moved = match self.is_reused {
-            true => Some(Msg::Stage(StageMsg::Storage(StorageMsg::Reused(self.name)))),
-            false => (self.name != self.model.runs.name).then_some(Msg::Runs(RunsMsg::Moved(self.name))),
+            true => Some(Msg::Reply(Ticket::Page, Reply::Storage(StorageReport::Reused(self.name)))),
+            false => (self.name != self.model.runs.name)
+                .then_some(Msg::Reply(Ticket::Page, Reply::Storage(StorageReport::Moved(self.name)))),
         };
-        moved.into_iter().chain([Msg::Stage(StageMsg::Storage(listed))]).chain(self.replies).collect()
+        moved
+            .into_iter()
+            .chain([Msg::Reply(Ticket::Page, Reply::Storage(listed))])
+            .chain(self.replies)
+            .collect()
     }
 }

@@ -10,7 +10,7 @@ use crate::examples::scenarios::Scenario;
 use crate::first_screen::stage::log_editor;
 use crate::model::Model;
 use crate::model::activity::{Activity, Story};
-use crate::model::branches::BranchMsg;
+use crate::model::branches::BranchAction;
 use crate::model::figure_2;
 use crate::model::layout::{Shelf, Tool};
 use crate::model::panes::Pane;
@@ -241,7 +241,7 @@ fn open_run(model: &mut Model, bookmark: &Bookmark) {
 /// Goes to the place's own branch and moment, because another place or tab may have saved the run elsewhere.
 fn restore_playhead(model: &mut Model, bookmark: &Bookmark) {
     if let Some(PlayheadBookmark { branch, at, after, latest }) = bookmark.playhead {
-        branches::change(model, BranchMsg::Open(branch));
+        branches::change(model, BranchAction::Open(branch));
         let now = Moment { at, after };
         let latest = latest.max(model.run.latest);
         if (now, latest) != (model.run.moment(), model.run.latest) {

@@ -6,13 +6,13 @@ use std::rc::Rc;
 
 use crate::activities::lesson::{loading, steps};
 use crate::model::Model;
+use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId, Story};
 use crate::model::figure_2;
 use crate::model::layout::Shelf;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::stage::StageMsg;
-use crate::model::storage::StorageMsg;
+use crate::model::runs::RunsAction;
 use crate::model::visit::{Place, Snapshot, Visit};
 use crate::run::autosave;
 use crate::shell::visit::{bookmark, named_run, visitor};
@@ -74,7 +74,7 @@ fn open(model: &mut Model, activity: Activity) -> bool {
     ) && (model.activity().is_own() || !autosave::needs_saving(model));
     if !is_glance && !autosave::may_leave(&mut model.runs) {
         // The storage is full or forbidden, so the visitor has to choose.
-        let discard = Msg::Stage(StageMsg::Storage(StorageMsg::Discard));
+        let discard = Action::Runs(RunsAction::Discard);
         model.notice = Some(Notice::new(model.runs.said.clone(), phrase!("notice.discard").text(), discard));
         return false;
     }
@@ -177,7 +177,7 @@ fn take_snapshot(model: &mut Model) -> Snapshot {
         autosave::save_closed_run(model, &text);
     }
     // A save that is still to come would save the next run.
-    model.effects.retain(|effect| *effect != Effect::KeepRun);
+    model.effects.retain(|effect| *effect != Effect::SaveRun);
     let rejoins = bookmark.kind == Kind::Live && !bookmark.has_run();
     let is_kept = model.run.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT && !rejoins;
     Snapshot { bookmark: Rc::new(bookmark), model: is_kept.then(|| copy(model)) }

@@ -3,19 +3,21 @@
 use super::saving::{drop_file, edit_lecture, notice, press_offer, tab_with_a_run, tell, type_line};
 use super::*;
 use crate::commands::queue;
-use crate::model::branches::BranchMsg;
-use crate::model::lecture::LectureMsg;
+use crate::model::action::{Action, OpenAction, PageAction, ToolAction};
+use crate::model::branches::BranchAction;
+use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
-use crate::model::log_editor::LogEditorMsg;
-use crate::model::storage::StorageMsg;
+use crate::model::log_editor::LogEditorAction;
+use crate::model::msg::Msg;
+use crate::model::runs::RunsAction;
 use crate::run::storage::Storage;
 use crate::tests::stage::enter;
 
-const UNDO_KEY: Msg = Msg::Fork(BranchMsg::Undo);
-const UNDO_BUTTON: Msg = Msg::Runs(RunsMsg::UndoDeletion);
+const UNDO_KEY: Action = Action::Branch(BranchAction::Undo);
+const UNDO_BUTTON: Action = Action::Runs(RunsAction::UndoDeletion);
 
 fn delete(tab: &mut Tab, name: &str) {
-    tab.send(Msg::Runs(RunsMsg::Forget(name.into())));
+    tab.send(RunsAction::Delete(name.into()));
 }
 
 /// Opens a fresh cluster in a tab whose lecture has *Run 1*, with a note, between two other items.
@@ -23,9 +25,9 @@ fn tab_with_a_lecture() -> Tab {
     let mut tab = tab_with_a_run();
     let demo = Item { note: "Ask who leads".into(), ..Item::of_run("Run 1") };
     for item in [Item::of_address("#scenario=crash"), demo, Item::of_address("#case=88")] {
-        edit_lecture(&mut tab, LectureMsg::Add(item));
+        edit_lecture(&mut tab, LectureAction::Add(item));
     }
-    tab.send(Msg::Stage(StageMsg::OpeningScreen));
+    tab.send(OpenAction::OpeningScreen);
     tab
 }
 
@@ -49,7 +51,7 @@ fn a_deleted_open_run_opens_again_with_its_waiting_commands() {
         let mut tab = Tab::open("");
         for line in ["run 500ms", "kill S1", "SET x 1"] {
             enter(&mut tab.model, line);
-            tab.send(Msg::Tick(1.0));
+            tab.send(Msg::Frame(1.0));
         }
         assert_eq!(queue::write_waiting(&tab.model.run.stage), ["SET x 1"]);
         delete(&mut tab, "Run 1");
@@ -95,7 +97,7 @@ fn a_run_comes_back_unsaved_if_the_storage_has_filled_up() {
     tab.storage.leave_room(0);
     tab.send(UNDO_BUTTON);
     assert!(tab.model.has_unsaved_work());
-    tell(&mut tab, StorageMsg::SaveBackup);
+    tell(&mut tab, RunsAction::SaveBackup);
     assert!(tab.download.contains("kill S1") && tab.download.contains("Ask who leads"));
 }
 
@@ -103,9 +105,9 @@ fn a_run_comes_back_unsaved_if_the_storage_has_filled_up() {
 fn a_removed_item_keeps_its_note_while_its_run_is_deleted() {
     let mut tab = tab_with_a_lecture();
     let before = tab.model.lecture.items.clone();
-    edit_lecture(&mut tab, LectureMsg::Remove(Item::of_run("Run 1")));
+    edit_lecture(&mut tab, LectureAction::Remove(Item::of_run("Run 1")));
     delete(&mut tab, "Run 1");
-    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    edit_lecture(&mut tab, LectureAction::UndoRemoval);
     tab.send(UNDO_BUTTON);
     assert_eq!(tab.model.lecture.items, before);
 }
@@ -126,8 +128,8 @@ fn discarded_changes_come_back() {
 fn the_discarded_text_of_a_script_comes_back_with_its_corrections() {
     let mut tab = Tab::open("");
     drop_file(&mut tab, "a.raft", "kill S9");
-    tell(&mut tab, StorageMsg::DraftEdited(Some("kill S1\nkill S9".into())));
-    tell(&mut tab, StorageMsg::DraftEdited(None));
+    tell(&mut tab, RunsAction::EditDraft(Some("kill S1\nkill S9".into())));
+    tell(&mut tab, RunsAction::EditDraft(None));
     assert!(tab.model.run.script_progress.draft.is_none());
     press_offer(&mut tab);
     assert_eq!(tab.model.run.script_progress.draft.as_ref().unwrap().text, "kill S1\nkill S9");
@@ -135,14 +137,14 @@ fn the_discarded_text_of_a_script_comes_back_with_its_corrections() {
 
 #[test]
 fn pasted_result_codes_outlast_their_tables_closing() {
-    let closers = [Msg::Learn(LessonMsg::Leave), Msg::Stage(StageMsg::SetHomework)];
+    let closers = [Action::Lesson(LessonAction::Leave), Action::Page(PageAction::SetHomework)];
     for close in closers {
         let mut tab = Tab::open("");
-        tab.send(Msg::Learn(LessonMsg::ShowResults(Some("Ann: elect-s3.AQ".into()))));
+        tab.send(LessonAction::ShowResults(Some("Ann: elect-s3.AQ".into())));
         tab.send(close);
         assert!(tab.model.lesson.results.is_none());
         tab.click_link(QUESTION);
-        tab.send(Msg::Learn(LessonMsg::ShowResults(None)));
+        tab.send(LessonAction::ShowResults(None));
         assert_eq!(tab.model.lesson.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
     }
 }
@@ -150,35 +152,35 @@ fn pasted_result_codes_outlast_their_tables_closing() {
 #[test]
 fn edited_logs_outlast_a_look_at_another_tool() {
     let mut tab = Tab::open("");
-    tab.send(Msg::Stage(StageMsg::EditLogs));
-    tab.send(Msg::Stage(StageMsg::LogEditor(LogEditorMsg::Type("S1: 1 2\nS2: 1".into()))));
-    tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Commands)));
-    tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Editor)));
+    tab.send(ToolAction::EditLogs);
+    tab.send(LogEditorAction::Type("S1: 1 2\nS2: 1".into()));
+    tab.send(ToolAction::Open(Tool::Commands));
+    tab.send(ToolAction::Open(Tool::Editor));
     assert_eq!(tab.model.run.stage.log_editor.as_ref().unwrap().text, "S1: 1 2\nS2: 1");
 }
 
 #[test]
 fn an_attempt_comes_back_after_reset_and_still_earns_its_code() {
     let mut tab = Tab::open("#challenge=stop-the-service");
-    tab.send(Msg::Learn(LessonMsg::Skip));
+    tab.send(LessonAction::Skip);
     for line in ["kill S1", "kill S2", "kill S3"] {
         type_line(&mut tab, line);
     }
-    tab.send(Msg::Learn(LessonMsg::Again));
+    tab.send(LessonAction::Again);
     assert_eq!(tab.model.lesson.at.actions, 0);
     press_offer(&mut tab);
     assert_eq!(tab.model.lesson.at.actions, 3);
     type_line(&mut tab, "SET x 2");
     type_line(&mut tab, "run 3s");
-    tab.send(Msg::Learn(LessonMsg::Skip));
+    tab.send(LessonAction::Skip);
     assert!(matches!(tab.model.lesson.at.reached, Some(Ok((_, Some(_))))), "{:?}", tab.model.lesson.at);
 }
 
 #[test]
 fn a_played_solution_does_not_come_back_after_reset() {
     let mut tab = Tab::open("#challenge=stop-the-service");
-    for msg in [LessonMsg::Skip, LessonMsg::Solution, LessonMsg::Solution, LessonMsg::Again] {
-        tab.send(Msg::Learn(msg));
+    for msg in [LessonAction::Skip, LessonAction::Solution, LessonAction::Solution, LessonAction::Again] {
+        tab.send(Action::Lesson(msg));
     }
     tab.send(UNDO_KEY);
     assert_eq!(tab.model.lesson.at.actions, 0);

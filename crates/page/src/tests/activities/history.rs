@@ -1,10 +1,12 @@
 //! Tests what the browser's Back button closes, and which places are remembered.
 
 use super::*;
-use crate::model::branches::BranchMsg;
+use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::branches::BranchAction;
+use crate::model::input::Input;
 
 fn run(tab: &mut Tab, line: &str) {
-    tab.send(Msg::Try(line.into()));
+    tab.send(Command::Try(line.into()));
 }
 
 #[test]
@@ -14,8 +16,8 @@ fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
         tab.model.screen.is_small = true;
         entrance.enter(&mut tab);
         let place = tab.place();
-        tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Events)));
-        tab.send(Msg::Show(Dialog::Menu));
+        tab.send(ToolAction::Open(Tool::Events));
+        tab.send(Action::Show(Dialog::Menu));
         let entries = tab.history.iter().filter_map(|(_, entry)| entry.filter(|it| Some(it.place) == place));
         assert_eq!(Vec::from_iter(entries.map(|entry| entry.covers())), [0, 1, 2], "{}", entrance.name);
         for expected in [Some(Tool::Events), None] {
@@ -36,9 +38,9 @@ fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
 #[test]
 fn on_a_phone_back_never_leaves_the_site_while_something_is_open() {
     let steps: [fn(&mut Tab); 6] = [
-        |tab| tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Legend))),
-        |tab| tab.send(Msg::Show(Dialog::Menu)),
-        |tab| tab.send(Msg::Escape),
+        |tab| tab.send(ToolAction::Open(Tool::Legend)),
+        |tab| tab.send(Action::Show(Dialog::Menu)),
+        |tab| tab.send(Action::Escape),
         |tab| tab.click_link("#logs=1/1/1"),
         Tab::go_back,
         Tab::go_forward,
@@ -46,7 +48,7 @@ fn on_a_phone_back_never_leaves_the_site_while_something_is_open() {
     for address in ["", "#lessons"] {
         let mut start = Tab::open(address);
         start.model.screen.is_small = true;
-        start.send(Msg::Still(false));
+        start.send(Input::ReducedMotion(false));
         for path in 0..steps.len().pow(3) {
             let mut tab = start.clone();
             for digit in 0..3 {
@@ -66,18 +68,18 @@ fn on_a_phone_back_never_leaves_the_site_while_something_is_open() {
 #[test]
 fn a_dialog_that_was_closed_costs_no_press_of_back() {
     let mut tab = Tab::open("");
-    tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Events)));
+    tab.send(ToolAction::Open(Tool::Events));
     for _ in 0..3 {
-        tab.send(Msg::Show(Dialog::Menu));
-        tab.send(Msg::CloseDialog);
+        tab.send(Action::Show(Dialog::Menu));
+        tab.send(PageAction::CloseDialog);
     }
-    tab.send(Msg::Show(Dialog::Menu));
-    tab.send(Msg::Runs(RunsMsg::Scenario("crash")));
+    tab.send(Action::Show(Dialog::Menu));
+    tab.send(OpenAction::Scenario("crash"));
     assert_eq!(tab.history.len(), 2);
     tab.go_back();
     assert_eq!((tab.model.screen.sheet(), tab.model.screen.tool()), (None, Some(Tool::Events)));
-    tab.send(Msg::Show(Dialog::Menu));
-    tab.send(Msg::CloseDialog);
+    tab.send(Action::Show(Dialog::Menu));
+    tab.send(PageAction::CloseDialog);
     tab.go_back();
     assert!(tab.has_left_site);
 }
@@ -85,7 +87,7 @@ fn a_dialog_that_was_closed_costs_no_press_of_back() {
 #[test]
 fn back_returns_to_the_list_from_which_a_lesson_was_opened() {
     let mut tab = Tab::open("");
-    tab.send(Msg::Learn(LessonMsg::Show));
+    tab.send(LessonAction::Show);
     let list = tab.model.screen.sheet();
     tab.click_link(QUESTION);
     tab.go_back();
@@ -97,7 +99,7 @@ fn back_returns_to_the_list_from_which_a_lesson_was_opened() {
 #[test]
 fn back_closes_the_table_of_results_and_forward_opens_it_again() {
     let mut tab = Tab::open("");
-    tab.send(Msg::Learn(LessonMsg::ShowResults(None)));
+    tab.send(LessonAction::ShowResults(None));
     let table = tab.model.screen.sheet();
     tab.go_back();
     assert_eq!((tab.model.screen.sheet(), tab.address()), (None, ""));
@@ -109,8 +111,8 @@ fn back_closes_the_table_of_results_and_forward_opens_it_again() {
 fn an_embed_adds_no_entry() {
     let mut tab = Tab::open("#scenario=crash");
     tab.model.screen.embedded = true;
-    tab.send(Msg::Show(Dialog::Palette));
-    tab.send(Msg::Runs(RunsMsg::Scenario("split-brain")));
+    tab.send(Action::Show(Dialog::Palette));
+    tab.send(OpenAction::Scenario("split-brain"));
     assert_eq!((tab.history.len(), tab.address()), (1, "#scenario=split-brain"));
 }
 
@@ -134,7 +136,7 @@ fn a_run_that_is_too_long_for_a_snapshot_comes_back_from_its_bookmark() {
     for line in ["run 20s", "kill S2", "go 19s"] {
         run(&mut tab, line);
     }
-    tab.send(Msg::Speed(0));
+    tab.send(TimeAction::Speed(0));
     let own = describe(&tab.model);
     assert!(tab.model.run.player.timeline().last().0 > 3_000);
     tab.click_link("#scenario=crash");
@@ -147,8 +149,8 @@ fn an_earlier_copy_of_a_saved_run_never_comes_back() {
     let mut tab = Tab::open("");
     run(&mut tab, "kill S1");
     let name = tab.model.runs.name.clone();
-    tab.send(Msg::Stage(StageMsg::OpeningScreen));
-    tab.send(Msg::Runs(RunsMsg::Open(name.clone())));
+    tab.send(OpenAction::OpeningScreen);
+    tab.send(OpenAction::Saved(name.clone()));
     run(&mut tab, "kill S2");
     tab.go_back();
     tab.go_back();
@@ -160,9 +162,9 @@ fn an_earlier_copy_of_a_saved_run_never_comes_back() {
 fn undo_and_redo_go_between_a_new_run_and_the_one_before() {
     let mut tab = Tab::open("");
     run(&mut tab, "kill S1");
-    tab.send(Msg::Stage(StageMsg::FreshCluster(3)));
-    for (step, servers) in [(BranchMsg::Undo, 5), (BranchMsg::Redo, 3), (BranchMsg::Undo, 5)] {
-        tab.send(Msg::Fork(step));
+    tab.send(OpenAction::FreshCluster(3));
+    for (step, servers) in [(BranchAction::Undo, 5), (BranchAction::Redo, 3), (BranchAction::Undo, 5)] {
+        tab.send(Action::Branch(step));
         assert_eq!(tab.model.run.frame.cluster.machines.len(), servers);
     }
 }

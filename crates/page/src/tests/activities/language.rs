@@ -2,17 +2,16 @@
 
 use super::tab::Tab;
 use crate::base::direction::Direction;
+use crate::model::action::{SeekAction, ToolAction};
 use crate::model::editing::Edit;
-use crate::model::log_editor::LogEditorMsg;
-use crate::model::msg::Msg;
-use crate::model::stage::StageMsg;
+use crate::model::log_editor::LogEditorAction;
 
 #[test]
 fn unfinished_texts_are_kept() {
     let mut tab = Tab::open("");
-    tab.send(Msg::Edit(Edit::Type("SET half".into())));
-    tab.send(Msg::Stage(StageMsg::EditLogs));
-    tab.send(Msg::Stage(StageMsg::LogEditor(LogEditorMsg::Type("S1: 1 2\nS2: 1".into()))));
+    tab.send(Edit::Type("SET half".into()));
+    tab.send(ToolAction::EditLogs);
+    tab.send(LogEditorAction::Type("S1: 1 2\nS2: 1".into()));
     tab.change_language();
     assert_eq!(tab.model.run.console.input, "SET half");
     assert_eq!(tab.model.run.stage.log_editor.unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
@@ -21,7 +20,7 @@ fn unfinished_texts_are_kept() {
 #[test]
 fn only_a_reload_in_the_same_language_keeps_the_sentence() {
     let mut tab = Tab::open("");
-    tab.send(Msg::Step(Direction::Onward));
+    tab.send(SeekAction::Step(Direction::Onward));
     tab.reload();
     assert!(tab.model.run.guide.shows_events);
     let moment = tab.model.run.moment();

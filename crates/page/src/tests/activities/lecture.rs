@@ -3,19 +3,20 @@
 use super::saving::{edit_lecture, notice, type_line};
 use super::tab::Tab;
 use crate::activities::lesson::presenter::SpeakerNotes;
-use crate::activities::lesson::{LessonMsg, slide};
+use crate::activities::lesson::{LessonAction, slide};
 use crate::activities::story::find_way_back;
 use crate::base::direction::Direction::{self, Back, Onward};
 use crate::examples::EXAMPLES;
 use crate::first_screen::stops::{self, heading};
-use crate::model::branches::BranchMsg;
-use crate::model::compare_runs::{CompareMsg, WhatIfMsg};
-use crate::model::lecture::LectureMsg;
+use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
+use crate::model::branches::BranchAction;
+use crate::model::compare_runs::{CompareAction, WhatIfAction};
+use crate::model::input::Input;
+use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
 use crate::model::lesson::link::Link;
-use crate::model::msg::Msg;
 use crate::model::plan;
-use crate::model::runs::RunsMsg;
+use crate::model::runs::RunsAction;
 use crate::run::storage::{SavedWork, Storage};
 use crate::tests::decide::link_to_story;
 use crate::tools::lecture::{items, link, playing};
@@ -27,7 +28,7 @@ const MAX_PRESSES_IN_ITEM: usize = 60;
 
 fn present(tab: &mut Tab, link: &str) {
     tab.click_link(link[link.find('#').unwrap()..].trim());
-    edit_lecture(tab, LectureMsg::Keep { presents: true });
+    edit_lecture(tab, LectureAction::Keep { presents: true });
 }
 
 fn present_specimen() -> Tab {
@@ -43,7 +44,7 @@ pub(super) fn make_link(tab: &Tab) -> String {
 
 pub(super) fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(&Tab) -> bool) {
     for _ in 0..MAX_PRESSES_IN_ITEM {
-        tab.send(Msg::Page(direction));
+        tab.send(Action::GoToStop(direction));
         if is_done(tab) {
             return;
         }
@@ -69,7 +70,7 @@ fn the_clicker_visits_every_known_item_in_both_directions() {
         assert_presents(&tab, pair[1]);
     }
     press_until(&mut tab, Onward, |tab| notice(tab).contains("end of the lecture"));
-    tab.send(Msg::Page(Back));
+    tab.send(Action::GoToStop(Back));
     assert_eq!(notice(&tab), "");
     for pair in KNOWN.windows(2).rev() {
         press_until(&mut tab, Back, |tab| tab.model.lecture.position() != Some(pair[1]));
@@ -84,8 +85,8 @@ fn every_item_survives_a_reload_and_the_browsers_back_leaves_the_lecture() {
     for position in KNOWN {
         tab.send(heading::of(&tab.model).unwrap().items[position].open.clone());
         // With reduced motion, Next jumps to its stop.
-        tab.send(Msg::Still(true));
-        tab.send(Msg::Page(Onward));
+        tab.send(Input::ReducedMotion(true));
+        tab.send(Action::GoToStop(Onward));
         let stops = heading::of(&tab.model).unwrap().stops.list;
         tab.reload();
         assert_presents(&tab, position);
@@ -99,11 +100,11 @@ fn every_item_survives_a_reload_and_the_browsers_back_leaves_the_lecture() {
 
 #[test]
 fn the_browsers_back_leaves_the_lecture_after_a_played_mistake() {
-    for onward in [Msg::Page(Onward), LectureMsg::Jump(1, Onward).wrap()] {
+    for onward in [Action::GoToStop(Onward), LectureAction::Jump(1, Onward).into()] {
         let mut tab = Tab::open("");
-        edit_lecture(&mut tab, LectureMsg::Add(Item::of_address(&link_to_story())));
-        edit_lecture(&mut tab, LectureMsg::Add(Item::of_address("#puzzle=3")));
-        edit_lecture(&mut tab, LectureMsg::Present(0));
+        edit_lecture(&mut tab, LectureAction::Add(Item::of_address(&link_to_story())));
+        edit_lecture(&mut tab, LectureAction::Add(Item::of_address("#puzzle=3")));
+        edit_lecture(&mut tab, LectureAction::Present(0));
         press_until(&mut tab, Onward, |tab| tab.model.activity().is_mistake());
         tab.send(onward);
         press_until(&mut tab, Onward, |tab| tab.model.lecture.position() == Some(1));
@@ -117,17 +118,17 @@ fn the_browsers_back_leaves_the_lecture_after_a_played_mistake() {
 fn undo_restores_items_and_notes_despite_a_new_name_and_another_tab() {
     let mut tab = present_specimen();
     let mut expected = tab.model.lecture.items.clone();
-    edit_lecture(&mut tab, LectureMsg::Remove(expected[5].clone()));
-    edit_lecture(&mut tab, LectureMsg::Present(4));
-    edit_lecture(&mut tab, LectureMsg::Tick(expected[4].clone()));
-    edit_lecture(&mut tab, LectureMsg::RemoveUnticked);
-    tab.send(Msg::Runs(RunsMsg::Name("Signal".into())));
+    edit_lecture(&mut tab, LectureAction::Remove(expected[5].clone()));
+    edit_lecture(&mut tab, LectureAction::Present(4));
+    edit_lecture(&mut tab, LectureAction::Tick(expected[4].clone()));
+    edit_lecture(&mut tab, LectureAction::RemoveUnticked);
+    tab.send(RunsAction::Name("Signal".into()));
     assert_eq!(tab.model.lecture.items, [Item::of_run("Signal")]);
     expected[4..6].iter_mut().for_each(|item| item.subject = Item::of_run("Signal").subject);
     expected.push(Item::of_address("#puzzle=9"));
-    edit_lecture(&mut tab.open_beside(), LectureMsg::Add(Item::of_address("#puzzle=9")));
-    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
-    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    edit_lecture(&mut tab.open_beside(), LectureAction::Add(Item::of_address("#puzzle=9")));
+    edit_lecture(&mut tab, LectureAction::UndoRemoval);
+    edit_lecture(&mut tab, LectureAction::UndoRemoval);
     tab.reload();
     assert_eq!(tab.model.lecture.items, expected);
 }
@@ -135,7 +136,7 @@ fn undo_restores_items_and_notes_despite_a_new_name_and_another_tab() {
 #[test]
 fn an_unanswered_question_about_a_plan_hides_no_lecture_that_arrives() {
     let mut tab = present_specimen();
-    edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
+    edit_lecture(&mut tab, LectureAction::CopyPlan(45));
     tab.click_link(&make_link(&tab));
     assert!(tab.model.lecture.received.is_some() && tab.model.lecture.replacement.is_none());
 }
@@ -144,7 +145,7 @@ fn an_unanswered_question_about_a_plan_hides_no_lecture_that_arrives() {
 fn a_what_if_returns_to_its_item() {
     let mut tab = present_specimen();
     for position in [0, 1, 4] {
-        edit_lecture(&mut tab, LectureMsg::Jump(position, Back));
+        edit_lecture(&mut tab, LectureAction::Jump(position, Back));
         type_line(&mut tab, "kill S2");
         assert!(heading::of(&tab.model).unwrap().is_what_if, "{position}");
         press_until(&mut tab, Onward, |tab| find_way_back(&tab.model).is_none());
@@ -156,9 +157,9 @@ fn a_what_if_returns_to_its_item() {
 fn a_what_if_returns_to_its_comparison_even_at_the_first_and_the_last_stop() {
     let mut tab = present_specimen();
     for (entering, leaving) in [(Back, Onward), (Onward, Back)] {
-        edit_lecture(&mut tab, LectureMsg::Jump(5, entering));
+        edit_lecture(&mut tab, LectureAction::Jump(5, entering));
         let stops = heading::of(&tab.model).unwrap().stops.list;
-        tab.send(WhatIfMsg::Submit("kill S2".into()).wrap());
+        tab.send(WhatIfAction::Submit("kill S2".into()));
         tab.reload();
         let heading = heading::of(&tab.model).unwrap();
         assert!(heading.is_what_if && heading.stops.list == stops);
@@ -166,7 +167,7 @@ fn a_what_if_returns_to_its_comparison_even_at_the_first_and_the_last_stop() {
         assert_presents(&tab, 5);
     }
     for stays_open in [true, false] {
-        tab.send(WhatIfMsg::Escape.wrap());
+        tab.send(WhatIfAction::Escape);
         assert_eq!((tab.model.comparison_shown().is_some(), tab.model.screen.present), (stays_open, false));
     }
 }
@@ -176,12 +177,12 @@ fn two_compared_branches_are_an_item_whichever_branch_is_open() {
     for address in ["", "#scenario=crash"] {
         let mut tab = Tab::open(address);
         type_line(&mut tab, "run 1s");
-        tab.send(Msg::Start);
+        tab.send(SeekAction::Start);
         type_line(&mut tab, "kill S2");
-        tab.send(Msg::Beside(CompareMsg::Branch(0)));
+        tab.send(CompareAction::Branch(0));
         tab.send(stops::lecture::offer_to_add(&tab.model).unwrap().msg.unwrap());
-        tab.send(Msg::CloseDialog);
-        tab.send(Msg::Fork(BranchMsg::Open(0)));
+        tab.send(PageAction::CloseDialog);
+        tab.send(BranchAction::Open(0));
 
         let mut other = Tab::open("");
         present(&mut other, &make_link(&tab));
@@ -191,10 +192,10 @@ fn two_compared_branches_are_an_item_whichever_branch_is_open() {
         assert_eq!(both.names, ["kill S2", "Main"]);
         assert_eq!(both.players[0].recording().acts.last().unwrap().statement.to_string(), "kill S2");
 
-        other.send(Msg::CloseDialog);
-        other.send(Msg::Fork(BranchMsg::Open(0)));
-        other.send(Msg::Fork(BranchMsg::Delete(1)));
-        edit_lecture(&mut other, LectureMsg::Present(0));
+        other.send(PageAction::CloseDialog);
+        other.send(BranchAction::Open(0));
+        other.send(BranchAction::Delete(1));
+        edit_lecture(&mut other, LectureAction::Present(0));
         assert!(notice(&other).contains("nothing to compare"), "{address}");
     }
 }
@@ -209,8 +210,8 @@ fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
     assert_eq!(items::describe(&first.model, &sent[6]), r#"Unknown, and so skipped: {"video":"intro"}"#);
 
     let mut second = Tab::open("");
-    edit_lecture(&mut second, LectureMsg::Add(Item::of_address("#puzzle=9")));
-    edit_lecture(&mut second, LectureMsg::Add(Item { note: "Mine".into(), ..sent[0].clone() }));
+    edit_lecture(&mut second, LectureAction::Add(Item::of_address("#puzzle=9")));
+    edit_lecture(&mut second, LectureAction::Add(Item { note: "Mine".into(), ..sent[0].clone() }));
     present(&mut second, &make_link(&first));
     assert_presents(&second, 1);
     assert_eq!(second.model.lecture.items[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
@@ -223,36 +224,36 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
     let scenario = Item::of_address("#scenario=crash");
     let mut author = Tab::open("");
     type_line(&mut author, "kill S2");
-    edit_lecture(&mut author, LectureMsg::AddOpenRun);
-    edit_lecture(&mut author, LectureMsg::Add(Item { note: "Wrong".into(), ..scenario.clone() }));
+    edit_lecture(&mut author, LectureAction::AddOpenRun);
+    edit_lecture(&mut author, LectureAction::Add(Item { note: "Wrong".into(), ..scenario.clone() }));
     let mut hall = Tab::open("");
     for outcome in ["2 items have joined", "already had all"] {
         hall.click_link(&make_link(&author));
-        edit_lecture(&mut hall, LectureMsg::Keep { presents: false });
+        edit_lecture(&mut hall, LectureAction::Keep { presents: false });
         assert!(hall.model.lecture.status.contains(outcome), "{}", hall.model.lecture.status);
     }
     let old = hall.model.lecture.items.clone();
 
     let corrected = Item { note: "Right".into(), ..scenario };
-    edit_lecture(&mut author, LectureMsg::Annotate(corrected.clone()));
-    edit_lecture(&mut author, LectureMsg::Move(corrected.clone(), Back));
+    edit_lecture(&mut author, LectureAction::Annotate(corrected.clone()));
+    edit_lecture(&mut author, LectureAction::Move(corrected.clone(), Back));
     type_line(&mut author, "kill S3");
     author.model.screen.wants_paper_words = Some(true);
     hall.click_link(&make_link(&author));
-    edit_lecture(&mut hall, LectureMsg::Replace);
+    edit_lecture(&mut hall, LectureAction::Replace);
     assert_eq!(hall.model.lecture.items, [corrected, Item::of_run("Run 1 2")]);
     assert_eq!(hall.storage.get("playlist").unwrap().lines().count(), 2);
     assert_eq!(hall.model.screen.wants_paper_words, Some(true));
 
-    hall.send(Msg::Runs(RunsMsg::Open("Run 1 2".into())));
-    hall.send(Msg::Runs(RunsMsg::Name("Revised".into())));
-    edit_lecture(&mut hall, LectureMsg::UndoRemoval);
+    hall.send(OpenAction::Saved("Run 1 2".into()));
+    hall.send(RunsAction::Name("Revised".into()));
+    edit_lecture(&mut hall, LectureAction::UndoRemoval);
     assert_eq!(hall.model.screen.wants_paper_words, Some(false));
     hall.reload();
     assert_eq!(hall.model.lecture.items, old);
 
     hall.click_link(&make_link(&author));
-    edit_lecture(&mut hall, LectureMsg::Keep { presents: false });
+    edit_lecture(&mut hall, LectureAction::Keep { presents: false });
     assert_eq!(hall.model.lecture.status, "1 item has joined your lecture.");
 }
 
@@ -260,44 +261,47 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
 fn undoing_a_replacement_keeps_the_notes_that_were_typed_since() {
     let mut tab = Tab::open("");
     let own = Item::of_address("#puzzle=9");
-    edit_lecture(&mut tab, LectureMsg::Add(own.clone()));
-    edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
-    edit_lecture(&mut tab, LectureMsg::Replace);
+    edit_lecture(&mut tab, LectureAction::Add(own.clone()));
+    edit_lecture(&mut tab, LectureAction::CopyPlan(45));
+    edit_lecture(&mut tab, LectureAction::Replace);
     let annotated = Item { note: "Ask first".into(), ..tab.model.lecture.items[1].clone() };
-    edit_lecture(&mut tab.open_beside(), LectureMsg::Annotate(annotated.clone()));
-    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    edit_lecture(&mut tab.open_beside(), LectureAction::Annotate(annotated.clone()));
+    edit_lecture(&mut tab, LectureAction::UndoRemoval);
     assert_eq!(tab.model.lecture.items, [own, annotated]);
 }
 
 #[test]
 fn the_replacement_by_a_plan_can_be_undone() {
     let mut tab = present_specimen();
-    edit_lecture(&mut tab, LectureMsg::Finish);
+    edit_lecture(&mut tab, LectureAction::Finish);
     let before = tab.storage.get("playlist");
-    edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
-    edit_lecture(&mut tab, LectureMsg::Replace);
+    edit_lecture(&mut tab, LectureAction::CopyPlan(45));
+    edit_lecture(&mut tab, LectureAction::Replace);
     assert_ne!(tab.storage.get("playlist"), before);
-    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    edit_lecture(&mut tab, LectureAction::UndoRemoval);
     assert_eq!(tab.storage.get("playlist"), before);
 }
 
 #[test]
 fn a_tab_in_a_note_is_shown_as_a_space() {
     let mut tab = Tab::open("");
-    edit_lecture(&mut tab, LectureMsg::Add(Item { note: "1.\tAsk".into(), ..Item::of_address("#puzzle=3") }));
-    edit_lecture(&mut tab, LectureMsg::Present(0));
+    edit_lecture(
+        &mut tab,
+        LectureAction::Add(Item { note: "1.\tAsk".into(), ..Item::of_address("#puzzle=3") }),
+    );
+    edit_lecture(&mut tab, LectureAction::Present(0));
     assert_eq!(SpeakerNotes::of(&tab.model).notes, "<p>1. Ask</p>");
 }
 
 #[test]
 fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
     let mut tab = Tab::open("");
-    edit_lecture(&mut tab, LectureMsg::CopyPlan(90));
+    edit_lecture(&mut tab, LectureAction::CopyPlan(90));
     assert!(make_link(&tab).len() < 4_000);
     let mut tab = tab.open_beside();
     tab.click_link("#plan=45");
-    for (answer, minutes) in [(LectureMsg::Decline, 90), (LectureMsg::Replace, 45)] {
-        edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
+    for (answer, minutes) in [(LectureAction::Decline, 90), (LectureAction::Replace, 45)] {
+        edit_lecture(&mut tab, LectureAction::CopyPlan(45));
         edit_lecture(&mut tab, answer);
         assert!(
             tab.model.lecture.items.iter().map(Item::key).eq(plan::list_items(minutes).iter().map(Item::key))
@@ -307,10 +311,10 @@ fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
     let noted = Item { note: "Slowly".into(), ..all[7].clone() };
     [7, 1, 3, 1]
         .into_iter()
-        .for_each(|nth: usize| edit_lecture(&mut tab, LectureMsg::Tick(all[nth].clone())));
-    edit_lecture(&mut tab, LectureMsg::Annotate(noted.clone()));
-    edit_lecture(&mut tab, LectureMsg::RemoveUnticked);
-    edit_lecture(&mut tab, LectureMsg::Move(noted.clone(), Back));
+        .for_each(|nth: usize| edit_lecture(&mut tab, LectureAction::Tick(all[nth].clone())));
+    edit_lecture(&mut tab, LectureAction::Annotate(noted.clone()));
+    edit_lecture(&mut tab, LectureAction::RemoveUnticked);
+    edit_lecture(&mut tab, LectureAction::Move(noted.clone(), Back));
     tab.reload();
     assert_eq!(tab.model.lecture.items, [noted, all[3].clone()]);
 }
@@ -323,17 +327,17 @@ fn every_situation_can_be_added_and_is_known_by_its_address() {
         tab.send(stops::lecture::offer_to_add(&tab.model).unwrap().msg.unwrap());
         assert_eq!(items::describe(&tab.model, &tab.model.lecture.items[position]), example.title);
     }
-    edit_lecture(&mut tab, LectureMsg::Present(1));
+    edit_lecture(&mut tab, LectureAction::Present(1));
     assert_presents(&tab, 1);
 }
 
 #[test]
 fn the_lecture_that_was_left_is_resumed_even_after_a_reload() {
     let mut tab = Tab::open("#plan=45");
-    edit_lecture(&mut tab, LectureMsg::Jump(14, Onward));
+    edit_lecture(&mut tab, LectureAction::Jump(14, Onward));
     tab.click_link("#situation=figure-7");
     tab.reload();
-    edit_lecture(&mut tab, LectureMsg::Resume);
+    edit_lecture(&mut tab, LectureAction::Resume);
     assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(45), Some(14)));
     assert!(tab.model.screen.present && tab.address().contains("two-and-three"), "{}", tab.address());
 }
@@ -345,18 +349,18 @@ fn find_resumed_position(tab: &Tab) -> Option<usize> {
 #[test]
 fn a_new_tab_resumes_a_lecture_that_was_finished_early() {
     let mut first = Tab::open("#plan=90");
-    edit_lecture(&mut first, LectureMsg::Jump(26, Onward));
-    edit_lecture(&mut first, LectureMsg::Finish);
+    edit_lecture(&mut first, LectureAction::Jump(26, Onward));
+    edit_lecture(&mut first, LectureAction::Finish);
     let mut tab = first.open_beside();
-    tab.send(Msg::Present);
-    edit_lecture(&mut tab, LectureMsg::Resume);
+    tab.send(PageAction::Present);
+    edit_lecture(&mut tab, LectureAction::Resume);
     assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(90), Some(26)));
 }
 
 #[test]
 fn going_back_to_the_first_item_moves_the_place_to_resume() {
     let mut tab = Tab::open("#plan=45");
-    edit_lecture(&mut tab, LectureMsg::Jump(1, Onward));
+    edit_lecture(&mut tab, LectureAction::Jump(1, Onward));
     press_until(&mut tab, Back, |tab| tab.model.lecture.position() == Some(0));
     assert_eq!(find_resumed_position(&tab), Some(0));
 }
@@ -364,8 +368,8 @@ fn going_back_to_the_first_item_moves_the_place_to_resume() {
 #[test]
 fn neither_a_detour_to_another_item_nor_a_false_start_moves_the_place_to_resume() {
     let mut tab = Tab::open("#plan=90");
-    edit_lecture(&mut tab, LectureMsg::Jump(26, Onward));
-    tab.send(Msg::Learn(LessonMsg::Open(Link::lesson("02-leader-election", None))));
+    edit_lecture(&mut tab, LectureAction::Jump(26, Onward));
+    tab.send(LessonAction::Open(Link::lesson("02-leader-election", None)));
     assert_eq!((tab.model.lecture.position(), find_resumed_position(&tab)), (Some(5), Some(26)));
     tab.click_link("#plan=45");
     assert_eq!((tab.model.lecture.position(), find_resumed_position(&tab)), (Some(0), Some(26)));
@@ -374,11 +378,11 @@ fn neither_a_detour_to_another_item_nor_a_false_start_moves_the_place_to_resume(
 #[test]
 fn the_place_to_resume_follows_a_renamed_run() {
     let mut tab = Tab::open("");
-    edit_lecture(&mut tab, LectureMsg::Add(Item::of_address("#situation=figure-7")));
+    edit_lecture(&mut tab, LectureAction::Add(Item::of_address("#situation=figure-7")));
     type_line(&mut tab, "SET x 1");
-    edit_lecture(&mut tab, LectureMsg::AddOpenRun);
-    edit_lecture(&mut tab, LectureMsg::Present(1));
-    tab.send(Msg::Runs(RunsMsg::Name("Second week".into())));
+    edit_lecture(&mut tab, LectureAction::AddOpenRun);
+    edit_lecture(&mut tab, LectureAction::Present(1));
+    tab.send(RunsAction::Name("Second week".into()));
     assert_eq!(tab.model.lecture.items[1].run_name(), Some("Second week"));
     assert_eq!(find_resumed_position(&tab), Some(1));
 }
@@ -386,13 +390,13 @@ fn the_place_to_resume_follows_a_renamed_run() {
 #[test]
 fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
     let mut tab = Tab::open("#plan=45");
-    edit_lecture(&mut tab, LectureMsg::Jump(22, Onward));
+    edit_lecture(&mut tab, LectureAction::Jump(22, Onward));
     press_until(&mut tab, Onward, |tab| tab.model.lesson.has_ended_plan());
     assert!(!slide::shows_summary(&tab.model.lesson));
-    tab.send(Msg::Page(Onward));
+    tab.send(Action::GoToStop(Onward));
     assert!(slide::shows_summary(&tab.model.lesson));
     let finish = heading::of(&tab.model).unwrap().stops.next.msg.unwrap();
-    tab.send(Msg::Page(Back));
+    tab.send(Action::GoToStop(Back));
     assert!(tab.model.lesson.has_ended_plan() && !slide::shows_summary(&tab.model.lesson));
     tab.send(finish);
     assert!(!tab.model.lecture.is_on() && !tab.model.screen.present);
@@ -401,8 +405,8 @@ fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
 #[test]
 fn the_clicker_lets_an_election_finish_and_says_when_it_will_return() {
     let mut tab = Tab::open("#situation=figure-7");
-    tab.send(Msg::Still(true));
-    tab.send(Msg::Present);
+    tab.send(Input::ReducedMotion(true));
+    tab.send(PageAction::Present);
     type_line(&mut tab, "timeout S2");
     let mut said = String::new();
     for _ in 0..MAX_PRESSES_IN_ITEM {
@@ -411,7 +415,7 @@ fn the_clicker_lets_an_election_finish_and_says_when_it_will_return() {
         }
         assert!(!tab.model.run.frame.cluster.settings.timers);
         said.clone_from(&tab.model.run.caption.told.text);
-        tab.send(Msg::Page(Onward));
+        tab.send(Action::GoToStop(Onward));
     }
     assert!(find_way_back(&tab.model).is_none() && said.contains("The next press returns"), "{said}");
 }

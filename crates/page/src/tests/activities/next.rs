@@ -2,8 +2,11 @@
 
 use super::*;
 use crate::activities::story::find_way_back;
-use crate::model::event_list::EventListMsg;
-use crate::model::explain::ExplainMsg;
+use crate::model::action::{Action, Command, PageAction, StoryAction, TimeAction, ToolAction};
+use crate::model::event_list::EventListAction;
+use crate::model::explain::ExplainAction;
+use crate::model::input::Input;
+use crate::model::msg::Msg;
 use crate::model::presenter::PresenterMsg;
 
 /// Returns the activities that narrate a run, each at a stop, with reduced motion so that *Next* arrives at once.
@@ -11,16 +14,16 @@ fn list_narrations() -> Vec<(&'static str, Tab)> {
     let names = ["a scenario", "a scenario's link", "a situation", "a demo", "a question", "a plan"];
     let open = |entrance: Entrance| {
         let mut tab = entrance.open_in_fresh_tab();
-        tab.send(Msg::Still(true));
+        tab.send(Input::ReducedMotion(true));
         let is_lesson = tab.model.activity() == Activity::Course;
-        tab.send(if is_lesson { Msg::Learn(LessonMsg::Skip) } else { NEXT });
+        tab.send(if is_lesson { Action::Lesson(LessonAction::Skip) } else { NEXT });
         (entrance.name, tab)
     };
     list_entrances().into_iter().filter(|it| names.contains(&it.name)).map(open).collect()
 }
 
 /// Returns the message of the guide's button for going on.
-fn find_next_button(model: &Model) -> Option<Msg> {
+fn find_next_button(model: &Model) -> Option<Action> {
     let is_playing = crate::activities::lesson::show::is_under_way(model);
     match model.layout().narrator? {
         Narrator::Notes => stops::of_notes(model).0.next.msg,
@@ -33,15 +36,15 @@ fn find_next_button(model: &Model) -> Option<Msg> {
 
 #[test]
 fn opening_and_closing_panels_in_any_order_keeps_play_or_pause() {
-    let why = [Msg::Explain, Msg::Stage(StageMsg::CloseDialog)];
-    let cause = [Msg::Ask(ExplainMsg::Told), Msg::Stage(StageMsg::CloseDialog)];
-    let share = [Msg::Share(ShareMsg::Show), Msg::CloseDialog];
+    let why = [Action::Tool(ToolAction::Explain), Action::Tool(ToolAction::Close)];
+    let cause = [Action::Explain(ExplainAction::Told), Action::Tool(ToolAction::Close)];
+    let share = [Action::Share(ShareAction::Show), Action::Page(PageAction::CloseDialog)];
     for is_playing in [true, false] {
         for [open, close] in [&why, &cause] {
             for order in [[open, &share[0], &share[1], close], [open, &share[0], close, &share[1]]] {
                 let (mut model, _) = with_a_leader();
                 if is_playing {
-                    update(&mut model, Msg::PlayOrPause);
+                    update(&mut model, TimeAction::PlayOrPause);
                 }
                 let played = order.map(|msg| {
                     update(&mut model, msg.clone());
@@ -57,14 +60,17 @@ fn opening_and_closing_panels_in_any_order_keeps_play_or_pause() {
 fn the_key_the_button_and_the_notes_window_are_one_next() {
     for entrance in list_entrances() {
         let mut tab = entrance.open_in_fresh_tab();
-        tab.send(Msg::Still(true));
+        tab.send(Input::ReducedMotion(true));
         for press in 0..6 {
-            let mut others =
-                [find_next_button(&tab.model), Some(Msg::Notes(PresenterMsg::Next))].map(|msg| {
-                    let mut other = tab.clone();
-                    other.send(msg?);
-                    Some(describe(&other.model))
-                });
+            let mut others = [
+                find_next_button(&tab.model).map(Msg::from),
+                Some(Msg::Input(Input::Notes(PresenterMsg::Next))),
+            ]
+            .map(|msg| {
+                let mut other = tab.clone();
+                other.send(msg?);
+                Some(describe(&other.model))
+            });
             tab.send(NEXT);
             for other in others.iter_mut().flatten() {
                 assert_eq!(*other, describe(&tab.model), "{}, press {press}", entrance.name);
@@ -78,8 +84,12 @@ fn on_a_blank_screen_every_next_only_brings_the_picture_back() {
     for (name, mut tab) in list_narrations() {
         tab.model.screen.present = true;
         let before = describe(&tab.model);
-        for next in [NEXT, Msg::Notes(PresenterMsg::Next), Msg::Notes(PresenterMsg::PlayOrPause)] {
-            tab.send(Msg::Stage(StageMsg::Blank));
+        for next in [
+            NEXT.into(),
+            Msg::Input(Input::Notes(PresenterMsg::Next)),
+            Msg::Input(Input::Notes(PresenterMsg::PlayOrPause)),
+        ] {
+            tab.send(PageAction::Blank);
             tab.send(next);
             assert_eq!((describe(&tab.model), tab.model.is_blank), (before.clone(), false), "{name}");
         }
@@ -89,7 +99,7 @@ fn on_a_blank_screen_every_next_only_brings_the_picture_back() {
 #[test]
 fn next_goes_on_from_figure_8_to_its_other_ending() {
     let mut tab = Tab::open("#scenario=figure-8");
-    tab.send(Msg::Still(true));
+    tab.send(Input::ReducedMotion(true));
     let endings = crate::examples::scenarios::FIGURE_8_ENDINGS;
     let has_arrived = (0..20).any(|_| {
         tab.send(NEXT);
@@ -103,18 +113,18 @@ fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
     for is_presenting in [false, true] {
         for (name, mut tab) in list_narrations() {
             tab.model.screen.present |= is_presenting;
-            tab.send(Msg::Dismiss);
+            tab.send(PageAction::Dismiss);
             let stop = describe(&tab.model);
             let acted_at = tab.model.run.now;
             let running =
                 *tab.model.run.frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
-            tab.send(Msg::Say(Statement::Kill(running)));
+            tab.send(Command::Say(Statement::Kill(running)));
             assert_eq!(find_way_back(&tab.model), Some(acted_at), "{name}");
             assert!(!(is_presenting && tab.model.run.playback.playing), "{name}: the class can predict");
             let mut reloaded = tab.clone();
             reloaded.reload();
-            reloaded.send(Msg::Still(true));
-            let resume = Msg::Stage(StageMsg::ResumeStory);
+            reloaded.send(Input::ReducedMotion(true));
+            let resume = Action::Story(StoryAction::Resume);
             for (mut tab, way_back) in
                 [(tab.clone(), resume.clone()), (reloaded, resume), (tab.clone(), BACK), (tab, NEXT)]
             {
@@ -132,15 +142,20 @@ fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
 #[test]
 fn an_action_after_a_new_caption_extends_the_demo_until_the_presenter_goes_back() {
     let mut tab = Tab::open("");
-    let caption = Msg::List(EventListMsg::Note("A write".into()));
-    for msg in [Msg::Still(true), Msg::Try("run 1s".into()), Msg::Try("pause".into()), Msg::Present, caption]
-    {
+    let caption = Action::Events(EventListAction::Note("A write".into()));
+    for msg in [
+        Msg::Input(Input::ReducedMotion(true)),
+        Command::Try("run 1s".into()).into(),
+        Command::Try("pause".into()).into(),
+        PageAction::Present.into(),
+        caption.into(),
+    ] {
         tab.send(msg);
     }
-    tab.send(Msg::Try("SET x 1".into()));
+    tab.send(Command::Try("SET x 1".into()));
     (0..5).for_each(|_| tab.send(NEXT));
     assert_eq!((statements(&tab.model).len(), find_way_back(&tab.model)), (2, None));
-    for msg in [BACK, NEXT, Msg::Try("kill S1".into())] {
+    for msg in [BACK, NEXT, Action::Command(Command::Try("kill S1".into()))] {
         tab.send(msg);
     }
     assert!(find_way_back(&tab.model).is_some());
@@ -149,7 +164,7 @@ fn an_action_after_a_new_caption_extends_the_demo_until_the_presenter_goes_back(
 #[test]
 fn next_leads_from_one_ending_of_figure_8_to_the_other() {
     let mut tab = Tab::open("#scenario=figure-8");
-    tab.send(Msg::Still(true));
+    tab.send(Input::ReducedMotion(true));
     let mut captions = (0..20).map(|_| {
         tab.send(NEXT);
         stops::of_notes(&tab.model).1

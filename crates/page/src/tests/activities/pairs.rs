@@ -3,7 +3,9 @@
 use super::*;
 use crate::activities::lesson::show;
 use crate::long_runs::sized;
+use crate::model::action::{Action, Command, LeaveAction, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::lesson::place::{AnswerState, SolutionState};
+use crate::model::msg::Msg;
 use crate::recording::link::locks::Locks;
 use crate::run::autosave::needs_saving;
 
@@ -66,9 +68,9 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
 #[test]
 fn leaving_returns_to_what_was_open_before() {
     let leaves = [
-        ("#scenario=split-brain", Msg::LeaveScenario),
-        ("#lesson=05-replication", Msg::Stage(StageMsg::LeaveCourse)),
-        ("#puzzle=5", Msg::Stage(StageMsg::LeaveCourse)),
+        ("#scenario=split-brain", Action::Leave(LeaveAction::Scenario)),
+        ("#lesson=05-replication", Action::Leave(LeaveAction::Course)),
+        ("#puzzle=5", Action::Leave(LeaveAction::Course)),
     ];
     for (first, used) in (0..sized(1, 6)).flat_map(list_used_tabs).filter(|(name, _)| *name != "real servers")
     {
@@ -95,7 +97,7 @@ fn a_reload_restores_every_activity_and_the_way_back() {
         reloaded.reload();
         // A reload arrives where Next was going.
         if tab.model.navigator().arrive_at_once() {
-            tab.send(Msg::Dismiss);
+            tab.send(PageAction::Dismiss);
         }
         if tab.model.comparison_shown().is_some_and(|both| both.leg.is_some()) {
             tab.send(NEXT);
@@ -120,10 +122,10 @@ fn a_reload_keeps_each_stop_of_a_lesson() {
     let mut seen = Vec::new();
     for id in ["02-leader-election", "08-repairing-logs"] {
         let mut tab = Tab::open(&format!("#lesson={id}"));
-        tab.send(Msg::Present);
+        tab.send(PageAction::Present);
         while tab.model.lesson.link.as_ref().is_some_and(|link| link.file == id) {
             play_until(&mut tab.model, |model| !model.run.playback.playing);
-            tab.send(Msg::Learn(LessonMsg::Pick(ServerId(4))));
+            tab.send(LessonAction::Pick(ServerId(4)));
             let mut reloaded = tab.clone();
             reloaded.reload();
             assert_eq!(stop(&reloaded.model), stop(&tab.model), "{id}");
@@ -139,9 +141,9 @@ fn a_reload_keeps_each_stop_of_a_lesson() {
 #[test]
 fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
     let mut tab = Tab::open("#challenge=everybody-wins");
-    tab.send(Msg::Learn(LessonMsg::Skip));
+    tab.send(LessonAction::Skip);
     for line in ["timeout S1", "timeout S2"] {
-        tab.send(Msg::Try(line.into()));
+        tab.send(Command::Try(line.into()));
     }
     let solved = tab.model.lesson.at.reached.clone();
     assert!(matches!(solved, Some(Ok((_, Some(_))))), "{solved:?}");
@@ -152,14 +154,14 @@ fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
 #[test]
 fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation() {
     for (link, msg) in [
-        ("#lesson=01-one-server&step=lose-one", Msg::Learn(LessonMsg::Wait)),
-        ("#lesson=01-one-server&step=lose-one", Msg::Try("GET x".into())),
-        ("#lesson=08-repairing-logs&step=until-they-agree", Msg::Try("settle".into())),
-        (QUESTION, Msg::Try("timeout S2".into())),
+        ("#lesson=01-one-server&step=lose-one", Action::Lesson(LessonAction::Wait)),
+        ("#lesson=01-one-server&step=lose-one", Action::Command(Command::Try("GET x".into()))),
+        ("#lesson=08-repairing-logs&step=until-they-agree", Action::Command(Command::Try("settle".into()))),
+        (QUESTION, Action::Command(Command::Try("timeout S2".into()))),
     ] {
         let context = format!("{link}, {msg:?}");
         let mut tab = Tab::open(link);
-        for msg in [Msg::Learn(LessonMsg::Skip), msg, Msg::Tick(50_000.0)] {
+        for msg in [LessonAction::Skip.into(), msg.into(), Msg::Frame(50_000.0)] {
             tab.send(msg);
         }
         assert!(show::is_under_way(&tab.model), "{context}");
@@ -180,7 +182,7 @@ fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation
 #[test]
 fn a_reload_keeps_pasted_result_codes_whether_their_table_is_open_or_not() {
     let mut tab = Tab::open("");
-    tab.send(Msg::Learn(LessonMsg::ShowResults(Some("first code\nsecond code".into()))));
+    tab.send(LessonAction::ShowResults(Some("first code\nsecond code".into())));
     for address in ["#verify", ""] {
         let before = (describe(&tab.model), tab.model.lesson.results.clone());
         tab.reload();
@@ -193,8 +195,8 @@ fn a_reload_keeps_pasted_result_codes_whether_their_table_is_open_or_not() {
 #[test]
 fn real_servers_come_back_with_their_tool_and_picture() {
     let mut tab = Tab::open("#live");
-    tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Events)));
-    tab.send(Msg::Toggle(Pane::History));
+    tab.send(ToolAction::Open(Tool::Events));
+    tab.send(ToolAction::Toggle(Pane::History));
     let layout = tab.model.layout();
     tab.click_link("#scenario=crash");
     tab.go_back();
@@ -213,7 +215,7 @@ fn a_damaged_memory_falls_back_to_the_address() {
     for damage in damages {
         let mut tab = Tab::open("#scenario=crash");
         let fresh = describe(&tab.model);
-        tab.send(Msg::Speed(0));
+        tab.send(TimeAction::Speed(0));
         tab.reload_with(damage);
         assert_eq!(describe(&tab.model), fresh);
     }
@@ -238,7 +240,7 @@ fn every_address_opens_its_own_activity() {
 fn a_refused_move_changes_no_place_and_a_move_keeps_the_locks() {
     for (name, mut used) in list_used_tabs(0) {
         // A refusal closes the dialog, which would hide its notice.
-        used.send(Msg::CloseDialog);
+        used.send(PageAction::CloseDialog);
         let before = describe(&used.model);
         for link in ["#scenario=none", "#plan=7", "#run=AAAA", "#script=teleport", "#anchor"] {
             let mut tab = used.clone();
@@ -248,7 +250,7 @@ fn a_refused_move_changes_no_place_and_a_move_keeps_the_locks() {
         let mut tab = used.clone();
         tab.send(open_file("bad.raft", "cluster 99\n".into()));
         tab.model.report_saving(Some("It does not fit."));
-        tab.send(Msg::Stage(StageMsg::OpeningScreen));
+        tab.send(OpenAction::OpeningScreen);
         assert_eq!((describe(&tab.model), tab.place()), (before, used.place()), "{name}");
 
         let mut tab = used.clone();

@@ -4,11 +4,13 @@ use super::lecture::{make_link, press_until};
 use super::saving::{edit_lecture, notice, tell, type_line};
 use super::*;
 use crate::activities::story::find_way_back;
-use crate::model::branches::BranchMsg;
-use crate::model::demo::DemoMsg;
-use crate::model::lecture::LectureMsg;
+use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, StoryAction};
+use crate::model::branches::BranchAction;
+use crate::model::demo::DemoAction;
+use crate::model::input::Input;
+use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
-use crate::model::storage::StorageMsg;
+use crate::model::runs::RunsAction;
 use crate::run::storage::Storage;
 use crate::tests::stage::enter;
 
@@ -20,10 +22,10 @@ fn record(lines: &[&str]) -> Tab {
 
 /// Adds the open run and a puzzle to the lecture, and presents it.
 fn present(tab: &mut Tab) {
-    edit_lecture(tab, LectureMsg::AddOpenRun);
-    edit_lecture(tab, LectureMsg::Add(Item::of_address("#puzzle=3")));
-    edit_lecture(tab, LectureMsg::Present(0));
-    tab.send(Msg::Still(true));
+    edit_lecture(tab, LectureAction::AddOpenRun);
+    edit_lecture(tab, LectureAction::Add(Item::of_address("#puzzle=3")));
+    edit_lecture(tab, LectureAction::Present(0));
+    tab.send(Input::ReducedMotion(true));
 }
 
 fn stored_names(tab: &Tab) -> Vec<String> {
@@ -33,7 +35,7 @@ fn stored_names(tab: &Tab) -> Vec<String> {
 #[test]
 fn several_changes_in_a_lecture_stay_whichever_way_it_is_left() {
     let ways: [fn(&mut Tab); 3] = [
-        |tab| edit_lecture(tab, LectureMsg::Finish),
+        |tab| edit_lecture(tab, LectureAction::Finish),
         Tab::go_back,
         |tab| {
             tab.reload();
@@ -43,8 +45,8 @@ fn several_changes_in_a_lecture_stay_whichever_way_it_is_left() {
     for leave in ways {
         let mut tab = record(&["run 100ms", "note one"]);
         present(&mut tab);
-        tab.send(Msg::Present);
-        tab.send(Msg::Latest);
+        tab.send(PageAction::Present);
+        tab.send(SeekAction::Latest);
         for line in ["kill S2", "run 10ms", "note two", "kill S3", "run 10ms", "note three"] {
             type_line(&mut tab, line);
         }
@@ -87,8 +89,8 @@ fn keeping_a_what_if_warns_of_a_command_that_still_waits() {
 fn a_run_that_is_renamed_in_its_lecture_stays_one_run() {
     let mut tab = record(&["kill S1"]);
     present(&mut tab);
-    tab.send(Msg::Runs(RunsMsg::Name("Demo".into())));
-    edit_lecture(&mut tab, LectureMsg::Finish);
+    tab.send(RunsAction::Name("Demo".into()));
+    edit_lecture(&mut tab, LectureAction::Finish);
     assert_eq!((tab.model.runs.name.as_str(), notice(&tab)), ("Demo", ""));
     type_line(&mut tab, "kill S2");
     assert_eq!(stored_names(&tab), ["Demo"]);
@@ -99,8 +101,8 @@ fn a_run_that_is_renamed_in_its_lecture_stays_one_run() {
 fn a_lecture_goes_on_when_another_tab_renames_its_item() {
     let mut tab = record(&["kill S1"]);
     present(&mut tab);
-    tab.open_beside().send(Msg::Runs(RunsMsg::Name("Demo".into())));
-    tell(&mut tab, StorageMsg::Changed);
+    tab.open_beside().send(RunsAction::Name("Demo".into()));
+    tell(&mut tab, Input::StorageChanged);
     assert_eq!(tab.model.lecture.position(), Some(0));
 }
 
@@ -108,10 +110,10 @@ fn a_lecture_goes_on_when_another_tab_renames_its_item() {
 fn keep_and_present_starts_the_lecture_beside_a_saved_run() {
     let mut author = Tab::open("");
     for address in ["#scenario=crash", "#puzzle=3"] {
-        edit_lecture(&mut author, LectureMsg::Add(Item::of_address(address)));
+        edit_lecture(&mut author, LectureAction::Add(Item::of_address(address)));
     }
     let mut tab = Tab::open_with(&make_link(&author), record(&["SET a 1"]).storage);
-    edit_lecture(&mut tab, LectureMsg::Keep { presents: true });
+    edit_lecture(&mut tab, LectureAction::Keep { presents: true });
     assert_eq!(tab.model.lecture.position(), Some(0));
     assert!(!tab.model.has_unsaved_work());
 }
@@ -119,10 +121,10 @@ fn keep_and_present_starts_the_lecture_beside_a_saved_run() {
 #[test]
 fn a_lecture_that_begins_by_presenting_a_run_goes_on_although_that_run_never_settles() {
     let mut tab = record(&["kill S1", "kill S2", "kill S3", "run 10ms"]);
-    edit_lecture(&mut tab, LectureMsg::AddOpenRun);
-    edit_lecture(&mut tab, LectureMsg::Add(Item::of_address("#puzzle=3")));
-    tab.send(Msg::Still(true));
-    tab.send(Msg::Present);
+    edit_lecture(&mut tab, LectureAction::AddOpenRun);
+    edit_lecture(&mut tab, LectureAction::Add(Item::of_address("#puzzle=3")));
+    tab.send(Input::ReducedMotion(true));
+    tab.send(PageAction::Present);
     press_until(&mut tab, Direction::Onward, |tab| tab.model.lecture.position() == Some(1));
 }
 
@@ -131,7 +133,7 @@ fn a_what_if_returns_to_a_run_without_captions_and_leaves_it_unchanged() {
     for direction in [Direction::Onward, Direction::Back] {
         let mut tab = record(&["run 400ms", "kill S1", "run 10ms"]);
         present(&mut tab);
-        edit_lecture(&mut tab, LectureMsg::Jump(0, direction));
+        edit_lecture(&mut tab, LectureAction::Jump(0, direction));
         if direction == Direction::Onward {
             tab.send(NEXT);
         }
@@ -141,7 +143,7 @@ fn a_what_if_returns_to_a_run_without_captions_and_leaves_it_unchanged() {
         // The other tab saves the run at its story.
         tab.open_beside();
         tab.reload();
-        tab.send(Msg::Still(true));
+        tab.send(Input::ReducedMotion(true));
         assert!(find_way_back(&tab.model).is_some());
         press_until(&mut tab, Direction::Onward, |tab| find_way_back(&tab.model).is_none());
         assert_eq!(statements(&tab.model), ["kill S1"]);
@@ -155,9 +157,9 @@ fn a_what_if_before_the_fork_of_a_demo_leads_back_to_the_demo() {
     let mut tab = record(&["run 100ms", "kill S1", "go 50ms", "kill S2", "note one"]);
     present(&mut tab);
     let demo = statements(&tab.model);
-    tab.send(Msg::Start);
+    tab.send(SeekAction::Start);
     type_line(&mut tab, "kill S3");
-    edit_lecture(&mut tab, LectureMsg::Finish);
+    edit_lecture(&mut tab, LectureAction::Finish);
     assert_eq!((statements(&tab.model), tab.model.run.branches.all.len()), (demo, 3));
 }
 
@@ -168,8 +170,8 @@ fn a_what_if_in_a_scenario_or_a_step_greets_no_visit_and_is_stored_until_it_is_u
         tab.click_link(address);
         type_line(&mut tab, "kill S3");
         assert_eq!(tab.open_beside().model.runs.name, "Run 1");
-        for (step, count) in [(BranchMsg::Undo, 1), (BranchMsg::Redo, 2), (BranchMsg::Undo, 1)] {
-            tab.send(Msg::Fork(step));
+        for (step, count) in [(BranchAction::Undo, 1), (BranchAction::Redo, 2), (BranchAction::Undo, 1)] {
+            tab.send(Action::Branch(step));
             assert_eq!(stored_names(&tab).len(), count, "{address}");
         }
         tab.reload();
@@ -181,9 +183,9 @@ fn a_what_if_in_a_scenario_or_a_step_greets_no_visit_and_is_stored_until_it_is_u
 #[test]
 fn undo_keeps_a_what_if_that_is_named_or_in_the_lecture() {
     let claims: [fn(&mut Tab, Item); 3] = [
-        |tab, _| tab.send(Msg::Runs(RunsMsg::Name("Week 3".into()))),
-        |tab, item| edit_lecture(tab, LectureMsg::Add(item)),
-        |tab, item| edit_lecture(&mut tab.open_beside(), LectureMsg::Add(item)),
+        |tab, _| tab.send(RunsAction::Name("Week 3".into())),
+        |tab, item| edit_lecture(tab, LectureAction::Add(item)),
+        |tab, item| edit_lecture(&mut tab.open_beside(), LectureAction::Add(item)),
     ];
     for address in ["#scenario=crash", QUESTION] {
         for claim in claims {
@@ -192,13 +194,13 @@ fn undo_keeps_a_what_if_that_is_named_or_in_the_lecture() {
             let item = Item { note: "Ask first".into(), ..Item::of_run(&tab.model.runs.name) };
             claim(&mut tab, item);
             let before = (stored_names(&tab), tab.storage.get("playlist"));
-            for step in [BranchMsg::Undo, BranchMsg::Redo, BranchMsg::Undo] {
-                tab.send(Msg::Fork(step));
+            for step in [BranchAction::Undo, BranchAction::Redo, BranchAction::Undo] {
+                tab.send(Action::Branch(step));
                 assert_eq!((stored_names(&tab), tab.storage.get("playlist")), before, "{address}");
             }
             tab.reload();
             type_line(&mut tab, "kill S2");
-            tab.send(Msg::Fork(BranchMsg::Undo));
+            tab.send(BranchAction::Undo);
             assert_eq!((stored_names(&tab), tab.storage.get("playlist")), before, "{address}");
             assert!(!tab.storage.runs()[&before.0[0]].contains("kill S3"));
         }
@@ -208,16 +210,16 @@ fn undo_keeps_a_what_if_that_is_named_or_in_the_lecture() {
 #[test]
 fn a_deleted_ending_travels_with_the_lecture_in_one_comment() {
     let mut author = record(&["note first", "run 100ms", "kill S1", "run 2s"]);
-    edit_lecture(&mut author, LectureMsg::AddOpenRun);
+    edit_lecture(&mut author, LectureAction::AddOpenRun);
     let mut hall = Tab::open(&make_link(&author));
-    edit_lecture(&mut hall, LectureMsg::Keep { presents: false });
-    for msg in [DemoMsg::Open, DemoMsg::DeleteEnding] {
-        author.send(Msg::Stage(StageMsg::Demo(msg)));
+    edit_lecture(&mut hall, LectureAction::Keep { presents: false });
+    for msg in [DemoAction::Open, DemoAction::DeleteEnding] {
+        author.send(Action::Demo(msg));
     }
     author.reload();
     author.reload();
     hall.click_link(&make_link(&author));
-    edit_lecture(&mut hall, LectureMsg::Replace);
+    edit_lecture(&mut hall, LectureAction::Replace);
     let demo = &hall.storage.runs()[hall.model.lecture.items[0].run_name().unwrap()];
     assert_eq!(demo.matches("# No stop after").count(), 1, "{demo}");
 }
@@ -227,13 +229,13 @@ fn the_clicker_starts_the_timers_of_a_step_only_until_its_what_if_is_undone() {
     for is_undone in [false, true] {
         let mut tab = Tab::open("");
         tab.click_link(QUESTION);
-        tab.send(Msg::Present);
+        tab.send(PageAction::Present);
         type_line(&mut tab, "SET x 1");
         if is_undone {
-            tab.send(Msg::Fork(BranchMsg::Undo));
+            tab.send(BranchAction::Undo);
         }
-        tab.send(Msg::Still(true));
-        tab.send(Msg::Page(Direction::Onward));
+        tab.send(Input::ReducedMotion(true));
+        tab.send(Action::GoToStop(Direction::Onward));
         assert_eq!(tab.model.run.player.checked().cluster.settings.timers, !is_undone);
         assert_eq!(stored_names(&tab).is_empty(), is_undone);
     }
@@ -243,10 +245,10 @@ fn the_clicker_starts_the_timers_of_a_step_only_until_its_what_if_is_undone() {
 fn a_what_if_is_renamed_and_deleted_from_its_scenario() {
     let mut tab = Tab::open("#scenario=crash");
     type_line(&mut tab, "kill S3");
-    tab.send(Msg::Stage(StageMsg::ResumeStory));
-    tab.send(Msg::Fork(BranchMsg::Name(1, "Mine".into())));
+    tab.send(StoryAction::Resume);
+    tab.send(BranchAction::Name(1, "Mine".into()));
     assert!(tab.storage.runs()[&tab.model.runs.name].contains(": Mine\n"));
-    tab.send(Msg::Fork(BranchMsg::Delete(1)));
+    tab.send(BranchAction::Delete(1));
     assert!(stored_names(&tab).is_empty());
 }
 
@@ -259,8 +261,8 @@ fn a_run_with_an_unreadable_branch_is_refused_and_stays_as_it_is() {
         let text = text.replace(known, unknown);
         let mut tab = Tab::open("");
         tab.storage.set("run.New", &text);
-        tell(&mut tab, StorageMsg::Changed);
-        tab.send(Msg::Runs(RunsMsg::Open("New".into())));
+        tell(&mut tab, Input::StorageChanged);
+        tab.send(OpenAction::Saved("New".into()));
         assert!(notice(&tab).contains("newer version"), "{text}");
         assert_eq!(tab.storage.runs()["New"], text);
     }
@@ -276,7 +278,7 @@ fn an_unknown_comment_stays_and_brings_no_deleted_run_back() {
     type_line(&mut editor, "kill S2");
     let changed = &editor.storage.runs()["Run 1"];
     assert!(changed.contains("# Raft modificado") && saved_run::is_modified(changed), "{changed}");
-    tab.send(Msg::Runs(RunsMsg::Forget("Run 1".into())));
+    tab.send(RunsAction::Delete("Run 1".into()));
     other.reload();
     assert!(stored_names(&tab).is_empty());
 }
@@ -284,7 +286,7 @@ fn an_unknown_comment_stays_and_brings_no_deleted_run_back() {
 #[test]
 fn a_tab_keeps_the_text_of_a_run_only_if_the_storage_has_refused_it() {
     let mut tab = record(&["kill S1"]);
-    tab.send(Msg::Stage(StageMsg::OpeningScreen));
+    tab.send(OpenAction::OpeningScreen);
     tab.storage.leave_room(0);
     type_line(&mut tab, "kill S2");
     tab.reload_with(|text| {
@@ -300,7 +302,7 @@ fn a_tab_keeps_the_text_of_a_run_only_if_the_storage_has_refused_it() {
 fn a_stale_copy_in_a_bookmark_of_version_2_opens_and_overwrites_nothing() {
     let mut tab = record(&["kill S1"]);
     let stale = saved_run::write(&tab.model);
-    tab.send(Msg::Try("kill S2".into()));
+    tab.send(Command::Try("kill S2".into()));
     tab.reload_with(|text| {
         let mut visit: serde_json::Value = serde_json::from_str(&text).unwrap();
         visit["version"] = 2.into();

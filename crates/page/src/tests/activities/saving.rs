@@ -4,11 +4,14 @@ use std::rc::Rc;
 
 use super::*;
 use crate::activities::lesson::progress_file;
-use crate::model::branches::BranchMsg;
+use crate::model::action::OpenAction;
+use crate::model::branches::BranchAction;
+use crate::model::input::Input;
 use crate::model::lecture::item::Item;
-use crate::model::lecture::{LectureMsg, NamedRun};
+use crate::model::lecture::{LectureAction, NamedRun};
 use crate::model::lesson::progress::FILE_HEADER;
-use crate::model::storage::StorageMsg;
+use crate::model::msg::Msg;
+use crate::model::runs::RunsAction;
 use crate::run::storage::Storage;
 use crate::tests::lecture_link::pack_first_format;
 use crate::tools::runs::file_kind::FileKind;
@@ -17,21 +20,21 @@ const SPECIMEN: &str = include_str!("../../../../../tests/specimens/backup-1.txt
 
 pub(super) fn type_line(tab: &mut Tab, line: &str) {
     command::run_command_line(&mut tab.model, line);
-    tab.send(Msg::Still(false));
+    tab.send(Input::ReducedMotion(false));
 }
 
 pub(super) fn solve(tab: &mut Tab, challenge: &str) {
     Rc::make_mut(&mut tab.model.lesson).progress.solve(challenge, 1, format!("{challenge}.AQ"));
     progress_file::save(&mut tab.model.effects, &tab.model.lesson);
-    tab.send(Msg::Still(false));
+    tab.send(Input::ReducedMotion(false));
 }
 
-pub(super) fn edit_lecture(tab: &mut Tab, msg: LectureMsg) {
-    tab.send(msg.wrap());
+pub(super) fn edit_lecture(tab: &mut Tab, msg: LectureAction) {
+    tab.send(msg);
 }
 
-pub(super) fn tell(tab: &mut Tab, msg: StorageMsg) {
-    tab.send(Msg::Stage(StageMsg::Storage(msg)));
+pub(super) fn tell(tab: &mut Tab, msg: impl Into<Msg>) {
+    tab.send(msg);
 }
 
 pub(super) fn notice(tab: &Tab) -> &str {
@@ -44,7 +47,7 @@ pub(super) fn press_offer(tab: &mut Tab) {
 }
 
 pub(super) fn drop_file(tab: &mut Tab, name: &str, text: &str) {
-    tell(tab, StorageMsg::FileRead { name: name.into(), text: Ok(text.into()) });
+    tell(tab, OpenAction::File { name: name.into(), text: Ok(text.into()) });
 }
 
 fn stored_names(tab: &Tab) -> Vec<String> {
@@ -61,7 +64,7 @@ pub(super) fn tab_with_a_run() -> Tab {
 #[test]
 fn a_run_that_makes_way_is_kept_and_a_notice_leads_back_to_it() {
     let ways: [fn(&mut Tab); 4] = [
-        |tab| tab.send(Msg::Stage(StageMsg::FreshCluster(3))),
+        |tab| tab.send(OpenAction::FreshCluster(3)),
         |tab| type_line(tab, "cluster 3"),
         |tab| tab.click_link(&link_to_a_run()),
         |tab| drop_file(tab, "Run 1", "cluster 3\n"),
@@ -87,7 +90,7 @@ fn an_unchanged_file_opens_as_the_run_that_it_made_before() {
         let open = |tab: &mut Tab| {
             drop_file(tab, file, text);
             while tab.model.run.runs_script() {
-                tab.send(Msg::Tick(16.0));
+                tab.send(Msg::Frame(16.0));
             }
             tab.model.runs.name.clone()
         };
@@ -120,7 +123,7 @@ fn an_idle_tab_offers_the_newer_version_of_its_run_and_shows_it_after_a_reload()
     for catch_up in ways {
         let mut idle = tab_with_a_run();
         type_line(&mut idle.open_beside(), "kill S2");
-        tell(&mut idle, StorageMsg::Changed);
+        tell(&mut idle, Input::StorageChanged);
         catch_up(&mut idle);
         assert_eq!(statements(&idle.model), ["kill S1", "kill S2"]);
         assert_eq!(stored_names(&idle), ["Run 1"]);
@@ -130,7 +133,7 @@ fn an_idle_tab_offers_the_newer_version_of_its_run_and_shows_it_after_a_reload()
 #[test]
 fn a_run_that_was_left_unsaved_survives_a_reload_and_is_saved_when_there_is_room() {
     let mut tab = tab_with_a_run();
-    tab.send(Msg::Stage(StageMsg::OpeningScreen));
+    tab.send(OpenAction::OpeningScreen);
     tab.storage.leave_room(0);
     type_line(&mut tab, "kill S2");
     tab.go_back();
@@ -140,7 +143,7 @@ fn a_run_that_was_left_unsaved_survives_a_reload_and_is_saved_when_there_is_room
     assert!(tab.model.has_unsaved_work());
     assert_eq!(tab.model.name_unsaved_work(), "Run 2");
     tab.storage.quota.set(None);
-    tell(&mut tab, StorageMsg::Changed);
+    tell(&mut tab, Input::StorageChanged);
     assert!(tab.storage.runs()["Run 2"].contains("kill S2") && !tab.model.has_unsaved_work());
 }
 
@@ -148,8 +151,8 @@ fn a_run_that_was_left_unsaved_survives_a_reload_and_is_saved_when_there_is_room
 fn back_does_not_open_the_link_of_a_deleted_run_again() {
     let mut tab = Tab::open(&link_to_a_run());
     let name = tab.model.runs.name.clone();
-    tab.send(Msg::Stage(StageMsg::OpeningScreen));
-    tab.send(Msg::Runs(RunsMsg::Forget(name)));
+    tab.send(OpenAction::OpeningScreen);
+    tab.send(RunsAction::Delete(name));
     tab.go_back();
     tab.reload();
     assert!(statements(&tab.model).is_empty() && stored_names(&tab).is_empty());
@@ -158,25 +161,25 @@ fn back_does_not_open_the_link_of_a_deleted_run_again() {
 #[test]
 fn the_only_statement_stays_undone() {
     let mut tab = tab_with_a_run();
-    tab.send(Msg::Fork(BranchMsg::Undo));
+    tab.send(BranchAction::Undo);
     assert!(statements(&tab.open_beside().model).is_empty());
 }
 
 #[test]
 fn persistence_is_asked_for_at_a_lecture_a_result_code_a_caption_or_a_name() {
     let reasons: [fn(&mut Tab); 5] = [
-        |tab| edit_lecture(tab, LectureMsg::Add(Item::of_run("Run 1"))),
+        |tab| edit_lecture(tab, LectureAction::Add(Item::of_run("Run 1"))),
         |tab| solve(tab, "elect-s3"),
         |tab| type_line(tab, "note \"S2 is down\""),
-        |tab| tab.send(Msg::Runs(RunsMsg::Name("Mine".into()))),
-        |tab| tab.send(Msg::Fork(BranchMsg::Name(0, "Mine".into()))),
+        |tab| tab.send(RunsAction::Name("Mine".into())),
+        |tab| tab.send(BranchAction::Name(0, "Mine".into())),
     ];
     for give_reason in reasons {
         // Other people's captions are no reason, because Firefox asks its user for permission.
         let mut tab = Tab::open("#scenario=crash");
         type_line(&mut tab, "kill S2");
-        tab.send(Msg::Fork(BranchMsg::Open(0)));
-        tab.send(Msg::Stage(StageMsg::OpeningScreen));
+        tab.send(BranchAction::Open(0));
+        tab.send(OpenAction::OpeningScreen);
         for line in ["run 10ms", "kill S1", "go 5ms", "kill S2"] {
             type_line(&mut tab, line);
         }
@@ -195,9 +198,9 @@ fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_line
         ["Élection", "Run 1"]
     );
     assert_eq!(tab.model.lesson.progress.solution("hand-over").map(|it| it.0), Some(2));
-    tell(&mut tab, StorageMsg::SaveBackup);
+    tell(&mut tab, RunsAction::SaveBackup);
     assert_eq!(tab.download, SPECIMEN);
-    tab.send(Msg::Runs(RunsMsg::Open("Run 1".into())));
+    tab.send(OpenAction::Saved("Run 1".into()));
     assert_eq!(tab.model.run.branches.all.len(), 3);
 }
 
@@ -207,14 +210,14 @@ fn a_backup_from_the_released_page_opens_whole() {
     let mut tab = Tab::open("");
     drop_file(&mut tab, "a.txt", backup);
     assert_eq!((stored_names(&tab), tab.model.lecture.items.len()), (vec!["Run 1".into()], 4));
-    tell(&mut tab, StorageMsg::SaveBackup);
+    tell(&mut tab, RunsAction::SaveBackup);
     assert_eq!(tab.download, backup);
 }
 
 #[test]
 fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
     let mut tab = tab_with_a_run();
-    edit_lecture(&mut tab, LectureMsg::AddOpenRun);
+    edit_lecture(&mut tab, LectureAction::AddOpenRun);
     solve(&mut tab, "hand-over");
     let own = tab.storage.runs()["Run 1"].clone();
     for added in [2, 0] {
@@ -227,8 +230,8 @@ fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
         );
         assert_eq!(tab.model.lesson.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
     }
-    edit_lecture(&mut tab, LectureMsg::Move(Item::of_run("Élection"), Direction::Onward));
-    tab.send(Msg::Runs(RunsMsg::Name("Mine".into())));
+    edit_lecture(&mut tab, LectureAction::Move(Item::of_run("Élection"), Direction::Onward));
+    tab.send(RunsAction::Name("Mine".into()));
     assert_eq!(tab.storage.get("playlist").unwrap(), "Mine\n\tan item of another kind\nÉlection\nRun 1 2");
 }
 
@@ -264,7 +267,7 @@ fn a_received_playlist_overwrites_no_run_and_stores_each_once() {
     let runs = [("A", &other), ("B", &own), ("Run 1", &own), ("Run 1", &other)];
     let runs = runs.map(|(name, text)| NamedRun { name: name.into(), text: text.clone() });
     tab.click_link(&pack_first_format(&runs));
-    edit_lecture(&mut tab, LectureMsg::Keep { presents: false });
+    edit_lecture(&mut tab, LectureAction::Keep { presents: false });
     assert_eq!(tab.storage.get("playlist").unwrap(), "A 2\nB\nRun 1\nRun 1 2");
     assert_eq!(tab.model.runs.name, "Run 2", "the fresh cluster makes room");
 }

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::memory_storage::MemoryStorage;
-use crate::activities::lesson::LessonMsg;
 use crate::activities::lesson::LoadState;
 use crate::model::activity::{HistoryChange, HistoryEntry, PlaceId};
+use crate::model::input::Input;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::{Effect, Msg};
-use crate::model::stage::StageMsg;
+use crate::model::reply::Reply;
 use crate::model::{Model, StartupInput};
 use crate::run::autosave::needs_saving;
 use crate::run::storage::{effects, list_runs, load_last_open, load_progress, load_runs};
@@ -110,7 +110,7 @@ impl Tab {
             ..StartupInput::default()
         };
         self.model = Model::start(input, PlaceId(1_000 * self.loads), memory.as_ref());
-        self.send(Msg::Still(false));
+        self.send(Input::ReducedMotion(false));
     }
 
     pub fn reload(&mut self) {
@@ -126,7 +126,7 @@ impl Tab {
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
         if needs_saving(&self.model) {
             // A page that is closing handles no replies.
-            effects::run_effect(&*self.storage, &self.model, &Effect::KeepRun);
+            effects::run_effect(&*self.storage, &self.model, &Effect::SaveRun);
         }
         let entry = self.history[self.position].1;
         let text = reload::write(&self.model).map(change);
@@ -144,7 +144,7 @@ impl Tab {
 
     pub fn click_link(&mut self, fragment: &str) {
         self.push((fragment.into(), None));
-        self.send(Msg::Stage(StageMsg::Arrive(fragment.into(), None)));
+        self.send(Input::Arrive(fragment.into(), None));
     }
 
     pub fn go_back(&mut self) {
@@ -163,7 +163,7 @@ impl Tab {
     fn go_to(&mut self, position: usize) {
         self.position = position;
         let (fragment, entry) = self.history[position].clone();
-        self.send(Msg::Stage(StageMsg::Arrive(fragment, entry)));
+        self.send(Input::Arrive(fragment, entry));
     }
 
     fn push(&mut self, entry: (String, Option<HistoryEntry>)) {
@@ -172,7 +172,7 @@ impl Tab {
         self.history.push(entry);
     }
 
-    pub fn send(&mut self, msg: Msg) {
+    pub fn send(&mut self, msg: impl Into<Msg>) {
         assert!(self.chained_replies < MAX_CHAINED_REPLIES, "the page's requests never end");
         self.chained_replies += 1;
         apply(&mut self.model, msg);
@@ -215,7 +215,7 @@ impl Tab {
                 Some(files) => files.push(file),
                 None => self.serve(file),
             },
-            Effect::HandOver { text, .. } => self.download = text,
+            Effect::Download { text, .. } => self.download = text,
             Effect::Search(_)
             | Effect::EndSearch
             | Effect::Connect { .. }
@@ -228,6 +228,6 @@ impl Tab {
     pub fn serve(&mut self, file: String) {
         let text =
             files().get(&format!("{file}.json")).cloned().ok_or_else(|| "the server answers 404".into());
-        self.send(Msg::Learn(LessonMsg::Loaded { file, text }));
+        self.send(Reply::CourseFile { file, text });
     }
 }

@@ -8,11 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::saving::{edit_lecture, solve, tell, type_line};
 use super::*;
 use crate::long_runs::sized;
-use crate::model::branches::BranchMsg;
-use crate::model::lecture::LectureMsg;
+use crate::model::action::{OpenAction, SeekAction};
+use crate::model::branches::BranchAction;
+use crate::model::input::Input;
+use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
 use crate::model::lesson::progress::Progress;
-use crate::model::storage::StorageMsg;
+use crate::model::runs::RunsAction;
 use crate::recording::Recording;
 use crate::run::autosave::is_about_unsaved_run;
 use crate::run::storage::Storage;
@@ -223,7 +225,7 @@ impl RandomVisit {
         for (name, text) in reader.storage.runs() {
             let rules = saved_run::read(&text).unwrap().recording.ever_broken();
             assert_eq!(saved_run::is_modified(&text), rules.are_modified(), "{text}");
-            reader.send(Msg::Runs(RunsMsg::Open(name.clone())));
+            reader.send(OpenAction::Saved(name.clone()));
             assert_eq!(reader.model.runs.said, format!("{name} is open."), "{text}");
             assert!(self.shown.contains(reader.model.run.player.recording()), "{text}");
             assert_eq!(find_tags(&saved_run::write(&reader.model)), find_tags(&text), "a branch is lost");
@@ -239,15 +241,15 @@ impl RandomVisit {
 fn perform(tab: &mut Tab, act: Act) {
     match act {
         Act::Type(line) => type_line(tab, &line),
-        Act::Rename(name) => tab.send(Msg::Runs(RunsMsg::Name(name))),
-        Act::Delete(name) => tab.send(Msg::Runs(RunsMsg::Forget(name))),
-        Act::Open(name) => tab.send(Msg::Runs(RunsMsg::Open(name))),
-        Act::List(name) => edit_lecture(tab, LectureMsg::Add(Item::of_run(&name))),
-        Act::Unlist(name) => edit_lecture(tab, LectureMsg::Remove(Item::of_run(&name))),
+        Act::Rename(name) => tab.send(RunsAction::Name(name)),
+        Act::Delete(name) => tab.send(RunsAction::Delete(name)),
+        Act::Open(name) => tab.send(OpenAction::Saved(name)),
+        Act::List(name) => edit_lecture(tab, LectureAction::Add(Item::of_run(&name))),
+        Act::Unlist(name) => edit_lecture(tab, LectureAction::Remove(Item::of_run(&name))),
         Act::Solve(challenge) => solve(tab, &challenge),
         Act::Link(fragment) => tab.click_link(fragment),
-        Act::StartOver => tab.send(Msg::Stage(StageMsg::OpeningScreen)),
-        Act::Play => tab.send(Msg::Step(Direction::Onward)),
+        Act::StartOver => tab.send(OpenAction::OpeningScreen),
+        Act::Play => tab.send(SeekAction::Step(Direction::Onward)),
         Act::Back => tab.go_back(),
         Act::Forward => tab.go_forward(),
         Act::Reload => tab.reload(),
@@ -256,7 +258,7 @@ fn perform(tab: &mut Tab, act: Act) {
         Act::TakeBack(line) => {
             type_line(tab, &line);
             if find_tags(&line).is_subset(&find_played_tags(&tab.model)) {
-                tab.send(Msg::Fork(BranchMsg::Undo));
+                tab.send(BranchAction::Undo);
             }
         }
         Act::BreakRule => type_line(tab, "break session-once"),
@@ -323,7 +325,7 @@ fn check_unsaved_work(before: &Holdings, after: &Holdings, act: &Act, nth: usize
 }
 
 fn check_stored_work_is_shown(tab: &mut Tab) {
-    tell(tab, StorageMsg::Changed);
+    tell(tab, Input::StorageChanged);
     let runs = tab.storage.runs();
     assert!(runs.keys().all(|name| tab.model.runs.has(name)));
     if !tab.model.has_unsaved_work() {

@@ -1,11 +1,12 @@
 //! Tests actions in a step: reaching goals, taking over runs and solving challenges.
 
 use super::*;
+use crate::model::action::ToolAction;
 
 #[test]
 fn doing_the_task_reaches_the_goal() {
     let mut model = lesson("make-one-lead");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     assert_eq!(model.lesson.at.reached, None);
     enter_line(&mut model, "timeout S4");
     assert_eq!(model.lesson.at.actions, 1);
@@ -19,41 +20,41 @@ fn doing_the_task_reaches_the_goal() {
 #[test]
 fn the_next_step_continues_from_the_solution() {
     let mut straight = lesson("what-became-of-s1");
-    learn(&mut straight, LessonMsg::Skip);
+    learn(&mut straight, LessonAction::Skip);
     let mut model = lesson("make-one-lead");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "kill S2");
-    learn(&mut model, LessonMsg::Next);
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Next);
+    learn(&mut model, LessonAction::Skip);
     assert_eq!(model.run.now, straight.run.now);
     assert_eq!(model.run.player.recording(), straight.run.player.recording());
-    learn(&mut model, LessonMsg::Back);
+    learn(&mut model, LessonAction::Back);
     assert_eq!(model.lesson.at.step, 3);
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     assert!(model.run.frame.cluster.machines.values().all(|machine| machine.host.is_some()));
 }
 
 #[test]
 fn acting_outside_a_task_takes_over_the_run_until_the_learner_returns() {
     let mut model = lesson("a-candidate-asks-for-votes");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     let there = model.run.now;
     enter_line(&mut model, "kill S1");
     assert!(model.lesson.at.away);
     assert_eq!(model.runs.name, "Leader election, step 2");
-    assert!(model.effects.contains(&Effect::KeepRun), "the run is the reader's own, and is kept");
-    learn(&mut model, LessonMsg::ComeBack);
+    assert!(model.effects.contains(&Effect::SaveRun), "the run is the reader's own, and is kept");
+    learn(&mut model, LessonAction::ComeBack);
     assert!(!model.lesson.at.away && model.lesson.at.shown);
     assert_eq!(model.run.now, there);
     assert!(model.run.frame.cluster.machines.values().all(|machine| machine.host.is_some()));
-    learn(&mut model, LessonMsg::TakeOver);
+    learn(&mut model, LessonAction::TakeOver);
     assert!(model.lesson.at.away && model.run.now == there);
 }
 
 #[test]
 fn a_solved_challenge_gives_a_code_that_can_be_verified() {
     let mut model = open(Link::challenge("elect-s3"));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "set loss=20%");
     assert!(
         console_lines(&model).iter().any(|line| line.contains("is to be solved without that action")),
@@ -74,31 +75,31 @@ fn a_solved_challenge_gives_a_code_that_can_be_verified() {
 #[test]
 fn too_many_actions_fail_a_goal_until_the_past_is_changed() {
     let mut model = open(Link::challenge("break-the-restriction"));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     for _ in 0..6 {
         enter_line(&mut model, "heal");
     }
     let solution = model.lesson.sheet.as_ref().unwrap().task.solution.clone();
     solution.lines().for_each(|line| enter_line(&mut model, line));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     assert!(
         matches!(&model.lesson.at.reached, Some(Err(why)) if why.contains("are allowed")),
         "{:?}",
         model.lesson.at
     );
-    learn(&mut model, LessonMsg::Again);
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Again);
+    learn(&mut model, LessonAction::Skip);
     solution.lines().for_each(|line| enter_line(&mut model, line));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
 }
 
 #[test]
 fn a_solved_task_closes_the_tool() {
     let mut model = lesson("make-one-lead");
-    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+    update(&mut model, ToolAction::Open(Tool::Inside));
     assert_eq!(model.screen.tool(), Some(Tool::Inside));
     enter_line(&mut model, "timeout S4");
-    update(&mut model, Msg::Learn(LessonMsg::Skip));
+    update(&mut model, LessonAction::Skip);
     assert!(model.shows_only_course());
 }

@@ -1,6 +1,8 @@
 //! Tests playback after a learner's action, animated manual deliveries, and answering questions in the ring.
 
 use super::*;
+use crate::model::action::{Action, Command};
+use crate::model::msg::Msg;
 use crate::shell::update::{PageTurn, find_page_turn};
 
 /// Runs frames until playback pauses, and returns the time that took.
@@ -12,7 +14,7 @@ fn watch_answer(model: &mut Model) -> f64 {
 #[test]
 fn a_request_is_answered_without_play() {
     let mut model = open(Link::lesson("01-one-server", Some("one-server-one-store")));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "SET x 1");
     assert_eq!(model.lesson.at.reached, None);
     let wall = watch_answer(&mut model);
@@ -24,7 +26,7 @@ fn a_request_is_answered_without_play() {
 #[test]
 fn playback_pauses_after_the_reply_even_if_the_goal_is_unmet() {
     let mut model = open(Link::lesson("01-one-server", Some("lose-one")));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "GET x");
     watch_answer(&mut model);
     assert!(model.run.frame.cluster.clients.values().all(|client| client.open.is_none()));
@@ -38,10 +40,10 @@ fn playback_pauses_after_the_reply_even_if_the_goal_is_unmet() {
 #[test]
 fn an_action_during_playback_applies_at_the_displayed_time() {
     let mut model = lesson("make-one-lead");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "timeout S4");
     let begin = model.run.now;
-    update(&mut model, Msg::Tick(50_000.0));
+    update(&mut model, Msg::Frame(50_000.0));
     let there = model.run.now;
     enter_line(&mut model, "timeout S5");
     assert_eq!(model.run.now, there, "nothing is skipped");
@@ -53,11 +55,11 @@ fn an_action_during_playback_applies_at_the_displayed_time() {
 #[test]
 fn a_manual_delivery_is_animated() {
     let mut model = lesson("why-a-majority");
-    learn(&mut model, LessonMsg::Skip);
-    learn(&mut model, LessonMsg::Answer(Some(0)));
+    learn(&mut model, LessonAction::Skip);
+    learn(&mut model, LessonAction::Answer(Some(0)));
     let mut shares = Vec::new();
     while model.run.playback.playing {
-        update(&mut model, Msg::Tick(50_000.0));
+        update(&mut model, Msg::Frame(50_000.0));
         let travelling = model.run.segment.as_ref().and_then(|segment| segment.travelling(&model.run.player));
         shares.extend(travelling.map(|(id, share)| {
             assert!(model.run.frame.cluster.network.in_flight.contains_key(&id), "it is on its way");
@@ -71,15 +73,15 @@ fn a_manual_delivery_is_animated() {
 #[test]
 fn manual_deliveries_animate_in_turn_and_finish_before_the_next_line() {
     let mut model = open(Link::lesson("08-repairing-logs", Some("until-they-agree")));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "settle");
     assert_eq!(model.lesson.at.reached, None, "the messages are still on their way");
     let wall = watch_answer(&mut model);
     assert!(wall > 1_000_000.0, "{wall} µs");
     assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
 
-    learn(&mut model, LessonMsg::Again);
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Again);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "settle");
     enter_line(&mut model, "expect all log=1*3,4,4,5,5,6*3,8");
     assert!(model.run.console.latest_error().is_none(), "{:?}", console_lines(&model));
@@ -88,7 +90,7 @@ fn manual_deliveries_animate_in_turn_and_finish_before_the_next_line() {
 #[test]
 fn a_challenge_stays_paused_between_simultaneous_actions() {
     let mut model = open(Link::challenge("outlive-two"));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "kill S1");
     assert!(!model.run.playback.playing);
     enter_line(&mut model, "kill S2");
@@ -99,10 +101,13 @@ fn a_challenge_stays_paused_between_simultaneous_actions() {
 
 #[test]
 fn a_press_waits_only_for_text_that_can_be_read() {
-    let presses = [Msg::Select(Some(Selection::Server(ServerId(1)))), Msg::Page(Direction::Onward)];
+    let presses = [
+        Msg::from(Action::Select(Some(Selection::Server(ServerId(1))))),
+        Action::GoToStop(Direction::Onward).into(),
+    ];
     let turns = |model: &Model| presses.each_ref().map(|msg| find_page_turn(model, msg));
     let mut model = lesson("nobody-leads-yet");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     assert_eq!(turns(&model), [Some(PageTurn::ToQuestion), Some(PageTurn::ToEnd)]);
     update(&mut model, presses[0].clone());
     model.is_blank = true;
@@ -111,19 +116,19 @@ fn a_press_waits_only_for_text_that_can_be_read() {
 
 #[test]
 fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_it() {
-    let press = |model: &mut Model, id| update(model, Msg::Select(Some(Selection::Server(ServerId(id)))));
+    let press = |model: &mut Model, id| update(model, Action::Select(Some(Selection::Server(ServerId(id)))));
     let mut model = lesson("nobody-leads-yet");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     press(&mut model, 1);
     press(&mut model, 1);
-    update(&mut model, Msg::Say(Statement::Kill(ServerId(1))));
+    update(&mut model, Command::Say(Statement::Kill(ServerId(1))));
     assert_eq!(model.lesson.at.answer, AnswerState::Given(Some(1)));
     assert!(!model.lesson.at.away);
     watch(&mut model);
     assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
 
     let mut model = lesson("nobody-leads-yet");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     press(&mut model, 5);
     assert!(model.lesson.is_asking());
     assert_eq!(model.run.caption.told.text, "S5 isn't one of the options.");
@@ -138,19 +143,19 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
     let mut model = open(Link::lesson("14-snapshots", None));
     let steps = model.lesson.lesson.as_ref().unwrap().steps.len();
     let step = (0..steps).find(|step| {
-        learn(&mut model, LessonMsg::Step(*step));
+        learn(&mut model, LessonAction::Step(*step));
         question(&model).is_some()
     });
     let ask = question(&model).unwrap();
     let id = model.lesson.step().unwrap().id.clone();
     let step_outcome = |model: &Model| model.lesson.progress.of("14-snapshots", &id);
 
-    learn(&mut model, LessonMsg::Number("two".into()));
+    learn(&mut model, LessonAction::Number("two".into()));
     assert_eq!(
         (&model.lesson.at.answer, step_outcome(&model)),
         (&AnswerState::Open, Some(StepOutcome::Seen))
     );
-    learn(&mut model, LessonMsg::Number("977".into()));
+    learn(&mut model, LessonAction::Number("977".into()));
     watch(&mut model);
     let AnswerState::Told(None, happened) = model.lesson.at.answer.clone() else {
         panic!("{:?}", model.lesson.at)
@@ -159,8 +164,8 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
 
     let right = happened.iter().position(|happened| *happened).unwrap();
     let number = ask.choices[right].number().unwrap();
-    learn(&mut model, LessonMsg::Step(step.unwrap()));
-    learn(&mut model, LessonMsg::Number(format!(" {number} ")));
+    learn(&mut model, LessonAction::Step(step.unwrap()));
+    learn(&mut model, LessonAction::Number(format!(" {number} ")));
     watch(&mut model);
     assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(right), happened));
 }
@@ -168,7 +173,7 @@ fn a_typed_number_is_wrong_unless_it_matches_a_choice() {
 #[test]
 fn requests_are_answered_after_taking_over_a_run() {
     let mut model = lesson("a-candidate-asks-for-votes");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     for line in ["SET x 1", "GET x"] {
         enter_line(&mut model, line);
         assert!(model.lesson.at.away);
@@ -182,22 +187,22 @@ fn requests_are_answered_after_taking_over_a_run() {
 #[test]
 fn every_task_can_be_solved_without_pressing_play() {
     let mut model = new_model();
-    learn(&mut model, LessonMsg::Show);
+    learn(&mut model, LessonAction::Show);
     let LoadState::Here(index) = model.lesson.index.clone() else { panic!("the list did not come") };
     let mut tasks = 0;
     for listed in index.lessons.iter().step_by(crate::long_runs::sized(5, 1)) {
         let mut model = open(Link::lesson(&listed.id, None));
         for step in 0..listed.steps.len() {
-            learn(&mut model, LessonMsg::Step(step));
+            learn(&mut model, LessonAction::Step(step));
             let Some(Part::Do(task)) = model.lesson.step().map(|step| step.part.clone()) else { continue };
             let acts: Vec<&str> = task
                 .solution
                 .lines()
                 .filter(|line| !line.starts_with("run") && !line.starts_with("expect"))
                 .collect();
-            learn(&mut model, LessonMsg::Skip);
+            learn(&mut model, LessonAction::Skip);
             if acts.is_empty() {
-                learn(&mut model, LessonMsg::Wait);
+                learn(&mut model, LessonAction::Wait);
                 watch_answer(&mut model);
             }
             for line in &acts {
@@ -222,10 +227,10 @@ fn picked_servers_are_right_only_if_they_are_exactly_the_answer() {
     ] {
         let mut model = lesson("question-1");
         for id in presses {
-            update(&mut model, Msg::Select(Some(Selection::Server(ServerId(*id)))));
+            update(&mut model, Action::Select(Some(Selection::Server(ServerId(*id)))));
         }
         assert!(model.lesson.is_asking());
-        learn(&mut model, LessonMsg::AnswerPicked);
+        learn(&mut model, LessonAction::AnswerPicked);
         watch(&mut model);
         assert_eq!(step_outcome(&model, "question-1"), Some(expected), "{presses:?}");
     }

@@ -5,13 +5,15 @@ use crate::first_screen::guide::awaits_play;
 use crate::first_screen::stage::way_on;
 use crate::first_screen::stops::heading::{self, Heading};
 use crate::lesson::parcel;
+use crate::model::action::{Action, OpenAction};
 use crate::model::keys::message_for;
-use crate::model::lecture::LectureMsg;
+use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::{Item, Subject};
-use crate::model::lesson_preview::PreviewMsg;
+use crate::model::msg::Msg;
 use crate::model::plan;
 use crate::model::press::{Focus, KeyPress};
-use crate::model::sharing::ShareMsg;
+use crate::model::reply::Reply;
+use crate::model::sharing::ShareAction;
 use crate::recording::link::Link as RunLink;
 use crate::shell::visit::address;
 use crate::time::notes;
@@ -21,16 +23,16 @@ const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n
     ```show\ncluster 3\n```\n## Second\n```challenge\n/../../kv/x\n```\n";
 
 /// Sends a message, and does what the page asks of the worker and the server. Returns the other side effects.
-fn send(model: &mut Model, msg: Msg) -> Vec<Effect> {
+fn send(model: &mut Model, msg: impl Into<Msg>) -> Vec<Effect> {
     update(model, msg);
     let mut all = Vec::new();
     for effect in std::mem::take(&mut model.effects) {
         all.push(effect.clone());
         if let Effect::Judge(texts) = effect {
-            all.extend(send(model, Msg::Draft(PreviewMsg::Judged(Some(json::preview(&texts))))));
+            all.extend(send(model, Reply::DraftsJudged(Some(json::preview(&texts)))));
         } else if let Effect::Learn(LessonEffect::Fetch(file)) = effect {
             let text = files().get(&format!("{file}.json")).cloned().ok_or("404".to_string());
-            all.extend(send(model, Msg::Learn(LessonMsg::Loaded { file, text })));
+            all.extend(send(model, Reply::CourseFile { file, text }));
         }
     }
     all
@@ -65,7 +67,7 @@ fn the_plans_are_those_of_the_manual() {
     assert_eq!(stops(90), linked(manual));
 
     let mut model = new_model();
-    send(&mut model, LectureMsg::CopyPlan(90).wrap());
+    send(&mut model, LectureAction::CopyPlan(90));
     let rows = manual.lines().filter(|line| line.contains("(../lessons/") && line.starts_with('|'));
     let rows: Vec<&str> = rows.collect();
     assert_eq!(model.lecture.items.len(), rows.len());
@@ -119,7 +121,7 @@ fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
         let mut model = new_model();
         model.run.playback.still = true;
         send(&mut model, Msg::linked(stops(45)[11].append_to("#plan=45")));
-        learn(&mut model, LessonMsg::Skip);
+        learn(&mut model, LessonAction::Skip);
         enter_line(&mut model, &format!("kill {server}"));
         press_in_field(&mut model, "PageDown");
         model
@@ -177,9 +179,12 @@ fn own_link() -> String {
 #[test]
 fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
     let file =
-        |name: &str, text: &str| Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(text.into()) });
-    for arrival in [Msg::linked(own_link()), file("01-one-server.md", OWN_LESSON), file("a.txt", &own_link())]
-    {
+        |name: &str, text: &str| Action::Open(OpenAction::Text { name: name.into(), text: Ok(text.into()) });
+    for arrival in [
+        Msg::linked(own_link()),
+        file("01-one-server.md", OWN_LESSON).into(),
+        file("a.txt", &own_link()).into(),
+    ] {
         let mut model = new_model();
         send(&mut model, arrival);
         let address = address::derive(&model);
@@ -188,9 +193,9 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
             (&*model.lesson.lesson.as_ref().unwrap().title, model.run.frame.cluster.machines.len()),
             ("Mine", 3)
         );
-        send(&mut model, Msg::Learn(LessonMsg::Explain("glossary", "term".into())));
+        send(&mut model, Action::Lesson(LessonAction::Explain("glossary", "term".into())));
         assert!(matches!(&model.lesson.glossary, LoadState::Here(words) if words.contains_key("term")));
-        send(&mut model, Msg::Share(ShareMsg::Show));
+        send(&mut model, Action::Share(ShareAction::Show));
         assert_eq!(model.sharing.fragment, address);
     }
 }
@@ -207,7 +212,7 @@ fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addres
     for effect in effects {
         assert!(!matches!(&effect, Effect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
         assert!(
-            !matches!(&effect, Effect::Learn(LessonEffect::Keep(text)) if *text != progress),
+            !matches!(&effect, Effect::Learn(LessonEffect::SaveProgress(text)) if *text != progress),
             "{effect:?}"
         );
     }
@@ -222,7 +227,7 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
     for line in ["run 100ms", "note \"one\"", "run 100ms", "note \"two\"", "run 100ms"] {
         enter_line(&mut model, line);
     }
-    send(&mut model, Msg::Share(ShareMsg::Show));
+    send(&mut model, Action::Share(ShareAction::Show));
     assert_eq!(
         model.sharing.digest.unwrap().1.at,
         RunLink::decode(&model.sharing.fragment).unwrap().0.now.at
@@ -240,7 +245,7 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
 fn back_hides_the_answer_that_next_has_shown() {
     let mut model = open(Link::lesson("08-repairing-logs", None));
     model.screen.set_presenting(true);
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     let stop =
         |it: &Model| (it.run.player.time_and_event_count(), it.lesson.is_asking(), it.run.playback.playing);
     let question = stop(&model);
@@ -255,10 +260,10 @@ fn the_clicker_submits_the_servers_that_are_picked() {
     for (picks, choice) in [(&[4, 5][..], Some(2)), (&[4, 4], None), (&[], None)] {
         let mut model = open(Link::lesson("08-repairing-logs", None));
         model.screen.set_presenting(true);
-        learn(&mut model, LessonMsg::Skip);
-        picks.iter().for_each(|id| learn(&mut model, LessonMsg::Pick(ServerId(*id))));
+        learn(&mut model, LessonAction::Skip);
+        picks.iter().for_each(|id| learn(&mut model, LessonAction::Pick(ServerId(*id))));
         press_in_field(&mut model, "PageDown");
-        learn(&mut model, LessonMsg::Skip);
+        learn(&mut model, LessonAction::Skip);
         assert_eq!(model.lesson.at.answer, AnswerState::Told(choice, vec![false, false, true]));
         assert_eq!(model.lesson.at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
     }

@@ -5,24 +5,25 @@ use crate::first_screen::guide;
 use crate::first_screen::stage::{answers, menu};
 use crate::lesson::means::{needs_action_buttons, parse_lines};
 use crate::lesson::verdict::verify_code;
+use crate::model::action::{Action, Command, ToolAction};
 use crate::model::layout::Tool;
 use crate::model::lesson::requests;
-use crate::model::stage::StageMsg;
+use crate::model::reply::Reply;
 use crate::script::Line;
 use crate::tools::find::palette;
 
 /// Opens a challenge, and presses buttons of its box, each given by its label and its target.
 fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
     let mut model = open(Link::challenge(id));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     for (label, target) in presses {
         let controls = model.lesson.at.outlook.controls.clone();
         let mut targets = controls.iter().filter(|it| it.label == *label).flat_map(|it| &it.targets);
         let found = targets.find(|(name, _)| name.starts_with(target));
         for statement in &found.unwrap_or_else(|| panic!("{label} {target}: {controls:?}")).1 {
-            update(&mut model, Msg::Say(statement.clone()));
+            update(&mut model, Command::Say(statement.clone()));
         }
-        learn(&mut model, LessonMsg::Skip);
+        learn(&mut model, LessonAction::Skip);
     }
     assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{id}: {:?}", model.lesson.at);
 }
@@ -51,7 +52,7 @@ fn challenges_can_be_solved_without_typing() {
 #[test]
 fn a_refused_action_lets_the_effect_of_the_earlier_one_play_on() {
     let mut model = open(Link::challenge("grow-to-five"));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "add S4");
     enter_line(&mut model, "add S5");
     assert_eq!(answers::latest(&model)[0].result, "Not done:");
@@ -64,7 +65,7 @@ fn a_refused_action_lets_the_effect_of_the_earlier_one_play_on() {
 #[test]
 fn a_line_that_is_refused_halfway_says_so() {
     let mut model = open(Link::challenge("grow-to-five"));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     for (line, expected) in
         [("kill S2 S3", "Not done:"), ("add S4 S5", "Only partly done:"), ("add S5 S6", "Not done:")]
     {
@@ -75,18 +76,18 @@ fn a_line_that_is_refused_halfway_says_so() {
 
 /// Returns the labels in the menu of a server.
 fn list_menu(model: &mut Model, server: u16) -> Vec<String> {
-    update(model, Msg::Select(Some(Selection::Server(ServerId(server)))));
+    update(model, Action::Select(Some(Selection::Server(ServerId(server)))));
     menu::open(model).unwrap().items.into_iter().map(|item| item.label).collect()
 }
 
 #[test]
 fn a_task_offers_no_action_that_it_would_refuse() {
     let mut model = open(Link::lesson("01-one-server", Some("lose-one")));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     assert_eq!(list_menu(&mut model, 2), ["Crash", "Time out", "Send it a write"]);
     let cuts_off = |item: &crate::model::palette::items::Item| item.hint.starts_with("partition S");
     assert!(!palette::items::all(&model).iter().any(cuts_off));
-    learn(&mut model, LessonMsg::TakeOver);
+    learn(&mut model, LessonAction::TakeOver);
     assert!(list_menu(&mut model, 3).contains(&"Cut off".to_string()));
     assert!(palette::items::all(&model).iter().any(cuts_off));
 }
@@ -116,7 +117,7 @@ fn next_plays_the_remaining_notes_before_it_leaves_the_step() {
     while model.lesson.at.step == step {
         play_until(&mut model, |model| !model.run.playback.playing);
         seen.extend(model.lesson.at.remark.clone());
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
     }
     assert!(notes.len() > 1);
     assert_eq!(seen, notes);
@@ -125,12 +126,12 @@ fn next_plays_the_remaining_notes_before_it_leaves_the_step() {
 #[test]
 fn the_close_up_waits_for_the_learner_after_an_answer() {
     let mut model = open(Link::lesson("13-reads", None));
-    learn(&mut model, LessonMsg::Answer(None));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Answer(None));
+    learn(&mut model, LessonAction::Skip);
     assert_eq!((model.screen.tool(), model.lesson.offered_close_up()), (None, Some(ServerId(3))));
-    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+    update(&mut model, ToolAction::Open(Tool::Inside));
     assert_eq!((model.screen.tool(), model.run.inside.server), (Some(Tool::Inside), Some(ServerId(3))));
-    learn(&mut model, LessonMsg::Step(1));
+    learn(&mut model, LessonAction::Step(1));
     assert_eq!(model.screen.tool(), None, "it would give the next answer away");
 }
 
@@ -164,15 +165,15 @@ fn open_without_solution(id: &str) -> Model {
     });
     let mut model = new_model();
     let link = Link::challenge(id);
-    update(&mut model, Msg::Learn(LessonMsg::Open(link.clone())));
+    update(&mut model, LessonAction::Open(link.clone()));
     let text = Ok(files[&format!("{}.json", link.file)].clone());
-    update(&mut model, Msg::Learn(LessonMsg::Loaded { file: link.file, text }));
+    update(&mut model, Reply::CourseFile { file: link.file, text });
     model
 }
 
 /// Describes all that the page derives from a challenge's solution.
 fn describe_derived(model: &mut Model) -> String {
-    learn(model, LessonMsg::Skip);
+    learn(model, LessonAction::Skip);
     let (learning, task) = (&model.lesson, model.lesson.task().unwrap());
     let has_line = |is_wanted: fn(Line) -> bool| parse_lines(task.actions()).any(is_wanted);
     let waits = has_line(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
@@ -196,7 +197,7 @@ fn every_challenge_has_the_same_buttons_and_layout_without_its_solution() {
 #[test]
 fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
     let mut model = open_without_solution("elect-s3");
-    for msg in [LessonMsg::Skip, LessonMsg::Solution, LessonMsg::Solution] {
+    for msg in [LessonAction::Skip, LessonAction::Solution, LessonAction::Solution] {
         learn(&mut model, msg);
     }
     lesson::steps::show_outcome(&mut model);
@@ -210,7 +211,7 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
 
     let mut presented = open_without_solution("elect-s3");
     presented.screen.present = true;
-    for msg in [LessonMsg::Skip, LessonMsg::Next] {
+    for msg in [LessonAction::Skip, LessonAction::Next] {
         learn(&mut presented, msg);
     }
     assert_eq!(presented.lesson.at.solution, SolutionState::Closed);

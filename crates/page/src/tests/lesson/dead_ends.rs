@@ -1,16 +1,18 @@
 //! Tests that no learner gets stuck without being told why.
 
 use super::*;
+use crate::model::action::{Command, PageAction, TimeAction};
+use crate::model::input::Input;
 use crate::sim::statement::ClientId;
 
 /// Opens a step or a challenge, and watches the effect of each line.
 fn play(link: Link, lines: &[&str]) -> Model {
     let mut model = open(link);
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     for line in lines {
         enter_line(&mut model, line);
         watch(&mut model);
-        update(&mut model, Msg::Dismiss);
+        update(&mut model, PageAction::Dismiss);
     }
     model
 }
@@ -21,7 +23,7 @@ fn writing_before_the_crash_is_too_late_until_the_reset() {
     let mut model = play(link(), &["SET x 0"]);
     let why = "S1 already has the command SET x 0 (entry 3) in its log, and it had to crash before that";
     assert_eq!(model.lesson.at.outlook.dead_end, Some(why.into()));
-    learn(&mut model, LessonMsg::Again);
+    learn(&mut model, LessonAction::Again);
     assert_eq!(model.lesson.at.outlook.dead_end, None);
     assert_eq!(play(link(), &["kill S1"]).lesson.at.outlook.dead_end, None);
 }
@@ -87,7 +89,7 @@ fn a_means_that_the_text_rules_out_is_refused() {
 #[test]
 fn play_says_why_nothing_happens_while_the_clock_is_off() {
     let mut model = play(Link::challenge("lose-an-uncommitted-write"), &[]);
-    update(&mut model, Msg::PlayOrPause);
+    update(&mut model, TimeAction::PlayOrPause);
     assert!(!model.run.playback.playing && model.lesson.at.outlook.is_clock_off);
     assert!(model.run.caption.told.text.starts_with("The clock is off"), "{}", model.run.caption.told.text);
 }
@@ -95,12 +97,12 @@ fn play_says_why_nothing_happens_while_the_clock_is_off() {
 #[test]
 fn the_next_challenge_leads_through_all_of_them() {
     let mut model = open(Link::challenge("elect-s3"));
-    learn(&mut model, LessonMsg::Today(1));
+    learn(&mut model, Input::Today(1));
     let mut seen = std::collections::BTreeSet::new();
     while let Some(next) = model.lesson.next_challenge().map(|next| next.id.clone())
         && seen.insert(next.clone())
     {
-        learn(&mut model, LessonMsg::Open(Link::challenge(&next)));
+        learn(&mut model, LessonAction::Open(Link::challenge(&next)));
     }
     assert_eq!(
         seen.len(),
@@ -127,7 +129,7 @@ fn a_vote_for_somebody_else_is_a_dead_end() {
 fn a_goal_that_held_before_the_task_began_does_not_count_when_the_run_is_replayed() {
     let mut model = play(Link::lesson("09-election-restriction", Some("make-somebody-lead")), &[]);
     enter_line(&mut model, "timeout S3");
-    update(&mut model, Msg::Say(Statement::Settle(Vec::new())));
+    update(&mut model, Command::Say(Statement::Settle(Vec::new())));
     watch(&mut model);
     assert_eq!((model.run.frame.cluster.leader(), &model.lesson.at.reached), (None, &None));
 }

@@ -4,8 +4,9 @@ use super::*;
 use crate::activities::lesson::homework;
 use crate::first_screen::stops;
 use crate::model::lesson::link::read_homework;
+use crate::model::msg::Msg;
 use crate::model::parameters::Parameters;
-use crate::model::sharing::ShareMsg;
+use crate::model::sharing::ShareAction;
 
 const LINK: &str = "#homework=everybody-wins,vote-for-both";
 
@@ -37,7 +38,7 @@ fn the_address_and_a_shared_link_keep_the_homework() {
     let mut model = open_address(&address);
     assert_eq!(model.lesson.homework_position(), Some(1));
     assert_eq!(crate::shell::visit::address::derive(&model), address);
-    update(&mut model, Msg::Share(ShareMsg::Show));
+    update(&mut model, ShareAction::Show);
     assert_eq!(model.sharing.fragment, LINK);
 }
 

@@ -1,21 +1,26 @@
 //! Tests the ways out of panes, lessons and scenarios.
 
 use super::*;
+use crate::model::action::{Action, OpenAction, PageAction, ToolAction};
+use crate::model::input::Input;
 use crate::model::panes::Pane;
 use crate::model::press::{Focus, KeyPress};
-use crate::model::sharing::ShareMsg;
-use crate::model::stage::StageMsg;
+use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 
 fn press_escape(model: &mut Model, on: Focus) {
     let press = KeyPress { key: "Escape".into(), shift: false, command: false, on, letters: true };
-    update(model, Msg::Key { press, at: 0.0 });
+    update(model, Input::Key { press, at: 0.0 });
 }
 
 #[test]
 fn escape_closes_the_dialog_then_the_pane_then_the_presentation() {
     let mut model = new_model();
-    for msg in [Msg::Present, Msg::Toggle(Pane::Console), Msg::Show(Dialog::Keys)] {
+    for msg in [
+        Action::Page(PageAction::Present),
+        Action::Tool(ToolAction::Toggle(Pane::Console)),
+        Action::Show(Dialog::Keys),
+    ] {
         update(&mut model, msg);
     }
     for (focus, expected) in [
@@ -34,8 +39,8 @@ fn escape_closes_the_dialog_then_the_pane_then_the_presentation() {
 #[test]
 fn escape_never_leaves_a_lesson() {
     let mut model = lesson("why-a-majority");
-    update(&mut model, Msg::Present);
-    update(&mut model, Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
+    update(&mut model, PageAction::Present);
+    update(&mut model, ToolAction::OpenSection(Section::AllSettings));
     for is_presenting in [true, false, false] {
         press_escape(&mut model, Focus::Page);
         assert_eq!((model.shows_only_course(), model.screen.present), (true, is_presenting));
@@ -45,17 +50,20 @@ fn escape_never_leaves_a_lesson() {
 
 /// Goes to an address, with Back or Forward if the visitor has been there.
 fn go_to_address(model: &mut Model, fragment: &str) {
-    update(model, Msg::Stage(StageMsg::Arrive(fragment.into(), model.find_entry(fragment))));
+    update(model, Input::Arrive(fragment.into(), model.find_entry(fragment)));
     serve_requested_files(model);
 }
 
 #[test]
 fn back_returns_to_the_tool_or_list_from_before_and_forward_opens_the_address_again() {
-    for opening in [Msg::Dismiss, Msg::Learn(LessonMsg::Show), Msg::Stage(StageMsg::OpenTool(Tool::Settings))]
-    {
+    for opening in [
+        Action::Page(PageAction::Dismiss),
+        Action::Lesson(LessonAction::Show),
+        Action::Tool(ToolAction::Open(Tool::Settings)),
+    ] {
         for (msg, address) in [
-            (Msg::Learn(LessonMsg::Open(Link::challenge("elect-s3"))), "#challenge=elect-s3"),
-            (Msg::Runs(RunsMsg::Scenario("crash")), "#scenario=crash"),
+            (Action::Lesson(LessonAction::Open(Link::challenge("elect-s3"))), "#challenge=elect-s3"),
+            (Action::Open(OpenAction::Scenario("crash")), "#scenario=crash"),
         ] {
             let mut model = new_model();
             update(&mut model, opening.clone());
@@ -76,7 +84,7 @@ fn back_returns_to_the_tool_or_list_from_before_and_forward_opens_the_address_ag
 fn back_returns_to_a_shared_run_with_the_visitors_changes() {
     let mut sender = new_model();
     enter_line(&mut sender, "kill S1");
-    update(&mut sender, Msg::Share(ShareMsg::Show));
+    update(&mut sender, ShareAction::Show);
     let link = sender.sharing.fragment;
     let mut model = page_fixture::at_address(&link);
     enter_line(&mut model, "kill S2");
@@ -101,7 +109,7 @@ fn back_ends_a_lecture_plan_and_shows_the_list() {
 #[test]
 fn an_address_closes_the_answer_to_why() {
     let mut model = new_model();
-    update(&mut model, Msg::Explain);
+    update(&mut model, ToolAction::Explain);
     go_to_address(&mut model, "#lesson=02-leader-election");
     assert_eq!(model.screen.tool(), None);
 }

@@ -1,6 +1,9 @@
 //! Tests opening, navigating and leaving lessons.
 
 use super::*;
+use crate::model::action::{Action, OpenAction, PageAction};
+use crate::model::msg::Msg;
+use crate::model::reply::Reply;
 use crate::page_fixture;
 use crate::run::autosave::needs_saving;
 
@@ -10,17 +13,17 @@ fn leaving_a_lesson_restores_the_previous_run() {
     enter_line(&mut model, &format!("kill {leader}"));
     let (name, now) = (model.runs.name.clone(), model.run.now);
     model.effects.clear();
-    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("05-replication", None))));
+    update(&mut model, LessonAction::Open(Link::lesson("05-replication", None)));
     assert!(
         model
             .effects
             .iter()
-            .any(|effect| matches!(effect, Effect::KeepText { name: kept, .. } if *kept == name))
+            .any(|effect| matches!(effect, Effect::SaveClosedRun { name: kept, .. } if *kept == name))
     );
     serve_requested_files(&mut model);
     assert_ne!(model.runs.name, name);
     assert!(!needs_saving(&model), "a lesson's run is not kept as anybody's");
-    learn(&mut model, LessonMsg::Leave);
+    learn(&mut model, LessonAction::Leave);
     assert_eq!((model.runs.name.clone(), model.run.now), (name, now));
     assert!(model.run.frame.cluster.machines[&leader].host.is_none());
 }
@@ -28,18 +31,18 @@ fn leaving_a_lesson_restores_the_previous_run() {
 #[test]
 fn a_failed_load_can_be_retried() {
     let mut model = new_model();
-    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("05-replication", None))));
+    update(&mut model, LessonAction::Open(Link::lesson("05-replication", None)));
     let file = "05-replication".to_string();
     for text in [Err("the network does not answer".into()), Ok("<!doctype html>".into()), Ok("{}".into())] {
-        update(&mut model, Msg::Learn(LessonMsg::Loaded { file: file.clone(), text }));
+        update(&mut model, Reply::CourseFile { file: file.clone(), text });
         assert!(model.lesson.trouble.is_some() && model.lesson.lesson.is_none());
         model.effects.clear();
-        update(&mut model, Msg::Learn(LessonMsg::Retry));
+        update(&mut model, LessonAction::Retry);
         assert!(model.effects.contains(&Effect::Learn(LessonEffect::Fetch(file.clone()))));
     }
     serve_requested_files(&mut model);
     assert!(model.lesson.lesson.is_some());
-    learn(&mut model, LessonMsg::Leave);
+    learn(&mut model, LessonAction::Leave);
     assert_eq!(model.lesson.link, None);
 }
 
@@ -47,9 +50,9 @@ fn a_failed_load_can_be_retried() {
 fn lesson_keys_open_the_list_if_no_lesson_is_open() {
     let (mut model, _) = with_a_leader();
     let run = model.run.player.recording().clone();
-    for learn in [LessonMsg::Next, LessonMsg::Back] {
-        update(&mut model, Msg::Escape);
-        update(&mut model, Msg::Learn(learn));
+    for learn in [LessonAction::Next, LessonAction::Back] {
+        update(&mut model, Action::Escape);
+        update(&mut model, Action::Lesson(learn));
         assert_eq!((model.shows_only_course(), model.run.player.recording()), (true, &run));
     }
 }
@@ -59,22 +62,22 @@ fn page_keys_move_by_lesson_step_or_else_by_event() {
     let (mut model, _) = with_a_leader();
     model.run.playback.still = true;
     let before = model.run.frame.event.clone();
-    update(&mut model, Msg::Page(Direction::Onward));
+    update(&mut model, Action::GoToStop(Direction::Onward));
     assert_ne!(model.run.frame.event, before);
     let mut model = lesson("nobody-leads-yet");
-    update(&mut model, Msg::Page(Direction::Onward));
+    update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!(model.lesson.at.step, 1);
-    update(&mut model, Msg::Page(Direction::Back));
+    update(&mut model, Action::GoToStop(Direction::Back));
     assert_eq!(model.lesson.at.step, 0);
 }
 
 #[test]
 fn one_key_presents_a_whole_step() {
     let mut model = lesson("nobody-leads-yet");
-    update(&mut model, Msg::Present);
+    update(&mut model, PageAction::Present);
     let mut turns = 0;
     while model.lesson.at.step == 0 {
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
         turns += 1;
     }
     assert_eq!(turns, 5, "the end of what is shown, the answer, its end, its reason, the next step");
@@ -96,7 +99,7 @@ fn a_link_opens_its_step_and_an_empty_one_leaves() {
 fn locks_stay_in_force_in_the_list() {
     let fragment = "#challenge=elect-s3&locks=solutions".to_string();
     let mut model = open_address(&fragment);
-    update(&mut model, Msg::Learn(LessonMsg::Leave));
+    update(&mut model, LessonAction::Leave);
     let list = "#lessons&locks=solutions".to_string();
     assert!(model.has_pushed(&list));
     let again = page_fixture::at_address(&list);
@@ -110,7 +113,7 @@ fn a_progress_file_is_imported_wherever_it_is_opened() {
     let mut model = new_model();
     let run = model.runs.name.clone();
     let (name, text) = ("raftarium progress.txt".into(), Ok(other.write()));
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name, text }));
+    update(&mut model, OpenAction::Text { name, text });
     assert_eq!(step_outcome(&model, "why-a-majority"), Some(StepOutcome::Right));
     assert_eq!(model.runs.name, run, "the run that is open stays");
     assert!(model.notice.is_some_and(|notice| notice.text.starts_with("Imported")));
@@ -124,9 +127,9 @@ fn only_a_link_that_is_not_in_the_list_counts_as_unknown() {
         (Link::lesson("02-leader-election", None), false),
     ] {
         let mut model = new_model();
-        learn(&mut model, LessonMsg::Show);
-        update(&mut model, Msg::Learn(LessonMsg::Open(link.clone())));
-        update(&mut model, Msg::Learn(LessonMsg::Loaded { file: link.file, text: Err("it failed".into()) }));
+        learn(&mut model, LessonAction::Show);
+        update(&mut model, LessonAction::Open(link.clone()));
+        update(&mut model, Reply::CourseFile { file: link.file, text: Err("it failed".into()) });
         assert_eq!(lesson::loading::is_unknown_link(&model.lesson), is_unknown);
     }
 }

@@ -5,13 +5,14 @@ use crate::activities::lesson::subject::{LogSummary, folds_logs, summarize_logs}
 use crate::first_screen::guide::{alarm, shows_headline, write_headline};
 use crate::first_screen::stage::network;
 use crate::lesson::means::strip_expectations;
+use crate::model::action::{Command, PageAction, ToolAction};
 use crate::model::lesson::requests::{delivery_statements, upcoming};
-use crate::model::stage::StageMsg;
-use crate::story::Action;
+use crate::model::reply::Reply;
+use crate::story::Action as Button;
 
 fn open_step(lesson: &str, step: &str) -> Model {
     let mut model = open(Link::lesson(lesson, Some(step)));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     model
 }
 
@@ -34,14 +35,14 @@ fn logs_are_folded_unless_they_are_evidence() {
 #[test]
 fn folded_logs_open_for_an_answer_that_writes_or_on_request_and_fold_again_in_the_next_step() {
     let mut model = open_step("01-one-server", "more-than-half");
-    learn(&mut model, LessonMsg::Answer(None));
+    learn(&mut model, LessonAction::Answer(None));
     assert!(!folds_logs(&model.lesson));
 
     let mut model = open_step("02-leader-election", "nobody-leads-yet");
-    update(&mut model, Msg::Stage(StageMsg::UnfoldLogs));
-    learn(&mut model, LessonMsg::Answer(None));
+    update(&mut model, PageAction::UnfoldLogs);
+    learn(&mut model, LessonAction::Answer(None));
     assert!(!folds_logs(&model.lesson));
-    learn(&mut model, LessonMsg::Step(1));
+    learn(&mut model, LessonAction::Step(1));
     assert!(folds_logs(&model.lesson));
 }
 
@@ -82,8 +83,8 @@ fn clients_are_shown_before_they_ask() {
     };
     let mut model = open_step("01-one-server", "more-than-half");
     assert_eq!(shown(&model), [(1, Some(ServerId(1))), (2, Some(ServerId(3)))]);
-    learn(&mut model, LessonMsg::Answer(None));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Answer(None));
+    learn(&mut model, LessonAction::Skip);
     assert_eq!(shown(&model), []);
 }
 
@@ -92,9 +93,9 @@ fn the_view_of_a_challenges_step_appears_with_the_goal() {
     let mut model = open_step("17-handing-over", "challenge");
     assert!(!model.shows_history());
     enter_line(&mut model, "transfer S3");
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Skip);
     assert!(model.shows_history());
-    learn(&mut model, LessonMsg::Again);
+    learn(&mut model, LessonAction::Again);
     assert!(!model.shows_history());
 }
 
@@ -112,7 +113,7 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
                 task.solution.lines().filter(|line| !line.starts_with("run") && !line.starts_with("expect"))
             {
                 if line.contains("SET ") {
-                    update(&mut model, Msg::Act(Action::Write));
+                    update(&mut model, Command::Act(Button::Write));
                 } else {
                     enter_line(&mut model, line);
                 }
@@ -128,8 +129,8 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
 #[test]
 fn a_paused_lesson_still_reports_harm_after_later_events() {
     let mut model = open_step("11-crash-and-disk", "if-it-speaks-first");
-    learn(&mut model, LessonMsg::Answer(None));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Answer(None));
+    learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "run 50ms");
     assert!(!model.run.throttled_frame.told.broken && shows_headline(&model));
     assert_eq!(write_headline(&model, &alarm::narrate(&model)), "S1 and S3 both became leader of term 1.");
@@ -157,7 +158,7 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
             if strip_expectations(&task.solution).lines().all(|line| ["release", "settle"].contains(&line)) {
                 let mut model = open_step(&lesson.id, &step.id);
                 for statement in delivery_statements(task) {
-                    update(&mut model, Msg::Say(statement));
+                    update(&mut model, Command::Say(statement));
                 }
                 watch(&mut model);
                 assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
@@ -172,14 +173,14 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
 fn a_step_chooses_its_view_and_the_learner_can_overrule_it() {
     let mut model = open(Link::lesson("03-split-votes", None));
     assert!(model.shows_history());
-    learn(&mut model, LessonMsg::Step(1));
+    learn(&mut model, LessonAction::Step(1));
     assert!(model.shows_history(), "a step without a choice keeps the view");
-    learn(&mut model, LessonMsg::Step(2));
+    learn(&mut model, LessonAction::Step(2));
     assert!(!model.shows_history());
-    update(&mut model, Msg::Toggle(crate::model::panes::Pane::History));
-    learn(&mut model, LessonMsg::Step(3));
+    update(&mut model, ToolAction::Toggle(crate::model::panes::Pane::History));
+    learn(&mut model, LessonAction::Step(3));
     assert!(model.shows_history());
-    learn(&mut model, LessonMsg::Leave);
+    learn(&mut model, LessonAction::Leave);
     assert!(!model.shows_history());
 }
 
@@ -191,15 +192,12 @@ fn a_step_ends_on_its_last_event_without_the_losses_of_earlier_steps() {
     let (course, _) = Course::read(&Files::from([("a/lesson.md".into(), text.into())]), &Files::new());
     let rendered: Files = json::files(&course).into_iter().collect();
     let mut model = new_model();
-    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("a", None))));
-    update(
-        &mut model,
-        Msg::Learn(LessonMsg::Loaded { file: "a".into(), text: Ok(rendered["a.json"].clone()) }),
-    );
+    update(&mut model, LessonAction::Open(Link::lesson("a", None)));
+    update(&mut model, Reply::CourseFile { file: "a".into(), text: Ok(rendered["a.json"].clone()) });
     watch(&mut model);
     assert_eq!(model.run.lost.len(), 1);
     model.run.playback.still = true;
-    learn(&mut model, LessonMsg::Step(1));
+    learn(&mut model, LessonAction::Step(1));
     watch(&mut model);
     assert!(model.run.lost.is_empty());
     assert_eq!(model.run.caption.event(), model.run.player.events().last().map(|event| event.id));
@@ -262,7 +260,7 @@ fn a_vote_that_was_sent_too_early_is_marked_until_the_disk_has_it() {
     let mut model = open(Link::challenge("vote-twice"));
     let mut is_marked_after = |line| {
         enter_line(&mut model, line);
-        learn(&mut model, LessonMsg::Skip);
+        learn(&mut model, LessonAction::Skip);
         let unsaved = crate::facts::Activity::HasUnsavedVote { term: crate::raft::Term(1), vote: None };
         crate::facts::list_activities(&model.run.frame.cluster, model.run.now, true)
             .contains(&(ServerId(2), unsaved))

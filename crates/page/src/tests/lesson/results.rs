@@ -1,7 +1,9 @@
 //! The table of result codes.
 
 use super::*;
-use crate::model::sharing::ShareMsg;
+use crate::model::input::Input;
+use crate::model::msg::Msg;
+use crate::model::reply::Reply;
 use crate::page_fixture;
 use crate::tools::console::command::run_command_line;
 
@@ -9,7 +11,7 @@ use crate::tools::console::command::run_command_line;
 fn table(model: &mut Model) -> Vec<(String, bool)> {
     serve_requested_files(model);
     for _ in 0..model.lesson.results.as_ref().unwrap().submissions.len() {
-        learn(model, LessonMsg::JudgeNext);
+        learn(model, Input::JudgeNext);
     }
     let results = model.lesson.results.as_ref().unwrap();
     results
@@ -22,7 +24,7 @@ fn table(model: &mut Model) -> Vec<(String, bool)> {
 
 fn paste(text: &str) -> Vec<(String, bool)> {
     let mut model = new_model();
-    learn(&mut model, LessonMsg::ShowResults(Some(text.into())));
+    learn(&mut model, LessonAction::ShowResults(Some(text.into())));
     table(&mut model)
 }
 
@@ -54,10 +56,10 @@ fn copying_a_code_says_whether_it_worked() {
     // The goal doesn't ask for the shortest way.
     for line in ["transfer S2", "run 300ms", "transfer S3", "run 300ms"] {
         assert!(run_command_line(&mut model, line), "{line}");
-        update(&mut model, Msg::Tick(1.0));
+        update(&mut model, Msg::Frame(1.0));
     }
-    update(&mut model, Msg::Learn(LessonMsg::CopyCode));
-    update(&mut model, Msg::Share(ShareMsg::Copied(true)));
+    update(&mut model, LessonAction::CopyCode);
+    update(&mut model, Reply::Copied(true));
     assert_eq!(model.lesson.at.copy_status, Some("Copied."));
 }
 
@@ -66,12 +68,12 @@ fn a_shared_link_checks_its_code() {
     let mut model = open(Link::challenge("everybody-wins"));
     enter_line(&mut model, "timeout S1");
     enter_line(&mut model, "timeout S3");
-    update(&mut model, Msg::Learn(LessonMsg::CopyResultLink));
+    update(&mut model, LessonAction::CopyResultLink);
     let fragment = model.effects.iter().find_map(|effect| {
         if let Effect::CopyAddress { fragment, .. } = effect { Some(fragment.clone()) } else { None }
     });
     let mut friend = page_fixture::at_address(&fragment.unwrap());
     assert_eq!(table(&mut friend), [(String::new(), true)]);
-    learn(&mut friend, LessonMsg::Leave);
+    learn(&mut friend, LessonAction::Leave);
     assert!(friend.lesson.results.is_none());
 }

@@ -6,21 +6,22 @@ use super::*;
 use crate::activities::lesson::renaming::rename_servers;
 use crate::first_screen::stops;
 use crate::long_runs::sized;
-use crate::model::decide::PracticeMsg;
+use crate::model::action::Action;
+use crate::model::decide::PracticeAction;
+use crate::model::input::Input;
 use crate::model::layout::Shelf;
 use crate::model::lesson::data;
 use crate::model::lesson::progress::FILE_HEADER;
-use crate::model::stage::StageMsg;
 use crate::page_fixture;
 
 fn visit(progress: String, day: u32) -> Model {
     let mut model = page_fixture::in_new_tab(StartupInput { progress, ..StartupInput::default() });
-    learn(&mut model, LessonMsg::Today(day));
+    learn(&mut model, Input::Today(day));
     model
 }
 
 fn press(model: &mut Model, id: u16) {
-    update(model, Msg::Select(Some(Selection::Server(ServerId(id)))));
+    update(model, Action::Select(Some(Selection::Server(ServerId(id)))));
     watch(model);
 }
 
@@ -28,24 +29,24 @@ fn press(model: &mut Model, id: u16) {
 fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     let mut first = open(Link::lesson("03-split-votes", Some("question-2")));
     press(&mut first, 1);
-    learn(&mut first, LessonMsg::Today(1));
+    learn(&mut first, Input::Today(1));
     assert!(first.lesson.review_state.review.is_none(), "not in the same visit");
 
     let mut second = visit(first.lesson.progress.write(), 1);
-    learn(&mut second, LessonMsg::OpenReview);
+    learn(&mut second, LessonAction::OpenReview);
     assert!(second.lesson.step().unwrap().html.contains("S4 voted for S3"));
     press(&mut second, 3); // The first visit's wrong answer, under its new name.
-    learn(&mut second, LessonMsg::Again);
+    learn(&mut second, LessonAction::Again);
     press(&mut second, 2); // Right, but only at the second attempt.
 
     let mut third = visit(second.lesson.progress.write(), 2);
-    learn(&mut third, LessonMsg::OpenReview);
+    learn(&mut third, LessonAction::OpenReview);
     assert!(third.lesson.is_asking());
     press(&mut third, 3);
     assert!(visit(third.lesson.progress.write(), 3).lesson.review_state.review.is_none());
 
     let step = third.lesson.at.step;
-    learn(&mut third, LessonMsg::Step(step));
+    learn(&mut third, LessonAction::Step(step));
     assert!(third.lesson.step().unwrap().html.contains("S2 voted for S1"), "the lesson keeps its names");
 }
 
@@ -59,10 +60,10 @@ fn all_missed_questions_are_listed_and_asked_in_the_order_of_the_course() {
     ];
     let progress = format!("{FILE_HEADER}\n{}", lines.map(|step| format!("step {step} wrong\n")).concat());
     let mut model = page_fixture::in_new_tab(StartupInput { progress, ..StartupInput::default() });
-    update(&mut model, Msg::Stage(StageMsg::Practice(PracticeMsg::LoadMissed)));
+    update(&mut model, PracticeAction::LoadMissed);
     serve_requested_files(&mut model);
     let first = model.lesson.list_missed()[0].ask_again();
-    update(&mut model, Msg::Stage(StageMsg::Practice(first)));
+    update(&mut model, Action::Practice(first));
     let mut asked = Vec::new();
     while model.lesson.is_asking() {
         asked.push(model.lesson.step().unwrap().id.clone());
@@ -88,15 +89,19 @@ fn continuation(progress: String) -> String {
 fn the_course_continues_at_the_step_that_was_left() {
     let mut model = lesson("nobody-leads-yet");
     for (step, id) in [(2, "why-a-majority"), (1, "a-candidate-asks-for-votes")] {
-        update(&mut model, Msg::Learn(LessonMsg::Step(step)));
+        update(&mut model, LessonAction::Step(step));
         let saved = model.effects.iter().rev().find_map(|effect| {
-            if let Effect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
+            if let Effect::Learn(LessonEffect::SaveProgress(text)) = effect {
+                Some(text.clone())
+            } else {
+                None
+            }
         });
         assert_eq!(continuation(saved.unwrap()), format!("02-leader-election {id}"));
     }
 
     let mut later = visit(model.lesson.progress.write() + "step 03-split-votes question-2 wrong\n", 1);
-    learn(&mut later, LessonMsg::OpenReview);
+    learn(&mut later, LessonAction::OpenReview);
     assert!(later.lesson.is_asking());
     let after_review = continuation(later.lesson.progress.write());
     assert_eq!(after_review, "02-leader-election a-candidate-asks-for-votes");
@@ -144,7 +149,7 @@ fn renaming_keeps_the_right_answer_of_every_question() {
             renamed += 1;
             let mut model = new_model();
             std::rc::Rc::make_mut(&mut model.lesson).lesson = Some(lesson.into());
-            [LessonMsg::Step(step), LessonMsg::Answer(None), LessonMsg::Skip]
+            [LessonAction::Step(step), LessonAction::Answer(None), LessonAction::Skip]
                 .into_iter()
                 .for_each(|next| learn(&mut model, next));
             let right = ask.choices.iter().map(|choice| choice.is_right).collect();
@@ -166,7 +171,7 @@ fn the_daily_challenge_comes_from_the_finished_lessons() {
             let (fragment, progress) = ("#daily".into(), progress.clone());
             let mut model =
                 page_fixture::in_new_tab(StartupInput { fragment, progress, ..StartupInput::default() });
-            learn(&mut model, LessonMsg::Today(day));
+            learn(&mut model, Input::Today(day));
             model.lesson.sheet.as_ref().expect("it opens").challenge.id.clone()
         };
         (20_000..20_007).map(of_day).collect::<BTreeSet<_>>().into_iter().collect()
@@ -186,6 +191,6 @@ fn finishing_lessons_changes_the_daily_challenge_only_on_the_next_day() {
         std::rc::Rc::make_mut(&mut model.lesson).progress.take(&finished).unwrap();
         assert_eq!(daily(&model), "outlive-two");
     }
-    learn(&mut model, LessonMsg::Today(20_001));
+    learn(&mut model, Input::Today(20_001));
     assert!(["everybody-wins", "vote-for-both"].contains(&daily(&model).as_str()));
 }

@@ -3,17 +3,17 @@
 use super::*;
 use crate::activities::lesson::presenter::SpeakerNotes;
 use crate::activities::lesson::{notes_keys, slide};
-use crate::model::inside::InsideMsg;
+use crate::model::action::{Action, PageAction, RingAction};
+use crate::model::inside::InsideAction;
 use crate::model::layout::Tool;
 use crate::model::press::{Focus, KeyPress};
-use crate::model::stage::StageMsg;
 use crate::recording::link::locks::Lock;
 
 fn present(link: Link) -> Model {
     let mut model = new_model();
-    learn(&mut model, LessonMsg::Open(link));
-    learn(&mut model, LessonMsg::Skip);
-    update(&mut model, Msg::Present);
+    learn(&mut model, LessonAction::Open(link));
+    learn(&mut model, LessonAction::Skip);
+    update(&mut model, PageAction::Present);
     model
 }
 
@@ -23,7 +23,7 @@ fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
     enter_line(&mut model, "kill S1");
     assert!(model.lesson.at.away && model.lesson.at.reached.is_none());
     assert_eq!(model.run.frame.cluster.leader(), None);
-    learn(&mut model, LessonMsg::ComeBack);
+    learn(&mut model, LessonAction::ComeBack);
     assert!(!model.lesson.at.away && model.run.frame.cluster.leader().is_some());
 
     let mut model = present(Link::challenge("elect-s3"));
@@ -34,8 +34,8 @@ fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
 #[test]
 fn the_answers_of_a_class_are_not_the_lecturers() {
     let mut model = present(Link::lesson("01-one-server", Some("it-crashes")));
-    learn(&mut model, LessonMsg::Answer(Some(0)));
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Answer(Some(0)));
+    learn(&mut model, LessonAction::Skip);
     assert_eq!(slide::true_choices(&model.lesson).len(), 1);
     assert_eq!(model.lesson.progress.of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
 }
@@ -43,10 +43,10 @@ fn the_answers_of_a_class_are_not_the_lecturers() {
 #[test]
 fn the_clicker_stops_at_an_answers_reason_and_then_at_the_close_up() {
     let mut model = present(Link::lesson("13-reads", Some("whom-to-ask")));
-    learn(&mut model, LessonMsg::Next);
-    learn(&mut model, LessonMsg::Skip);
+    learn(&mut model, LessonAction::Next);
+    learn(&mut model, LessonAction::Skip);
     let mut press = |direction| {
-        update(&mut model, Msg::Page(direction));
+        update(&mut model, Action::GoToStop(direction));
         let learning = &model.lesson;
         (
             learning.at.step,
@@ -67,10 +67,10 @@ fn the_clicker_stops_at_an_answers_reason_and_then_at_the_close_up() {
 /// Presents the step on ReadIndex, up to its close-up of S1.
 fn present_close_up() -> Model {
     let mut model = present(Link::lesson("13-reads", Some("readindex")));
-    learn(&mut model, LessonMsg::Next);
-    learn(&mut model, LessonMsg::Skip);
-    update(&mut model, Msg::Page(Direction::Onward));
-    update(&mut model, Msg::Page(Direction::Onward));
+    learn(&mut model, LessonAction::Next);
+    learn(&mut model, LessonAction::Skip);
+    update(&mut model, Action::GoToStop(Direction::Onward));
+    update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!(model.run.inside.shown.as_ref().map(|it| it.server.0), Some(1));
     model
 }
@@ -79,16 +79,16 @@ fn present_close_up() -> Model {
 fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
     let mut model = present_close_up();
     let step = model.lesson.at.step;
-    update(&mut model, Msg::Stage(StageMsg::Inside(InsideMsg::SwitchGuessing)));
-    update(&mut model, Msg::Page(Direction::Back));
-    update(&mut model, Msg::Page(Direction::Onward));
+    update(&mut model, InsideAction::SwitchGuessing);
+    update(&mut model, Action::GoToStop(Direction::Back));
+    update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!(
         (model.lesson.at.step, model.run.inside.uncovered),
         (step, Some(0)),
         "the class guesses first"
     );
     let goes_on = (0..20).any(|_| {
-        update(&mut model, Msg::Page(Direction::Onward));
+        update(&mut model, Action::GoToStop(Direction::Onward));
         model.lesson.at.step == step + 1
     });
     assert!(goes_on);
@@ -103,9 +103,9 @@ fn a_slide_has_its_own_close_up_again_after_a_what_if() {
     let mut model = present_close_up();
     let before = describe(&model);
     enter_line(&mut model, "kill S1");
-    update(&mut model, Msg::SelectNth(1));
+    update(&mut model, RingAction::SelectNth(1));
     assert_eq!(describe(&model).0, 2);
-    learn(&mut model, LessonMsg::ComeBack);
+    learn(&mut model, LessonAction::ComeBack);
     assert_eq!(describe(&model), before);
 }
 

@@ -3,22 +3,24 @@
 use super::tabs::{caption, reload};
 use super::*;
 use crate::first_screen::demo_editor;
+use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Move;
+use crate::model::msg::Msg;
 
 /// Returns for each line of the demo whether it is marked.
 fn list_marks(model: &Model) -> Vec<bool> {
     demo_editor::list_rows(model).iter().map(|row| row.mark.is_some()).collect()
 }
 
-fn open_file(name: &str) -> Msg {
-    Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(specimen(&format!("f4a55bbd/{name}"))) })
+fn open_file(name: &str) -> Action {
+    Action::Open(OpenAction::Text { name: name.into(), text: Ok(specimen(&format!("f4a55bbd/{name}"))) })
 }
 
 #[test]
 fn a_playlist_arrives_from_its_link_and_from_its_file() {
     let link = specimen("f4a55bbd/playlist-link.txt");
     let fragment = link[link.find('#').unwrap()..].trim();
-    for msg in [Msg::linked(fragment.into()), open_file("playlist.txt")] {
+    for msg in [Msg::linked(fragment.into()), open_file("playlist.txt").into()] {
         let mut model = new_model();
         update(&mut model, msg);
         let [first, second] = &model.lecture.received.as_ref().unwrap().runs[..] else {

@@ -1,10 +1,12 @@
 //! Tests that the lecture, the backup and the progress that commit f4dc7ca0 wrote open completely.
 
 use super::*;
+use crate::model::action::{Action, OpenAction};
 use crate::model::lecture::item::{Item, Subject};
+use crate::model::msg::Msg;
 
-fn open_file(name: &str) -> Msg {
-    Msg::Runs(RunsMsg::Opened { name: name.into(), text: Ok(specimen(&format!("f4dc7ca0/{name}"))) })
+fn open_file(name: &str) -> Action {
+    Action::Open(OpenAction::Text { name: name.into(), text: Ok(specimen(&format!("f4dc7ca0/{name}"))) })
 }
 
 fn check_items(items: &[Item]) {
@@ -19,7 +21,7 @@ fn check_items(items: &[Item]) {
 fn a_lecture_arrives_from_its_link_and_from_its_file() {
     let link = specimen("f4dc7ca0/lecture-link.txt");
     let fragment = link[link.find('#').unwrap()..].trim();
-    for msg in [Msg::linked(fragment.into()), open_file("lecture.txt")] {
+    for msg in [Msg::linked(fragment.into()), open_file("lecture.txt").into()] {
         let mut model = new_model();
         update(&mut model, msg);
         let lecture = model.lecture.received.as_ref().unwrap();

@@ -4,6 +4,7 @@
 use super::tabs::{caption, reload};
 use super::*;
 use crate::commands::queue;
+use crate::model::action::SeekAction;
 use crate::model::layout::Tool;
 
 #[test]
@@ -17,8 +18,8 @@ fn free_play_reopens_with_its_tool_and_its_waiting_write() {
 #[test]
 fn a_key_that_outlived_its_deadline_does_so_in_every_replay() {
     let mut model = reload("commands");
-    update(&mut model, Msg::Start);
-    update(&mut model, Msg::Latest);
+    update(&mut model, SeekAction::Start);
+    update(&mut model, SeekAction::Latest);
     assert_eq!(statements(&model)[3..], ["GET lock @S1", "kill S1"]);
     let follower = model.run.frame.cluster.machines[&ServerId(2)].host.as_ref().unwrap();
     assert!(follower.store.get(b"lock").is_some());

@@ -3,9 +3,12 @@
 use super::tabs::reload;
 use super::*;
 use crate::lesson::json;
+use crate::model::action::{Action, OpenAction, SeekAction};
+use crate::model::input::Input;
 use crate::model::lesson::link::Link as LessonLink;
 use crate::model::lesson::place::AnswerState;
-use crate::model::lesson_preview::PreviewMsg;
+use crate::model::msg::Msg;
+use crate::model::reply::Reply;
 use crate::model::runs::hash_text;
 use crate::model::storage::Request;
 use crate::page_fixture;
@@ -23,7 +26,7 @@ fn check_run(name: &str, text: String) {
     let first = open("run.raft", text);
     let second = open("run.raft", saved_run::write(&first));
     for mut model in [first, second] {
-        update(&mut model, Msg::Latest);
+        update(&mut model, SeekAction::Latest);
         model.run.player.seek(model.run.latest);
         assert_eq!(model.run.player.digest().to_string(), find_digest(name), "{name}");
         assert!(!model.run.player.is_foreign());
@@ -100,7 +103,7 @@ fn links_keep_their_digests() {
 fn the_runs_of_a_backup_keep_their_digests() {
     let mut model = new_model();
     let text = Ok(specimen("1884b4c1/backup.txt"));
-    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "a.txt".into(), text }));
+    update(&mut model, OpenAction::Text { name: "a.txt".into(), text });
     let Some(Request::MergeBackup(backup)) = model.pending.borrow_mut().requests.pop() else { panic!() };
     assert_eq!((backup.playlist.len(), backup.runs.len()), (3, 2));
     assert!(backup.progress.contains("solved elect-s3 1 "));
@@ -119,16 +122,16 @@ fn an_own_lesson_plays_as_its_author_saw_it() {
     let mut model = page_fixture::at_address(specimen("1884b4c1/own-lesson.txt").trim());
     for effect in std::mem::take(&mut model.effects) {
         if let Effect::Judge(texts) = effect {
-            update(&mut model, Msg::Draft(PreviewMsg::Judged(Some(json::preview(&texts)))));
+            update(&mut model, Reply::DraftsJudged(Some(json::preview(&texts))));
         }
     }
     // Its scripts expect the old meanings. It was handed out without a list of misconceptions.
     let mut faults = model.drafts.as_ref().unwrap().faults.clone();
     faults.retain(|(_, _, message)| !message.contains("misconception"));
     assert_eq!(faults, []);
-    let question = LessonMsg::Open(LessonLink::lesson("locks", Some("a-split")));
-    for msg in [question, LessonMsg::Skip, LessonMsg::Answer(Some(0)), LessonMsg::Skip] {
-        update(&mut model, Msg::Learn(msg));
+    let question = LessonAction::Open(LessonLink::lesson("locks", Some("a-split")));
+    for msg in [question, LessonAction::Skip, LessonAction::Answer(Some(0)), LessonAction::Skip] {
+        update(&mut model, Action::Lesson(msg));
     }
     assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(0), vec![true, false]));
 }
@@ -140,7 +143,7 @@ fn the_links_for_homework_a_result_and_a_puzzle_open() {
         |name| open_address(addresses.lines().find_map(|line| line.strip_prefix(name)).unwrap().trim());
     assert_eq!(visit("homework").lesson.homework, ["elect-s3", "stop-the-service"]);
     let mut result = visit("result");
-    update(&mut result, Msg::Learn(LessonMsg::JudgeNext));
+    update(&mut result, Input::JudgeNext);
     assert!(result.lesson.results.as_ref().unwrap().verdicts[0].is_ok());
     assert_eq!(visit("puzzle").puzzles.unwrap().solution().table.logs, [&[1, 2, 4][..], &[1, 2], &[1, 3]]);
 }

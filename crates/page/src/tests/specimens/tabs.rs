@@ -3,14 +3,13 @@
 use serde_json::Value;
 
 use super::specimen;
-use crate::activities::lesson::LessonMsg;
 use crate::base::direction::Direction;
+use crate::model::action::{Action, OpenAction};
 use crate::model::activity::PlaceId;
 use crate::model::event_list::kind::note_of;
+use crate::model::input::Input;
 use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::lesson::progress::StepOutcome;
-use crate::model::msg::Msg;
-use crate::model::runs::RunsMsg;
 use crate::model::{Model, StartupInput};
 use crate::page_fixture;
 use crate::raft::{ServerId, Time};
@@ -67,7 +66,7 @@ fn visit(name: &str) -> Model {
 }
 
 fn press(model: &mut Model, direction: Direction) {
-    update(model, Msg::Page(direction));
+    update(model, Action::GoToStop(direction));
     serve_requested_files(model);
 }
 
@@ -84,7 +83,7 @@ fn open_step(model: &Model) -> String {
 fn a_captioned_run_opens_at_its_first_caption_from_a_link_and_from_a_file() {
     let mut imported = page_fixture::in_new_tab(StartupInput { still: true, ..StartupInput::default() });
     let text = Ok(specimen("runs/captioned.raft"));
-    update(&mut imported, Msg::Runs(RunsMsg::Opened { name: "The crash.raft".into(), text }));
+    update(&mut imported, OpenAction::Text { name: "The crash.raft".into(), text });
     for mut model in [visit("captioned"), imported] {
         assert_eq!(model.runs.name, "The crash");
         for expected in ["S1 leads", "Everybody has “x”", "Another server leads"] {
@@ -186,7 +185,7 @@ fn homework_opens_with_its_order_and_its_locks() {
 #[test]
 fn a_result_link_opens_with_its_verdict() {
     let mut model = visit("result");
-    update(&mut model, Msg::Learn(LessonMsg::JudgeNext));
+    update(&mut model, Input::JudgeNext);
     let verdicts = &model.lesson.results.as_ref().unwrap().verdicts;
     assert!(matches!(&verdicts[..], [verdict] if verdict.is_ok()), "{verdicts:?}");
 }

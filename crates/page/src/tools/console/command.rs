@@ -9,12 +9,12 @@ use crate::activities::lesson;
 use crate::base::clock;
 use crate::commands::{self, Manner};
 use crate::model::Model;
+use crate::model::action::{Action, ToolAction};
 use crate::model::console::issued::CommandDetails;
 use crate::model::console::line::{ErrorSpan, LineContent};
 use crate::model::layout::Tool;
 use crate::model::lesson::requests;
-use crate::model::msg::Msg;
-use crate::model::stage::{Mistake, StageMsg};
+use crate::model::stage::Mistake;
 use crate::raft::{Micros, Time};
 use crate::recording::{Moment, Player};
 use crate::run::{assignment, branches, starting_logs};
@@ -238,7 +238,7 @@ fn expect(heard: &LastStatement, player: &Player, condition: &Condition) -> Line
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
 /// is open, the other servers start with the logs that they have now.
 fn set_initial_state(model: &mut Model, given: Given) {
-    if assignment::forbids(model, &Msg::Stage(StageMsg::EditLogs)) {
+    if assignment::forbids(model, &Action::Tool(ToolAction::EditLogs)) {
         return;
     }
     let present = starting_logs::read(&model.run.frame.cluster);

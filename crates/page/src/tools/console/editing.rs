@@ -11,12 +11,12 @@ use crate::script::{self, KnownNames};
 use crate::sim::cluster::Cluster;
 use crate::tools::console::command::{self, page_commands};
 use crate::tools::console::pasting;
-use crate::tools::screen::{go_to_command, go_to_console};
+use crate::tools::screen::go_to_command;
 use crate::words;
 
 use crate::model::editing::Edit;
 
-/// Applies an edit to the command line. Lines that it runs are run exactly as they are written.
+/// Applies an edit to the command line.
 pub fn edit(model: &mut Model, edit: Edit) {
     let cluster = &model.run.frame.cluster;
     let console = Rc::make_mut(&mut model.run.console);
@@ -27,13 +27,6 @@ pub fn edit(model: &mut Model, edit: Edit) {
             console.type_in(text);
             update_suggestions(console, cluster);
         }
-        Edit::Enter => match console.offers.chosen {
-            Some(index) => accept_suggestion(console, cluster, &mut model.effects, index),
-            None => {
-                let text = take_text(console);
-                run_text(model, &text);
-            }
-        },
         Edit::Walk(direction) if console.arrow_selects_suggestion(direction) => {
             console.offers.choose(direction)
         }
@@ -42,18 +35,25 @@ pub fn edit(model: &mut Model, edit: Edit) {
         Edit::Take(index) => accept_suggestion(console, cluster, &mut model.effects, index),
         Edit::Close => console.offers = Suggestions::default(),
         Edit::Search => console.offers = Suggestions::of_history(&console.input, &console.history),
-        Edit::Paste(text) => run_text(model, &text),
         Edit::Draft(text) => {
             console.type_in(text);
             update_suggestions(console, cluster);
             go_to_command(&mut model.effects, &model.screen, &model.lesson);
         }
-        Edit::Hear(text) => {
-            command::run_command_line(model, &text);
-            go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
-        }
         Edit::Copy => copy(model, &model.run.console.text()),
         Edit::Clear => console.clear(),
+    }
+}
+
+/// Runs the input exactly as it is written, or accepts the selected suggestion.
+pub fn enter(model: &mut Model) {
+    let console = Rc::make_mut(&mut model.run.console);
+    match console.offers.chosen {
+        Some(index) => accept_suggestion(console, &model.run.frame.cluster, &mut model.effects, index),
+        None => {
+            let text = take_text(console);
+            run_text(model, &text);
+        }
     }
 }
 
@@ -121,7 +121,8 @@ fn take_text(console: &mut ConsoleState) -> String {
     text
 }
 
-fn run_text(model: &mut Model, text: &str) {
+/// Runs lines exactly as they are written.
+pub fn run_text(model: &mut Model, text: &str) {
     pasting::run(model, text, command::run_command_line);
-    model.effects.push(Effect::KeepHistory);
+    model.effects.push(Effect::SaveInputHistory);
 }

@@ -55,7 +55,7 @@ pub fn run_rest(model: &mut Model, run_line: LineRunner) {
     // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
     let text = model.run.console.input.clone();
     Rc::make_mut(&mut model.run.console).take_input();
-    model.effects.extend([Effect::FillLine, Effect::KeepHistory]);
+    model.effects.extend([Effect::FillLine, Effect::SaveInputHistory]);
     run_lines(model, &text, &rest.lines, 0, run_line);
     // After a refusal, the whole text is back on the command line. After a failed `expect`, a part of it is.
     if let Some(first) = rest.kept_from.filter(|_| model.run.console.input != text) {

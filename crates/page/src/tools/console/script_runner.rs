@@ -8,7 +8,7 @@ mod line;
 use std::rc::Rc;
 
 use crate::model::Model;
-use crate::model::msg::Msg;
+use crate::model::action::Action;
 use crate::model::notice::Notice;
 use crate::model::search::with_separators;
 use crate::model::time::playback::Pause;
@@ -21,7 +21,7 @@ use crate::time::notes;
 use crate::tools::script_link::describe_wrong_lines;
 use crate::words::language::phrase;
 
-use crate::model::script_runner::{Cases, ScriptMsg, ScriptRunner};
+use crate::model::script_runner::{Cases, ScriptAction, ScriptRunner};
 
 const MAX_LINES_PER_FRAME: usize = 2_000;
 
@@ -35,16 +35,16 @@ const MAX_EVENTS_PER_FRAME: u64 = 4_000;
 const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
-pub fn update(model: &mut Model, lines: ScriptMsg) {
+pub fn update(model: &mut Model, lines: ScriptAction) {
     let Some(stepping) = model.run.script.clone() else { return };
     match lines {
-        ScriptMsg::Close => {
+        ScriptAction::Close => {
             stop(model);
             model.run.script = None;
             model.run.script_progress = Rc::default();
         }
-        ScriptMsg::Stop => stop(model),
-        ScriptMsg::Case(place) => {
+        ScriptAction::Stop => stop(model),
+        ScriptAction::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
             let Ok(case) = read_case(&cases.text, place) else { return };
@@ -55,14 +55,14 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
                 let _ = branches::replace_run(model, |model| open_case(model, case));
             }
         }
-        ScriptMsg::Next if model.run.goal.is_some() => {} // Wait until the current seek has finished.
-        ScriptMsg::Next => {
+        ScriptAction::Next if model.run.goal.is_some() => {} // Wait until the current seek has finished.
+        ScriptAction::Next => {
             line::run_next(model);
             if model.run.script_progress.unfinished.is_some() {
                 start(model, true);
             }
         }
-        ScriptMsg::Rest => run_remaining(model),
+        ScriptAction::Rest => run_remaining(model),
     }
 }
 
@@ -138,7 +138,8 @@ pub fn open_and_run(model: &mut Model, stepping: ScriptRunner) {
         return run_remaining(model);
     }
     let text = phrase!("console.many_lines", n = with_separators(count as u64)).to_string();
-    model.notice = Some(Notice::new(text, phrase!("console.run_all").text(), Msg::Lines(ScriptMsg::Rest)));
+    model.notice =
+        Some(Notice::new(text, phrase!("console.run_all").text(), Action::Script(ScriptAction::Rest)));
 }
 
 /// Runs the remaining lines, starting with the next one at once.

@@ -9,32 +9,32 @@ use crate::model::event_list::kind::note_of;
 
 use crate::commands::statements::apply_from_ui;
 use crate::model::Model;
-use crate::model::explain::ExplainMsg;
+use crate::model::explain::ExplainAction;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
 use crate::run::notes;
 use crate::sim::statement::Statement;
 use crate::tools::find::explain;
 
-use crate::model::event_list::{EventList, EventListMsg, ScanStatus};
+use crate::model::event_list::{EventList, EventListAction, ScanStatus};
 
 /// Applies a user action to the event list.
-pub fn update(model: &mut Model, browse: EventListMsg) {
+pub fn update(model: &mut Model, browse: EventListAction) {
     match browse {
-        EventListMsg::Filter(filter) => {
+        EventListAction::Filter(filter) => {
             model.run.event_list = Rc::new(EventList { filter, ..EventList::default() });
             model.run.event_matches = EventMatches::default();
         }
-        EventListMsg::Earlier => model.run.event_matches.page(-1),
-        EventListMsg::Later => model.run.event_matches.page(1),
-        EventListMsg::Choose(event) => {
-            explain::update(model, ExplainMsg::Go(event));
+        EventListAction::Earlier => model.run.event_matches.page(-1),
+        EventListAction::Later => model.run.event_matches.page(1),
+        EventListAction::Choose(event) => {
+            explain::update(model, ExplainAction::Go(event));
             // The list stays open. The headline describes the event, and its *Why?* explains it.
             model.run.guide.shows_events = true;
         }
-        EventListMsg::Note(text) => pause_and_add(model, text.trim()),
-        EventListMsg::Forget(event) => notes::delete(model, event),
-        EventListMsg::Write => {
+        EventListAction::Note(text) => pause_and_add(model, text.trim()),
+        EventListAction::Forget(event) => notes::delete(model, event),
+        EventListAction::Write => {
             model.run.pause_to_look();
             model.screen.open_tool(Tool::Events);
             model.effects.push(Effect::FocusNote);

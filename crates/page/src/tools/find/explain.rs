@@ -20,12 +20,12 @@ use crate::why::{self, Subject};
 use crate::words;
 use crate::words::language::{Slot, name_rule, phrase};
 
-use crate::model::explain::{ExplainMsg, OpenExplanation};
+use crate::model::explain::{ExplainAction, OpenExplanation};
 
 /// Applies a user action to the "Why?" view.
-pub fn update(model: &mut Model, msg: ExplainMsg) {
+pub fn update(model: &mut Model, msg: ExplainAction) {
     match msg {
-        ExplainMsg::Selected => match model.run.selection.and_then(subject).or(caption_subject(model)) {
+        ExplainAction::Selected => match model.run.selection.and_then(subject).or(caption_subject(model)) {
             Some(subject) if !is_being_explained(model, subject) => {
                 show_explanation(&mut model.run, &mut model.screen, subject)
             }
@@ -34,14 +34,14 @@ pub fn update(model: &mut Model, msg: ExplainMsg) {
             Some(_) => close(&mut model.screen, &mut model.run.explanation, &mut model.run.selection),
             None => {}
         },
-        ExplainMsg::Told => {
+        ExplainAction::Told => {
             if let Some(subject) = caption_subject(model) {
                 show_explanation(&mut model.run, &mut model.screen, subject);
             }
         }
-        ExplainMsg::Of(subject) => show_explanation(&mut model.run, &mut model.screen, subject),
-        ExplainMsg::Go(event) => seek_to_cause(&mut model.run, event),
-        ExplainMsg::WhatIfNot(rule) => replay_without_rule(model, rule),
+        ExplainAction::Of(subject) => show_explanation(&mut model.run, &mut model.screen, subject),
+        ExplainAction::Go(event) => seek_to_cause(&mut model.run, event),
+        ExplainAction::WhatIfNot(rule) => replay_without_rule(model, rule),
     }
 }
 
@@ -147,5 +147,5 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
     let remark =
         phrase!("open.without", name = &model.runs.name, rule = Slot::rule_names(&[rule])).to_string();
     console.append(model.run.now, LineContent::Remark(remark));
-    model.effects.push(Effect::KeepRun);
+    model.effects.push(Effect::SaveRun);
 }

@@ -14,14 +14,14 @@ pub use crate::model::palette::items::Item;
 use crate::activities::lesson;
 use crate::base::direction::Direction;
 use crate::model::Model;
-use crate::model::msg::{Effect, Msg};
+use crate::model::action::{Action, PageAction, ToolAction};
+use crate::model::msg::Effect;
 use crate::model::screen::Dialog;
 use crate::model::screen::Screen;
-use crate::model::stage::StageMsg;
 use crate::time::places;
 use crate::tools::screen;
 
-use crate::model::palette::PaletteMsg;
+use crate::model::palette::PaletteAction;
 
 use crate::model::palette::items::Palette;
 
@@ -40,7 +40,7 @@ impl Palette {
         if fitting.is_empty() && places::items(&query).is_empty() {
             fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
             // A query that matches only in part is probably a question, so list the glossary's entries first.
-            fitting.sort_by_key(|item| !matches!(item.does, Msg::Stage(StageMsg::Define(_))));
+            fitting.sort_by_key(|item| !matches!(item.does, Action::Page(PageAction::Define(_))));
         }
         let places = places::items(&query).into_iter();
         self.shown = places.chain(fitting.into_iter().cloned()).take(MAX_RESULTS).collect();
@@ -83,7 +83,7 @@ pub fn rebuild(model: &mut Model) {
 
 /// The chosen action, which runs after the palette closes.
 pub struct ChosenAction {
-    pub msg: Msg,
+    pub msg: Action,
     /// Where to move the focus, or `None` to restore it.
     pub focus: Option<Effect>,
 }
@@ -92,21 +92,21 @@ pub struct ChosenAction {
 pub fn apply_input(
     palette: &mut Rc<Palette>,
     screen: &mut Screen,
-    change: PaletteMsg,
+    change: PaletteAction,
 ) -> Option<ChosenAction> {
     match change {
-        PaletteMsg::Query(query) => Rc::make_mut(palette).set_query(query),
-        PaletteMsg::Choose(direction) => Rc::make_mut(palette).choose(direction),
-        PaletteMsg::Take(index) => {
+        PaletteAction::Query(query) => Rc::make_mut(palette).set_query(query),
+        PaletteAction::Choose(direction) => Rc::make_mut(palette).choose(direction),
+        PaletteAction::Take(index) => {
             let index = index.unwrap_or(palette.chosen);
             let item = palette.shown.get(index).cloned()?;
-            if !matches!(item.does, Msg::Palette(_)) {
+            if !matches!(item.does, Action::Palette(_)) {
                 screen.dialog = None;
             }
             // Move the focus into a panel that was opened from the keyboard.
             let focus = match item.does {
-                Msg::Stage(StageMsg::OpenSection(_))
-                | Msg::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => Some(Effect::FocusRail),
+                Action::Tool(ToolAction::OpenSection(_))
+                | Action::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => Some(Effect::FocusRail),
                 _ => None,
             };
             return Some(ChosenAction { msg: item.does, focus });

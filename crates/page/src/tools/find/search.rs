@@ -8,7 +8,6 @@ use crate::activities::story::failure::write_story;
 use crate::model::Model;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
-use crate::model::runs::RunsMsg;
 use crate::model::search::worker::{SearchRequest, WorkerReport};
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
@@ -16,26 +15,25 @@ use crate::time::notes;
 use crate::tools::runs;
 use crate::words::language::{name_rule, phrase};
 
-use crate::model::search::{SearchMsg, SearchStatus};
+use crate::model::search::{SearchAction, SearchStatus};
 
-/// Applies a user action or a worker's report to the search.
-pub fn update(model: &mut Model, step: SearchMsg) {
+/// Applies an action to the search.
+pub fn update(model: &mut Model, step: SearchAction) {
     let searching = Rc::make_mut(&mut model.search);
     match step {
-        SearchMsg::Filter(text) => searching.filter = text,
-        SearchMsg::Servers(servers) => searching.servers = servers,
-        SearchMsg::Events(events) => searching.events = events,
-        SearchMsg::Runs(runs) => searching.runs = runs,
-        SearchMsg::Begin(rule) => start_search(model, rule),
-        SearchMsg::Cancel => {
+        SearchAction::Filter(text) => searching.filter = text,
+        SearchAction::Servers(servers) => searching.servers = servers,
+        SearchAction::Events(events) => searching.events = events,
+        SearchAction::Runs(runs) => searching.runs = runs,
+        SearchAction::Begin(rule) => start_search(model, rule),
+        SearchAction::Cancel => {
             if let Some((_, status @ SearchStatus::Tries { .. })) = &mut searching.latest {
                 let runs = if let SearchStatus::Tries { runs, .. } = status { *runs } else { 0 };
                 *status = SearchStatus::Cancelled(runs);
             }
             model.effects.push(Effect::EndSearch);
         }
-        SearchMsg::Take => open_result(model),
-        SearchMsg::Told(message) => on_worker_message(model, message),
+        SearchAction::Take => open_result(model),
     }
 }
 
@@ -55,7 +53,8 @@ fn start_search(model: &mut Model, rule: Rule) {
     model.run.guide.awaits_search = model.lesson.task().is_none();
 }
 
-fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
+/// Handles a report from the worker; `None` if the worker has failed.
+pub fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
     let Some((_, status)) = &mut Rc::make_mut(&mut model.search).latest else { return };
     let SearchStatus::Tries { runs, best } = status else { return };
     match message {
@@ -90,7 +89,7 @@ fn open_result(model: &mut Model) {
     let name = phrase!("found.name", rule = name_rule(rule)).to_string();
     let story = Recording::of_text(&best.text).ok().and_then(|(found, _)| write_story(&found, rule));
     let text = story.as_ref().unwrap_or(&best.text).clone();
-    runs::change(model, RunsMsg::Opened { name: model.runs.unique_name(&name), text: Ok(text) });
+    runs::opening::on_text_loaded(model, &model.runs.unique_name(&name), Ok(text));
     let opened = model.runs.trouble.is_none();
     match story {
         _ if !opened => {}

@@ -3,8 +3,8 @@
 use crate::base::selection::Selection;
 use crate::diagram::Target;
 use crate::model::Model;
+use crate::model::action::SelectableKind;
 use crate::model::layout::Tool;
-use crate::model::msg::SelectableKind;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;

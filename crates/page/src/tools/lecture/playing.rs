@@ -9,15 +9,14 @@ use super::items;
 use crate::activities::lesson::{opening, preview, show, steps};
 use crate::activities::{decide, puzzles, story};
 use crate::base::direction::Direction;
+use crate::model::action::Action;
 use crate::model::activity::{Activity, Move, PlaceId};
 use crate::model::compare_runs::OtherRun;
 use crate::model::lecture::item::Item;
-use crate::model::lecture::{Arrival, Cursor, LectureMsg};
+use crate::model::lecture::{Arrival, Cursor, LectureAction};
 use crate::model::lesson::link::Link;
 use crate::model::msg::Effect;
-use crate::model::msg::Msg;
 use crate::model::notice::Notice;
-use crate::model::stage::StageMsg;
 use crate::model::storage::Request;
 use crate::model::time::playback::Pause;
 use crate::model::{Model, plan};
@@ -75,14 +74,14 @@ pub(super) fn jump(model: &mut Model, position: usize, direction: Direction) {
         None => {
             let text = phrase!("lecture.end").to_string();
             model.notice =
-                Some(Notice::new(text, phrase!("lesson.finish").text(), LectureMsg::Finish.wrap()));
+                Some(Notice::new(text, phrase!("lesson.finish").text(), LectureAction::Finish.into()));
         }
     }
 }
 
 /// Returns whether a notice says that the lecture has ended.
 pub fn is_about_end(notice: &Notice) -> bool {
-    matches!(&notice.offer, Some((_, Msg::Stage(StageMsg::Lecture(msg)))) if matches!(**msg, LectureMsg::Finish))
+    matches!(&notice.offer, Some((_, Action::Lecture(msg))) if matches!(**msg, LectureAction::Finish))
 }
 
 pub(super) fn finish(model: &mut Model) {
@@ -152,7 +151,7 @@ pub fn arrive(model: &mut Model, Arrival { cursor, direction, is_start }: Arriva
     model.lecture.cursor = Some(cursor);
     // A lecture that is started by mistake doesn't erase the place.
     if direction == Direction::Back || model.lecture.position().is_some_and(|position| position > 0) {
-        model.request_storage(Request::KeepLecturePlace(place));
+        model.request_storage(Request::SaveLecturePlace(place));
     }
     model.lecture.entering = Some(direction);
     inform_lesson(model);

@@ -2,11 +2,12 @@
 
 use super::{NewPace, start_new_run};
 use crate::model::Model;
+use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Move;
 use crate::model::lecture::item::LectureEdit;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::runs::RunsMsg;
+use crate::model::runs::RunsAction;
 use crate::model::storage::{DeletedRun, Reopening, Request};
 use crate::run::autosave::schedule_save;
 use crate::run::branches::undo::find_position;
@@ -23,7 +24,7 @@ pub(super) fn delete(model: &mut Model, name: String) {
         false => phrase!("runs.deleted", name = translate(&name)).to_string(),
     };
     let had_no_room = model.runs.trouble.is_some();
-    model.effects.push(Effect::DeleteRun { name, was_open });
+    model.effects.push(Effect::TrashRun { name, was_open });
     // Try saving the open run again, because there may be space now.
     if had_no_room {
         schedule_save(model);
@@ -36,7 +37,8 @@ pub(super) fn discard_changes(model: &mut Model) {
     let text = saved_run::write(model);
     close_without_saving(model, &name);
     let news = phrase!("runs.discarded", name = translate(&name)).to_string();
-    model.notice = Some(Notice::new(news, phrase!("branches.undo").text(), Msg::Runs(RunsMsg::UndoDeletion)));
+    model.notice =
+        Some(Notice::new(news, phrase!("branches.undo").text(), Action::Runs(RunsAction::UndoDeletion)));
     let undo_position = find_position(model);
     model.request_storage(Request::Refresh);
     let mut pending = model.pending.borrow_mut();
@@ -45,8 +47,8 @@ pub(super) fn discard_changes(model: &mut Model) {
 }
 
 /// Shows a run that has come back. Returns the message that opens it, if one is needed.
-pub(super) fn show_restored(model: &mut Model, name: String, reopening: Reopening) -> Option<Msg> {
-    model.notice.take_if(|notice| matches!(notice.offer, Some((_, Msg::Runs(RunsMsg::UndoDeletion)))));
+pub(super) fn show_restored(model: &mut Model, name: String, reopening: Reopening) -> Option<Action> {
+    model.notice.take_if(|notice| matches!(notice.offer, Some((_, Action::Runs(RunsAction::UndoDeletion)))));
     let shelf = model.screen.shelf();
     let has_returned = reopening == Reopening::Return && model.go(Move::Undo);
     if let Some(shelf) = shelf {
@@ -56,7 +58,7 @@ pub(super) fn show_restored(model: &mut Model, name: String, reopening: Reopenin
     if shelf.is_none() && model.notice.is_none() {
         model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
     }
-    (reopening != Reopening::Stay && !has_returned).then_some(Msg::Runs(RunsMsg::Open(name)))
+    (reopening != Reopening::Stay && !has_returned).then_some(Action::Open(OpenAction::Saved(name)))
 }
 
 /// Closes a run if it is open, and removes it from what Back and Undo return to until the storage lists it again.
@@ -67,7 +69,7 @@ fn close_without_saving(model: &mut Model, name: &str) {
         start_new_run(model, Model::first_setup(), NewPace::AsBefore);
         model
             .effects
-            .retain(|effect| !matches!(effect, Effect::KeepText { name: saved, .. } if *saved == name));
+            .retain(|effect| !matches!(effect, Effect::SaveClosedRun { name: saved, .. } if *saved == name));
         model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
         model.screen.dialog = dialog;
     }

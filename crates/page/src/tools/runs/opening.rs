@@ -5,17 +5,15 @@ use std::rc::Rc;
 use crate::activities::lesson::{progress_file, subject};
 use crate::examples::EXAMPLES;
 use crate::model::Model;
+use crate::model::action::Action;
 use crate::model::console::line::LineContent;
 use crate::model::layout::Shelf;
 use crate::model::lecture::Arrival;
-use crate::model::msg::Msg;
 use crate::model::notice::Notice;
-use crate::model::runs::{RunsMsg, SavedRunInfo};
+use crate::model::runs::{RunsAction, SavedRunInfo};
 use crate::model::screen::Dialog;
 use crate::model::script_runner::ScriptDraft;
 use crate::model::script_runner::ScriptRunner;
-use crate::model::stage::StageMsg;
-use crate::model::storage::StorageMsg;
 use crate::recording::ReadError;
 use crate::run::autosave::{may_leave, schedule_save};
 use crate::run::loading;
@@ -111,7 +109,7 @@ pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String
         model.notice = Some(Notice::new(
             model.runs.said.clone(),
             phrase!("open.export").text(),
-            Msg::Runs(RunsMsg::Export),
+            Action::Runs(RunsAction::Export),
         ));
         return;
     }
@@ -128,7 +126,7 @@ pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String
         model.runs.said = if wrong_lines.is_empty() { summary } else { translate(&summary) + wrong_lines };
         let draft =
             editable.filter(|_| !wrong_lines.is_empty()).map(|text| ScriptDraft { name: name.into(), text });
-        let offer = draft.is_some().then(|| (phrase!("open.correct").text(), Msg::Show(Dialog::Runs)));
+        let offer = draft.is_some().then(|| (phrase!("open.correct").text(), Action::Show(Dialog::Runs)));
         if draft.is_some() {
             Rc::make_mut(&mut model.run.script_progress).draft = draft;
         }
@@ -145,7 +143,7 @@ pub(super) fn edit_draft(model: &mut Model, text: Option<String>) {
         (Some(old), Some(text)) => *draft = Some(ScriptDraft { text, ..old }),
         (Some(ScriptDraft { name, text }), None) => {
             let news = phrase!("open.discarded", name = &name).to_string();
-            let undo = Msg::Stage(StageMsg::Storage(StorageMsg::DraftRestored { name, text }));
+            let undo = Action::Runs(RunsAction::RestoreDraft { name, text });
             model.notice = Some(Notice::new(news, phrase!("branches.undo").text(), undo));
             // The library would cover the notice.
             model.screen.close_library();

@@ -4,24 +4,24 @@ use std::rc::Rc;
 
 use crate::activities::lesson::progress_file;
 use crate::model::Model;
+use crate::model::action::{Action, OpenAction};
+use crate::model::console::line::LineContent;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::progress::Progress;
-use crate::model::msg::{Effect, Msg};
+use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::runs::RunsMsg;
-use crate::model::storage::{Request, StorageMsg};
+use crate::model::storage::StorageReport;
 use crate::run::autosave;
 use crate::run::storage::{backup, is_seen};
-use crate::tools::lecture::playing;
+use crate::tools::lecture::{self, playing};
 use crate::tools::runs::{deleting, set_trouble};
 use crate::words::language::{phrase, translate};
 
-/// Handles a report, and returns the message that continues it, if there is one.
+/// Handles a report, and returns the action that continues it, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
+pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
     match msg {
-        StorageMsg::Changed => model.request_storage(Request::Refresh),
-        StorageMsg::Listed { runs, lecture, progress, is_available } => {
+        StorageReport::Listed { runs, lecture, progress, is_available } => {
             model.runs.kept = runs;
             model.lecture.replace_items(lecture);
             model.lecture.is_requested = true;
@@ -32,28 +32,37 @@ pub fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
             let trouble = describe_trouble(model, is_available);
             set_trouble(&mut model.run, &mut model.runs, trouble);
         }
-        StorageMsg::Closed(name) => model.notice = announce_closed(model, &name).or(model.notice.take()),
-        // An outdated run is no loss, so the warning about an unsaved run stays.
-        StorageMsg::Outdated(_) if model.notice.as_ref().is_some_and(autosave::is_about_unsaved_run) => {}
-        StorageMsg::Outdated(name) => model.notice = announce_outdated(model, name).or(model.notice.take()),
-        StorageMsg::Reused(name) => continue_as_saved_run(model, name),
-        StorageMsg::FileRead { name, text } => {
-            model.pending.borrow_mut().opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
-            return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
+        StorageReport::Moved(name) => {
+            let old = std::mem::replace(&mut model.runs.name, name);
+            let name = &model.runs.name;
+            model.run.branches.renamed(&old, name);
+            if model.visit.is_claimed(&old) {
+                model.visit.claim_run(name);
+            }
+            let status =
+                phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
+            model.run.print(LineContent::Remark(status.clone()));
+            model.runs.said = status;
         }
-        StorageMsg::DraftEdited(text) => super::opening::edit_draft(model, text),
-        StorageMsg::DraftRestored { name, text } => super::opening::restore_draft(model, name, text),
-        StorageMsg::Discard => deleting::discard_changes(model),
-        StorageMsg::Restored { name, reopening } => return deleting::show_restored(model, name, reopening),
-        StorageMsg::SaveBackup => model.request_storage(Request::SaveBackup),
-        StorageMsg::BackupWritten(Ok(text)) => {
-            model.effects.push(Effect::HandOver { name: backup::FILE_NAME.into(), text });
+        StorageReport::LectureSaved { names, presents } => lecture::keep_received(model, &names, presents),
+        StorageReport::Closed(name) => model.notice = announce_closed(model, &name).or(model.notice.take()),
+        // An outdated run is no loss, so the warning about an unsaved run stays.
+        StorageReport::Outdated(_) if model.notice.as_ref().is_some_and(autosave::is_about_unsaved_run) => {}
+        StorageReport::Outdated(name) => {
+            model.notice = announce_outdated(model, name).or(model.notice.take())
+        }
+        StorageReport::Reused(name) => continue_as_saved_run(model, name),
+        StorageReport::Restored { name, reopening } => {
+            return deleting::show_restored(model, name, reopening);
+        }
+        StorageReport::BackupWritten(Ok(text)) => {
+            model.effects.push(Effect::Download { name: backup::FILE_NAME.into(), text });
             progress_file::report(model, phrase!("backup.saved").to_string());
         }
-        StorageMsg::BackupWritten(Err(why)) => {
+        StorageReport::BackupWritten(Err(why)) => {
             progress_file::report(model, phrase!("storage.failed", why = why).to_string());
         }
-        StorageMsg::BackupMerged(added) => {
+        StorageReport::BackupMerged(added) => {
             let outcome = added.map_or(phrase!("playlist.no_room"), |n| phrase!("backup.merged", n = n));
             progress_file::report(model, outcome.to_string());
         }
@@ -123,5 +132,5 @@ fn announce_outdated(model: &Model, name: String) -> Option<Notice> {
         return Some(Notice { text, offer: None });
     }
     let text = phrase!("storage.changed_elsewhere", name = translate(&name)).to_string();
-    Some(Notice::new(text, phrase!("storage.open_newer").text(), Msg::Runs(RunsMsg::Open(name))))
+    Some(Notice::new(text, phrase!("storage.open_newer").text(), Action::Open(OpenAction::Saved(name))))
 }

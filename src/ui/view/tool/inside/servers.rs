@@ -3,14 +3,13 @@
 use yew::prelude::*;
 
 use super::memory::name_vote;
-use super::wrap;
 use crate::facts::{has_left, log_of};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::story::log::name_members;
 use crate::story::outsider_label;
-use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words;
@@ -82,7 +81,7 @@ pub(super) fn view(cluster: &Cluster, is_quiz: bool, send: &Callback<Msg>) -> Ht
     let draw_row = |Row { id, role, cells }: Row| {
         html! {
             // The button makes the row reachable by keyboard. Its click bubbles up to the row.
-            <tr key={id.0} onclick={send_on_click(wrap(InsideMsg::Show(Some(id))), send)}>
+            <tr key={id.0} onclick={send_on_click(InsideAction::Show(Some(id)).into(), send)}>
                 <th scope="row"><button class="link-button">{ id.to_string() }</button></th>
                 <td>{ role }</td>
                 { for cells.into_iter().map(draw_cell) }

@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use super::wrap;
 use crate::raft::ServerId;
 use crate::raft::server::{Effect, Input};
 use crate::sim::event::{EventId, Trigger};
@@ -10,7 +9,7 @@ use crate::sim::packet::Packet;
 use crate::sim::statement::Party;
 use crate::story::inside::messages::{self, Summary};
 use crate::story::inside::{Cause, CloseUp};
-use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::{Phrase, phrase};
@@ -43,19 +42,19 @@ fn sender(packet: &Packet, send: &Callback<Msg>) -> Html {
         Party::Server(id) if packet.sent_in > EventId(0) => link(
             &format!("← {id}"),
             &phrase!("inside.sender", s = id),
-            InsideMsg::Visit(id, packet.sent_in),
+            InsideAction::Visit(id, packet.sent_in),
             send,
         ),
         other => html! { { other.to_string() } },
     }
 }
 
-fn receiver_link(id: ServerId, msg: InsideMsg, send: &Callback<Msg>) -> Html {
+fn receiver_link(id: ServerId, msg: InsideAction, send: &Callback<Msg>) -> Html {
     link(&format!("{id} →"), &phrase!("inside.follow", s = id), msg, send)
 }
 
-fn link(text: &str, name: &Phrase, msg: InsideMsg, send: &Callback<Msg>) -> Html {
-    html! { <button class="btn" aria-label={name.to_string()} title={name.to_string()} onclick={send_on_click(wrap(msg), send)}>{ text }</button> }
+fn link(text: &str, name: &Phrase, msg: InsideAction, send: &Callback<Msg>) -> Html {
+    html! { <button class="btn" aria-label={name.to_string()} title={name.to_string()} onclick={send_on_click(msg.into(), send)}>{ text }</button> }
 }
 
 /// Draws what stays inside the server: messages that wait for the disk or vanish in a crash, and a read that waits.
@@ -68,7 +67,7 @@ pub(super) fn waiting(close_up: &CloseUp, send: &Callback<Msg>) -> Html {
     let held = host.held_back().enumerate().filter_map(|(position, effect)| {
         let Effect::Send { to, message, .. } = effect else { return None };
         let receiver = match close_up.after.host {
-            Some(_) => receiver_link(*to, InsideMsg::FollowWaiting(position), send),
+            Some(_) => receiver_link(*to, InsideAction::FollowWaiting(position), send),
             None => html! { { format!("{to} ") } },
         };
         Some((messages::of_message(message), (*to).into(), receiver))
@@ -87,7 +86,7 @@ pub(super) fn output(close_up: &CloseUp, send: &Callback<Msg>) -> Html {
     let describe = |(packet, is_lost): (&Packet, bool)| {
         let receiver = match packet.to {
             to if is_lost => html! { { format!("{to} ({}) ", phrase!("pill.lost")) } },
-            Party::Server(id) => receiver_link(id, InsideMsg::Follow(packet.id), send),
+            Party::Server(id) => receiver_link(id, InsideAction::Follow(packet.id), send),
             Party::Client(id) => html! { { format!("{id} ") } },
         };
         (messages::of_packet(packet), packet.to, receiver)

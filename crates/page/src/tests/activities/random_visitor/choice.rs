@@ -10,7 +10,7 @@ use rand_pcg::Pcg32;
 
 use super::replies::Reply;
 use super::session::{BROWSER_CHANGES, Session};
-use super::step::{Action, Intent, Step, Verb};
+use super::step::{Aim, Intent, Step, Verb};
 use crate::recording::link::locks::Lock;
 
 /// The addresses that can carry locks.
@@ -64,12 +64,12 @@ const LINES: [&str; 22] = [
 ];
 
 /// The addresses, lines and controls that one action offers.
-type Options = BTreeMap<Action, Vec<Step>>;
+type Options = BTreeMap<Aim, Vec<Step>>;
 
 pub struct Chooser {
     random: Pcg32,
     /// How much this visit likes each action.
-    weights: BTreeMap<Action, usize>,
+    weights: BTreeMap<Aim, usize>,
     /// The chance that a reply arrives before the visitor's next step, in percent.
     promptness: usize,
 }
@@ -78,7 +78,7 @@ impl Chooser {
     pub fn new(seed: u64) -> Chooser {
         let mut chooser = Chooser { random: Pcg32::new(seed, 0), weights: BTreeMap::new(), promptness: 0 };
         chooser.promptness = chooser.pick(&[15, 50, 90]);
-        for action in Action::ALL {
+        for action in Aim::ALL {
             let weight = find_usual_weight(action) * chooser.pick(&[0, 1, 1, 4]);
             chooser.weights.insert(action, weight);
         }
@@ -135,7 +135,7 @@ impl Chooser {
         for action in options.keys() {
             actions.extend(vec![*action; self.weights[action]]);
         }
-        actions.push(Action::Wait);
+        actions.push(Aim::Wait);
         let action = self.pick(&actions);
         if self.below(4) == 0 { self.pick(&options[&action]) } else { self.pick_fairly(&options[&action]) }
     }
@@ -170,36 +170,36 @@ impl Chooser {
             let mut pasted = Vec::new();
             while pasted.len() < 2 {
                 let line = self.pick(&LINES);
-                pasted.extend((Intent::of_lines(line).action == Action::Command).then_some(line));
+                pasted.extend((Intent::of_lines(line).action == Aim::Command).then_some(line));
             }
-            add(Action::Command, Verb::Paste, &pasted.join("\n"));
-            add(Action::Mistake, Verb::Paste, &pasted.join("\nkil S2\n"));
-            add(Action::Edit, Verb::Type, "SET y");
+            add(Aim::Command, Verb::Paste, &pasted.join("\n"));
+            add(Aim::Mistake, Verb::Paste, &pasted.join("\nkil S2\n"));
+            add(Aim::Edit, Verb::Type, "SET y");
         }
         for frames in ["1", "5", "25"] {
-            add(Action::Wait, Verb::Frames, frames);
+            add(Aim::Wait, Verb::Frames, frames);
         }
         for change in BROWSER_CHANGES {
-            add(Action::Browser, Verb::Browser, change);
+            add(Aim::Browser, Verb::Browser, change);
         }
-        add(Action::Link, Verb::Link, &self.pick_address());
-        add(Action::History, Verb::Back, "");
-        add(Action::History, Verb::Forward, "");
-        add(Action::Reload, Verb::Reload, "");
+        add(Aim::Link, Verb::Link, &self.pick_address());
+        add(Aim::History, Verb::Back, "");
+        add(Aim::History, Verb::Forward, "");
+        add(Aim::Reload, Verb::Reload, "");
         options
     }
 }
 
 /// Returns how often an average visit takes an action that is possible. The rarely possible ones get more.
-fn find_usual_weight(action: Action) -> usize {
+fn find_usual_weight(action: Aim) -> usize {
     match action {
-        Action::Command => 12,
-        Action::Skip => 10,
-        Action::Look | Action::Wait | Action::Seek => 6,
-        Action::Proceed | Action::PlayOrPause | Action::Queue | Action::Search => 4,
-        Action::Mistake | Action::Open | Action::Branch | Action::Undo | Action::Redo => 2,
-        Action::Edit | Action::Leave | Action::Link | Action::History | Action::Reload | Action::Browser => 1,
+        Aim::Command => 12,
+        Aim::Skip => 10,
+        Aim::Look | Aim::Wait | Aim::Seek => 6,
+        Aim::Proceed | Aim::PlayOrPause | Aim::Queue | Aim::Search => 4,
+        Aim::Mistake | Aim::Open | Aim::Branch | Aim::Undo | Aim::Redo => 2,
+        Aim::Edit | Aim::Leave | Aim::Link | Aim::History | Aim::Reload | Aim::Browser => 1,
         // `promptness` decides about these.
-        Action::Reply | Action::FailedReply => 0,
+        Aim::Reply | Aim::FailedReply => 0,
     }
 }

@@ -4,7 +4,7 @@
 //! this file repeats when they are shown.
 
 use super::replies::SEARCHED_RULE;
-use super::step::{Action, Intent, Verb};
+use super::step::{Aim, Intent, Verb};
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::facts::{self, TimeLeft};
@@ -12,23 +12,24 @@ use crate::first_screen::guide;
 use crate::first_screen::stage::{self, faults, menu, network, skip};
 use crate::lesson::means::needs_action_buttons;
 use crate::model::Model;
-use crate::model::branches::BranchMsg;
-use crate::model::decide::PracticeMsg;
+use crate::model::action::{
+    Action, Command, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, SeekAction, TimeAction,
+    UserAction,
+};
+use crate::model::branches::BranchAction;
+use crate::model::decide::PracticeAction;
 use crate::model::editing::Edit;
-use crate::model::event_list::EventListMsg;
+use crate::model::event_list::EventListAction;
 use crate::model::keys::ACTIONS;
 use crate::model::layout::{Host, Sheet, Tool};
-use crate::model::lecture::LectureMsg;
+use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
-use crate::model::lesson::LessonMsg;
+use crate::model::lesson::LessonAction;
 use crate::model::lesson::place::SolutionState;
-use crate::model::live::LiveMsg;
-use crate::model::msg::{Msg, UserAction};
-use crate::model::runs::RunsMsg;
-use crate::model::script_runner::ScriptMsg;
-use crate::model::search::{SearchMsg, SearchStatus};
-use crate::model::stage::StageMsg;
-use crate::model::storage::StorageMsg;
+use crate::model::live::LiveAction;
+use crate::model::runs::RunsAction;
+use crate::model::script_runner::ScriptAction;
+use crate::model::search::{SearchAction, SearchStatus};
 use crate::raft::Time;
 use crate::recording::link::locks::Lock;
 use crate::run::actions;
@@ -41,19 +42,19 @@ use crate::tools::find::palette::items;
 pub struct Control {
     pub label: String,
     pub intent: Intent,
-    pub messages: Vec<Msg>,
+    pub messages: Vec<Action>,
 }
 
 /// The labels and messages of some controls.
 #[derive(Default)]
-struct Offers(Vec<(String, Vec<Msg>)>);
+struct Offers(Vec<(String, Vec<Action>)>);
 
 impl Offers {
-    fn add(&mut self, label: impl Into<String>, msg: Msg) {
+    fn add(&mut self, label: impl Into<String>, msg: Action) {
         self.0.push((label.into(), vec![msg]));
     }
 
-    fn add_if(&mut self, is_shown: bool, label: &str, msg: Msg) {
+    fn add_if(&mut self, is_shown: bool, label: &str, msg: Action) {
         if is_shown {
             self.add(label, msg);
         }
@@ -79,13 +80,13 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
         (Verb::Press, None) => add_buttons(&mut offers, model),
         (Verb::Menu, None) if shows_stage(model) => {
             for item in menu::open(model).into_iter().flat_map(|menu| menu.items) {
-                offers.add(item.label, Msg::Stage(item.action));
+                offers.add(item.label, item.action);
             }
         }
         (Verb::Palette, None) => {
             for item in items::all(model) {
                 let is_other_search =
-                    matches!(item.does, Msg::Search(SearchMsg::Begin(rule)) if rule != SEARCHED_RULE);
+                    matches!(item.does, Action::Search(SearchAction::Begin(rule)) if rule != SEARCHED_RULE);
                 offers.add_if(!is_other_search, &item.name, item.does);
             }
         }
@@ -96,7 +97,7 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
         }
         _ => {}
     }
-    let to_control = |(label, messages): (String, Vec<Msg>)| {
+    let to_control = |(label, messages): (String, Vec<Action>)| {
         let mut intent = find_intent(model, &messages[0]);
         for msg in &messages[1..] {
             intent.statements.extend(find_intent(model, msg).statements);
@@ -107,11 +108,11 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
 }
 
 fn add_dialog(offers: &mut Offers, model: &Model, sheet: Sheet) {
-    offers.add("Close", Msg::Escape);
+    offers.add("Close", Action::Escape);
     if matches!(sheet, Sheet::Library(_)) && !model.locks.has(Lock::Settings) {
-        offers.add("Open a file", Msg::Runs(RunsMsg::Import));
+        offers.add("Open a file", Action::Runs(RunsAction::Import));
     }
-    offers.add_if(sheet == Sheet::Comparison, "Next", Msg::Page(Direction::Onward));
+    offers.add_if(sheet == Sheet::Comparison, "Next", Action::GoToStop(Direction::Onward));
 }
 
 fn add_buttons(offers: &mut Offers, model: &Model) {
@@ -120,8 +121,8 @@ fn add_buttons(offers: &mut Offers, model: &Model) {
     }
     add_activity_buttons(offers, model);
     if model.layout().host != Host::Embedded {
-        offers.add("Present", Msg::Present);
-        offers.add("Start over", Msg::Stage(StageMsg::OpeningScreen));
+        offers.add("Present", Action::Page(PageAction::Present));
+        offers.add("Start over", Action::Open(OpenAction::OpeningScreen));
         add_lecture_buttons(offers, model);
     }
     if shows_stage(model) {
@@ -131,34 +132,34 @@ fn add_buttons(offers: &mut Offers, model: &Model) {
         add_task_buttons(offers, model);
     }
     let has_result = matches!(model.search.latest, Some((_, SearchStatus::Waits { .. })));
-    offers.add_if(has_result, "Open the found run", Msg::Search(SearchMsg::Take));
-    offers.add_if(model.search.is_running(), "Cancel the search", Msg::Search(SearchMsg::Cancel));
+    offers.add_if(has_result, "Open the found run", Action::Search(SearchAction::Take));
+    offers.add_if(model.search.is_running(), "Cancel the search", Action::Search(SearchAction::Cancel));
 }
 
 fn add_activity_buttons(offers: &mut Offers, model: &Model) {
-    offers.add("Next", Msg::Page(Direction::Onward));
-    offers.add("Back", Msg::Page(Direction::Back));
+    offers.add("Next", Action::GoToStop(Direction::Onward));
+    offers.add("Back", Action::GoToStop(Direction::Back));
     let is_in_course = model.lesson.link.is_some() || model.shows_puzzles();
-    offers.add_if(is_in_course, "Leave", Msg::Stage(StageMsg::LeaveCourse));
-    offers.add_if(model.activity().is_built_in_story(), "Leave", Msg::LeaveScenario);
-    offers.add_if(model.lesson.is_asking(), "Answer", Msg::Learn(LessonMsg::Answer(Some(0))));
-    offers.add_if(model.lesson.trouble.is_some(), "Try again", Msg::Learn(LessonMsg::Retry));
-    offers.add_if(model.lesson.at.away, "Return to the step", Msg::Learn(LessonMsg::ComeBack));
-    offers.add_if(model.practice.is_some(), "Yes", Msg::Stage(StageMsg::Practice(PracticeMsg::Answer(true))));
-    offers.add_if(model.run.script.is_some(), "Run the rest", Msg::Lines(ScriptMsg::Rest));
-    offers.add_if(model.run.script.is_some(), "Close the script", Msg::Lines(ScriptMsg::Close));
+    offers.add_if(is_in_course, "Leave", Action::Leave(LeaveAction::Course));
+    offers.add_if(model.activity().is_built_in_story(), "Leave", Action::Leave(LeaveAction::Scenario));
+    offers.add_if(model.lesson.is_asking(), "Answer", Action::Lesson(LessonAction::Answer(Some(0))));
+    offers.add_if(model.lesson.trouble.is_some(), "Try again", Action::Lesson(LessonAction::Retry));
+    offers.add_if(model.lesson.at.away, "Return to the step", Action::Lesson(LessonAction::ComeBack));
+    offers.add_if(model.practice.is_some(), "Yes", Action::Practice(PracticeAction::Answer(true)));
+    offers.add_if(model.run.script.is_some(), "Run the rest", Action::Script(ScriptAction::Rest));
+    offers.add_if(model.run.script.is_some(), "Close the script", Action::Script(ScriptAction::Close));
     let has_left_servers =
         model.live.is_some() && !model.run.tracks_real_time() && model.run.player.recording().is_real();
-    offers.add_if(has_left_servers, "Back to the real servers", Msg::Live(LiveMsg::Return));
+    offers.add_if(has_left_servers, "Back to the real servers", Action::Live(LiveAction::Return));
 }
 
 fn add_lecture_buttons(offers: &mut Offers, model: &Model) {
     if model.lecture.items.is_empty() {
-        let add = |address| LectureMsg::Add(Item::of_address(address)).wrap();
+        let add = |address| LectureAction::Add(Item::of_address(address)).into();
         let messages = vec![add("#scenario=crash"), add("#puzzle=3"), add("#challenge=elect-s3")];
         offers.0.push(("Prepare a lecture".into(), messages));
     } else {
-        offers.add("Give the lecture", LectureMsg::Present(0).wrap());
+        offers.add("Give the lecture", LectureAction::Present(0).into());
     }
 }
 
@@ -170,18 +171,22 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
             offers.add_if(
                 !offer.statements.is_empty(),
                 &format!("{:?}", offer.action),
-                Msg::Act(offer.action),
+                Action::Command(Command::Act(offer.action)),
             );
         }
     }
     for id in cluster.machines.keys() {
-        offers.add(id.to_string(), Msg::Select(Some(Selection::Server(*id))));
+        offers.add(id.to_string(), Action::Select(Some(Selection::Server(*id))));
     }
     if model.layout().host != Host::Embedded {
-        offers.add("Add a server (in More tools)", Msg::Do(UserAction::AddServer));
+        offers.add("Add a server (in More tools)", Action::Command(Command::Do(UserAction::AddServer)));
     }
     if network::is_offered(model) {
-        offers.add_if(stage::next_server(model).is_some(), "Add a server", Msg::Stage(StageMsg::AddServer));
+        offers.add_if(
+            stage::next_server(model).is_some(),
+            "Add a server",
+            Action::Command(Command::AddServer),
+        );
         for row in network::rows(model).into_iter().take(2) {
             for choice in row.choices.into_iter().take(3) {
                 choice
@@ -200,21 +205,24 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_time_buttons(offers: &mut Offers, model: &Model) {
-    offers.add(if model.run.playback.playing { "Pause" } else { "Play" }, Msg::PlayOrPause);
-    offers.add("Next event", Msg::Step(Direction::Onward));
-    offers.add("Halfway back", Msg::Seek(Time(model.run.now.0 / 2)));
+    offers.add(
+        if model.run.playback.playing { "Pause" } else { "Play" },
+        Action::Time(TimeAction::PlayOrPause),
+    );
+    offers.add("Next event", Action::Seek(SeekAction::Step(Direction::Onward)));
+    offers.add("Halfway back", Action::Seek(SeekAction::ToTime(Time(model.run.now.0 / 2))));
     let (can_undo, can_redo) = model.run.branches.can_undo_and_redo();
-    offers.add_if(can_undo, "Undo", Msg::Fork(BranchMsg::Undo));
-    offers.add_if(can_redo, "Redo", Msg::Fork(BranchMsg::Redo));
+    offers.add_if(can_undo, "Undo", Action::Branch(BranchAction::Undo));
+    offers.add_if(can_redo, "Redo", Action::Branch(BranchAction::Redo));
     for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
-        offers.add(format!("Branch {}", branch.name), Msg::Fork(BranchMsg::Open(branch.id)));
+        offers.add(format!("Branch {}", branch.name), Action::Branch(BranchAction::Open(branch.id)));
     }
-    offers.add_if(skip::is_offered(model), "Skip to the answers", Msg::Stage(StageMsg::SkipToAnswers));
+    offers.add_if(skip::is_offered(model), "Skip to the answers", Action::Time(TimeAction::SkipToAnswers));
     if facts::has_deadlines(&model.run.frame.cluster) && model.is_visitors_run() {
         let sight = Sight { lines: 8, now: model.run.player.now(), ..Sight::default() };
         for line in Data::of(&model.run.frame.cluster, false, &sight).lines {
             if let Some(TimeLeft::Until(deadline)) = line.countdown {
-                offers.add("Skip ahead", Msg::Stage(StageMsg::SkipToDeadline(deadline)));
+                offers.add("Skip ahead", Action::Time(TimeAction::SkipToDeadline(deadline)));
             }
         }
     }
@@ -224,19 +232,19 @@ fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
     for item in model.run.transcript.items.iter() {
         let Some(answer) = item.answer() else { continue };
         if let Some(moment) = &item.moment {
-            offers.add(format!("Clock of {}", answer.command), Msg::GoTo(*moment));
+            offers.add(format!("Clock of {}", answer.command), Action::Seek(SeekAction::GoTo(*moment)));
         }
         if let Some((label, msg)) = &answer.offer {
-            offers.add(format!("{label} (under {})", answer.command), Msg::Stage(msg.clone()));
+            offers.add(format!("{label} (under {})", answer.command), msg.clone());
         }
         if let Some(msg) = &answer.send_now {
-            offers.add(format!("Send {} now", answer.command), Msg::Stage(msg.clone()));
+            offers.add(format!("Send {} now", answer.command), msg.clone());
         }
     }
     let has_rest = model.run.stage.mistake.as_ref().is_some_and(|mistake| mistake.rest.is_some());
-    offers.add_if(has_rest, "Run the corrected lines", Msg::Stage(StageMsg::RunRest));
+    offers.add_if(has_rest, "Run the corrected lines", Action::Command(Command::RunRest));
     let has_options = model.screen.tool() == Some(Tool::Commands) && !model.locks.has(Lock::Console);
-    offers.add_if(has_options, "Run lines exactly", Msg::Stage(StageMsg::SwitchExactness));
+    offers.add_if(has_options, "Run lines exactly", Action::Field(FieldAction::SwitchExactness));
 }
 
 fn add_task_buttons(offers: &mut Offers, model: &Model) {
@@ -245,69 +253,61 @@ fn add_task_buttons(offers: &mut Offers, model: &Model) {
     for control in at.outlook.controls.iter() {
         for (target, statements) in control.targets.iter().filter(|(_, statements)| !statements.is_empty()) {
             let label = format!("{} {target}", control.label).trim_end().to_string();
-            offers.0.push((label, statements.iter().cloned().map(Msg::Say).collect()));
+            offers.0.push((label, statements.iter().cloned().map(Command::Say).map(Action::from).collect()));
         }
     }
     let has_hint = at.hints < task.hints.len() && !model.locks.has(Lock::Hints);
     let has_solution = at.solution != SolutionState::Played && !model.locks.has(Lock::Solutions);
-    offers.add_if(has_hint, "Hint", Msg::Learn(LessonMsg::Hint));
-    offers.add_if(has_solution, "Solution", Msg::Learn(LessonMsg::Solution));
-    offers.add_if(at.actions > 0, "Reset", Msg::Learn(LessonMsg::Again));
+    offers.add_if(has_hint, "Hint", Action::Lesson(LessonAction::Hint));
+    offers.add_if(has_solution, "Solution", Action::Lesson(LessonAction::Solution));
+    offers.add_if(at.actions > 0, "Reset", Action::Lesson(LessonAction::Again));
 }
 
 /// Returns what the visitor means by a message. One that isn't listed here must change only what is shown.
-fn find_intent(model: &Model, msg: &Msg) -> Intent {
+fn find_intent(model: &Model, msg: &Action) -> Intent {
     let statements = match msg {
-        Msg::Say(statement) => vec![statement.clone()],
-        Msg::Remedy(statements) => statements.clone(),
-        Msg::Do(action) => actions::statements(model, *action).unwrap_or_default(),
-        Msg::Act(action) => {
+        Action::Command(Command::Say(statement)) => vec![statement.clone()],
+        Action::Command(Command::Remedy(statements)) => statements.clone(),
+        Action::Command(Command::Do(action)) => actions::statements(model, *action).unwrap_or_default(),
+        Action::Command(Command::Act(action)) => {
             guide::adapt_offer(model, story::offer(&model.run.frame.cluster, *action)).statements
         }
-        Msg::Stage(StageMsg::AddServer) => {
+        Action::Command(Command::AddServer) => {
             actions::statements(model, UserAction::AddServer).unwrap_or_default()
         }
-        Msg::Try(lines) | Msg::Edit(Edit::Hear(lines)) | Msg::Stage(StageMsg::Run(lines)) => {
+        Action::Command(Command::Try(lines))
+        | Action::Command(Command::Hear(lines))
+        | Action::Command(Command::Run(lines)) => {
             return Intent::of_lines(lines);
         }
-        Msg::Stage(msg) => return find_stage_action(msg).into(),
-        other => return find_action(other).into(),
+        other => return find_aim(other).into(),
     };
     Intent::of_statements(statements)
 }
 
-fn find_action(msg: &Msg) -> Action {
-    match msg {
-        Msg::PlayOrPause => Action::PlayOrPause,
-        Msg::Step(_) | Msg::Turn(_) | Msg::Start | Msg::Latest | Msg::Seek(_) | Msg::GoTo(_) => Action::Seek,
-        Msg::BeforeViolation => Action::Seek,
-        Msg::Fork(BranchMsg::Undo) => Action::Undo,
-        Msg::Fork(BranchMsg::Redo) => Action::Redo,
-        Msg::Fork(_) | Msg::Beside(_) => Action::Branch,
-        Msg::Edit(Edit::Draft(_)) | Msg::List(EventListMsg::Write) => Action::Edit,
-        Msg::Search(SearchMsg::Take) | Msg::Live(_) | Msg::Puzzle(_) => Action::Open,
-        Msg::Search(_) => Action::Search,
-        Msg::Runs(RunsMsg::New | RunsMsg::Begin { .. } | RunsMsg::Scenario(_) | RunsMsg::Open(_)) => {
-            Action::Open
+fn find_aim(action: &Action) -> Aim {
+    match action {
+        Action::Time(TimeAction::PlayOrPause) => Aim::PlayOrPause,
+        Action::Time(TimeAction::SkipToAnswers | TimeAction::SkipToDeadline(_)) => Aim::Skip,
+        Action::Seek(_) => Aim::Seek,
+        Action::Branch(BranchAction::Undo) => Aim::Undo,
+        Action::Branch(BranchAction::Redo) => Aim::Redo,
+        Action::Branch(_) | Action::Compare(_) => Aim::Branch,
+        Action::Queue(QueueAction::Cancel(_) | QueueAction::SendNow(_)) => Aim::Queue,
+        Action::Edit(Edit::Draft(_))
+        | Action::Events(EventListAction::Write)
+        | Action::Command(Command::RunRest) => Aim::Edit,
+        Action::Open(_) | Action::Search(SearchAction::Take) | Action::Live(_) | Action::Puzzle(_) => {
+            Aim::Open
         }
-        Msg::Runs(RunsMsg::Import) | Msg::Learn(LessonMsg::Open(_) | LessonMsg::OpenDaily) => Action::Open,
-        Msg::LeaveScenario => Action::Leave,
-        Msg::Learn(LessonMsg::Show | LessonMsg::ShowResults(_)) => Action::Look,
-        Msg::Page(_) | Msg::Learn(_) | Msg::Lines(_) => Action::Proceed,
-        _ => Action::Look,
-    }
-}
-
-fn find_stage_action(msg: &StageMsg) -> Action {
-    match msg {
-        StageMsg::SkipToAnswers | StageMsg::SkipToDeadline(_) => Action::Skip,
-        StageMsg::CancelWaiting(_) | StageMsg::SendNow(_) => Action::Queue,
-        StageMsg::RunRest => Action::Edit,
-        StageMsg::LeaveCourse | StageMsg::Storage(StorageMsg::Discard) => Action::Leave,
-        StageMsg::Practice(PracticeMsg::Start(_)) => Action::Open,
-        StageMsg::OpeningScreen | StageMsg::FreshCluster(_) => Action::Open,
-        StageMsg::Lecture(msg) if matches!(**msg, LectureMsg::Present(_)) => Action::Open,
-        StageMsg::Practice(_) => Action::Proceed,
-        _ => Action::Look,
+        Action::Runs(RunsAction::Import)
+        | Action::Lesson(LessonAction::Open(_) | LessonAction::OpenDaily) => Aim::Open,
+        Action::Practice(PracticeAction::Start(_)) => Aim::Open,
+        Action::Lecture(action) if matches!(**action, LectureAction::Present(_)) => Aim::Open,
+        Action::Search(_) => Aim::Search,
+        Action::Leave(_) | Action::Runs(RunsAction::Discard) => Aim::Leave,
+        Action::Lesson(LessonAction::Show | LessonAction::ShowResults(_)) => Aim::Look,
+        Action::GoToStop(_) | Action::Lesson(_) | Action::Script(_) | Action::Practice(_) => Aim::Proceed,
+        _ => Aim::Look,
     }
 }

@@ -4,31 +4,31 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use super::observation::{Activity, Observation, Surface};
-use super::step::Action;
+use super::step::Aim;
 use crate::recording::link::locks::Lock;
 
 #[derive(Default)]
 pub struct Coverage {
     /// How often each action was taken in each activity.
-    pairs: BTreeMap<(Activity, Action), usize>,
+    pairs: BTreeMap<(Activity, Aim), usize>,
     surfaces: BTreeSet<Surface>,
     locks: BTreeSet<&'static str>,
 }
 
 /// Returns whether the long run must take an action in an activity. The other pairs are impossible, or too rare to count on.
-fn is_expected(activity: Activity, action: Action) -> bool {
+fn is_expected(activity: Activity, action: Aim) -> bool {
     let is_brief = matches!(activity, Activity::Script | Activity::Puzzle | Activity::Practice);
     match action {
-        Action::Skip | Action::Queue => activity == Activity::FreePlay,
-        Action::Branch => matches!(activity, Activity::FreePlay | Activity::Story),
-        Action::Leave => !matches!(activity, Activity::FreePlay | Activity::Script | Activity::Live),
-        Action::Command | Action::Seek | Action::Open | Action::Proceed | Action::Look | Action::Wait => true,
+        Aim::Skip | Aim::Queue => activity == Activity::FreePlay,
+        Aim::Branch => matches!(activity, Activity::FreePlay | Activity::Story),
+        Aim::Leave => !matches!(activity, Activity::FreePlay | Activity::Script | Activity::Live),
+        Aim::Command | Aim::Seek | Aim::Open | Aim::Proceed | Aim::Look | Aim::Wait => true,
         _ => !is_brief,
     }
 }
 
 impl Coverage {
-    pub fn count(&mut self, page: &Observation, action: Action) {
+    pub fn count(&mut self, page: &Observation, action: Aim) {
         *self.pairs.entry((page.activity, action)).or_default() += 1;
         self.surfaces.insert(page.surface);
         self.locks.extend(Lock::ALL.into_iter().filter(|lock| page.locks.has(*lock)).map(Lock::name));
@@ -42,7 +42,7 @@ impl Coverage {
                 unvisited.push(format!("{activity:?}"));
             }
         }
-        for action in Action::ALL {
+        for action in Aim::ALL {
             if !self.pairs.keys().any(|pair| pair.1 == action) {
                 unvisited.push(format!("{action:?}"));
             }
@@ -59,7 +59,7 @@ impl Coverage {
     pub fn list_gaps(&self) -> Vec<String> {
         let mut missing = self.list_unvisited();
         for activity in Activity::ALL {
-            for action in Action::ALL {
+            for action in Aim::ALL {
                 if is_expected(activity, action) && !self.pairs.contains_key(&(activity, action)) {
                     missing.push(format!("{action:?} in {activity:?}"));
                 }
@@ -76,7 +76,7 @@ impl fmt::Display for Coverage {
         for activity in Activity::ALL {
             write!(f, "{:>9}", format!("{activity:?}"))?;
         }
-        for action in Action::ALL {
+        for action in Aim::ALL {
             write!(f, "\n{:12}", format!("{action:?}"))?;
             for activity in Activity::ALL {
                 write!(f, "{:9}", self.pairs.get(&(activity, action)).unwrap_or(&0))?;

@@ -11,7 +11,7 @@ mod time;
 use super::observation::{Observation, Place, Refuser, Run, Spot, Status};
 use super::replies::Reply;
 use super::session::Session;
-use super::step::{Action, Intent, Step, Verb};
+use super::step::{Aim, Intent, Step, Verb};
 
 pub use time::check_sentences;
 
@@ -87,7 +87,7 @@ impl Change<'_> {
     /// Returns what the page has said in answer to the step.
     fn new_statuses(&self) -> impl Iterator<Item = &Status> {
         // Another branch or undo step brings back the old lines of its transcript, and another place its field too.
-        let swaps_branch = matches!(self.intent.action, Action::Undo | Action::Redo | Action::Branch);
+        let swaps_branch = matches!(self.intent.action, Aim::Undo | Aim::Redo | Aim::Branch);
         let has_moved = self.before.place.id != self.after.place.id;
         self.after.statuses.iter().filter(move |status| {
             let may_be_restored = match status.spot {

@@ -6,14 +6,10 @@ use std::sync::LazyLock;
 use super::super::tab::Tab;
 use crate::live::memory::MemoryCluster;
 use crate::live::settings::ClusterInfo;
-use crate::model::decide::PracticeMsg;
-use crate::model::lesson::LessonMsg;
-use crate::model::live::{self, LiveMsg};
+use crate::model::live::{self, LiveReport};
 use crate::model::msg::{Effect, Msg};
-use crate::model::search::SearchMsg;
+use crate::model::reply::Reply as PageReply;
 use crate::model::search::worker::{SearchRequest, WorkerReport};
-use crate::model::stage::StageMsg;
-use crate::model::storage::StorageMsg;
 use crate::raft::Micros;
 use crate::raft::rules::Rule;
 use crate::sim::statement::Statement;
@@ -140,25 +136,24 @@ impl Replies {
             Reply::PickedFile => tab.send(read_file(Ok(SCRIPT.into()))),
             Reply::Search => {
                 for report in REPORTS.iter() {
-                    tab.send(Msg::Search(SearchMsg::Told(Some(report.clone()))));
+                    tab.send(PageReply::Search(Some(report.clone())));
                 }
             }
-            Reply::Connection => self.stream(tab, LiveMsg::Run(RECORDINGS[self.cluster_age].clone())),
+            Reply::Connection => self.stream(tab, LiveReport::Run(RECORDINGS[self.cluster_age].clone())),
             Reply::News => {
                 // The last line of a recording only says where it ends.
                 let sent = RECORDINGS[self.cluster_age].lines().count() - 1;
                 self.cluster_age += 1;
                 let lines = Vec::from_iter(RECORDINGS[self.cluster_age].lines().skip(sent));
-                self.stream(tab, LiveMsg::More(lines.join("\n")));
+                self.stream(tab, LiveReport::More(lines.join("\n")));
             }
-            Reply::Answer(statement) => {
-                tab.send(Msg::Live(LiveMsg::Answered(statement, live::Reply::Done("OK".into()))))
-            }
+            Reply::Answer(statement) => tab
+                .send(PageReply::Live(LiveReport::Answered(statement, live::OrderReply::Done("OK".into())))),
         }
     }
 
-    fn stream(&mut self, tab: &mut Tab, msg: LiveMsg) {
-        tab.send(Msg::Live(msg));
+    fn stream(&mut self, tab: &mut Tab, msg: LiveReport) {
+        tab.send(PageReply::Live(msg));
         if self.cluster_age + 1 < RECORDINGS.len() {
             self.pending.push(Reply::News);
         }
@@ -169,15 +164,19 @@ impl Replies {
 pub fn fail(tab: &mut Tab, reply: Reply) {
     let why = String::from("the network is down");
     tab.send(match reply {
-        Reply::Lesson(file) => Msg::Learn(LessonMsg::Loaded { file, text: Err(why) }),
-        Reply::Cases => Msg::Stage(StageMsg::Practice(PracticeMsg::Loaded(Err(why)))),
+        Reply::Lesson(file) => PageReply::CourseFile { file, text: Err(why) }.into(),
+        Reply::Cases => PageReply::Cases(Err(why)).into(),
         Reply::PickedFile => read_file(Err(why)),
-        Reply::Search => Msg::Search(SearchMsg::Told(None)),
-        Reply::Connection | Reply::News => Msg::Live(LiveMsg::Disconnected { is_busy: false }),
-        Reply::Answer(statement) => Msg::Live(LiveMsg::Answered(statement, live::Reply::Failed(why))),
+        Reply::Search => PageReply::Search(None).into(),
+        Reply::Connection | Reply::News => {
+            PageReply::Live(LiveReport::Disconnected { is_busy: false }).into()
+        }
+        Reply::Answer(statement) => {
+            PageReply::Live(LiveReport::Answered(statement, live::OrderReply::Failed(why))).into()
+        }
     });
 }
 
 fn read_file(text: Result<String, String>) -> Msg {
-    Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name: "lock.raft".into(), text }))
+    PageReply::File { name: "lock.raft".into(), text }.into()
 }

@@ -7,14 +7,14 @@ use super::super::tab::Tab;
 use super::controls::{self, Control};
 use super::observation::Observation;
 use super::replies::{self, Replies, Reply};
-use super::step::{Action, Intent, Step, Verb};
+use super::step::{Aim, Intent, Step, Verb};
+use crate::model::action::{Action, Command};
 use crate::model::editing::Edit;
+use crate::model::input::Input;
 use crate::model::msg::Msg;
-use crate::model::palette::PaletteMsg;
+use crate::model::palette::PaletteAction;
 use crate::model::palette::items::Item;
 use crate::model::screen::Dialog;
-use crate::model::stage::StageMsg;
-use crate::model::storage::StorageMsg;
 
 /// The real microseconds between two frames.
 const FRAME_MICROS: f64 = 100_000.0;
@@ -75,42 +75,42 @@ impl Session {
             Verb::Type | Verb::Enter | Verb::Paste => self.write(*verb, text)?,
             Verb::Open | Verb::Embed => {
                 *self = Session::open(text, *verb == Verb::Embed);
-                Action::Link.into()
+                Aim::Link.into()
             }
             Verb::Frames => {
                 for _ in 0..text.parse::<u32>().expect("a number of frames") {
-                    self.tab.send(Msg::Tick(FRAME_MICROS));
+                    self.tab.send(Msg::Frame(FRAME_MICROS));
                 }
-                Action::Wait.into()
+                Aim::Wait.into()
             }
             Verb::Link => {
                 self.tab.click_link(text);
-                Action::Link.into()
+                Aim::Link.into()
             }
             Verb::Back => {
                 self.tab.go_back();
-                Action::History.into()
+                Aim::History.into()
             }
             Verb::Forward => {
                 self.tab.go_forward();
-                Action::History.into()
+                Aim::History.into()
             }
             Verb::Reload => {
                 self.reload();
-                Action::Reload.into()
+                Aim::Reload.into()
             }
             Verb::Deliver => {
                 let reply = self.replies.take(text)?;
                 self.replies.deliver(&mut self.tab, reply);
-                Action::Reply.into()
+                Aim::Reply.into()
             }
             Verb::Fail => {
                 replies::fail(&mut self.tab, self.replies.take(text)?);
-                Action::FailedReply.into()
+                Aim::FailedReply.into()
             }
             Verb::Browser => {
                 self.change_browser(text);
-                Action::Browser.into()
+                Aim::Browser.into()
             }
         };
         self.replies.take_requests(&mut self.tab);
@@ -129,10 +129,10 @@ impl Session {
         let control = self.list_controls(verb).into_iter().find(|control| control.label == label)?;
         for msg in control.messages {
             if verb == Verb::Palette {
-                self.tab.send(Msg::Show(Dialog::Palette));
+                self.tab.send(Action::Show(Dialog::Palette));
                 // This stands for typing the item's name, which would be slow.
                 Rc::make_mut(&mut self.tab.model.palette).shown = vec![Item::new("", label, "", msg)];
-                self.tab.send(Msg::Palette(PaletteMsg::Take(Some(0))));
+                self.tab.send(PaletteAction::Take(Some(0)));
             } else {
                 self.tab.send(msg);
             }
@@ -144,12 +144,15 @@ impl Session {
         if !self.has_field() {
             return None;
         }
-        let edit = if verb == Verb::Paste { Edit::Paste(text.into()) } else { Edit::Type(text.into()) };
-        self.tab.send(Msg::Edit(edit));
+        self.tab.send(if verb == Verb::Paste {
+            Action::from(Command::Paste(text.into()))
+        } else {
+            Edit::Type(text.into()).into()
+        });
         if verb == Verb::Enter {
-            self.tab.send(Msg::Stage(StageMsg::Submit));
+            self.tab.send(Command::Submit);
         }
-        Some(if verb == Verb::Type { Action::Edit.into() } else { Intent::of_lines(text) })
+        Some(if verb == Verb::Type { Aim::Edit.into() } else { Intent::of_lines(text) })
     }
 
     fn reload(&mut self) {
@@ -160,8 +163,8 @@ impl Session {
     }
 
     fn resize(&mut self, is_small: bool) {
-        self.tab.model.screen.is_small = is_small;
-        self.tab.send(Msg::Still(false));
+        self.tab.send(Input::SmallScreen(is_small));
+        self.tab.send(Input::ReducedMotion(false));
     }
 
     fn change_browser(&mut self, change: &str) {
@@ -173,7 +176,7 @@ impl Session {
                 storage.quota.set(None);
                 storage.is_blocked.set(false);
             }
-            "storage has changed" => self.tab.send(Msg::Stage(StageMsg::Storage(StorageMsg::Changed))),
+            "storage has changed" => self.tab.send(Input::StorageChanged),
             "window is small" => self.resize(true),
             "window is large" => self.resize(false),
             other => panic!("`{other}` is no change of the browser"),

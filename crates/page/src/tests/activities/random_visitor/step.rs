@@ -96,7 +96,7 @@ impl fmt::Display for Step {
 
 /// What a step is meant to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Action {
+pub enum Aim {
     Command,
     /// Sends a text that is no command.
     Mistake,
@@ -128,9 +128,9 @@ pub enum Action {
     Browser,
 }
 
-impl Action {
-    pub const ALL: [Action; 22] = {
-        use Action::*;
+impl Aim {
+    pub const ALL: [Aim; 22] = {
+        use Aim::*;
         [
             Command,
             Mistake,
@@ -158,15 +158,15 @@ impl Action {
     };
 }
 
-/// An action with its statements, which only [`Action::Command`] has.
+/// An action with its statements, which only [`Aim::Command`] has.
 #[derive(Clone, Debug)]
 pub struct Intent {
-    pub action: Action,
+    pub action: Aim,
     pub statements: Vec<Statement>,
 }
 
-impl From<Action> for Intent {
-    fn from(action: Action) -> Intent {
+impl From<Aim> for Intent {
+    fn from(action: Aim) -> Intent {
         Intent { action, statements: Vec::new() }
     }
 }
@@ -174,7 +174,7 @@ impl From<Action> for Intent {
 impl Intent {
     /// Returns the intent of a control with these statements. One without any only says what to select first.
     pub fn of_statements(statements: Vec<Statement>) -> Intent {
-        Intent { action: if statements.is_empty() { Action::Look } else { Action::Command }, statements }
+        Intent { action: if statements.is_empty() { Aim::Look } else { Aim::Command }, statements }
     }
 
     /// Returns the intent of lines in the script language. A line that is no statement decides for all.
@@ -183,10 +183,10 @@ impl Intent {
         for line in text.lines() {
             match parse_line(line) {
                 Ok(Some(Line::Act(statement))) => statements.push(statement),
-                Ok(Some(Line::Cluster(_) | Line::Seed(_))) => return Action::Open.into(),
-                Ok(Some(Line::Run(_) | Line::Step(_))) => return Action::Seek.into(),
-                Ok(_) => return Action::Look.into(),
-                Err(_) => return Action::Mistake.into(),
+                Ok(Some(Line::Cluster(_) | Line::Seed(_))) => return Aim::Open.into(),
+                Ok(Some(Line::Run(_) | Line::Step(_))) => return Aim::Seek.into(),
+                Ok(_) => return Aim::Look.into(),
+                Err(_) => return Aim::Mistake.into(),
             }
         }
         Intent::of_statements(statements)

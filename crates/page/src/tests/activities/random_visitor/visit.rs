@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use super::invariants::{CHECKS, Change, Violation, check_sentences};
 use super::observation::{Activity, Observation, Place};
 use super::session::Session;
-use super::step::{Action, Step, Verb};
+use super::step::{Aim, Step, Verb};
 
 const NO_PANIC: u8 = 1;
 const TRUE_SENTENCES: u8 = 14;
@@ -55,7 +55,7 @@ impl Visit {
     }
 
     /// Takes a step, and returns what it was meant to do; `None` if it is impossible now, or if the page panics.
-    pub fn take(&mut self, step: &Step) -> Option<Action> {
+    pub fn take(&mut self, step: &Step) -> Option<Aim> {
         if self.has_panicked {
             return None;
         }
@@ -74,7 +74,7 @@ impl Visit {
         }
     }
 
-    fn take_and_check(&mut self, step: &Step) -> Option<Action> {
+    fn take_and_check(&mut self, step: &Step) -> Option<Aim> {
         let session_before = self.session.clone();
         let intent = self.session.take(step)?;
         let after = self.session.observe();
@@ -83,7 +83,7 @@ impl Visit {
         let is_loading_there = before.activity == Activity::Loading
             && self.searched_at == Some(before.place)
             && before.place.id == self.observation.place.id;
-        if intent.action == Action::Search || is_loading_there {
+        if intent.action == Aim::Search || is_loading_there {
             self.searched_at = Some(self.observation.place);
         }
         let is_new_tab = matches!(step.verb, Verb::Open | Verb::Embed);

@@ -7,6 +7,8 @@ use super::super::lecture::{make_link, press_until};
 use super::super::memory_storage::MemoryStorage;
 use super::*;
 use crate::activities::story::find_way_back;
+use crate::model::action::{Action, OpenAction, PageAction, SeekAction};
+use crate::model::input::Input;
 use crate::tools::lecture::playing;
 use crate::words::language::current::select_phrases;
 
@@ -32,28 +34,28 @@ pub(super) enum LectureAct {
 
 pub(super) fn perform(tab: &mut Tab, act: LectureAct) {
     match act {
-        LectureAct::List(address) => edit_lecture(tab, LectureMsg::Add(Item::of_address(address))),
-        LectureAct::Present(position) => edit_lecture(tab, LectureMsg::Present(position)),
+        LectureAct::List(address) => edit_lecture(tab, LectureAction::Add(Item::of_address(address))),
+        LectureAct::Present(position) => edit_lecture(tab, LectureAction::Present(position)),
         LectureAct::Receive => {
-            tell(tab, StorageMsg::Changed);
+            tell(tab, Input::StorageChanged);
             if !tab.model.lecture.items.is_empty() {
                 tab.click_link(&make_link(tab));
-                edit_lecture(tab, LectureMsg::Keep { presents: true });
+                edit_lecture(tab, LectureAction::Keep { presents: true });
             }
         }
-        LectureAct::Jump(position, direction) => edit_lecture(tab, LectureMsg::Jump(position, direction)),
+        LectureAct::Jump(position, direction) => edit_lecture(tab, LectureAction::Jump(position, direction)),
         LectureAct::Press(direction) => {
-            tab.send(Msg::Still(true));
-            tab.send(Msg::Page(direction));
+            tab.send(Input::ReducedMotion(true));
+            tab.send(Action::GoToStop(direction));
         }
         LectureAct::GoToEnd => {
             if tab.model.screen.present {
-                tab.send(Msg::Present);
+                tab.send(PageAction::Present);
             }
-            tab.send(Msg::Latest);
+            tab.send(SeekAction::Latest);
         }
         LectureAct::Wait => type_line(tab, "run 50ms"),
-        LectureAct::Finish => edit_lecture(tab, LectureMsg::Finish),
+        LectureAct::Finish => edit_lecture(tab, LectureAction::Finish),
     }
 }
 
@@ -165,23 +167,23 @@ impl RandomVisit {
     fn check_clicker(&mut self) {
         let mut tab = self.tabs[0].clone();
         tab.storage.quota.set(None);
-        tell(&mut tab, StorageMsg::Changed);
+        tell(&mut tab, Input::StorageChanged);
         let Some(first) = tab.model.lecture.items.first().cloned() else { return };
         let count = tab.model.lecture.items.len();
         match (self.below(4), first.run_name()) {
             (0, _) => perform(&mut tab, LectureAct::Receive),
             (1, _) => {
                 tab = Tab::open_with(&make_link(&tab), tab.storage.clone());
-                edit_lecture(&mut tab, LectureMsg::Keep { presents: true });
+                edit_lecture(&mut tab, LectureAction::Keep { presents: true });
             }
             (2, Some(name)) => {
                 tab = tab.open_beside();
-                tab.send(Msg::Runs(RunsMsg::Open(name.into())));
-                tab.send(Msg::Present);
+                tab.send(OpenAction::Saved(name.into()));
+                tab.send(PageAction::Present);
             }
             _ => perform(&mut tab, LectureAct::Present(0)),
         }
-        tab.send(Msg::Still(true));
+        tab.send(Input::ReducedMotion(true));
         let end = tab.model.lecture.items.len();
         let is_over = |tab: &Tab| tab.model.notice.as_ref().is_some_and(playing::is_about_end);
         // A received run can get another name, and its item is then listed after the earlier one.

@@ -27,11 +27,13 @@ impl RandomVisit {
         println!("tab {nth} in {:?} writes: {choice}", tab.model.runs.name);
         match (choice, tab.model.lecture.items.last().cloned()) {
             (0 | 1, _) => perform(tab, Act::Rename(tag)),
-            (2, _) if tab.model.runs.has(&tab.model.runs.name) => edit_lecture(tab, LectureMsg::AddOpenRun),
-            (3, Some(item)) => edit_lecture(tab, LectureMsg::Annotate(Item { note: tag, ..item })),
+            (2, _) if tab.model.runs.has(&tab.model.runs.name) => {
+                edit_lecture(tab, LectureAction::AddOpenRun)
+            }
+            (3, Some(item)) => edit_lecture(tab, LectureAction::Annotate(Item { note: tag, ..item })),
             (4, Some(_)) => {
-                edit_lecture(tab, LectureMsg::CopyPlan(45));
-                edit_lecture(tab, LectureMsg::Replace);
+                edit_lecture(tab, LectureAction::CopyPlan(45));
+                edit_lecture(tab, LectureAction::Replace);
             }
             _ => {
                 tab.click_link(["#scenario=crash", QUESTION][choice % 2]);
@@ -49,15 +51,15 @@ impl RandomVisit {
         let mut items = list_items(tab);
         match choice {
             0 => {
-                edit_lecture(tab, LectureMsg::UndoRemoval);
+                edit_lecture(tab, LectureAction::UndoRemoval);
                 // The plan's items leave again.
                 items.retain(|item| item.run_name().is_some());
             }
             1 => tab.reload(),
             2 => tab.go_back(),
-            3 => tab.send(Msg::Fork(BranchMsg::Redo)),
+            3 => tab.send(BranchAction::Redo),
             4 => perform(tab, Act::TakeBack("SET x tag0_".into())),
-            _ => tab.send(Msg::Fork(BranchMsg::Undo)),
+            _ => tab.send(BranchAction::Undo),
         }
         assert!(list_claimed_runs(tab).is_superset(&runs), "one of {runs:?} is lost");
         assert!(list_note_tags(tab).is_superset(&notes), "a note is lost");

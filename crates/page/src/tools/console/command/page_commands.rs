@@ -6,9 +6,9 @@ use std::rc::Rc;
 use crate::base::selection::Selection;
 use crate::commands::statements;
 use crate::model::Model;
-use crate::model::branches::BranchMsg;
+use crate::model::branches::BranchAction;
 use crate::model::console::line::LineContent;
-use crate::model::explain::ExplainMsg;
+use crate::model::explain::ExplainAction;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
@@ -51,8 +51,8 @@ fn execute(model: &mut Model, text: &str) -> Option<bool> {
         ("go", target) => return Some(run_go(&mut model.run, text, target)),
         ("why", subject) => return Some(run_why(model, text, subject)),
         ("isolate", server) => return isolate(model, text, server),
-        ("undo", "") => branches::change(model, BranchMsg::Undo),
-        ("redo", "") => branches::change(model, BranchMsg::Redo),
+        ("undo", "") => branches::change(model, BranchAction::Undo),
+        ("redo", "") => branches::change(model, BranchAction::Redo),
         ("play", "") if is_playing => {}
         ("pause" | "stop", "") if !is_playing => model.run.playback.pause(Pause::Chosen),
         ("play" | "pause" | "stop", "") => model.run.play_or_pause(),
@@ -98,12 +98,12 @@ fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
 fn run_why(model: &mut Model, text: &str, name: &str) -> bool {
     print_line(model, LineContent::Asked(text.into()));
     if name.is_empty() {
-        explain::update(model, ExplainMsg::Told);
+        explain::update(model, ExplainAction::Told);
         return true;
     }
     let subject =
         name.split_whitespace().find_map(|word| parse_selection(model, word)).and_then(explain::subject);
-    subject.into_iter().for_each(|subject| explain::update(model, ExplainMsg::Of(subject)));
+    subject.into_iter().for_each(|subject| explain::update(model, ExplainAction::Of(subject)));
     let is_answered =
         subject.is_some() && model.run.explanation.as_ref().map(|asked| asked.why.subject) == subject;
     if !is_answered {

@@ -1,11 +1,11 @@
 //! Palette items for exports, pictures and share links.
 
 use crate::export::Form;
-use crate::model::msg::Msg;
+use crate::model::action::{Action, DownloadAction};
 use crate::model::palette::items::Item;
 use crate::model::picture::Format;
-use crate::model::runs::RunsMsg;
-use crate::model::sharing::{LinkOption, ShareMsg};
+use crate::model::runs::RunsAction;
+use crate::model::sharing::{LinkOption, ShareAction};
 use crate::tools::picture::VIEWS;
 use crate::words::language::{phrase, translate};
 
@@ -16,13 +16,14 @@ pub fn all() -> Vec<Item> {
         (Form::ShiViz, phrase!("palette.export.shiviz").text()),
         (Form::Tla, phrase!("palette.export.tla").text()),
     ];
-    let exports =
-        exports.map(|(form, name)| Item::new("Files", name, form.file(), Msg::Runs(RunsMsg::Tell(form))));
+    let exports = exports.map(|(form, name)| {
+        Item::new("Files", name, form.file(), Action::Runs(RunsAction::ExportTrace(form)))
+    });
     let formats = [(Format::Svg, "SVG"), (Format::Png, "PNG")];
     let pictures = VIEWS.iter().flat_map(|(view, name)| {
         formats.map(|(format, word)| {
             let name = phrase!("palette.picture", format = word, name = translate(name)).to_string();
-            Item::new("Files", name, "", Msg::SavePicture(*view, format))
+            Item::new("Files", name, "", Action::Download(DownloadAction::Picture(*view, format)))
         })
     });
     let stories = [
@@ -30,9 +31,9 @@ pub fn all() -> Vec<Item> {
             "Files",
             phrase!("palette.film").text(),
             phrase!("palette.film.hint").text(),
-            Msg::Share(ShareMsg::Show),
+            Action::Share(ShareAction::Show),
         ),
-        Item::new("Files", phrase!("palette.handout").text(), "PDF", Msg::Share(ShareMsg::Show)),
+        Item::new("Files", phrase!("palette.handout").text(), "PDF", Action::Share(ShareAction::Show)),
     ];
     exports.into_iter().chain(pictures).chain(stories).chain(share_link_items()).collect()
 }
@@ -50,7 +51,7 @@ fn share_link_items() -> [Item; 4] {
             "Files",
             phrase!("palette.share", how = how).to_string(),
             "",
-            Msg::Share(ShareMsg::ShowWith(choice)),
+            Action::Share(ShareAction::ShowWith(choice)),
         )
     };
     ways.map(share)

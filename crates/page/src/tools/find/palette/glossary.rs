@@ -1,10 +1,9 @@
 //! Palette items that explain a word of the course's glossary.
 
 use crate::model::Model;
+use crate::model::action::{Action, PageAction};
 use crate::model::lesson::LoadState;
-use crate::model::msg::Msg;
 use crate::model::palette::items::Item;
-use crate::model::stage::StageMsg;
 use crate::words::language::phrase;
 
 /// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has
@@ -13,10 +12,10 @@ pub(super) fn all(model: &Model) -> Vec<Item> {
     let LoadState::Here(glossary) = &model.lesson.glossary else { return Vec::new() };
     let item = |(title, html): &(String, String)| {
         let (name, text) = (phrase!("palette.glossary", word = title.clone()).to_string(), plain_text(html));
-        let define = StageMsg::Define(
+        let define = Action::Page(PageAction::Define(
             phrase!("palette.definition", word = title.clone(), text = text.clone()).to_string(),
-        );
-        Item::new("Help", name, text, Msg::Stage(define))
+        ));
+        Item::new("Help", name, text, define)
     };
     glossary.values().map(item).collect()
 }

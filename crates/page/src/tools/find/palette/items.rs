@@ -4,17 +4,16 @@ use crate::activities::lesson::sync::refuses_any;
 use crate::base::paper_rules;
 use crate::base::selection::Selection;
 use crate::model::Model;
+use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::editing::Edit;
-use crate::model::keys::{ACTIONS, Action, Group, label};
-use crate::model::msg::Msg;
-use crate::model::palette::PaletteMsg;
+use crate::model::keys::{ACTIONS, Group, NamedAction, label};
+use crate::model::layout::Tool;
+use crate::model::palette::PaletteAction;
 use crate::model::panes::Pane;
-use crate::model::runs::RunsMsg;
 use crate::model::screen::LanguageChoice;
 use crate::model::screen::{Preferences, Theme};
-use crate::model::search::SearchMsg;
+use crate::model::search::SearchAction;
 use crate::model::search::worker::protected_invariant;
-use crate::model::stage::StageMsg;
 use crate::model::time::playback::SPEEDS;
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
@@ -52,28 +51,37 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(files::all());
     items.extend(runs(model));
     items.extend(rule_order::list_all().flat_map(|rule| rule_items(cluster, rule)));
-    items.push(Item::new("Help", phrase!("palette.help").text(), "", Msg::Edit(Edit::Hear("help".into()))));
+    items.push(Item::new(
+        "Help",
+        phrase!("palette.help").text(),
+        "",
+        Action::Command(Command::Hear("help".into())),
+    ));
     items.extend(templates());
     items.extend(help());
     items.extend(glossary::all(model));
     items.retain(|item| match &item.does {
-        Msg::Say(statement) => !refuses_any(model, std::slice::from_ref(statement)),
-        Msg::Remedy(statements) => !refuses_any(model, statements),
+        Action::Command(Command::Say(statement)) => !refuses_any(model, std::slice::from_ref(statement)),
+        Action::Command(Command::Remedy(statements)) => !refuses_any(model, statements),
         _ => true,
     });
     items
 }
 
-fn action_item(action: &Action) -> Item {
+fn action_item(action: &NamedAction) -> Item {
     let keys = action.keys.iter().map(|chord| label(chord)).collect();
-    let hint = if action.msg == Msg::Toggle(Pane::History) { phrase!("history.hint").text() } else { "" };
+    let hint = if action.msg == Action::Tool(ToolAction::Toggle(Pane::History)) {
+        phrase!("history.hint").text()
+    } else {
+        ""
+    };
     Item { keys, ..Item::new(action.group.title(), translate(action.name), hint, action.msg.clone()) }
 }
 
 /// Returns the "Go to…" items, which start a query for the user to finish.
 fn go_to_prompts() -> Vec<Item> {
     let prompt = |name: &str, hint: &str, typed: &str| {
-        Item::new("Time", name, hint, Msg::Palette(PaletteMsg::Query(typed.into())))
+        Item::new("Time", name, hint, Action::Palette(PaletteAction::Query(typed.into())))
     };
     vec![
         prompt(phrase!("palette.go.moment").text(), "1.862 s, 450 ms", "time "),
@@ -94,13 +102,15 @@ fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
         "Server",
         phrase!("palette.select", who = who.clone()).to_string(),
         "",
-        Msg::Select(Some(Selection::Server(id))),
+        Action::Select(Some(Selection::Server(id))),
     );
     let item = |action: ListedAction| {
         let (name, hint) = (action_name(&action, id, &who), action.statements[0].to_string());
         match <[Statement; 1]>::try_from(action.statements) {
-            Ok([statement]) => Item::new("Server", name, hint, Msg::Say(statement)),
-            Err(statements) => Item::new("Server", name, hint + " …", Msg::Remedy(statements)),
+            Ok([statement]) => Item::new("Server", name, hint, Action::Command(Command::Say(statement))),
+            Err(statements) => {
+                Item::new("Server", name, hint + " …", Action::Command(Command::Remedy(statements)))
+            }
         }
     };
     let actions = action_list::of_server(cluster, id).into_iter().filter(|action| action.is_enabled);
@@ -139,7 +149,7 @@ fn speeds() -> Vec<Item> {
         } else {
             phrase!("palette.slowed", n = u64::from(*times))
         };
-        Item::new("Time", name.to_string(), "", Msg::Speed(stop))
+        Item::new("Time", name.to_string(), "", Action::Time(TimeAction::Speed(stop)))
     };
     SPEEDS.iter().enumerate().map(speed).collect()
 }
@@ -149,29 +159,38 @@ fn words_item(model: &Model) -> Item {
         true => phrase!("palette.everyday"),
         false => phrase!("palette.paper"),
     };
-    Item::new("Screen", name.text(), "", Msg::Stage(StageMsg::SwitchWords))
+    Item::new("Screen", name.text(), "", Action::Page(PageAction::SwitchWords))
 }
 
 fn languages(model: &Model) -> impl Iterator<Item = Item> {
     model.screen.languages.iter().map(|LanguageChoice { code, name, other_names }| {
         let name = phrase!("palette.language", name = name.clone()).to_string();
-        Item::new("Screen", name, other_names, Msg::Stage(StageMsg::ChooseLanguage(code.clone())))
+        Item::new("Screen", name, other_names, Action::Page(PageAction::ChooseLanguage(code.clone())))
     })
 }
 
 /// Returns the items that open the stage's dialogs; none in a lesson.
 fn what_if_items(model: &Model) -> impl Iterator<Item = Item> {
     let items = [
-        (phrase!("network.title"), phrase!("palette.network.hint"), StageMsg::ShowNetwork),
-        (phrase!("editor.title"), phrase!("palette.editor.hint"), StageMsg::EditLogs),
+        (
+            phrase!("network.title"),
+            phrase!("palette.network.hint"),
+            Action::Tool(ToolAction::Open(Tool::Settings)),
+        ),
+        (phrase!("editor.title"), phrase!("palette.editor.hint"), Action::Tool(ToolAction::EditLogs)),
     ];
     let items = items.into_iter().filter(|_| model.lesson.link.is_none() && !model.screen.embedded);
-    items.map(|(name, hint, msg)| Item::new("Settings", name.text(), hint.text(), Msg::Stage(msg)))
+    items.map(|(name, hint, msg)| Item::new("Settings", name.text(), hint.text(), msg))
 }
 
 fn themes(model: &Model) -> Vec<Item> {
     let theme = |(theme, name): (Theme, Phrase)| {
-        Item::new("Screen", name.text(), "", Msg::Look(Preferences { theme, ..model.screen.look }))
+        Item::new(
+            "Screen",
+            name.text(),
+            "",
+            Action::Page(PageAction::SetPreferences(Preferences { theme, ..model.screen.look })),
+        )
     };
     [
         (Theme::Light, phrase!("palette.light")),
@@ -189,7 +208,7 @@ fn runs(model: &Model) -> Vec<Item> {
     // the situation before a saved run that was made from it.
     let item = |name: &String| {
         let text = phrase!("palette.open_run", name = name.clone()).to_string();
-        Item::new("Runs", text, "", Msg::Runs(RunsMsg::Open(name.clone())))
+        Item::new("Runs", text, "", Action::Open(OpenAction::Saved(name.clone())))
     };
     others.map(item).collect()
 }
@@ -212,19 +231,19 @@ fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
                 "Rules",
                 phrase!("palette.break", name = name).to_string(),
                 text,
-                Msg::Say(Statement::Break(vec![rule])),
+                Action::Command(Command::Say(Statement::Break(vec![rule]))),
             ),
             false => Item::new(
                 "Rules",
                 phrase!("palette.mend", name = name).to_string(),
                 text,
-                Msg::Say(Statement::Mend(vec![rule])),
+                Action::Command(Command::Say(Statement::Mend(vec![rule]))),
             ),
         });
     }
     if protected_invariant(rule).is_some() {
         let find = phrase!("palette.find", name = name).to_string();
-        items.push(Item::new("Rules", find, text, Msg::Search(SearchMsg::Begin(rule))));
+        items.push(Item::new("Rules", find, text, Action::Search(SearchAction::Begin(rule))));
     }
     items
 }
@@ -238,7 +257,7 @@ fn settings() -> Vec<Item> {
             for value in offers {
                 let text = format!("set {}={value}", info.name);
                 let hint = starting_points::with_technical_names(&text, info.describe());
-                items.push(Item::new("Settings", text.clone(), hint, Msg::Edit(Edit::Hear(text))));
+                items.push(Item::new("Settings", text.clone(), hint, Action::Command(Command::Hear(text))));
             }
         } else {
             let text = format!("set {}=", info.name);
@@ -246,7 +265,7 @@ fn settings() -> Vec<Item> {
                 "Settings",
                 format!("{text}…"),
                 info.describe(),
-                Msg::Edit(Edit::Draft(text)),
+                Action::Edit(Edit::Draft(text)),
             ));
         }
     }
@@ -258,7 +277,7 @@ fn templates() -> Vec<Item> {
     let statements = STATEMENTS.iter().map(|info| (info.name, info.usage, info.describe()));
     let commands = USAGES.iter().map(|usage| (usage.name, usage.usage, TableText::Summary(usage).text()));
     let draft = |(name, usage, summary): (&str, &str, &str)| {
-        Item::new("Command", usage, summary, Msg::Edit(Edit::Draft(format!("{name} "))))
+        Item::new("Command", usage, summary, Action::Edit(Edit::Draft(format!("{name} "))))
     };
     statements.chain(commands).map(draft).collect()
 }
@@ -272,7 +291,7 @@ fn help() -> Vec<Item> {
             "Help",
             phrase!("palette.help.topic", topic = topic).to_string(),
             "",
-            Msg::Edit(Edit::Hear(format!("help {topic}"))),
+            Action::Command(Command::Hear(format!("help {topic}"))),
         )
     };
     topics.map(item).collect()

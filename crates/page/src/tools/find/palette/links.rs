@@ -2,7 +2,7 @@
 
 use crate::base::selection::Selection;
 use crate::facts::seated_servers;
-use crate::model::msg::Msg;
+use crate::model::action::{Action, Command};
 use crate::model::palette::items::Item;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
@@ -20,12 +20,12 @@ fn link_items(cluster: &Cluster, from: ServerId, to: ServerId) -> Vec<Item> {
     let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
     let ends = |both| Ends { from: from.into(), to: to.into(), both };
     let item = |name: Phrase, statement: Statement| {
-        Item::new("Links", name.to_string(), statement.to_string(), Msg::Say(statement))
+        Item::new("Links", name.to_string(), statement.to_string(), Action::Command(Command::Say(statement)))
     };
     let (both_ways, one_way) = (format!("{from} – {to}"), format!("{from} → {to}"));
     let mut items = Vec::new();
     if from < to {
-        let select = Msg::Select(Some(Selection::Link(ends(true))));
+        let select = Action::Select(Some(Selection::Link(ends(true))));
         items.push(Item::new(
             "Links",
             phrase!("palette.select_link", link = both_ways.clone()).to_string(),

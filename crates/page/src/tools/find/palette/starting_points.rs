@@ -4,20 +4,18 @@ use crate::base::paper_rules::VARIABLES;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
 use crate::model::Model;
-use crate::model::branches::BranchMsg;
-use crate::model::compare_runs::CompareMsg;
-use crate::model::decide::PracticeMsg;
+use crate::model::action::{Action, Command, OpenAction, PageAction};
+use crate::model::branches::BranchAction;
+use crate::model::compare_runs::CompareAction;
+use crate::model::decide::PracticeAction;
 use crate::model::figure_2::find_shelf;
 use crate::model::layout::Shelf;
-use crate::model::lesson::LessonMsg;
+use crate::model::lesson::LessonAction;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::data::IndexEntry;
 use crate::model::lesson::link::Link;
-use crate::model::msg::Msg;
 use crate::model::palette::items::Item;
-use crate::model::puzzles::PuzzleMsg;
-use crate::model::runs::RunsMsg;
-use crate::model::stage::StageMsg;
+use crate::model::puzzles::PuzzleAction;
 use crate::run::plan::{CLUSTER_SIZES, Plan};
 use crate::run::presets::PRESETS;
 use crate::sim::statement::Statement;
@@ -55,23 +53,23 @@ pub fn all(model: &Model) -> Vec<Item> {
             "Lessons",
             phrase!("figure_2.title").text(),
             phrase!("figure_2.hint").text(),
-            Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))),
+            Action::Page(PageAction::OpenLibrary(Shelf::Figure2(None))),
         )])
         .chain(VARIABLES.map(|(name, row, _)| {
-            let open = Msg::Stage(StageMsg::OpenLibrary(find_shelf(row)));
+            let open = Action::Page(PageAction::OpenLibrary(find_shelf(row)));
             Item::new("Lessons", phrase!("figure_2.variable", name = name).to_string(), "", open)
         }))
         .chain([Item::new(
             "Lessons",
             phrase!("palette.decide").text(),
             phrase!("palette.decide.hint").text(),
-            Msg::Stage(StageMsg::Practice(PracticeMsg::Start(None))),
+            Action::Practice(PracticeAction::Start(None)),
         )])
         .chain([Item::new(
             "Lessons",
             phrase!("palette.puzzles").text(),
             phrase!("palette.puzzles.hint").text(),
-            Msg::Puzzle(PuzzleMsg::Show),
+            Action::Puzzle(PuzzleAction::Show),
         )])
         .chain(teaching())
         .chain(sizes())
@@ -83,7 +81,7 @@ pub fn all(model: &Model) -> Vec<Item> {
 fn lessons(model: &Model) -> Vec<Item> {
     let LoadState::Here(index) = &model.lesson.index else { return Vec::new() };
     let item = |name: Phrase, link: Link| {
-        Item::new("Lessons", name.to_string(), "", Msg::Learn(LessonMsg::Open(link)))
+        Item::new("Lessons", name.to_string(), "", Action::Lesson(LessonAction::Open(link)))
     };
     let lesson = |it: &IndexEntry| {
         let name = phrase!("palette.lesson", title = it.title.clone());
@@ -96,24 +94,24 @@ fn lessons(model: &Model) -> Vec<Item> {
 }
 
 fn teaching() -> [Item; 2] {
-    let item = |name: Phrase, hint, msg| Item::new("Lessons", name.text(), hint, Msg::Stage(msg));
+    let item = |name: Phrase, hint, msg| Item::new("Lessons", name.text(), hint, msg);
     [
         item(
             phrase!("palette.lecture"),
             phrase!("palette.lecture.hint").text(),
-            StageMsg::OpenLibrary(Shelf::Runs),
+            Action::Page(PageAction::OpenLibrary(Shelf::Runs)),
         ),
-        item(phrase!("homework.set"), "", StageMsg::SetHomework),
+        item(phrase!("homework.set"), "", Action::Page(PageAction::SetHomework)),
     ]
 }
 
-fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
-    Msg::Runs(RunsMsg::Begin { name: name.map(String::from), script, play })
+fn start_run_message(name: Option<&str>, script: String, play: bool) -> Action {
+    Action::Open(OpenAction::Begin { name: name.map(String::from), script, play })
 }
 
 fn scenarios() -> impl Iterator<Item = Item> {
     SCENARIOS.iter().map(|scenario| {
-        let msg = Msg::Runs(RunsMsg::Scenario(scenario.id));
+        let msg = Action::Open(OpenAction::Scenario(scenario.id));
         let name = phrase!("palette.scenario", title = scenario_text(scenario.title).to_string());
         Item::new(
             "Runs",
@@ -143,7 +141,12 @@ fn sizes() -> impl Iterator<Item = Item> {
 fn presets() -> impl Iterator<Item = Item> {
     PRESETS.iter().map(|preset| {
         let name = phrase!("palette.preset", name = translate(preset.name)).to_string();
-        Item::new("Settings", name, preset.describe(), Msg::Say(Statement::Set(preset.settings())))
+        Item::new(
+            "Settings",
+            name,
+            preset.describe(),
+            Action::Command(Command::Say(Statement::Set(preset.settings()))),
+        )
     })
 }
 
@@ -156,13 +159,13 @@ fn branches(model: &Model) -> Vec<Item> {
                 "Runs",
                 phrase!("palette.branch", name = name).to_string(),
                 "",
-                Msg::Fork(BranchMsg::Open(id)),
+                Action::Branch(BranchAction::Open(id)),
             ),
             Item::new(
                 "Runs",
                 phrase!("palette.branch.compare", name = name).to_string(),
                 "",
-                Msg::Beside(CompareMsg::Branch(id)),
+                Action::Compare(CompareAction::Branch(id)),
             ),
         ]
     };

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use super::super::observation::{Activity, Branch};
-use super::super::step::{Action, Step, Verb};
+use super::super::step::{Aim, Step, Verb};
 use super::{Change, Violation, require};
 use crate::sim::statement::Statement;
 
@@ -33,7 +33,7 @@ pub fn check_fork(change: &Change) -> Result<(), Violation> {
     let has_caption = change.intent.statements.iter().any(|it| matches!(it, Statement::Note(_)));
     // Real servers may take the first lines of a paste, before a later one forks.
     let is_partly_sent = change.before.activity == Activity::Live && change.intent.statements.len() > 1;
-    let may_fork = change.intent.action == Action::Command && !has_caption && !is_partly_sent;
+    let may_fork = change.intent.action == Aim::Command && !has_caption && !is_partly_sent;
     let Some((before, after)) = change.settled_runs().filter(|_| may_fork) else { return Ok(()) };
     let way = if after.branch.queue.is_empty() { "a command" } else { "a waiting command" };
     let way = if change.before.job.is_some() { format!("{way} during a job") } else { way.into() };
@@ -49,7 +49,7 @@ pub fn check_fork(change: &Change) -> Result<(), Violation> {
 
 /// One Undo takes a command back, and one Redo brings it back.
 pub fn check_undo(change: &Change) -> Result<(), Violation> {
-    let is_undoable = change.intent.action == Action::Command && change.before.activity != Activity::Live;
+    let is_undoable = change.intent.action == Aim::Command && change.before.activity != Activity::Live;
     let Some((before, after)) = change.settled_runs().filter(|_| is_undoable) else { return Ok(()) };
     if before.branch.recording == after.branch.recording && before.branch.queue == after.branch.queue {
         return Ok(());

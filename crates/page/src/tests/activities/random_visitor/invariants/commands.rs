@@ -3,7 +3,7 @@
 use super::super::observation::{Activity, Refuser, Run};
 use super::super::permissions::{find_prohibition, is_ruled_out_by_task};
 use super::super::session::Session;
-use super::super::step::{Action, Step, Verb, first_word, spell};
+use super::super::step::{Aim, Step, Verb, first_word, spell};
 use super::{Change, Violation, require};
 use crate::recording::link::locks::Lock;
 
@@ -16,7 +16,7 @@ fn find_any_prohibition(change: &Change) -> Option<String> {
 /// No lock, task or activity refuses an enabled control, or a command that it should allow.
 pub fn check_offer(change: &Change) -> Result<(), Violation> {
     // The button that runs corrected lines sends what the visitor has written.
-    let is_offered = change.step.verb.is_offered() && change.intent.action != Action::Edit;
+    let is_offered = change.step.verb.is_offered() && change.intent.action != Aim::Edit;
     if let Some(prohibition) = find_any_prohibition(change) {
         let summary = format!("{} offers what {prohibition} forbids", change.path());
         return require(!is_offered, summary, || change.step.to_string());
@@ -24,8 +24,8 @@ pub fn check_offer(change: &Change) -> Result<(), Violation> {
     let Some((refuser, text)) = change.find_new_refusal() else { return Ok(()) };
     let is_for_task = change.intent.statements.iter().any(|it| is_ruled_out_by_task(change.before, it));
     let is_wrong = match refuser {
-        Refuser::Lock => is_offered || change.intent.action == Action::Command,
-        Refuser::Task => is_offered || change.intent.action == Action::Command && !is_for_task,
+        Refuser::Lock => is_offered || change.intent.action == Aim::Command,
+        Refuser::Task => is_offered || change.intent.action == Aim::Command && !is_for_task,
         Refuser::Activity => is_offered,
         Refuser::Other => false,
     };
@@ -34,13 +34,13 @@ pub fn check_offer(change: &Change) -> Result<(), Violation> {
 
 /// A refusal says why, and changes neither the recording nor the queue.
 pub fn check_refusal(change: &Change) -> Result<(), Violation> {
-    let must_be_refused = change.intent.action == Action::Mistake || find_any_prohibition(change).is_some();
+    let must_be_refused = change.intent.action == Aim::Mistake || find_any_prohibition(change).is_some();
     // The same refusal as before isn't new.
     let says_why = change.after.statuses.iter().any(|status| status.refuser.is_some());
     require(says_why || !must_be_refused, format!("{} is refused without a reason", change.path()), || {
         change.show_both()
     })?;
-    let is_command = matches!(change.intent.action, Action::Command | Action::Mistake);
+    let is_command = matches!(change.intent.action, Aim::Command | Aim::Mistake);
     let Some((before, after)) =
         change.settled_runs().filter(|_| is_command && change.find_new_refusal().is_some())
     else {
@@ -81,7 +81,7 @@ pub fn check_accepted_command(change: &Change) -> Result<(), Violation> {
 
 /// A command leaves the queue only to be recorded, at the visitor's wish, or with a report.
 pub fn check_waiting_commands(change: &Change) -> Result<(), Violation> {
-    let is_wanted = matches!(change.intent.action, Action::Queue | Action::Undo | Action::Redo);
+    let is_wanted = matches!(change.intent.action, Aim::Queue | Aim::Undo | Aim::Redo);
     let Some((before, after)) = change.runs().filter(|(before, after)| before.branch_id == after.branch_id)
     else {
         return Ok(());
@@ -106,7 +106,7 @@ pub fn check_press_against_line(change: &Change) -> Result<(), Violation> {
     let before = change.before;
     let is_managed =
         matches!(before.activity, Activity::FreePlay | Activity::Story) && !before.runs_lines_exactly;
-    let is_press = change.intent.action == Action::Command && !change.step.verb.is_typed();
+    let is_press = change.intent.action == Aim::Command && !change.step.verb.is_typed();
     if !is_press || !is_managed || before.locks.has(Lock::Console) || find_any_prohibition(change).is_some() {
         return Ok(());
     }

@@ -2,7 +2,7 @@
 
 use super::super::observation::{Activity, Observation, Surface};
 use super::super::session::Session;
-use super::super::step::{Action, Step, Verb, spell};
+use super::super::step::{Aim, Step, Verb, spell};
 use super::{Change, Violation, require};
 use crate::recording::link::locks::Lock;
 
@@ -10,7 +10,7 @@ use crate::recording::link::locks::Lock;
 pub fn check_locks(change: &Change) -> Result<(), Violation> {
     let (before, after) = (change.before, change.after);
     // An embed remembers nothing over a reload.
-    let has_forgotten = before.surface == Surface::Embed && change.intent.action == Action::Reload;
+    let has_forgotten = before.surface == Surface::Embed && change.intent.action == Aim::Reload;
     let has_kept_all = Lock::ALL.into_iter().all(|lock| !before.locks.has(lock) || after.locks.has(lock));
     require(has_kept_all || has_forgotten, format!("{} ends a lock", change.path()), || change.show_both())?;
     let Some((old, new)) =
@@ -32,7 +32,7 @@ pub fn check_locks(change: &Change) -> Result<(), Violation> {
 /// Under the lock `settings`, no other run opens. Links, the browser's history and the course still lead elsewhere.
 pub fn check_fixed_run(change: &Change) -> Result<(), Violation> {
     let (before, after) = (change.before, change.after);
-    let opens = matches!(change.intent.action, Action::Open | Action::Reply);
+    let opens = matches!(change.intent.action, Aim::Open | Aim::Reply);
     let is_free_run = matches!(after.activity, Activity::FreePlay | Activity::Script | Activity::Story);
     let Some((old, new)) = before.run.as_ref().zip(after.run.as_ref()) else { return Ok(()) };
     let has_same_setup = old.branch.recording.setup == new.branch.recording.setup;
@@ -71,7 +71,7 @@ fn require_restored(expected: &Session, found: &Session, way: &str) -> Result<()
 pub fn check_back(change: &Change) -> Result<(), Violation> {
     let (before, after) = (change.before, change.after);
     let has_moved =
-        matches!(change.intent.action, Action::Open | Action::Link) && after.place.id != before.place.id;
+        matches!(change.intent.action, Aim::Open | Aim::Link) && after.place.id != before.place.id;
     // A lecture brings the presenter view with it.
     let is_plain = !before.is_in_lecture && !after.is_in_lecture && before.surface == after.surface;
     if !has_moved || !is_plain || after.is_covered || !is_restorable(before) {
@@ -84,7 +84,7 @@ pub fn check_back(change: &Change) -> Result<(), Violation> {
 
 /// A reload restores the open place.
 pub fn check_reload(change: &Change) -> Result<(), Violation> {
-    if change.intent.action != Action::Reload
+    if change.intent.action != Aim::Reload
         || !is_restorable(change.before)
         || change.before.has_unsaved_work
         // `check_locks` reports that.
@@ -104,7 +104,7 @@ pub fn check_own_run(change: &Change) -> Result<(), Violation> {
     };
     let is_still_open =
         change.runs().is_some_and(|(_, new)| new.branch.recording.setup == old.branch.recording.setup);
-    let is_wanted = matches!(change.intent.action, Action::Undo | Action::Redo);
+    let is_wanted = matches!(change.intent.action, Aim::Undo | Aim::Redo);
     if is_still_open
         || is_wanted
         || old.branch.transcript.is_empty()

@@ -2,7 +2,7 @@
 
 use super::super::observation::Activity;
 use super::super::replies::Reply;
-use super::super::step::Action;
+use super::super::step::Aim;
 use super::{Change, Violation, require};
 
 /// Returns whether the visitor waits for this reply at the open place.
@@ -34,8 +34,7 @@ pub fn check_reply(change: &Change) -> Result<(), Violation> {
 /// Text in the field goes only when it is sent, edited or replaced by an offer. It belongs to its place.
 pub fn check_field(change: &Change) -> Result<(), Violation> {
     let (before, after) = (change.before, change.after);
-    let may_change =
-        change.step.verb.is_typed() || matches!(change.intent.action, Action::Edit | Action::Reload);
+    let may_change = change.step.verb.is_typed() || matches!(change.intent.action, Aim::Edit | Aim::Reload);
     let is_kept = before.field.is_empty() || before.field == after.field || before.place.id != after.place.id;
     require(is_kept || may_change, format!("{} empties the field", change.path()), || change.show_both())
 }

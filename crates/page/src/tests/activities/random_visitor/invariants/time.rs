@@ -1,7 +1,7 @@
 //! Invariants 7, 10 and 14: the playhead shows what the recording gives, and moves only while the run plays.
 
 use super::super::observation::{Activity, Observation};
-use super::super::step::{Action, Step, Verb};
+use super::super::step::{Aim, Step, Verb};
 use super::{Change, Violation, require};
 use crate::recording::Frame;
 use crate::story::audit;
@@ -42,7 +42,7 @@ pub fn check_replay(change: &Change) -> Result<(), Violation> {
 /// After *Pause*, frames don't move time.
 pub fn check_pause(change: &Change) -> Result<(), Violation> {
     let before = change.before;
-    if change.intent.action != Action::PlayOrPause
+    if change.intent.action != Aim::PlayOrPause
         || !before.is_playing
         || before.is_covered
         || before.run.is_none()
@@ -61,7 +61,7 @@ pub fn check_pause(change: &Change) -> Result<(), Violation> {
 /// While the run is paused, and no job is under way, frames don't move time.
 pub fn check_paused_frames(change: &Change) -> Result<(), Violation> {
     let before = change.before;
-    let is_paused = change.intent.action == Action::Wait && !before.is_playing && before.job.is_none();
+    let is_paused = change.intent.action == Aim::Wait && !before.is_playing && before.job.is_none();
     let summary = format!("time moves while {:?} is paused", before.activity);
     require(!is_paused || before.now == change.after.now, summary, || change.show_both())
 }

@@ -1,0 +1,378 @@
+//! What the visitor can ask for. Buttons, menus, the palette, shortcuts and notices all hold these values.
+
+use crate::base::direction::Direction;
+use crate::base::selection::Selection;
+use crate::model::branches::BranchAction;
+use crate::model::compare_runs::{CompareAction, WhatIfAction};
+use crate::model::decide::PracticeAction;
+use crate::model::demo::DemoAction;
+use crate::model::editing::Edit;
+use crate::model::event_list::EventListAction;
+use crate::model::explain::ExplainAction;
+use crate::model::inside::InsideAction;
+use crate::model::layout::{Section, Shelf, Tool};
+use crate::model::lecture::LectureAction;
+use crate::model::lesson::{LessonAction, MarksAction};
+use crate::model::live::LiveAction;
+use crate::model::log_editor::LogEditorAction;
+use crate::model::msg::Msg;
+use crate::model::palette::PaletteAction;
+use crate::model::panes::Pane;
+use crate::model::picture::{Format, View};
+use crate::model::place::SeekTarget;
+use crate::model::puzzles::PuzzleAction;
+use crate::model::runs::RunsAction;
+use crate::model::screen::{Dialog, Preferences, TextSize};
+use crate::model::script_runner::ScriptAction;
+use crate::model::search::SearchAction;
+use crate::model::sharing::ShareAction;
+use crate::raft::rules::Rule;
+use crate::raft::{ServerId, Time};
+use crate::sim::statement::Statement;
+use crate::story;
+
+/// The visitor's intent, which may be refused.
+///
+/// Actions that are allowed under the same conditions share a group. So a new variant in the right group needs no rule of
+/// its own.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    Command(Command),
+    Queue(QueueAction),
+    Seek(SeekAction),
+    Time(TimeAction),
+    /// *Next* or *Back*: moves by one step of a lesson, or else to a caption or a turning point.
+    GoToStop(Direction),
+    Story(StoryAction),
+    Branch(BranchAction),
+    History(HistoryAction),
+    /// Sets or clears the selection.
+    Select(Option<Selection>),
+    Ring(RingAction),
+    Edit(Edit),
+    Field(FieldAction),
+    Tool(ToolAction),
+    Events(EventListAction),
+    Explain(ExplainAction),
+    Inside(InsideAction),
+    LogEditor(LogEditorAction),
+    Compare(CompareAction),
+    WhatIf(Box<WhatIfAction>),
+    Demo(DemoAction),
+    Script(ScriptAction),
+    Live(LiveAction),
+    Download(DownloadAction),
+    Open(OpenAction),
+    Leave(LeaveAction),
+    Runs(RunsAction),
+    Share(ShareAction),
+    Search(SearchAction),
+    Lecture(Box<LectureAction>),
+    Marks(MarksAction),
+    Lesson(LessonAction),
+    Puzzle(PuzzleAction),
+    Practice(PracticeAction),
+    Palette(PaletteAction),
+    /// Opens a dialog.
+    Show(Dialog),
+    /// Closes the dialog, or else clears the selection.
+    Escape,
+    Page(PageAction),
+}
+
+/// Lets a member of each group stand for its [`Action`] and its [`Msg`].
+macro_rules! convert_groups {
+    ($($variant:ident($group:ty)),* $(,)?) => {$(
+        impl From<$group> for Action {
+            fn from(action: $group) -> Action {
+                Action::$variant(action.into())
+            }
+        }
+
+        impl From<$group> for Msg {
+            fn from(action: $group) -> Msg {
+                Msg::Action(action.into())
+            }
+        }
+    )*};
+}
+
+convert_groups! {
+    Command(Command), Queue(QueueAction), Seek(SeekAction), Time(TimeAction), Story(StoryAction), Branch(BranchAction),
+    History(HistoryAction), Ring(RingAction), Edit(Edit), Field(FieldAction), Tool(ToolAction), Events(EventListAction),
+    Explain(ExplainAction), Inside(InsideAction), LogEditor(LogEditorAction), Compare(CompareAction), WhatIf(WhatIfAction),
+    Demo(DemoAction), Script(ScriptAction), Live(LiveAction), Download(DownloadAction), Open(OpenAction),
+    Leave(LeaveAction), Runs(RunsAction), Share(ShareAction), Search(SearchAction), Lecture(LectureAction),
+    Marks(MarksAction), Lesson(LessonAction), Puzzle(PuzzleAction), Practice(PracticeAction), Palette(PaletteAction),
+    Page(PageAction),
+}
+
+/// A way to run statements or lines.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Command {
+    /// Runs a statement from a button or gesture.
+    Say(Statement),
+    /// Applies an action to the selection or the cluster.
+    Do(UserAction),
+    /// Runs a suggested line as if it had been typed.
+    Try(String),
+    /// One of the three buttons under the ring was pressed.
+    Act(story::Action),
+    /// Runs the statements that fix a problem, and resumes playback.
+    Remedy(Vec<Statement>),
+    /// Runs a line and opens the console to show the result.
+    Hear(String),
+    /// Runs the input exactly as it is written, or accepts the selected suggestion.
+    Enter,
+    /// Runs several lines in order.
+    Paste(String),
+    /// Runs the line in the field.
+    Submit,
+    /// Runs the commands of a button, one on each line.
+    Run(String),
+    /// Adds the next server.
+    AddServer,
+    /// Runs the lines that are offered in place of a refused paste.
+    RunRest,
+}
+
+/// The kinds of items that a shortcut can cycle through.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SelectableKind {
+    /// The links of the selected server.
+    Link,
+    /// The messages in flight.
+    Message,
+}
+
+/// An action on the cluster or on the selected server, link or message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum UserAction {
+    /// Crashes the server, or restarts it.
+    CrashOrStart,
+    /// Fires the server's timer: the heartbeat timer of a leader, or else the election timer.
+    TimeOut,
+    /// Cuts the server off from the other servers.
+    Isolate,
+    /// Heals all links.
+    Heal,
+    PauseOrResume,
+    /// Toggles the server's clock between half and normal speed.
+    SlowClock,
+    /// Compacts the server's log.
+    Snapshot,
+    /// Transfers leadership to the server.
+    MakeLeader,
+    /// Promotes a learner or demotes a voter.
+    Promote,
+    /// Removes the server from the cluster.
+    Remove,
+    /// Cycles a link through its cut directions, or duplicates a message.
+    CutOrCopy,
+    /// Holds or releases the message.
+    Hold,
+    /// Doubles the message's travel time.
+    Delay,
+    /// Delivers the message now.
+    Deliver,
+    /// Discards the message.
+    Drop,
+    AddServer,
+    /// A client sets x to the next number.
+    SetX,
+}
+
+/// An action on the commands that wait for their turn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QueueAction {
+    /// Takes the command with this id out of the queue.
+    Cancel(usize),
+    /// Runs the waiting command with this id without waiting any longer.
+    SendNow(usize),
+    /// Sends further commands to this leader.
+    Target(ServerId),
+}
+
+/// A move to another moment of the run.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum SeekAction {
+    /// Steps forward or back by one event.
+    Step(Direction),
+    GoToTurningPoint(Direction),
+    Start,
+    /// Seeks to the latest time reached.
+    Latest,
+    ToTime(Time),
+    /// Seeks to a named position, such as a term.
+    GoTo(SeekTarget),
+    /// Seeks to just before the first invariant violation.
+    BeforeViolation,
+}
+
+/// A change of whether and how fast time passes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeAction {
+    PlayOrPause,
+    Slower,
+    Faster,
+    /// Selects a speed by its index.
+    Speed(usize),
+    /// Lets time pass until the visitor's requests have their answers.
+    SkipToAnswers,
+    /// Lets time pass quickly until a key's deadline, which is at this time.
+    SkipToDeadline(Time),
+    StopSkip,
+}
+
+/// An action in a scenario, a situation or a run with captions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StoryAction {
+    /// Goes to this stop. The beginning is stop 0.
+    GoTo(usize),
+    /// Returns from a "what if" to the story.
+    Resume,
+}
+
+/// A change of which part of the run the History shows.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum HistoryAction {
+    /// Multiplies the visible duration by `factor`, around `x` or the playhead.
+    Zoom { factor: f64, x: Option<f64> },
+    /// Scrolls to the right by this many pixels.
+    Pan(f64),
+    /// Centres the History on this fraction of the run.
+    LookAt(f64),
+    /// Toggles between the whole run and the default zoom.
+    Whole,
+}
+
+/// An action on the picture of the cluster that leaves the run as it is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RingAction {
+    /// Selects a server by its zero-based position.
+    SelectNth(usize),
+    /// Selects the next link or message.
+    SelectNext(SelectableKind),
+    /// Shows all actions of the selection, or only the main ones.
+    ExpandMenu(bool),
+    /// Begins to group servers for a partition.
+    StartGrouping,
+    /// Shows the red line again after it has shrunk to a mark.
+    ReopenAlarm,
+    /// Switches between the ring and the logs, where a tool leaves room for only one.
+    SwapPicture,
+}
+
+/// An action of a button or a shortcut on the command field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FieldAction {
+    Focus,
+    /// Begins the command that stores the visitor's name.
+    AskName,
+    /// Switches whether the field runs each line exactly as it is written.
+    SwitchExactness,
+}
+
+/// Opens or closes a tool, or changes what a tool shows.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ToolAction {
+    Open(Tool),
+    OpenSection(Section),
+    /// Opens a pane, or closes it.
+    Toggle(Pane),
+    /// Shows the short answer to *Why?* for the whole cluster.
+    Explain,
+    /// Opens the log editor with the present logs.
+    EditLogs,
+    Close,
+    /// Hides or shows the open tool.
+    Fold,
+    /// Sets the key for the comparison of read modes.
+    ReadKey(String),
+    /// Compares the read modes, starting at the playhead.
+    CompareReads,
+}
+
+/// Downloads something that is derived from the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DownloadAction {
+    /// The figures, as CSV.
+    Figures,
+    Picture(View, Format),
+}
+
+/// Opens another run.
+#[derive(Clone, Debug, PartialEq)]
+pub enum OpenAction {
+    /// Starts a new default cluster.
+    New,
+    /// Starts over with this number of servers.
+    FreshCluster(u16),
+    /// Starts over with the playing cluster of a first visit.
+    OpeningScreen,
+    /// Starts a run from a script.
+    Begin { name: Option<String>, script: String, play: bool },
+    /// Plays the scenario with this id from its beginning.
+    Scenario(&'static str),
+    /// Opens the ending of Figure 8 that has this id.
+    Ending(&'static str),
+    /// Opens the story of a script that goes wrong without this rule of Figure 2.
+    RunWithout(Rule, String),
+    /// Replays a recent repair of a follower's log with the setting `back-up=entry`, so that the leader lowers
+    /// nextIndex by one entry at a time.
+    RepairByEntry,
+    /// Asks the storage for the saved run with this name.
+    Saved(String),
+    /// Opens a text as the run with this name, or reports why the text couldn't be read.
+    Text { name: String, text: Result<String, String> },
+    /// Like `Text`, for a file. Its name never means a saved run.
+    File { name: String, text: Result<String, String> },
+}
+
+/// Returns to where an activity was opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaveAction {
+    Scenario,
+    /// Leaves a lesson, the puzzles or *Be a server*.
+    Course,
+    /// Returns from draft lessons to the course.
+    Drafts,
+}
+
+/// An action on the page around the run: its dialogs, notice and appearance.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PageAction {
+    CloseDialog,
+    OpenLibrary(Shelf),
+    /// Opens the form *Set homework*.
+    SetHomework,
+    /// Toggles the presenter view.
+    Present,
+    /// Blanks the presenter view, or shows it again.
+    Blank,
+    /// Opens the window with the speaker's notes.
+    OpenNotes,
+    /// Shows or hides the prose of a presented step.
+    SwitchProse,
+    /// Shows the logs that a phone has folded in a lesson, until the step ends.
+    UnfoldLogs,
+    /// Toggles between light and dark.
+    ChangeTheme,
+    SetPreferences(Preferences),
+    /// Switches between the paper's words and everyday ones.
+    SwitchWords,
+    /// Chooses the size of the presenter view's text.
+    SetTextSize(TextSize),
+    EnlargeText,
+    ShrinkText,
+    /// Chooses the language with this code. The palette's view handles it, because changing the language reloads the page.
+    ChooseLanguage(String),
+    /// Shows what the assignment locks.
+    ShowLocks,
+    /// Shows this entry of the glossary, as plain text.
+    Define(String),
+    /// Opens a URL. A notice shows it as a link, which the browser follows.
+    Visit(String),
+    /// Closes the notice.
+    Dismiss,
+}

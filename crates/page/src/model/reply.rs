@@ -1,0 +1,59 @@
+//! The answers to what the page has asked of the storage, the server, workers, real servers and the browser.
+
+use crate::model::live::LiveReport;
+use crate::model::screen::LanguageChoice;
+use crate::model::search::worker::WorkerReport;
+use crate::model::storage::StorageReport;
+use crate::puzzle::Solution;
+
+/// Says who has asked for a reply.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ticket {
+    /// The page as a whole, which takes the reply wherever the visitor is.
+    Page,
+}
+
+/// An answer that may come late, or never. Each `Err` says why the request failed.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Reply {
+    Storage(StorageReport),
+    Live(LiveReport),
+    /// A report from the search's worker; `None` if the worker failed.
+    Search(Option<WorkerReport>),
+    CourseFile {
+        file: String,
+        text: Result<String, String>,
+    },
+    /// The bank of cases for *Be a server*.
+    Cases(Result<String, String>),
+    /// The result of the worker that checks draft lessons; `None` if the worker failed.
+    DraftsJudged(Option<String>),
+    /// The result of a puzzle's search that took several slices.
+    PuzzleSolved(Box<Solution>),
+    /// The site's languages, for the palette.
+    Languages(Vec<LanguageChoice>),
+    /// The text of a saved run.
+    SavedRun {
+        name: String,
+        text: Result<String, String>,
+    },
+    /// The text of a file that the visitor has picked or dropped.
+    File {
+        name: String,
+        text: Result<String, String>,
+    },
+    /// The text of a file with a learner's progress.
+    ProgressFile(Result<String, String>),
+    /// The status after *Save as*.
+    FileSaved(String),
+    /// The outcome of sharing or saving a lecture.
+    LectureStatus(String),
+    /// Whether a text was copied to the clipboard.
+    Copied(bool),
+    /// The release that recorded the run can open it at this URL.
+    ReleaseFound(String),
+    /// Why a picture couldn't be saved.
+    PictureFailed(String),
+    /// Why the browser couldn't open a window or start a download.
+    Failed(String),
+}

@@ -1,0 +1,87 @@
+//! Gives each reply to whoever has asked for it.
+
+use std::rc::Rc;
+
+use crate::activities::lesson::{loading, preview, progress_file};
+use crate::activities::{decide, live, puzzles};
+use crate::commands::statements;
+use crate::model::Model;
+use crate::model::action::OpenAction;
+use crate::model::live::LiveReport;
+use crate::model::notice::Notice;
+use crate::model::reply::{Reply, Ticket};
+use crate::shell::actions::act;
+use crate::shell::dispatch::update_course;
+use crate::shell::update::finish;
+use crate::time::origins;
+use crate::tools::find::{palette, search};
+use crate::tools::runs::storage_reports;
+use crate::tools::{screen, sharing};
+
+/// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
+///
+/// The storage reports before the last part of the WebAssembly has loaded.
+pub(super) fn deliver(model: &mut Model, _: Ticket, reply: Reply) -> bool {
+    match reply {
+        Reply::Storage(report) => {
+            if let Some(action) = storage_reports::update(model, report) {
+                act(model, action);
+            }
+        }
+        Reply::Live(LiveReport::More(text)) => {
+            return model.live.as_mut().is_some_and(|live| live.receive(&text));
+        }
+        _ => update(model, reply),
+    }
+    true
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn update(model: &mut Model, reply: Reply) {
+    match reply {
+        // `deliver` handles it.
+        Reply::Storage(_) => {}
+        Reply::Live(report) => {
+            for statement in live::update(model, report).unwrap_or_default() {
+                statements::simulate(model, statement);
+            }
+        }
+        Reply::Search(report) => search::on_worker_message(model, report),
+        Reply::CourseFile { file, text } => {
+            update_course(model, |model| loading::on_fetched(model, &file, text))
+        }
+        Reply::Cases(text) => {
+            Rc::make_mut(&mut model.lesson).bank = decide::read_bank(text);
+            if let Some(round) = &mut model.practice {
+                Rc::make_mut(round).sync(&model.lesson);
+            }
+        }
+        Reply::DraftsJudged(report) => {
+            update_course(model, |model| preview::show_preview(model, report.as_deref()))
+        }
+        Reply::PuzzleSolved(solution) => {
+            if let Some(open) = &mut model.puzzles {
+                puzzles::accept(Rc::make_mut(open), *solution);
+            }
+        }
+        Reply::Languages(languages) => {
+            model.screen.languages = languages;
+            palette::rebuild(model);
+        }
+        Reply::SavedRun { name, text } => return act(model, OpenAction::Text { name, text }.into()),
+        Reply::File { name, text } => return act(model, OpenAction::File { name, text }.into()),
+        Reply::ProgressFile(text) => progress_file::import(model, &text),
+        Reply::FileSaved(status) => model.runs.said = status,
+        Reply::LectureStatus(status) => model.lecture.status = status,
+        Reply::Copied(is_done) if model.lesson.at.copy_status == Some("") => {
+            Rc::make_mut(&mut model.lesson).at.copy_status = Some(sharing::describe_copy(is_done))
+        }
+        Reply::Copied(is_done) => model.sharing.said = sharing::describe_copy(is_done).into(),
+        Reply::ReleaseFound(address) => origins::add_release_button(&model.run, &mut model.notice, address),
+        Reply::PictureFailed(why) => {
+            screen::report_unsaved_picture(&mut model.run, &mut model.runs, &model.screen, &why)
+        }
+        Reply::Failed(text) => model.notice = Some(Notice { text, offer: None }),
+    }
+    finish(model, None);
+}
