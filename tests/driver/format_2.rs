@@ -20,7 +20,7 @@ fn store(cluster: &mut MemoryCluster, id: ServerId) -> Store {
 fn add(cluster: &mut MemoryCluster, server: ServerId) -> Result<(), String> {
     let admin = Admin::Change(Change::Add { server, learner: false });
     let added = cluster.with_node(cluster.leader().unwrap(), |node, uptime| node.administer(admin, uptime));
-    added.unwrap().map_err(|refused| refused.0)
+    added.unwrap().map_err(|refused| refused.to_string())
 }
 
 #[test]

@@ -145,7 +145,7 @@ fn damaged_or_misplaced_lines_are_refused() {
     let script = script_from(&elected(""), Time(0));
     let saved = script.lines().find(|line| line.starts_with("saved S1")).unwrap();
     for end in "saved S1 x".len()..saved.len() {
-        assert!(parse_line(&saved[..end]).unwrap_err().message.contains("damaged"), "{}", &saved[..end]);
+        assert!(parse_line(&saved[..end]).unwrap_err().message().contains("damaged"), "{}", &saved[..end]);
     }
     assert!(problems("real timer S1")[0].contains("begins with `saved`"));
     assert!(problems(&format!("{saved}\ngiven S2 term=1\nrun 1s"))[0].contains("not with both"));

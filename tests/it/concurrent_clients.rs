@@ -41,7 +41,7 @@ fn check_concurrent_increments(line: &str, corrupt: impl Fn(i64) -> i64) -> (Ver
         *nth += 1;
         record(begins(client, *nth));
     }
-    (history.verdict_now(), broken)
+    (history.verdict_now(), broken.iter().map(ToString::to_string).collect())
 }
 
 #[test]

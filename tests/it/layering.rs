@@ -22,7 +22,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("check", &["sim", "host"]),
     ("facts", &["sim", "host"]),
     ("words", &["facts", "check", "sim", "host"]),
-    ("examples", &[]),
+    ("examples", &["words"]),
     ("figures", &["words", "sim", "host"]),
     ("script", &["words", "check", "sim", "host"]),
     ("recording", &["script", "figures", "words", "check", "sim", "host"]),

@@ -18,9 +18,6 @@ const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english
 /// The files and folders that may have English texts of their own. A new module is checked unless it is in such a folder.
 const EXCEPTIONS: &str = include_str!("english_in_code.txt");
 
-/// The number of phrases that are found by their English text. Lower it whenever one goes.
-const MAX_MATCHED_MESSAGES: usize = 317;
-
 /// The literals that only look like texts: keys, commands and CSS.
 const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader|ReadIndex|blocks 500ms|tick won|line dashed|latency=.*|link S1 .*)$|^[A-Z]{3,} |^(add|area|clock|cut|disk|heal|help|kill|link|partition|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
@@ -81,13 +78,6 @@ fn only_the_listed_modules_have_texts_of_their_own() {
     }
     assert!(texts.is_empty(), "these belong in a phrase file:\n{}", texts.join("\n"));
     assert!(unused.is_empty(), "these need no exception any more: {unused:?}");
-}
-
-#[test]
-fn the_messages_that_are_matched_by_their_english_only_become_fewer() {
-    let count = ENGLISH.lines().filter(|line| line.starts_with("message.")).count();
-    assert!(count <= MAX_MATCHED_MESSAGES, "return an enum variant instead, and give it a phrase");
-    assert_eq!(count, MAX_MATCHED_MESSAGES, "lower the limit");
 }
 
 #[test]

@@ -1,19 +1,16 @@
-//! Checks that the texts which are translated by their English still have that English. A reworded one would silently stay
-//! English. Errors are provoked in each language, and the other texts are looked up in the code.
+//! Provokes errors, and checks which phrases describe them in other languages.
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::{Path, PathBuf};
 
 use raftarium::script::session::{LineResult, Session};
 use raftarium::script::statements::STATEMENTS;
 use raftarium::script::{Script, parse_line};
-use raftarium_sim::store::USAGES;
-use raftarium_sim::words::language::{Language, english_phrases};
+use raftarium_sim::facts::Reply;
+use raftarium_sim::sim::statement::ClientId;
+use raftarium_sim::store::{Response, USAGES};
+use raftarium_sim::words::describe_store_error;
+use raftarium_sim::words::language::{Language, Phrase, english_phrases};
 use regex::Regex;
-
-use crate::listing::list_folder;
-use crate::sources::source_folders;
 
 /// Lines that end in an error on a cluster that S1 leads, and the `message.…` phrases that make it up.
 const ERRORS: &[(&str, &str)] = &[
@@ -68,52 +65,89 @@ const ERRORS: &[(&str, &str)] = &[
     ("drop S1 -> S2", "no_such"),
 ];
 
-/// The other messages that the code puts together, each with the string from which it does.
-const ASSEMBLED: [(&str, &str); 8] = [
-    ("figure", "Figure 8"),
-    ("section_figure", "§5.4.2 Figure 8"),
-    ("election_timeout", "election-timeout"),
-    ("no_single", "no single store could give these answers: {}{}"),
-    ("run", "Run 1"),
-    ("commit_went_back", "{}'s {} went back from {} to {}"),
-    ("applied_beyond", "committed only up to"),
-    ("committed_beyond", "has a log that ends at"),
-];
+/// The English of the last release's `message.…` phrases. Users' translations have these keys and slots.
+const RELEASED: &str = include_str!("../specimens/1884b4c1/messages.txt");
 
-fn provoke(lines: &str) -> String {
+/// Returns a translation in which each released phrase has its name in front, which shows whether it was used.
+fn mark_released_phrases() -> Language {
+    let messages = RELEASED.lines().filter_map(|line| line.strip_prefix("message.")?.split_once(" = "));
+    let kept = messages.filter(|(name, _)| *name != "deleted");
+    let marked: String = kept.map(|(name, text)| format!("message.{name} = <{name}>{text}\n")).collect();
+    Language::translation(&marked).unwrap()
+}
+
+/// Runs lines on a cluster that S1 leads. Returns the session, and the first error if there is one.
+fn run(lines: &str) -> (Session, Option<Phrase>) {
     let mut session = Session::default();
     session.begin();
     let script = format!("timeout S1; settle; {lines}");
-    let error = script.split("; ").find_map(|line| match parse_line(line) {
-        Err(error) => Some(error.message),
+    let error = script.split("; ").find_map(|text| match parse_line(text) {
+        Err(error) => Some(error.translatable_phrase(text)),
         Ok(line) => match session.run_line(&line?, &mut |_, _| {}) {
-            LineResult::Refused(why) => Some(why),
+            LineResult::Refused(why) => Some(why.phrase()),
             LineResult::Done | LineResult::Held | LineResult::Failed(_) => None,
         },
     });
-    error.unwrap_or_else(|| "no error".into())
+    (session, error)
 }
 
 #[test]
-fn each_language_translates_every_part_of_real_errors() {
+fn released_phrases_keep_their_keys_and_their_english() {
+    let english = english_phrases();
+    let released = RELEASED.lines().filter_map(|line| line.split_once(" = "));
+    let changed = released.filter(|(key, text)| !english.contains(&(key.to_string(), text.to_string())));
+    // A translation is dropped if its English changes.
+    assert_eq!(Vec::from_iter(changed.map(|(key, _)| key)), ["message.deleted"]);
+}
+
+#[test]
+fn a_translation_of_the_released_phrases_words_every_part_of_real_errors() {
+    let language = mark_released_phrases();
     let mut untranslated = Vec::new();
-    for code in ["es", "zh"] {
-        let file =
-            Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("lessons/languages/{code}/phrases.txt"));
-        let file = fs::read_to_string(file).unwrap();
-        // Each translation gets its name in front, which shows whether it was used.
-        let messages = file.lines().filter_map(|line| line.strip_prefix("message.")?.split_once(" = "));
-        let marked: String =
-            messages.map(|(name, text)| format!("message.{name} = <{name}>{text}\n")).collect();
-        let language = Language::translation(&marked).unwrap();
-        for (lines, names) in ERRORS {
-            let shown = language.translate_message(&provoke(lines));
-            if !names.split(' ').all(|name| shown.contains(&format!("<{name}>"))) {
-                untranslated.push(format!("{code}: `{lines}` should use {names}: {shown}"));
-            }
+    for (lines, names) in ERRORS {
+        let shown = language.render(&run(lines).1.expect(lines));
+        if !names.split(' ').all(|name| shown.contains(&format!("<{name}>"))) {
+            untranslated.push(format!("`{lines}` should use {names}: {shown}"));
         }
     }
     assert!(untranslated.is_empty(), "{}", untranslated.join("\n"));
+}
+
+#[test]
+fn a_word_of_the_line_that_looks_like_a_message_stays_as_it_is() {
+    let error = run("kill \"a key, found: `x`\"").1.unwrap();
+    assert_eq!(
+        mark_released_phrases().render(&error),
+        "<expected_found_usage>expected <server_such>a server such as S1, found \"a key, found: `x`\": `kill S1`"
+    );
+}
+
+#[test]
+fn a_broken_invariant_is_translated() {
+    let (session, _) = run("break majority-elects; partition S1 | S2 | S3; timeout S2; timeout S3; settle");
+    let violation = &session.scene().violations[0];
+    assert_eq!(violation.text(), "S2 and S3 both became leader of term 2");
+    assert_eq!(
+        mark_released_phrases().render(&violation.finding.phrase()),
+        format!("<both_became>{}", violation.text())
+    );
+}
+
+/// The store keeps and sends only an error's English sentence.
+#[test]
+fn a_stored_error_is_translated_with_the_help_of_its_command() {
+    let language = mark_released_phrases();
+    for (line, expected) in [
+        ("HGET \"{a} holds\" f", "<holds_needs>\"{a} holds\" holds a STRING, HGET needs a HASH"),
+        ("INCR \"{a} holds\"", "<holds_no>\"{a} holds\" holds no whole number of 64 bits"),
+        ("INCR n", "n holds 9223372036854775807, and the sum is beyond 64 bits"),
+    ] {
+        let lines = format!("SET \"{{a}} holds\" x; settle; SET n {}; settle; {line}; settle", i64::MAX);
+        let (session, _) = run(&lines);
+        let call = session.scene().cluster.clients[&ClientId(1)].call(3).expect(line);
+        let Reply::Answered(Response::Error(error), _) = Reply::of(call) else { panic!("{call:?}") };
+        assert_eq!(language.render(&describe_store_error(error, &call.operation.command)), expected);
+    }
 }
 
 fn read_chinese() -> Language {
@@ -123,7 +157,7 @@ fn read_chinese() -> Language {
 /// Describes the first mistake of a script; `None` if it has none.
 fn describe_mistake(language: &Language, script: &str) -> Option<String> {
     let (error, line) = Script::parse(script).err()?.errors.remove(0);
-    Some(error.describe_in(language, &line))
+    Some(language.render(&error.translatable_phrase(&line)))
 }
 
 #[test]
@@ -160,44 +194,14 @@ fn no_damaged_example_is_explained_in_english() {
     assert!(descriptions.is_empty(), "{descriptions:#?}");
 }
 
-/// Returns the code in a file or folder, without comments and tests.
-fn read_code(path: PathBuf) -> String {
-    if path.file_stem().is_some_and(|name| name.to_string_lossy().ends_with("tests")) {
-        String::new()
-    } else if path.is_dir() {
-        list_folder(path).map(read_code).collect()
-    } else if path.extension().is_some_and(|end| end == "rs") {
-        let text = fs::read_to_string(path).unwrap();
-        let lines = text.lines().map(str::trim_start).take_while(|line| !line.ends_with("mod tests {"));
-        let lines: Vec<&str> = lines.filter(|line| !line.starts_with("//")).collect();
-        lines.join("\n").replace("\\\n", "")
-    } else {
-        String::new()
-    }
-}
-
 #[test]
-fn every_message_is_provoked_or_is_a_whole_string_of_the_code() {
-    let slot = Regex::new(r"\{[^{}]*\}").unwrap();
-    let code: String = source_folders().into_iter().map(read_code).collect();
-    let quoted = code.split('"').filter(|text| !text.contains('\n'));
-    let without_slots = |text: &str| -> String {
-        if text.contains('{') { slot.replace_all(text, "{}").into() } else { text.into() }
-    };
-    let strings: BTreeSet<String> = quoted.map(without_slots).collect();
+fn the_static_texts_of_the_page_have_the_english_of_their_phrases() {
     let page = include_str!("../../index.html");
-    let is_provoked = |name: &str| ERRORS.iter().any(|(_, names)| names.split(' ').any(|it| it == name));
-    let is_known = |name: &str, english: &str| {
-        let source = ASSEMBLED.iter().find(|(it, _)| *it == name).map_or(english, |(_, source)| source);
-        is_provoked(name) || strings.contains(&without_slots(source))
-    };
+    let script = include_str!("../../public/language.js");
     let is_in_page = |english: &str| page.split(['<', '>']).any(|text| text.trim() == english);
     let mut reworded = english_phrases();
-    reworded.retain(|(key, english)| match key.split_once('.') {
-        Some(("message", name)) => !is_known(name, english) && !is_in_page(english),
-        Some(("page", "no_language")) => !include_str!("../../public/language.js").contains(english),
-        Some(("page", _)) => !is_in_page(english),
-        _ => false,
-    });
-    assert!(reworded.is_empty(), "the code no longer says: {reworded:#?}");
+    reworded.retain(|(key, _)| key != "dialog.close" && script.contains(&format!("'{key}'")));
+    assert!(reworded.len() > 10, "{reworded:?}");
+    reworded.retain(|(_, english)| !is_in_page(english) && !script.contains(english));
+    assert!(reworded.is_empty(), "the page no longer says: {reworded:#?}");
 }

@@ -66,7 +66,7 @@ impl Fault {
     /// Describes the fault.
     pub fn text(&self) -> String {
         match self {
-            Fault::Violation(violation) => format!("{}: {}", violation.invariant.id(), violation.text),
+            Fault::Violation(violation) => format!("{}: {}", violation.invariant.id(), violation.text()),
             Fault::Stuck { text, .. } => format!("stuck: {text}"),
         }
     }

@@ -7,6 +7,7 @@
 //! page loads [`data`] that was rendered at build time; only its worker parses texts, to preview drafts.
 
 pub mod attempt;
+pub mod breach;
 pub mod challenge;
 pub mod code;
 mod conversion;
@@ -135,7 +136,7 @@ impl TryFrom<Passage> for Goal {
             _ => Ok(Goal { said, condition }),
         },
         Ok(_) => Err(said.fault("expected a condition, as in `leader S2` or `S1 commit=2`")),
-        Err(error) => Err(said.fault(format!("{}: {}", said.text, error.message))),
+        Err(error) => Err(said.fault(format!("{}: {}", said.text, error.message()))),
     }
     }
 }

@@ -12,7 +12,6 @@ pub mod embed;
 pub mod loading;
 pub mod notes;
 pub mod plan;
-pub mod presets;
 pub mod rewiring;
 pub mod saved_run;
 pub mod set_button;

@@ -22,6 +22,7 @@ mod first_visit;
 pub(crate) mod highlight;
 mod history;
 mod inside;
+mod languages;
 mod layout;
 mod lecture_link;
 pub(crate) mod lesson;

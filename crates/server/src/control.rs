@@ -18,6 +18,7 @@ use crate::raft::membership::Change;
 use crate::script::line::Line;
 use crate::script::parse_typed;
 use crate::sim::partition::add_other_side;
+use crate::sim::statement::Refused;
 use crate::sim::statement::Statement;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(25);
@@ -60,7 +61,7 @@ pub fn parse(line: &str) -> Result<Vec<Statement>, HttpError> {
         return Err(HttpError::invalid("send one line at a time"));
     }
     let lines = parse_typed(line).map_err(|error| {
-        HttpError::invalid(super::store_errors::rename_in_syntax_error(error.message, line))
+        HttpError::invalid(super::store_errors::rename_in_syntax_error(error.message(), line))
     })?;
     if lines.is_empty() {
         return Err(HttpError::invalid("expected a statement such as `SET x 1` or `transfer S2`"));
@@ -120,7 +121,7 @@ impl<'a> Control<'a> {
 
     pub fn leader(&self) -> Result<&Status, HttpError> {
         let leader = self.statuses.first().filter(|status| status.is_leader());
-        leader.ok_or_else(|| HttpError::unavailable("there is no leader now"))
+        leader.ok_or_else(|| HttpError::unavailable(Refused::NoLeaderToAsk.to_string()))
     }
 
     /// Runs statements until one fails, and returns their answers.
@@ -143,7 +144,8 @@ impl<'a> Control<'a> {
 
     pub fn run(&mut self, statement: &Statement) -> Result<String, HttpError> {
         let leader = self.leader().ok().map(|status| status.server);
-        let statement = statement.with_leader(leader).map_err(|refused| HttpError::refused(refused.0))?;
+        let statement =
+            statement.with_leader(leader).map_err(|refused| HttpError::refused(refused.to_string()))?;
         match (Order::of(&statement).ok_or_else(|| only_simulated(&statement))?, self.processes) {
             (Order::Request(operation), _) => {
                 self.client.post(&self.status(operation.at)?.address, "/do", operation.to_string().as_bytes())
@@ -180,7 +182,7 @@ impl<'a> Control<'a> {
             .statement()
             .each_server(&mut |id| unknown = unknown.or((!status.contacts.contains_key(id)).then_some(*id)));
         if let Some(id) = unknown {
-            return Err(HttpError::refused(format!("there is no {id}")));
+            return Err(HttpError::refused(Refused::NoSuchServer(id).to_string()));
         }
         if let Fault::Partition(groups) = &mut fault {
             add_other_side(groups, status.contacts.keys().copied());

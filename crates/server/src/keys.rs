@@ -14,7 +14,7 @@ use super::routes::Shared;
 use super::{conditions, store_errors};
 use crate::live::gateway::{Failure, RequestName};
 use crate::raft::ServerId;
-use crate::sim::statement::{Operation, ReadMode};
+use crate::sim::statement::{Operation, ReadMode, Refused};
 use crate::store::{Error, Response, text};
 
 /// The query of a request. Unknown options are refused, because a misspelt one would silently drop a guarantee.
@@ -147,8 +147,8 @@ async fn submit(
             ));
         }
         let resolved = shared.node.call(move |node, _| match id {
-            ServerId::LEADER => node.host().server.leader().ok_or("no server leads now".into()),
-            id => node.contacts().get(&id).map(|_| id).ok_or(format!("there is no {id}")),
+            ServerId::LEADER => node.host().server.leader().ok_or(Refused::NoLeaderToName.to_string()),
+            id => node.contacts().get(&id).map(|_| id).ok_or(Refused::NoSuchServer(id).to_string()),
         });
         operation.at = Some(resolved.await.map_err(HttpError::refused)?);
     }

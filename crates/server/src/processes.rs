@@ -12,6 +12,7 @@ use super::log;
 use super::storage::Folder;
 use crate::live::order::ProcessAction;
 use crate::raft::ServerId;
+use crate::sim::statement::Refused;
 
 const MAX_START_TIME: Duration = Duration::from_secs(30);
 
@@ -94,7 +95,7 @@ impl Processes {
         let (pid, what) = match action {
             ProcessAction::Start => (self.start(id, None)?, "has started"),
             ProcessAction::Kill => {
-                (self.children().remove(&id).ok_or(format!("{id} is down"))?.child.id(), "was killed")
+                (self.children().remove(&id).ok_or(Refused::Down(id).to_string())?.child.id(), "was killed")
             }
             ProcessAction::Pause => (self.set_paused(id, true)?, "is paused"),
             ProcessAction::Resume => (self.set_paused(id, false)?, "runs again"),
@@ -116,7 +117,7 @@ impl Processes {
         let pid = {
             let mut children = self.children();
             if children.contains_key(&id) {
-                return Err(format!("{id} runs already"));
+                return Err(Refused::RunsAlready(id).to_string());
             }
             let child =
                 self.command(id, join).spawn().map_err(|error| format!("{id} can't be started: {error}"))?;
@@ -147,7 +148,7 @@ impl Processes {
 
     fn set_paused(&self, id: ServerId, is_paused: bool) -> Result<u32, String> {
         let mut children = self.children();
-        let process = children.get_mut(&id).ok_or(format!("{id} is down"))?;
+        let process = children.get_mut(&id).ok_or(Refused::Down(id).to_string())?;
         signal(&process.child, is_paused)?;
         if process.is_paused == is_paused {
             return Err(format!("{id} {}", if is_paused { "is paused already" } else { "isn't paused" }));

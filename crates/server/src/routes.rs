@@ -160,7 +160,7 @@ async fn handle_instruction(State(shared): Server, body: Bytes) -> Result<(), Ht
         }
         Ok(())
     });
-    done.await.map_err(|refused| HttpError::refused(refused.0))
+    done.await.map_err(|refused| HttpError::refused(refused.to_string()))
 }
 
 /// Says whose journal is wanted, because another server may have taken over the address.

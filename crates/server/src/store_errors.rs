@@ -5,7 +5,7 @@ use crate::store::{Bytes, Command, Limits, Usage};
 
 /// Parses a command. The error leaves out the store's own syntax.
 pub fn parse(words: &[Bytes]) -> Result<Command, String> {
-    Command::parse_within(words, Limits::REAL).map_err(|error| error.without_usage().into())
+    Command::parse_within(words, Limits::REAL).map_err(|error| error.without_usage())
 }
 
 /// Returns the first word of a line in capitals, if the line is one command that the store knows by another name.

@@ -6,6 +6,7 @@
 //! The modules are listed in reading order: the invariants, the checker and its records, the checks for each group of
 //! invariants, and linearizability.
 
+mod finding;
 pub mod invariants;
 
 pub mod checker;
@@ -35,6 +36,7 @@ pub mod model;
 pub mod recorded;
 
 pub use checker::InvariantChecker;
+pub use finding::Finding;
 pub use invariants::{Invariant, Violation};
 pub use linearize::Verdict;
 
@@ -65,8 +67,8 @@ impl CheckedCluster {
         let witness = InvariantChecker::new(setup, &cluster);
         match witness.violations().first().filter(|_| !cluster.is_replay()) {
             Some(violation) => {
-                let (id, text) = (violation.invariant.id(), &violation.text);
-                Err(Refused(format!("the given state breaks {id}: {text}")))
+                let (id, text) = (violation.invariant.id(), violation.text());
+                Err(Refused::BadSetup(format!("the given state breaks {id}: {text}")))
             }
             None => Ok(CheckedCluster { cluster, witness }),
         }
@@ -117,7 +119,7 @@ impl CheckedCluster {
             messages += usize::from(event.arrival().is_some());
             events.push(event);
             if messages > MAX_SETTLE_STEPS {
-                return Err(Refused(format!("after {MAX_SETTLE_STEPS} messages it has not settled")));
+                return Err(Refused::NotSettled);
             }
         }
         Ok(events)

@@ -2,66 +2,99 @@
 
 pub mod scenarios;
 
+use crate::words::language::{Phrase, phrase};
+
 /// An example situation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug)]
 pub struct Example {
-    pub title: &'static str,
-    /// A one-sentence description.
-    pub text: &'static str,
+    /// Its name in addresses and bookmarks.
+    pub id: &'static str,
+    title: fn() -> Phrase,
+    text: fn() -> Phrase,
     /// The script that sets it up.
     pub script: &'static str,
 }
 
+impl Example {
+    /// Returns the title in the current language.
+    pub fn title(&self) -> String {
+        (self.title)().to_string()
+    }
+
+    /// Returns a one-sentence description in the current language.
+    pub fn text(&self) -> String {
+        (self.text)().to_string()
+    }
+}
+
+impl PartialEq for Example {
+    fn eq(&self, other: &Example) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for Example {}
+
 /// All examples, in teaching order.
 pub const EXAMPLES: &[Example] = &[
     Example {
-        title: "Split vote",
-        text: "Two of four become candidates at once, each gets two votes, and the term ends without a leader.",
+        id: "split-vote",
+        title: || phrase!("message.split_vote"),
+        text: || phrase!("message.two_four"),
         script: include_str!("examples/split-vote.raft"),
     },
     Example {
-        title: "Figure 7",
-        text: "S1 is about to lead. S2 to S7 have the paper’s logs (a) to (f). All boxes are dashed: no server knows yet what is committed.",
+        id: "figure-7",
+        title: || phrase!("message.figure", n = 7_u32),
+        text: || phrase!("message.new_leader"),
         script: include_str!("examples/figure-7.raft"),
     },
     Example {
-        title: "Figure 8",
-        text: "An entry of an old term is on a majority, but is not committed.",
+        id: "figure-8",
+        title: || phrase!("message.figure", n = 8_u32),
+        text: || phrase!("message.entry_old"),
         script: include_str!("examples/figure-8.raft"),
     },
     Example {
-        title: "Stale leader read",
-        text: "A leader that was cut off and replaced answers a read from its own, old state.",
+        id: "stale-leader-read",
+        title: || phrase!("message.stale_leader"),
+        text: || phrase!("message.leader_was"),
         script: include_str!("examples/stale-read.raft"),
     },
     Example {
-        title: "Exactly once",
-        text: "A leader crashes before it answers, the client asks again, and the command counts once.",
+        id: "exactly-once",
+        title: || phrase!("message.exactly_once"),
+        text: || phrase!("message.leader_crashes"),
         script: include_str!("examples/exactly-once.raft"),
     },
     Example {
-        title: "Joint consensus",
-        text: "Two of three servers are replaced in one change; for a while both majorities decide.",
+        id: "joint-consensus",
+        title: || phrase!("message.joint_consensus"),
+        text: || phrase!("message.two_three"),
         script: include_str!("examples/joint-consensus.raft"),
     },
     Example {
-        title: "Snapshot catch-up",
-        text: "A server slept while the others compacted their logs, and needs a snapshot.",
+        id: "snapshot-catch-up",
+        title: || phrase!("message.snapshot_catch"),
+        text: || phrase!("message.server_slept"),
         script: include_str!("examples/snapshot.raft"),
     },
     Example {
-        title: "Six-hour outage",
-        text: "One link of three fails, and the leader is deposed again and again, though a majority hears it.",
+        id: "six-hour-outage",
+        title: || phrase!("message.six_hour"),
+        text: || phrase!("message.one_link"),
         script: include_str!("examples/six-hour-outage.raft"),
     },
     Example {
-        title: "Lost messages",
-        text: "Three clients, and a network that loses a tenth of all messages and doubles some.",
+        id: "lost-messages",
+        title: || phrase!("message.lost_messages"),
+        text: || phrase!("message.three_clients"),
         script: include_str!("examples/lost-messages.raft"),
     },
     Example {
-        title: "A crowd",
-        text: "Twenty-five servers under load: thirteen must agree.",
+        id: "a-crowd",
+        title: || phrase!("message.crowd"),
+        text: || phrase!("message.twenty_five"),
         script: include_str!("examples/crowd.raft"),
     },
 ];
@@ -74,12 +107,12 @@ mod tests {
 
     #[test]
     fn every_example_meets_its_expectations() {
-        for Example { title, script, .. } in EXAMPLES {
-            let script = Script::parse(script).unwrap_or_else(|error| panic!("{}", error.explain(title)));
+        for Example { id, script, .. } in EXAMPLES {
+            let script = Script::parse(script).unwrap_or_else(|error| panic!("{}", error.explain(id)));
             let report = run(&script, &mut NoObserver);
-            let faults: Vec<String> = report.failures.iter().map(|failure| failure.explain(title)).collect();
+            let faults: Vec<String> = report.failures.iter().map(|failure| failure.explain(id)).collect();
             assert!(faults.is_empty() && report.violations.is_empty(), "{}", faults.join("\n"));
-            assert!(report.passed > 1 && script.cases.len() == 1, "{title}");
+            assert!(report.passed > 1 && script.cases.len() == 1, "{id}");
         }
     }
 

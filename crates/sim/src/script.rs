@@ -11,6 +11,7 @@ pub mod cause;
 mod cursor;
 pub mod error;
 mod measures;
+pub mod problem;
 mod suggest;
 mod synonyms;
 mod text;
@@ -38,6 +39,7 @@ pub mod run;
 pub mod session;
 
 mod known;
+pub mod presets;
 
 pub mod complete;
 pub mod help;
@@ -63,7 +65,7 @@ pub use parse::{parse_line, parse_lines};
 pub use print::fields_of;
 pub use readings::parse_typed;
 pub use run::run;
-pub use session::{LineResult, Session};
+pub use session::{LineRefusal, LineResult, Session};
 pub use synonyms::{hint, synonyms};
 pub use usage::usage;
 pub use {parse::options::are_options_of_set, synonyms::spell_restart};

@@ -17,17 +17,20 @@ mod grammar;
 mod message;
 mod note;
 mod refusal;
+mod refused;
 mod risk;
 mod stability;
 mod status;
+mod violation;
 
 use std::fmt;
 
-use self::language::{Language, Phrase, phrase};
+use self::language::{Language, Phrase, phrase, verbatim};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::event::{EventDetail, Loss};
 use crate::sim::packet::Packet;
+use crate::store;
 
 pub use act::act;
 pub use caption::{Weight, caption, main_news, weight};
@@ -45,7 +48,7 @@ pub use status::{
 };
 pub use {
     caption::caption_phrase, caption::explain_refusal, stability::describe_timing, status::describe_minority,
-    status::name_role, status::name_rules_off,
+    status::name_role, status::name_rules_off, status::name_state,
 };
 
 /// A sentence, with a reference for further reading.
@@ -126,6 +129,22 @@ pub fn rule_citation(rule: Rule) -> &'static str {
         "F2 §5.2" => "§5.2",
         source => source,
     }
+}
+
+/// Renders a citation such as `§5.2`, `Figure 8` or `§5.4.2 Figure 8` in a language. Only the word "Figure" changes.
+pub fn name_citation(language: &Language, citation: &str) -> String {
+    match Vec::from_iter(citation.split(' '))[..] {
+        ["Figure", n] => language.render(&phrase!("message.figure", n = n)),
+        [section, "Figure", n] if let Some(s) = section.strip_prefix('§') => {
+            language.render(&phrase!("message.section_figure", s = s, n = n))
+        }
+        _ => citation.into(),
+    }
+}
+
+/// Describes an error of the store, given the command that it answers.
+pub fn describe_store_error(error: &store::Error, command: &store::Command) -> Phrase {
+    error.find_phrase(command).map_or_else(|| verbatim(&error.sentence), Phrase::from)
 }
 
 impl Phrase {

@@ -36,7 +36,11 @@ pub(crate) async fn download_text(address: &str) -> Result<String, String> {
 
 async fn read_status(answer: Promise) -> Result<Response, String> {
     let response: Response = JsFuture::from(answer).await.map_err(network_error)?.unchecked_into();
-    if response.ok() { Ok(response) } else { Err(format!("the server returned {}", response.status())) }
+    if response.ok() {
+        Ok(response)
+    } else {
+        Err(phrase!("message.server_returned", n = u32::from(response.status())).to_string())
+    }
 }
 
 /// Fetches a URL as text.
@@ -58,7 +62,7 @@ async fn read_text(response: Response) -> Result<String, String> {
 }
 
 fn network_error(_: JsValue) -> String {
-    "the server can't be reached".into()
+    phrase!("message.server_cant").to_string()
 }
 
 /// Reads a file as text.

@@ -25,6 +25,7 @@ use crate::ui::state::model::last_statement::last_event_id;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::runs::show_name;
 use crate::ui::state::run::compare_runs::HISTORY_SIZE;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
@@ -32,7 +33,7 @@ use crate::ui::view::logs::{self, LogsForPurpose};
 use crate::ui::view::ring::{FreePlay, Ring};
 use crate::ui::view::transport::reels::Clock;
 use crate::words::language::current::has_paper_words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// The room after the playhead in a History, in SVG units, for the labels of the latest events.
 const MARGIN_AFTER_PLAYHEAD: i32 = 120;
@@ -89,7 +90,7 @@ fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
 fn side(beside: &RunComparison, index: usize, send: &Callback<Msg>) -> Html {
     let player = &beside.players[index];
     let harm = beside.harms[index].as_ref();
-    let name = translate(&beside.names[index]);
+    let name = show_name(&beside.names[index]);
     html! {
         <section key={index} data-side={index.to_string()}>
             <header>

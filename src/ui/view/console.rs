@@ -22,7 +22,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::transcript::{Item, ItemKey};
 use crate::ui::view::console::item::{ItemView, Place};
 use crate::ui::view::stage::{field, move_focus_with_arrows};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// The number of older commands whose new answers are pointed out, and of the characters that name each.
 const MAX_NEWS: usize = 3;
@@ -197,7 +197,7 @@ pub fn sentence(text: &str) -> Html {
         0 => html! { <>{ part }</> },
         _ => html! { <b>{ shown::line(part) }</b> },
     };
-    html! { <>{ for translate(text).split('`').enumerate().map(part) }</> }
+    html! { <>{ for text.split('`').enumerate().map(part) }</> }
 }
 
 /// Renders a line of help. The terminal's two columns are stacked, because the panel is narrow.

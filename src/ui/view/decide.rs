@@ -23,7 +23,7 @@ use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::view::figure_2;
 use crate::ui::view::lesson::focus_heading;
 use crate::ui::view::puzzles::use_stylesheet;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 use crate::words::with_gap;
 
 const BANK_ADDRESS: &str = "./cases.txt";
@@ -38,7 +38,7 @@ pub(crate) fn view(round: &Rc<Round>, model: &Model, send: &Callback<Msg>) -> Ht
         }
         (LoadState::Failed(why), _) => trouble(
             &phrase!("decide.not_loaded"),
-            &phrase!("lesson.why", why = translate(why)),
+            &phrase!("lesson.why", why = why),
             press(&phrase!("course.try_again"), true, PracticeAction::Retry, send),
         ),
         (LoadState::Here(_), Some((asked, shown))) => case(round, asked, shown, model, send),

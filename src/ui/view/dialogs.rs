@@ -23,7 +23,7 @@ use crate::ui::view::dialog_content::DialogContent;
 use crate::ui::view::header;
 use crate::ui::view::palette::PaletteList;
 use crate::ui::view::{compare_runs, library, main_menu, share};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// The id of the control by which the visitor left a dialog. It gets the focus when the dialog opens again.
 pub(super) const RETURN_FOCUS_ID: &str = "return-focus";
@@ -173,11 +173,11 @@ fn shortcut_group(group: Group) -> Html {
     let with_keys = ACTIONS.iter().filter(|action| action.group == group && !action.keys.is_empty());
     let row = |keys: Vec<String>, name: &'static str| {
         let keys = keys.into_iter().map(|key| html! { <><kbd>{ key }</kbd>{ " " }</> });
-        html! { <><dt key={name}>{ for keys }</dt><dd>{ translate(name) }</dd></> }
+        html! { <><dt key={name}>{ for keys }</dt><dd>{ name }</dd></> }
     };
-    let select =
-        (group == Group::Servers).then(|| row(vec![SELECT_SERVER_HELP.0.into()], SELECT_SERVER_HELP.1));
-    let rows =
-        with_keys.map(|action| row(action.keys.iter().map(|chord| label(chord)).collect(), action.name));
-    html! { <section key={group.title()}><h3>{ translate(group.title()) }</h3><dl class="keys">{ select }{ for rows }</dl></section> }
+    let select = (group == Group::Servers)
+        .then(|| row(vec![SELECT_SERVER_HELP.0.into()], SELECT_SERVER_HELP.1.text()));
+    let rows = with_keys
+        .map(|action| row(action.keys.iter().map(|chord| label(chord)).collect(), action.name.text()));
+    html! { <section key={group.title()}><h3>{ group.title() }</h3><dl class="keys">{ select }{ for rows }</dl></section> }
 }

@@ -8,18 +8,18 @@ pub(crate) mod slider;
 
 use yew::prelude::*;
 
+use crate::script::presets::{self, PRESETS};
 use crate::script::settings::{SETTINGS, SettingInfo, all, name_and_value};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::run::presets::{self, PRESETS};
 use crate::ui::view::dials::choices::{CHOICES, SettingSelect};
 use crate::ui::view::dials::concerns::Concerns;
 use crate::ui::view::dials::slider::{SLIDERS, Slider};
 use crate::ui::view::open_task::StatementButton;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Draws the panel. The drop-down lists come first if they have one of the settings that a task has `wanted`.
 pub(crate) fn draw_panel(moment: &Moment, wanted: &[Setting], send: &Callback<Msg>) -> Html {
@@ -52,9 +52,9 @@ fn preset_button(settings: &[Setting], preset: &'static presets::Preset, send: &
     let set = preset.settings();
     let chosen = set.iter().all(|setting| settings.contains(setting));
     html! {
-        <StatementButton key={preset.name} class={classes!("btn", chosen.then_some("primary"))} is_pressed={chosen} title={preset.describe()}
+        <StatementButton key={preset.set} class={classes!("btn", chosen.then_some("primary"))} is_pressed={chosen} title={preset.describe()}
             msg={Action::Command(Command::Say(Statement::Set(set)))} send={send.clone()}>
-            { translate(preset.name) }
+            { preset.name() }
         </StatementButton>
     }
 }

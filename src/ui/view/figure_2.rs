@@ -24,7 +24,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 use crate::ui::view::decide::skills;
 use crate::ui::view::puzzles::use_stylesheet;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// The DOM id of the row that the address names.
 const MARKED_ROW_ID: &str = "marked-rule";
@@ -106,7 +106,7 @@ fn Page(props: &Props) -> Html {
         }
         LoadState::Failed(why) => html! {
             <p role="alert">
-                { phrase!("lesson.not_loaded", why = translate(why)).to_string() }{ " " }
+                { phrase!("lesson.not_loaded", why = why).to_string() }{ " " }
                 <button class="btn" onclick={retry}>{ phrase!("lesson.try_again").text() }</button>
             </p>
         },

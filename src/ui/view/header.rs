@@ -18,6 +18,7 @@ use crate::ui::state::model::layout::{Host, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureAction;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::runs::show_name;
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::state::model::stops::Control;
@@ -30,7 +31,7 @@ use crate::ui::view::guide::narration::draw_control;
 use crate::ui::view::header::place::Place;
 use crate::ui::view::tool;
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Draws the top bar of any activity.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
@@ -135,7 +136,7 @@ fn Links(LinksProps { title, unsaved, is_assigned, is_modified, send }: &LinksPr
         <>
             if let Some(run) = unsaved {
                 <button class="run-name unkept" title={phrase!("top.open_rename").text()} onclick={send_on_click(Action::Show(Dialog::Runs), send)}>
-                    <span>{ translate(run) }</span>{ " " }{ phrase!("top.unsaved").text() }
+                    <span>{ show_name(run) }</span>{ " " }{ phrase!("top.unsaved").text() }
                 </button>
             }
             if *is_assigned { { button("btn assigned", phrase!("top.assignment").text(), Action::Page(PageAction::ShowLocks), send) } }

@@ -13,7 +13,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
 use crate::words;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// Draws the details: who leads, what was changed, and each guarantee with its state.
 pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
@@ -53,7 +53,7 @@ fn guarantee(invariant: Invariant, frame: &Frame, send: &Callback<Msg>) -> Html 
     let go = send_on_click(Action::Seek(SeekAction::ToTime(violation.at)), send);
     html! {
         <li class="broken">
-            <b>{ phrase!("health.broken", name = translate(invariant.name())).to_string() }</b><p>{ translate(&violation.text) }</p>
+            <b>{ phrase!("health.broken", name = invariant.name()).to_string() }</b><p>{ violation.finding.to_string() }</p>
             <button class="btn" onclick={go}>{ phrase!("health.go").to_string() }</button>
         </li>
     }
@@ -62,8 +62,8 @@ fn guarantee(invariant: Invariant, frame: &Frame, send: &Callback<Msg>) -> Html 
 /// Describes an invariant that isn't known to be broken.
 fn describe_unbroken(invariant: Invariant, linearizable: Verdict) -> Phrase {
     match invariant == Invariant::Linearizability && matches!(linearizable, Verdict::NotDecided) {
-        true => phrase!("health.undecided", name = translate(invariant.name())),
-        false => phrase!("health.holds", name = translate(invariant.name())),
+        true => phrase!("health.undecided", name = invariant.name()),
+        false => phrase!("health.holds", name = invariant.name()),
     }
 }
 

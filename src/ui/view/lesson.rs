@@ -48,7 +48,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
-use crate::words::language::{phrase, scenario_text, translate};
+use crate::words::language::{phrase, scenario_text};
 
 /// The DOM id of the feedback on an answer or task.
 const VERDICT_ID: &str = "verdict";
@@ -307,7 +307,7 @@ fn error_view(props: &Props, why: &str) -> Html {
     html! {
         <div class="lesson-text" role="alert">
             <h2>{ phrase!("lesson.lesson_didnt").text() }</h2>
-            <p>{ phrase!("lesson.why", why = translate(why)).to_string() }</p>
+            <p>{ phrase!("lesson.why", why = why).to_string() }</p>
             <p>{ phrase!("lesson.opening_lesson").text() }</p>
             <p class="row">{ button(&props.send, "primary", phrase!("lesson.try_again").text(), LessonAction::Retry) }</p>
         </div>

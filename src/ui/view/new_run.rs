@@ -3,12 +3,12 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::script::presets::PRESETS;
 use crate::sim::setup::MAX_SERVERS;
 use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::plan::Plan;
-use crate::ui::state::run::presets::PRESETS;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 const CLIENT_COUNTS: [u16; 5] = [0, 1, 2, 3, 5];
 
@@ -36,8 +36,7 @@ pub fn NewRun(props: &Props) -> Html {
         })
     };
     let numbers = |all: &[u16]| all.iter().map(|n| (u64::from(*n), n.to_string())).collect::<Vec<_>>();
-    let presets: Vec<_> =
-        PRESETS.iter().enumerate().map(|(n, preset)| (n as u64, translate(preset.name))).collect();
+    let presets: Vec<_> = PRESETS.iter().enumerate().map(|(n, preset)| (n as u64, preset.name())).collect();
     html! {
         <div class="new-run">
             { number_field(phrase!("new_run.servers").text(), plan.servers.into(), MAX_SERVERS.into(), on_change(|plan, n| plan.servers = n as u16)) }

@@ -8,17 +8,17 @@ use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::script_runner::ScriptRunner;
 use crate::ui::view::console::sentence;
 use crate::ui::view::script_runner;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Renders the current notice and the script bar, if there are any.
 pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
     let offer = |(word, msg): &(&'static str, Action)| {
         if let Action::Page(PageAction::Visit(address)) = msg {
-            return html! { <a class="btn" href={address.clone()} target="_blank" rel="noopener">{ translate(word) }</a> };
+            return html! { <a class="btn" href={address.clone()} target="_blank" rel="noopener">{ word }</a> };
         }
         let msg = msg.clone();
         let send = send.reform(move |_: MouseEvent| msg.clone().into());
-        html! { <button class="btn" onclick={send}>{ translate(word) }</button> }
+        html! { <button class="btn" onclick={send}>{ word }</button> }
     };
     let close = send.reform(|_: MouseEvent| PageAction::Dismiss.into());
     html! {

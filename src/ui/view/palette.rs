@@ -15,7 +15,7 @@ use crate::ui::state::model::palette::PaletteAction;
 use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::tools::find::palette::Item;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -110,7 +110,7 @@ fn row(index: usize, item: &Item, chosen: bool, send: &Callback<Msg>) -> Html {
     html! {
         <li key={index} id={format!("palette-{index}")} role="option" aria-selected={chosen.to_string()} onclick={take}>
             <span class="name">{ &item.name }{ " " }<small>{ &item.hint }</small></span>
-            <span class="keyed">{ for item.keys.iter().map(|key| html! { <kbd>{ key }</kbd> }) }<small>{ translate(item.group) }</small></span>
+            <span class="keyed">{ for item.keys.iter().map(|key| html! { <kbd>{ key }</kbd> }) }<small>{ item.group }</small></span>
         </li>
     }
 }

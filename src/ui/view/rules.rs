@@ -17,7 +17,8 @@ use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::model::search::{SearchAction, SearchState};
 use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
 use crate::words;
-use crate::words::language::{TableText, name_rule, phrase, translate};
+use crate::words::language::{Language, TableText, name_rule, phrase};
+use crate::words::name_citation;
 use crate::words::rule_order::{self, TAUGHT_RULES};
 
 /// Returns the title and first rule of each group.
@@ -188,16 +189,15 @@ fn source(info: &RuleInfo) -> String {
     if info.rule == Rule::LogTime {
         return phrase!("rules.deterministic").to_string();
     }
-    let source = translate(info.source).replace("F2", &phrase!("message.figure", n = 2_u32).to_string());
+    let source = name_citation(Language::current(), info.source)
+        .replace("F2", &phrase!("message.figure", n = 2_u32).to_string());
     source.replace("D ", &format!("{} §", phrase!("rules.dissertation")))
 }
 
 /// Describes what the rule protects, or what goes wrong without it.
 fn describe_purpose(info: &RuleInfo) -> String {
     match (info.breaks, protected_invariant(info.rule)) {
-        (_, Some(invariant)) => {
-            phrase!("rules.protects", guarantee = translate(invariant.name())).to_string()
-        }
+        (_, Some(invariant)) => phrase!("rules.protects", guarantee = invariant.name()).to_string(),
         (None, _) => phrase!("rules.fixed").to_string(),
         (Some("disrupted"), _) => phrase!("rules.disrupted").to_string(),
         (Some(_), _) => phrase!("rules.stuck").to_string(),

@@ -10,9 +10,9 @@ use crate::ui::browser::{document, picker, read_key};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::runs::{Runs, RunsAction, SavedRunInfo};
+use crate::ui::state::model::runs::{Runs, RunsAction, SavedRunInfo, show_name};
 use crate::ui::state::model::storage::DeletedRun;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// Renders the list of runs. It marks those that the storage has refused, and those that the lecture has.
 pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
@@ -46,7 +46,7 @@ pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
                     <button class="btn" onclick={change(RunsAction::SaveAs)}>{ phrase!("runs.save").text() }</button>
                 }
             </div>
-            <p role="status"><span class={is_repeated.then_some("out-of-sight")}>{ translate(&runs.said) }</span></p>
+            <p role="status"><span class={is_repeated.then_some("out-of-sight")}>{ &runs.said }</span></p>
             if deleted.is_some() { <UndoKey send={send.clone()} /> }
         </div>
     }
@@ -102,21 +102,21 @@ fn saved_run_row(
     let label = if is_open { phrase!("runs.open_now").text() } else { phrase!("runs.open").text() };
     let content = html! {
         <>
-            <b>{ translate(name) }</b>
+            <b>{ show_name(name) }</b>
             if *modified { <span class="modified modified-run-tag">{ phrase!("runs.modified_raft").text() }</span> }
             if is_listed { <small>{ phrase!("runs.listed").text() }</small> }
             <small>{ format!("{} kB", size / 1_000 + 1) }</small>
             if model.pending.borrow().runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
-            <button class="btn" disabled={is_open} aria-label={format!("{label} {}", translate(name))} onclick={open}>{ label }</button>
+            <button class="btn" disabled={is_open} aria-label={format!("{label} {}", show_name(name))} onclick={open}>{ label }</button>
         </>
     };
-    let labels = [phrase!("runs.delete"), phrase!("runs.delete.named", name = translate(name))];
+    let labels = [phrase!("runs.delete"), phrase!("runs.delete.named", name = show_name(name))];
     row(name, content, labels, RunsAction::Delete(name.clone()), send)
 }
 
 /// Renders what takes the place of the run that was deleted last.
 fn deleted_run_row(run: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html {
-    let labels = [phrase!("branches.undo"), phrase!("runs.restore.named", name = translate(&run.name))];
+    let labels = [phrase!("branches.undo"), phrase!("runs.restore.named", name = show_name(&run.name))];
     // No run has an empty name.
     let key = if runs.has(&run.name) { "" } else { &run.name };
     let content = html! { <span class="deleted">{ describe_deletion(run, runs) }</span> };
@@ -125,11 +125,11 @@ fn deleted_run_row(run: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html 
 
 fn describe_deletion(DeletedRun { name, items, .. }: &DeletedRun, runs: &Runs) -> String {
     if !items.is_empty() {
-        phrase!("runs.deleted.listed", name = translate(name)).to_string()
+        phrase!("runs.deleted.listed", name = show_name(name)).to_string()
     } else if runs.has(name) {
-        phrase!("runs.deleted.earlier", name = translate(name)).to_string()
+        phrase!("runs.deleted.earlier", name = show_name(name)).to_string()
     } else {
-        phrase!("runs.deleted", name = translate(name)).to_string()
+        phrase!("runs.deleted", name = show_name(name)).to_string()
     }
 }
 

@@ -6,13 +6,13 @@ use crate::ui::state::model::action::DownloadAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::tools::picture::{VIEWS, WHOLE_HISTORY};
-use crate::words::language::{phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// Renders the dialog's content.
 pub fn view(send: &Callback<Msg>) -> Html {
-    let rows = |(view, name): &(View, &'static str)| {
+    let rows = |(view, name): &(View, Phrase)| {
         html! {
-            <>{ row(*view, name, send) }if *view == View::History { { row(WHOLE_HISTORY, phrase!("picture.whole_history").text(), send) } }</>
+            <>{ row(*view, name.text(), send) }if *view == View::History { { row(WHOLE_HISTORY, phrase!("picture.whole_history").text(), send) } }</>
         }
     };
     html! {
@@ -26,7 +26,7 @@ pub fn view(send: &Callback<Msg>) -> Html {
 fn row(view: View, name: &'static str, send: &Callback<Msg>) -> Html {
     let save = |format: Format, word: &'static str| {
         let press = send.reform(move |_: MouseEvent| DownloadAction::Picture(view, format).into());
-        html! { <button class="btn" aria-label={phrase!("picture.save_as", name = translate(name), format = word).to_string()} onclick={press}>{ word }</button> }
+        html! { <button class="btn" aria-label={phrase!("picture.save_as", name = name, format = word).to_string()} onclick={press}>{ word }</button> }
     };
-    html! { <li><b>{ translate(name) }</b>{ save(Format::Svg, "SVG") }{ save(Format::Png, "PNG") }</li> }
+    html! { <li><b>{ name }</b>{ save(Format::Svg, "SVG") }{ save(Format::Png, "PNG") }</li> }
 }

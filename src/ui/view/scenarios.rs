@@ -9,7 +9,7 @@ use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::scenario::is_figure_8;
 use crate::ui::view::button::send_on_click;
-use crate::words::language::{phrase, scenario_text, translate};
+use crate::words::language::{phrase, scenario_text};
 
 /// A server in a picture: its centre, its hue, and whether it wears a crown.
 type Disc = (u8, u8, &'static str, bool);
@@ -39,7 +39,7 @@ pub(crate) fn all(send: &Callback<Msg>) -> Html {
     let situation = |example: &Example| {
         html! {
             <button class="scenario-card" onclick={send_on_click(open_situation(example), send)}>
-                <span><b>{ translate(example.title) }</b><small>{ translate(example.text) }</small></span>
+                <span><b>{ example.title() }</b><small>{ example.text() }</small></span>
             </button>
         }
     };

@@ -23,7 +23,7 @@ use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
 use crate::ui::view::save_picture;
 use crate::words;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 use crate::words::with_gap;
 
 /// Renders the dialog's content, with the buttons of [`story::view`] under those for a picture.
@@ -50,12 +50,12 @@ fn Share(props: &Props) -> Html {
         if is_parcel { Action::Share(ShareAction::SaveLesson) } else { Action::Runs(RunsAction::Export) };
     let file = send_on_click(save, send);
     if let Some(why) = sharing.refusal.filter(|_| sharing.of_lesson) {
-        return html! { <div class="share"><p>{ with_gap(&translate(why)) }{ phrase!("share.hand_out").text() }</p></div> };
+        return html! { <div class="share"><p>{ with_gap(why) }{ phrase!("share.hand_out").text() }</p></div> };
     }
     if let Some(why) = sharing.refusal {
         return html! {
             <div class="share">
-                <p>{ with_gap(&translate(why)) }{ phrase!("share.open_file").text() }</p>
+                <p>{ with_gap(why) }{ phrase!("share.open_file").text() }</p>
                 <div class="row"><button class="btn primary" onclick={file}>{ phrase!("share.save_file").text() }</button></div>
                 { story.clone() }
             </div>
@@ -190,7 +190,7 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
     let lock = |lock: Lock| {
         let switch = send.reform(move |_: Event| ShareAction::Lock(lock).into());
         let on = sharing.options.locks.has(lock);
-        html! { <label key={lock.name()} class="choice"><input type="checkbox" checked={on} onchange={switch} />{ translate(lock.sentence()) }</label> }
+        html! { <label key={lock.name()} class="choice"><input type="checkbox" checked={on} onchange={switch} />{ lock.sentence() }</label> }
     };
     html! {
         <fieldset class="assignment">

@@ -28,7 +28,7 @@ use crate::ui::view::open_task::OpenTask;
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
 use crate::ui::view::{branches, diagram, health, legend, why};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 const OPEN_FOLD_ID: &str = "open-fold";
 
@@ -217,7 +217,7 @@ pub(crate) fn unless_locked(lock: Lock, locks: Locks, controls: Html) -> Html {
     }
     html! {
         <>
-            <p class="locked">{ phrase!("rail.locked", why = translate(lock.sentence())).to_string() }</p>
+            <p class="locked">{ phrase!("rail.locked", why = lock.sentence()).to_string() }</p>
             <fieldset class="locked-panel" disabled=true>{ controls }</fieldset>
         </>
     }

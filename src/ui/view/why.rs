@@ -22,7 +22,8 @@ use crate::ui::view::button::button;
 use crate::ui::view::console;
 use crate::why::{Step, Subject, Why, code};
 use crate::words;
-use crate::words::language::{Slot, phrase, translate};
+use crate::words::language::{Language, Slot, phrase};
+use crate::words::name_citation;
 
 /// Renders the answer, or the button that asks for it.
 pub fn view(
@@ -147,7 +148,7 @@ fn event_list(
     };
     let step = |step: &Step| {
         let go = on_click(send, ExplainAction::Go(step.event));
-        let section = translate(step.section.unwrap_or_default());
+        let section = name_citation(Language::current(), step.section.unwrap_or_default());
         let last = asked == Some(step.event);
         html! {
             <li key={format!("{} {}", step.event.0, step.text)} class={classes!(last.then_some("itself"))} data-event={step.event.0.to_string()}>
@@ -213,7 +214,7 @@ fn rule_sources(rule: Rule, beside: &[Rule]) -> Html {
         (!beside.is_empty()).then(|| phrase!("why.also", rules = Slot::rule_names(beside)).to_string());
     html! {
         <>
-            <p>{ phrase!("why.rule.is").text() }{ " " }<code>{ rule.id() }</code>{ " " }{ phrase!("why.rule.source", source = translate(words::rule_citation(rule)), purpose = describe_protection(rule)).to_string() }</p>
+            <p>{ phrase!("why.rule.is").text() }{ " " }<code>{ rule.id() }</code>{ " " }{ phrase!("why.rule.source", source = name_citation(Language::current(), words::rule_citation(rule)), purpose = describe_protection(rule)).to_string() }</p>
             <p class="code">{ phrase!("why.code").text() }{ " " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>
             <p class="also">{ also.unwrap_or_default() }</p>
         </>
@@ -224,7 +225,7 @@ fn rule_sources(rule: Rule, beside: &[Rule]) -> Html {
 pub fn describe_protection(rule: Rule) -> String {
     let Some(breaks) = rule.info().breaks else { return phrase!("why.fixed").text().into() };
     match Invariant::named(breaks) {
-        Some(invariant) => phrase!("why.protects", guarantee = translate(invariant.name())).to_string(),
+        Some(invariant) => phrase!("why.protects", guarantee = invariant.name()).to_string(),
         None if breaks == "disrupted" => phrase!("why.disrupted").text().into(),
         None => phrase!("why.stalls").text().into(),
     }

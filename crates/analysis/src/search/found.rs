@@ -38,7 +38,7 @@ impl ShrunkCounterexample {
     /// Returns the comment lines that describe the violation.
     pub(super) fn header(&self) -> String {
         let switched = modified(self.setup.rules).map_or_else(String::new, |mark| format!("{mark}: "));
-        let (invariant, text) = (self.violation.invariant, &self.violation.text);
+        let (invariant, text) = (self.violation.invariant, &self.violation.text());
         format!("# {switched}{text}.\n# Found by search: {} breaks after {}.\n", invariant.id(), self.length)
     }
 

@@ -156,7 +156,9 @@ fn run_seed(plan: &Plan, seed: u64, anything: bool, bar: &Bar) -> Results {
             results.coverage.add(life.coverage());
             results.failures.extend(found.map(|(text, script)| FailedSeed { seed, text, script }));
         }
-        Err(refused) => results.failures.push(FailedSeed { seed, text: refused.0, script: String::new() }),
+        Err(refused) => {
+            results.failures.push(FailedSeed { seed, text: refused.to_string(), script: String::new() })
+        }
     }
     bar.record_seed(&results);
     results
@@ -178,11 +180,11 @@ fn parse_settings(text: &str) -> Result<FixedSettings, String> {
     }
     match parse_line(&format!("set {text}")) {
         Ok(Some(Line::Act(Statement::Set(settings)))) => {
-            Settings::default().set_all(&settings)?;
+            Settings::default().set_all(&settings).map_err(|refused| refused.to_string())?;
             Ok(FixedSettings(settings))
         }
         Ok(_) => Err("expected settings, such as \"prevote=on loss=5%\"".into()),
-        Err(error) => Err(error.message),
+        Err(error) => Err(error.message()),
     }
 }
 
@@ -190,7 +192,7 @@ pub(super) fn parse_rule(text: &str) -> Result<Rule, String> {
     match parse_line(&format!("break {text}")) {
         Ok(Some(Line::Act(Statement::Break(rules)))) if rules.len() == 1 => Ok(rules[0]),
         Ok(_) => Err("expected one rule".into()),
-        Err(error) => Err(error.message),
+        Err(error) => Err(error.message()),
     }
 }
 

@@ -21,20 +21,21 @@ pub fn statement(file: &str, source: &Source) -> Value {
 
 /// Encodes a failed expectation.
 pub fn failure(file: &str, failure: &Failure) -> Value {
-    let Error { line, column, length, message, .. } = &failure.error;
-    let inner = json!({ "file": file, "line": line, "column": column, "length": length, "found": message, "source": failure.source, "case": failure.case });
+    let Error { line, column, length, .. } = &failure.error;
+    let inner = json!({ "file": file, "line": line, "column": column, "length": length, "found": failure.error.message(), "source": failure.source, "case": failure.case });
     json!({ "failure": with_disabled_rules(inner, failure.rules) })
 }
 
 /// Encodes a violation that the script did not expect.
 pub fn violation(file: &str, unexpected: &Unexpected) -> Value {
-    let Violation { invariant, event, at, text, .. } = &unexpected.violation;
+    let Violation { invariant, event, at, .. } = &unexpected.violation;
+    let text = &unexpected.violation.text();
     let inner = json!({ "file": file, "case": unexpected.case, "invariant": invariant.id(), "event": event.0, "at": at.0, "text": text });
     json!({ "violation": with_disabled_rules(inner, unexpected.rules) })
 }
 
 /// Encodes a parse error.
 pub fn error(file: &str, error: &Error, source: &str) -> Value {
-    let Error { line, column, length, message, .. } = error;
-    json!({ "error": { "file": file, "line": line, "column": column, "length": length, "message": message, "source": source } })
+    let Error { line, column, length, .. } = error;
+    json!({ "error": { "file": file, "line": line, "column": column, "length": length, "message": error.message(), "source": source } })
 }

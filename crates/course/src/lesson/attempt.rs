@@ -4,6 +4,7 @@
 //! Only then does the page advise a reset. `lesson check` also plays the stored solution from where the learner is. If
 //! that fails, another way may still exist, so only the author is warned.
 
+use super::breach::Breach;
 use super::describe::describe;
 use super::means::{Means, parse_lines};
 use super::too_late::why_too_late;
@@ -48,7 +49,7 @@ pub struct Attempt<'a> {
 
 impl Assignment<'_> {
     /// Checks that the task's text and the challenge's limits allow a statement.
-    pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
+    pub fn check_allowed(&self, statement: &Statement) -> Result<(), Breach> {
         self.challenge.map_or(Ok(()), |challenge| challenge.check_allowed(statement))?;
         self.means.check_allowed(statement)
     }

@@ -1,10 +1,10 @@
 //! A challenge's start, goals and limits, and how an attempt is graded.
 
+use super::breach::Breach;
 use super::view::ViewBlock;
 use super::{Goal, Passage, Stage};
 use crate::raft::{Micros, Time};
 use crate::recording::Timed;
-use crate::script::print_span;
 use crate::sim::statement::Statement;
 
 /// Statements that would alter the challenge itself. They are forbidden unless `only` lists them.
@@ -64,11 +64,11 @@ impl Challenge {
     ///
     /// # Errors
     /// If there are too many, or one may not be used.
-    pub fn count_actions(&self, acts: &[Timed]) -> Result<usize, String> {
+    pub fn count_actions(&self, acts: &[Timed]) -> Result<usize, Breach> {
         let counts = |act: &&Timed| !matches!(act.statement, Statement::Note(_));
         let actions = acts.iter().filter(counts).count();
         if let Some(max) = self.most.filter(|max| actions > *max) {
-            return Err(format!("it took {actions} actions, and {max} are allowed"));
+            return Err(Breach::TooManyActions { actions, max });
         }
         acts.iter().try_for_each(|act| self.check_allowed(&act.statement))?;
         Ok(actions)
@@ -79,7 +79,7 @@ impl Challenge {
     /// # Errors
     /// If the attempt exceeds a limit, uses a forbidden statement or can't be replayed.
     pub fn play(&self, acts: &[Timed], (end, nth): (Time, u32)) -> Result<(Stage, Grade), String> {
-        let actions = self.count_actions(acts)?;
+        let actions = self.count_actions(acts).map_err(|breach| breach.to_string())?;
         let mut stage = Stage::default();
         if let Some(fault) = stage.play(&self.start).first() {
             return Err(format!("the challenge itself does not begin: {fault}"));
@@ -88,7 +88,7 @@ impl Challenge {
         let took = Micros(end.0.saturating_sub(begin.0));
         let max = self.within.unwrap_or(MAX_TIME);
         if took > max {
-            return Err(format!("it took {}, and {} are allowed", print_span(took), print_span(max)));
+            return Err(Breach::TooSlow { took, max }.to_string());
         }
         for act in acts {
             if act.at > end {
@@ -116,7 +116,7 @@ impl Challenge {
     ///
     /// # Errors
     /// If the challenge forbids it.
-    pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
+    pub fn check_allowed(&self, statement: &Statement) -> Result<(), Breach> {
         if matches!(statement, Statement::Note(_)) {
             return Ok(());
         }
@@ -129,7 +129,7 @@ impl Challenge {
         if is_allowed && !among(&self.without) {
             Ok(())
         } else {
-            Err(format!("`{statement}` may not be used in this challenge"))
+            Err(Breach::ForbiddenByChallenge(statement.clone().into()))
         }
     }
 }

@@ -147,7 +147,7 @@ impl Code {
     /// If the attempt fails, or plays differently in the version that made it.
     pub fn confirm(&self, challenge: &Challenge) -> Result<Grade, VerifyError> {
         let (challenge, acts) = self.prepare(challenge);
-        challenge.count_actions(&acts).map_err(VerifyError::Failed)?;
+        challenge.count_actions(&acts).map_err(|breach| VerifyError::Failed(breach.to_string()))?;
         challenge.grade(&acts, self.end).map_err(|why| {
             let plays_alike = || {
                 let played = challenge.play(&acts, self.end);

@@ -6,7 +6,8 @@ use crate::script::line::{
 };
 use crate::sim::packet::Comparison;
 use crate::sim::statement::ClientId;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
+use crate::words::name_state;
 
 /// Returns a condition as a clause, such as "S4 is the leader".
 pub fn describe(condition: &Condition) -> String {
@@ -47,7 +48,7 @@ pub fn describe(condition: &Condition) -> String {
         Claim::Violated(Invariant::ElectionSafety) if !negated => phrase!("goal.two_leaders"),
         Claim::Violated(Invariant::LeaderCompleteness) if !negated => phrase!("goal.incomplete"),
         Claim::Violated(Invariant::Linearizability) if !negated => phrase!("goal.wrong_answer"),
-        Claim::Violated(invariant) => phrase!("goal.violated", name = translate(invariant.name()), not = not),
+        Claim::Violated(invariant) => phrase!("goal.violated", name = invariant.name(), not = not),
         Claim::Linearizable => phrase!("goal.linearizable", not = not),
         Claim::Told(..) | Claim::Sent(..) | Claim::Fired(..) | Claim::Refused => {
             return condition.to_string();
@@ -75,7 +76,7 @@ fn describe_field(claim: &FieldClaim, negated: bool) -> Phrase {
         _ => (phrase!("list.nobody"), u32::from(negated)),
     };
     let value = match &claim.value {
-        Value::Word(word) => translate(word),
+        Value::Word(word) => name_state(word).into(),
         Value::Number(number) => number.to_string(),
         Value::Server(id) => id.map_or_else(|| nobody.to_string(), |id| id.to_string()),
         Value::Terms(terms) => list(terms.iter().map(|term| term.0)),

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::breach::Breach;
 use super::challenge::{starts_with_words, statement_text};
 use crate::script::{Line, parse_line};
 use crate::sim::cluster::Cluster;
@@ -27,7 +28,7 @@ impl Means {
     }
 
     /// Checks that a statement is allowed. Each setting of a `set` counts by itself.
-    pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
+    pub fn check_allowed(&self, statement: &Statement) -> Result<(), Breach> {
         let texts = match statement {
             Statement::Note(_) => Vec::new(),
             Statement::Set(settings) => {
@@ -44,7 +45,7 @@ impl Means {
         if texts.iter().all(is_allowed) && !evades_limits {
             return Ok(());
         }
-        Err(format!("this task is to be solved without `{statement}`"))
+        Err(Breach::ForbiddenByTask(statement.clone().into()))
     }
 }
 

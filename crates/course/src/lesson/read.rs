@@ -217,7 +217,7 @@ fn read_dial(passage: &Passage) -> Result<Dial, Fault> {
         );
     }
     match dial.values.iter().find_map(|value| parse_line(&dial.line(value)).err()) {
-        Some(error) => Err(passage.fault(error.message)),
+        Some(error) => Err(passage.fault(error.message())),
         None => Ok(dial),
     }
 }

@@ -3,6 +3,7 @@
 use super::html::escape_attribute;
 use super::{Fault, Passage};
 use crate::words::language::{Language, phrase};
+use crate::words::name_citation;
 
 /// The sections of *In Search of an Understandable Consensus Algorithm (Extended Version)*.
 const PAPER_SECTIONS: &[&str] = &[
@@ -88,7 +89,7 @@ fn source_markup(bracket: &str, shown: &str, language: &Language) -> String {
 pub fn translate_sources(html: &str, language: &Language) -> String {
     let translate = |marked: &str| {
         let (bracket, after) = marked.split_once("\">(")?.1.split_once(")</small>")?;
-        let shown: Vec<String> = split_citations(bracket).map(|it| language.translate_message(&it)).collect();
+        let shown: Vec<String> = split_citations(bracket).map(|it| name_citation(language, &it)).collect();
         Some(source_markup(bracket, &shown.join(", "), language) + after)
     };
     let mut parts = html.split(SOURCE_START);

@@ -69,7 +69,7 @@ impl Stage {
         let script = match Script::parse(&self.text) {
             Ok(script) => script,
             Err(unreadable) => {
-                let fault = |error: &crate::script::Error| self.fault(error.line, error.message.clone());
+                let fault = |error: &crate::script::Error| self.fault(error.line, error.message());
                 return unreadable.errors.iter().map(|(error, _)| fault(error)).collect();
             }
         };
@@ -102,7 +102,7 @@ impl Stage {
     /// Checks that the servers and clients that a goal names exist.
     pub fn check_names(&self, goal: &Goal) -> Result<(), Fault> {
         let line = Line::Expect(goal.condition.clone());
-        self.session.names().check(&line, &goal.said.text).map_err(|error| goal.said.fault(error.message))
+        self.session.names().check(&line, &goal.said.text).map_err(|error| goal.said.fault(error.message()))
     }
 
     /// Returns the time, and the number of events so far at that time.
@@ -141,7 +141,7 @@ impl Stage {
     pub fn act(&mut self, act: &Timed) -> Result<(), String> {
         self.ensure_started()?;
         let line = Line::Act(act.statement.clone());
-        self.session.names().check(&line, &line.to_string()).map_err(|error| error.message)?;
+        self.session.names().check(&line, &line.to_string()).map_err(|error| error.message())?;
         self.advance_to(act.at, act.nth)?;
         into_result(self.record_line(&line, &mut { u64::MAX }))
     }
@@ -176,7 +176,7 @@ impl Stage {
         let is_expected = lines.get(index + 1).is_some_and(|next| next.expects_refusal());
         let result = match &source.line {
             Ok(line) => self.run_line(line, &source.text, is_expected),
-            Err(error) => self.session.refuse(error.message.clone()),
+            Err(error) => self.session.refuse(error.clone()),
         };
         match result {
             LineResult::Refused(_) if is_expected => Ok(()),
@@ -193,7 +193,7 @@ impl Stage {
         if (may_be_refused || self.session.has_begun())
             && let Err(error) = self.session.names().check(line, text)
         {
-            return self.session.refuse(error.message);
+            return self.session.refuse(error);
         }
         let mut left = MAX_EVENTS - self.spent;
         let result = self.record_line(line, &mut left);
@@ -203,7 +203,7 @@ impl Stage {
 
     fn ensure_started(&mut self) -> Result<(), String> {
         match self.session.begin().into_iter().next() {
-            Some((given, refused)) => Err(format!("refused: {given}: {}", refused.0)),
+            Some((given, refused)) => Err(format!("refused: {given}: {refused}")),
             None => Ok(()),
         }
     }

@@ -91,8 +91,9 @@ impl Writer<'_> {
         notes: &[(ServerId, Note)],
         violation: Option<&Violation>,
     ) -> Vec<Claim> {
-        let mut claims =
-            Vec::from_iter(violation.map(|it| Claim::Run(RunClaim::Broken(it.invariant, it.text.clone()))));
+        let mut claims = Vec::from_iter(
+            violation.map(|it| Claim::Run(RunClaim::Broken(it.invariant, it.finding.clone()))),
+        );
         if let Trigger::Act(statement) = &self.event.trigger
             && needs_caption(statement)
             && !sets_travel_time(statement, self.event)

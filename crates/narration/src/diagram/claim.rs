@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::figure::{Cuts, TOP_ROW, Tone};
 use super::style::Style;
-use crate::check::invariants::Invariant;
+use crate::check::{Finding, Invariant};
 use crate::raft::note::{Denial, Refusal, SteppedDown};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::Outcome;
@@ -15,7 +15,7 @@ use crate::store::Command;
 use crate::store::shown::{self, abridge_to};
 use crate::story::commands::{name_answer, name_request};
 use crate::story::tallies::{Ballot, Delivery};
-use crate::words::language::{Phrase, phrase, scenario_text, translate};
+use crate::words::language::{Phrase, phrase, scenario_text};
 
 /// The longest command, answer or statement, in characters.
 const MAX_LETTERS: usize = 28;
@@ -37,7 +37,7 @@ pub(super) enum Claim {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum RunClaim {
     /// A guarantee, with what was found to be wrong.
-    Broken(Invariant, String),
+    Broken(Invariant, Finding),
     Executed(Arc<Statement>),
     /// No link is cut any more, not even a client's.
     Healed,
@@ -212,10 +212,10 @@ impl RunClaim {
     fn describe(&self) -> Wording {
         match self {
             Self::Broken(invariant, finding) => {
-                let name = phrase!("diagram.broken", what = translate(invariant.name()));
+                let name = phrase!("diagram.broken", what = invariant.name());
                 // These guarantees have several parts, and the label has room only for the one that was broken.
                 let has_parts = matches!(invariant, Invariant::Monotonic | Invariant::WellFormed);
-                let words = translate(if has_parts { finding } else { invariant.text() });
+                let words = if has_parts { finding.to_string() } else { invariant.text().into() };
                 (Tone::Alarm, vec![name.to_string(), abridge_to(&words, MAX_GUARANTEE_LETTERS)])
             }
             Self::Executed(statement) if let Statement::Note(text) = &**statement => {

@@ -13,6 +13,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
 use crate::store::{Command, Response, shown, text};
 use crate::why::clients::describe_refusal;
+use crate::words::describe_store_error;
 use crate::words::language::{Phrase, phrase};
 use crate::words::span;
 
@@ -290,7 +291,10 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         |text| if command.reads_only() { verbatim(text) } else { phrase!("result.value", value = text) };
     let result = match (command, response) {
         (_, Response::Error(error)) => {
-            return finished(phrase!("result.refused"), Some(verbatim(error.sentence.clone())));
+            return finished(
+                phrase!("result.refused"),
+                Some(phrase!("answer.done", response = describe_store_error(error, command))),
+            );
         }
         (Command::SetIf { .. } | Command::SetIfValue { .. }, Response::Nil) => {
             quote(shown::response(response))

@@ -19,7 +19,7 @@ use crate::store::{Command, decode_command};
 use crate::why::{Explanation, RootCause, explain_main_problem};
 use crate::words::join_sentences;
 use crate::words::language::current::has_paper_words;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// The guarantees that are reported rather than any other, causes before their effects. The others are early warnings of
 /// these.
@@ -151,7 +151,7 @@ pub fn is_ongoing(cluster: &Cluster) -> bool {
 fn name_guarantee(invariant: Invariant) -> Option<Phrase> {
     let is_about_logs = matches!(invariant, Invariant::LeaderAppendOnly | Invariant::LogMatching);
     (has_paper_words() && (is_about_logs || MAIN_GUARANTEES.contains(&invariant)))
-        .then(|| phrase!("harm.guarantee", name = translate(invariant.name())))
+        .then(|| phrase!("harm.guarantee", name = invariant.name()))
 }
 
 /// Names a lost write, or else the index of a lost entry.
@@ -207,15 +207,15 @@ fn describe(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Phras
             Some(phrase!("harm.miscounted", s = s, other = other, index = index))
         }
         // The check's own sentence begins with the server, and says in plain words what it forgot.
-        (Invariant::Monotonic, ..) => Some(phrase!("harm.forgot", how = translate(&violation.text))),
-        (Invariant::WellFormed, ..) => Some(phrase!("harm.malformed", how = translate(&violation.text))),
+        (Invariant::Monotonic, ..) => Some(phrase!("harm.forgot", how = violation.finding.to_string())),
+        (Invariant::WellFormed, ..) => Some(phrase!("harm.malformed", how = violation.finding.to_string())),
         (Invariant::TrueRefusals, &[s], _) => Some(phrase!("harm.refused", s = s)),
         (Invariant::Linearizability, ..) => {
             Some(describe_answer(cluster, violation, events).unwrap_or_else(|| phrase!("harm.answer")))
         }
         _ => None,
     };
-    described.unwrap_or_else(|| phrase!("harm.other", how = translate(&violation.text)))
+    described.unwrap_or_else(|| phrase!("harm.other", how = violation.finding.to_string()))
 }
 
 /// Names the command that got a wrong answer; `None` if the violation's event or call is no longer kept.

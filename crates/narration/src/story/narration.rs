@@ -10,7 +10,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::why;
 use crate::words::join_sentences;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// A plain-language description of the cluster's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,7 +83,7 @@ fn add_trouble(
     let (verdict, meaning) = match violations.first() {
         Some(violation) => {
             let lost = cluster.has_lost_committed_entry().then(|| phrase!("story.lost").to_string());
-            let cause = cause().unwrap_or_else(|| translate(&violation.text));
+            let cause = cause().unwrap_or_else(|| violation.finding.to_string());
             (phrase!("story.broken"), Some(join_sentences(lost.into_iter().chain([cause]))))
         }
         None => {

@@ -17,7 +17,7 @@ use crate::sim::packet::Packet;
 use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, DiskFault, ReadMode, Statement};
 use crate::words;
-use crate::words::language::{Phrase, Slot, phrase, translate};
+use crate::words::language::{Phrase, Slot, phrase};
 
 /// Explains a violation; `None` if the events show no cause. A violation of linearizability is traced to an
 /// earlier violation of another invariant, if there is one.
@@ -179,7 +179,7 @@ fn explain_fault(cluster: &Cluster, before: &[Event], violation: &Violation) -> 
         .or_else(|| blame_forged_message(before))
         .or_else(|| blame_start(cluster, violation.invariant))
         .or_else(|| blame_clock_drift(cluster))?;
-    let consequence = vec![phrase!("follows.violation", text = translate(&violation.text))];
+    let consequence = vec![phrase!("follows.violation", text = violation.finding.to_string())];
     let mut advice = vec![helps];
     advice.extend(remove_other_causes(cluster, &mut remedy));
     Some(Sentences { cause: vec![cause], consequence, advice }.explain(root, remedy))

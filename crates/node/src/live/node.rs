@@ -245,7 +245,7 @@ impl Node {
         let trial = Record { at: self.time(uptime) + Micros(1), event: JournalEvent::Admin(admin) };
         for action in self.current.clone().step(&trial, &self.settings) {
             if let Action::Note(Note::ChangeRefused { why }) = action {
-                return Err(Refused::by_server(self.current.server, &why));
+                return Err(Refused::ByServer { server: self.current.server, why });
             }
         }
         self.handle(trial.event, trial.at);

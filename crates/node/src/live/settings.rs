@@ -61,7 +61,7 @@ impl ClusterInfo {
         for word in self.settings.split_whitespace() {
             let expected = || format!("expected a setting such as `reads=lease`, found `{word}`");
             word.find('=').ok_or_else(expected)?;
-            let line = parse_line(&format!("set {word}")).map_err(|error| error.message)?;
+            let line = parse_line(&format!("set {word}")).map_err(|error| error.message())?;
             let Some(Line::Act(Statement::Set(settings))) = line else { return Err(expected()) };
             if let Some(why) = settings.iter().copied().find_map(unsupported_reason) {
                 return Err(format!("real servers can't use `{word}`: {why}"));
@@ -69,7 +69,7 @@ impl ClusterInfo {
             all.extend(settings);
         }
         let mut settings = Settings::default();
-        settings.set_all(&all)?;
+        settings.set_all(&all).map_err(|refused| refused.to_string())?;
         Ok(settings)
     }
 }

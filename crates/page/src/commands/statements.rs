@@ -214,7 +214,11 @@ fn announce_fork(
     run.explanation = None;
     // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.
     if !screen.embedded {
-        *notice = Some(Notice::new(description, "Undo", Action::Branch(BranchAction::Undo)));
+        *notice = Some(Notice::new(
+            description,
+            phrase!("message.undo").text(),
+            Action::Branch(BranchAction::Undo),
+        ));
     }
 }
 

@@ -9,6 +9,7 @@ use crate::model::event_list::EventListAction;
 use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
+use crate::model::runs::show_name;
 use crate::model::stage::Mistake;
 use crate::model::stops::Control;
 use crate::raft::{Micros, ServerId, Time};
@@ -22,7 +23,7 @@ use crate::story;
 use crate::time::notes;
 use crate::tools::console::{command, mistakes};
 use crate::words::join_sentences;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// The longest time that one `run` may insert, in seconds.
 const MAX_INSERTED_SECONDS: u64 = 10;
@@ -102,7 +103,7 @@ fn find_earlier_leader(model: &Model, position: usize) -> Option<ServerId> {
 
 fn describe_mark(mark: &Mark) -> String {
     match mark {
-        Mark::Impossible(why) => phrase!("demo.mark.impossible", why = translate(why)).to_string(),
+        Mark::Impossible(why) => phrase!("demo.mark.impossible", why = why).to_string(),
         Mark::Changed { before, now, .. } => describe_change(before, now),
     }
 }
@@ -235,7 +236,7 @@ fn keep_winner(model: &mut Model, position: usize) {
 }
 
 fn announce_kept(name: &str) -> Notice {
-    Notice { text: phrase!("demo.kept", name = translate(name)).to_string(), offer: None }
+    Notice { text: phrase!("demo.kept", name = show_name(name)).to_string(), offer: None }
 }
 
 /// The lines after an edit, and the time that the edit adds to the run.
@@ -354,10 +355,10 @@ fn play_action(take: &mut Take, mut line: Line, text: &str) -> Result<(), String
     }
     let position = take.lines.len();
     take.play(line).ok_or_else(describe_limits)?;
-    take.refusals.get(&position).map_or(Ok(()), |why| Err(translate(why)))
+    take.refusals.get(&position).map_or(Ok(()), |why| Err(why.clone()))
 }
 
 fn describe(mistake: Mistake) -> String {
-    let reason = translate(&mistake.reason);
+    let reason = mistake.reason.clone();
     command::describe_correction(Mistake { reason: reason.clone(), ..mistake }).unwrap_or(reason)
 }

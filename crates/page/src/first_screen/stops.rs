@@ -18,6 +18,7 @@ use crate::model::event_list::EventListAction;
 use crate::model::layout::Narrator;
 use crate::model::lesson::LessonAction;
 use crate::model::puzzles::{Disclosure, Mode, Puzzles};
+use crate::model::runs::show_name;
 use crate::model::script_runner::{ScriptAction, ScriptRunner};
 use crate::model::segment::is_note;
 use crate::model::stops::{Control, Stop, Stops};
@@ -27,7 +28,7 @@ use crate::run::demo;
 use crate::sim::statement::Statement;
 use crate::time::notes;
 use crate::tools::scenario::is_figure_8;
-use crate::words::language::{phrase, scenario_text, translate};
+use crate::words::language::{phrase, scenario_text};
 use crate::words::with_gap;
 
 /// Returns the stops of the open activity; `None` in free play and in a story's "what if".
@@ -95,7 +96,7 @@ pub fn of_notes(model: &Model) -> (Stops<Action>, String) {
             stops.next = Control::new(phrase!("codes.back").text(), Action::Leave(LeaveAction::Scenario));
         }
     } else if model.is_run_of_figure_2() {
-        stops.title = translate(&model.runs.name);
+        stops.title = show_name(&model.runs.name);
         if is_last {
             stops.next = Control::new(phrase!("back.figure_2").text(), Action::Leave(LeaveAction::Scenario));
         }
@@ -151,7 +152,7 @@ pub fn offer_figure_8(model: &Model) -> Vec<Control<Action>> {
 }
 
 fn add_own_run(stops: &mut Stops<Action>, model: &Model) {
-    stops.title = translate(&model.runs.name);
+    stops.title = show_name(&model.runs.name);
     stops.summary = phrase!("notes.keys").to_string();
     stops.leave = Control::new(phrase!("notes.hide").text(), Action::Leave(LeaveAction::Scenario))
         .only_if(!model.screen.present);
@@ -198,8 +199,8 @@ fn figure_8_endings() -> [Control<Action>; 2] {
 }
 
 fn add_situation(stops: &mut Stops<Action>, example: &Example) {
-    stops.title = translate(example.title);
-    stops.summary = translate(example.text);
+    stops.title = example.title();
+    stops.summary = example.text();
     stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
     if is_figure_8(example) {
         stops.extras.extend(figure_8_endings());
@@ -209,7 +210,7 @@ fn add_situation(stops: &mut Stops<Action>, example: &Example) {
 /// Returns the message that opens a situation at its beginning.
 pub fn open_situation(example: &Example) -> Action {
     Action::Open(OpenAction::Begin {
-        name: Some(translate(example.title)),
+        name: Some(example.title()),
         script: example.script.into(),
         play: false,
     })

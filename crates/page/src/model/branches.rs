@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::model::console::ConsoleState;
 use crate::model::queue::Queue;
-use crate::model::runs::TextHash;
+use crate::model::runs::{MAIN_BRANCH, TextHash};
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Recording};
 
@@ -101,7 +101,7 @@ impl Branches {
 
     /// Returns the name of the open branch.
     pub fn name(&self) -> &str {
-        self.get(self.open).map_or("Main", |branch| &branch.name)
+        self.get(self.open).map_or(MAIN_BRANCH, |branch| &branch.name)
     }
 
     pub fn get(&self, id: u32) -> Option<&Branch> {

@@ -14,7 +14,7 @@ use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::story::caption::describe_event;
 use crate::story::harm::describe_violation;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 use crate::words::{self, Sentence, Weight};
 
 /// How long a caption stays before a more, equally or less important one replaces it, in real microseconds.
@@ -132,12 +132,12 @@ impl CaptionState {
 
     /// Shows why an action was refused, because the console may be hidden.
     pub fn refuse(&mut self, now: Time, why: &str) {
-        self.remark(now, phrase!("caption.refused", why = translate(why).replace('`', "")).to_string());
+        self.remark(now, phrase!("caption.refused", why = why.replace('`', "")).to_string());
     }
 
     /// Shows a sentence that does not describe an event.
     pub fn remark(&mut self, now: Time, text: String) {
-        let shown = CaptionText { at: Some(now), text: translate(&text), ..CaptionText::default() };
+        let shown = CaptionText { at: Some(now), text, ..CaptionText::default() };
         *self = CaptionState {
             told: Rc::new(shown),
             weight: Some(Weight::Turning),

@@ -5,6 +5,23 @@ use std::rc::Rc;
 
 use crate::export::Form;
 use crate::store::fnv;
+use crate::words::language::phrase;
+
+/// The names that the page gives to new runs, before their number, and to a run's first branch. They are stored as they are
+/// in every language, and [`show_name`] translates them.
+const RUN: &str = "Run";
+pub const MAIN_BRANCH: &str = "Main";
+
+/// Returns the name of a run or a branch as it is shown. Only a name that the page has given is translated.
+pub fn show_name(name: &str) -> String {
+    match name.split_once(' ') {
+        None if name == MAIN_BRANCH => phrase!("message.main").to_string(),
+        Some((RUN, number)) if number.parse::<u64>().is_ok() => {
+            phrase!("message.run", n = number).to_string()
+        }
+        _ => name.into(),
+    }
+}
 
 pub use crate::stored::TextHash;
 
@@ -97,6 +114,6 @@ impl Runs {
 
     /// Returns an unused name for a new run.
     pub fn new_name(&self) -> String {
-        free_name("Run 1", "Run", |name| name == self.name || self.has(name))
+        free_name(&format!("{RUN} 1"), RUN, |name| name == self.name || self.has(name))
     }
 }

@@ -11,7 +11,7 @@ use crate::recording::link::locks::{Lock, Locks};
 use crate::run::storage::backup;
 use crate::sim::statement::Statement;
 use crate::store::text::cut;
-use crate::words::language::{Slot, phrase, translate};
+use crate::words::language::{Slot, phrase};
 use crate::words::with_gap;
 
 /// The fragment parameter that lists the locks in a link to a lesson or challenge.
@@ -42,7 +42,7 @@ pub fn lock(model: &mut Model, locks: Locks) {
 /// Shows a notice that lists the locks.
 pub fn show_locks(model: &mut Model) {
     let locks = Lock::ALL.into_iter().filter(|lock| model.locks.has(*lock));
-    let locks: Vec<String> = locks.map(|lock| translate(lock.sentence())).collect();
+    let locks: Vec<String> = locks.map(|lock| lock.sentence().into()).collect();
     let mut text = phrase!("assignment.locks", locks = Slot::list(&locks)).to_string();
     if let Some(name) = &model.unknown_lock {
         let report = phrase!("assignment.unknown_lock", name = cut(name, MAX_SHOWN_LOCK_LENGTH));
@@ -109,7 +109,7 @@ fn forbidding_lock(msg: &Action) -> Option<Lock> {
 }
 
 pub fn refusal(lock: Lock) -> String {
-    format!("Locked by this assignment: {}.", lock.sentence())
+    phrase!("message.locked_by", why = lock.sentence()).to_string()
 }
 
 #[cfg(test)]

@@ -7,11 +7,11 @@ use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Activity;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::runs::{Runs, RunsAction, SavedRunInfo};
+use crate::model::runs::{Runs, RunsAction, SavedRunInfo, show_name};
 use crate::model::storage::Request;
 use crate::recording::Recording;
 use crate::run::saved_run;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
 const MAX_REAL_RUN_BYTES: usize = 300_000;
@@ -92,7 +92,7 @@ pub fn is_storable(model: &Model) -> bool {
 /// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
 pub fn may_leave(runs: &mut Runs) -> bool {
     if runs.trouble.is_some() {
-        runs.said = phrase!("storage.must_export", name = translate(&runs.name)).to_string();
+        runs.said = phrase!("storage.must_export", name = show_name(&runs.name)).to_string();
     }
     runs.trouble.is_none()
 }
@@ -138,7 +138,7 @@ pub fn save_closed_run(model: &mut Model, text: &str) {
 /// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
 pub fn warn_if_unsaved(model: &Model, name: &str) -> Option<Notice> {
     model.pending.borrow().runs.get(name)?;
-    let text = phrase!("storage.left_unsaved", name = translate(name)).to_string();
+    let text = phrase!("storage.left_unsaved", name = show_name(name)).to_string();
     let save = Action::Runs(RunsAction::SaveBackup);
     Some(Notice::new(text, phrase!("backup.save").text(), save))
 }
@@ -150,7 +150,7 @@ pub fn is_about_unsaved_run(notice: &Notice) -> bool {
 
 /// Returns the notice that says where a run went when another run took its place.
 pub fn announce_set_aside(name: &str) -> Notice {
-    let text = phrase!("storage.set_aside", name = translate(name)).to_string();
+    let text = phrase!("storage.set_aside", name = show_name(name)).to_string();
     Notice::new(text, phrase!("storage.open_again").text(), Action::Open(OpenAction::Saved(name.into())))
 }
 

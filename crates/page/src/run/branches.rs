@@ -16,6 +16,7 @@ use crate::model::Model;
 use crate::model::compare_runs::OtherRun;
 use crate::model::console::line::LineContent;
 use crate::model::queue::Queue;
+use crate::model::runs::{MAIN_BRANCH, show_name};
 use crate::raft::{ServerId, Time};
 use crate::run::autosave;
 use crate::run::branches::undo::{load_state, redo, undo};
@@ -23,7 +24,7 @@ use crate::sim::statement::Statement;
 
 use crate::model::branches::{Branch, BranchAction, Branches};
 use crate::model::branches::{UndoStep, branch, unique_name};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Applies a user action to the branches.
 pub fn change(model: &mut Model, fork: BranchAction) {
@@ -41,7 +42,7 @@ pub fn fork_from(model: &mut Model, before: &UndoStep, statement: &Statement) ->
     model.run.stage.queue = Queue::default();
     model.run.stage.queue.leaving = list_leaving(model, before);
     if model.run.branches.all.is_empty() {
-        let trunk = branch(before, 0, "Main".into(), None);
+        let trunk = branch(before, 0, MAIN_BRANCH.into(), None);
         model.run.branches.all = Rc::new(vec![trunk]);
         model.run.branches.open = 0;
     }
@@ -112,7 +113,7 @@ fn open(model: &mut Model, id: u32) {
         model,
         &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, queue, ..before },
     );
-    model.run.print(LineContent::Remark(format!("{name} is open.")));
+    model.run.print(LineContent::Remark(phrase!("message.open", run = show_name(&name)).to_string()));
 }
 
 /// Replaces the list of branches, as a step that can be undone. `None` changes nothing.
@@ -143,5 +144,5 @@ fn without(branches: &Branches, id: u32) -> Option<Vec<Branch>> {
 
 /// Returns the message shown after the past was changed.
 pub fn describe_fork(now: Time, old: &str) -> String {
-    phrase!("branches.forked", time = clock::seconds(now), name = translate(old)).to_string()
+    phrase!("branches.forked", time = clock::seconds(now), name = show_name(old)).to_string()
 }

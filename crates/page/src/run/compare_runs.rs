@@ -74,12 +74,12 @@ fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase;
     let short = short.filter(|line| matches!(line, Line::Act(Statement::Set(_))));
     let parsed = match short {
         Some(parsed) => Some(parsed),
-        None => script::parse_line(line).map_err(|error| error.message)?,
+        None => script::parse_line(line).map_err(|error| error.describe(line))?,
     };
     let mut changed = recording.clone();
     let titles = match parsed.ok_or(expected)? {
         Line::Act(Statement::Set(settings)) => {
-            changed.setup.settings.set_all(&settings)?;
+            changed.setup.settings.set_all(&settings).map_err(|why| why.to_string())?;
             retain(&mut changed, |statement| remove_settings(statement, &settings));
             [recording, &changed].map(|run| name_by_settings(run, &settings))
         }

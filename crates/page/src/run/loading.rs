@@ -16,7 +16,7 @@ use crate::run::demo::update_marks;
 use crate::run::saved_run::{SavedRun, unsent};
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::Statement;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Number of a run's last statements that are shown in the console when it opens. Two lines are left for remarks.
 const MAX_ECHOED_STATEMENTS: usize = MAX_LINES - 2;
@@ -66,13 +66,8 @@ pub fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) -> Resu
         && !model.run.player.is_foreign()
     {
         let when = clock::seconds(*at);
-        let text = phrase!(
-            "open.altered",
-            line = statement.to_string(),
-            time = when,
-            why = translate(&why.to_string())
-        )
-        .to_string();
+        let text = phrase!("open.altered", line = statement.to_string(), time = when, why = why.phrase())
+            .to_string();
         model.notice = Some(Notice { text: text.clone(), offer: None });
         Rc::make_mut(&mut model.run.console).append(model.run.now, LineContent::Refused(text));
     }

@@ -1,6 +1,6 @@
 //! The parameters of a new run.
 
-use crate::run::presets::PRESETS;
+use crate::script::presets::PRESETS;
 
 /// The choices for a new cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,6 +6,7 @@ use crate::model::activity::{Activity, Move};
 use crate::model::branches::BranchAction;
 use crate::model::log_editor::StartingLogs;
 use crate::model::notice::Notice;
+use crate::model::runs::show_name;
 use crate::model::time::playback::Pause;
 use crate::puzzle::{Table, find_earliest_term};
 use crate::raft::log::{Log, Payload};
@@ -17,7 +18,7 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
 use crate::store::decode_command;
 use crate::story::sides::is_gone;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Reads the logs of all servers from S1 to the last server that hasn't left the cluster. Configuration entries become
 /// entries without a command.
@@ -137,7 +138,7 @@ pub fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), Stri
         player.act(Statement::Kill(ServerId(*server as u16 + 1))).map_err(|refused| refused.to_string())?;
     }
     let text = match autosave::needs_saving(model) {
-        true => phrase!("editor.started.kept", name = translate(&model.runs.name)),
+        true => phrase!("editor.started.kept", name = show_name(&model.runs.name)),
         false => phrase!("editor.started"),
     };
     if !model.go(Move::Open(Activity::FreePlay)) {
@@ -146,7 +147,11 @@ pub fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), Stri
     model.load_run(player);
     model.run.playback.pause(Pause::Chosen);
     model.run.sync();
-    model.notice = Some(Notice::new(text.to_string(), "Undo", Action::Branch(BranchAction::Undo)));
+    model.notice = Some(Notice::new(
+        text.to_string(),
+        phrase!("message.undo").text(),
+        Action::Branch(BranchAction::Undo),
+    ));
     autosave::schedule_save(model);
     Ok(())
 }

@@ -77,7 +77,7 @@ fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
         return Err("The link's locks forbid it.".into());
     }
     // Commands of the page, such as those that save files, don't parse as a script.
-    command::parse(&model.run.frame.cluster, line).map_err(|error| error.message)?;
+    command::parse(&model.run.frame.cluster, line).map_err(|error| error.message())?;
     if !command::run_command_line(model, line) {
         return Err(model.run.console.latest_error().unwrap_or_default().into());
     }

@@ -32,7 +32,7 @@ use crate::puzzle::{Guess, Run, Solution};
 use crate::raft::rules::RULES;
 use crate::recording::link::locks::Lock;
 use crate::run::plan::Plan;
-use crate::run::presets::PRESETS;
+use crate::script::presets::PRESETS;
 use crate::script::settings::SETTINGS;
 use crate::sim::event::EventId;
 use crate::story::Action as Button;
@@ -367,7 +367,7 @@ fn prepare_views(model: &Model) {
         Solution::of(table).answers();
     }
     answers::latest(model);
-    for (view, _) in VIEWS {
+    for &(view, _) in VIEWS {
         picture::drawing(model, view, &LIGHT);
     }
 }

@@ -26,7 +26,10 @@ fn run_first_match(model: &mut Model, typed: &str) {
 fn every_action_is_found_by_its_name() {
     let (mut model, _) = with_a_leader();
     for action in ACTIONS {
-        assert_eq!(open(&mut model, action.name).first().map(String::as_str), Some(action.name));
+        assert_eq!(
+            open(&mut model, action.name.text()).first().map(String::as_str),
+            Some(action.name.text())
+        );
     }
 }
 

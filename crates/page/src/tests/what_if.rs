@@ -43,7 +43,7 @@ fn choice(model: &Model, title: &str, label: &str) -> Choice {
 }
 
 fn open_situation(model: &mut Model, title: &str) {
-    let script = EXAMPLES.iter().find(|example| example.title == title).unwrap().script.into();
+    let script = EXAMPLES.iter().find(|example| example.title() == title).unwrap().script.into();
     update(model, OpenAction::Begin { name: Some(title.into()), script, play: false });
 }
 
@@ -285,16 +285,16 @@ fn a_typed_given_changes_one_of_the_present_logs() {
 
 #[test]
 fn every_situation_opens_at_its_beginning_and_steps_both_ways() {
-    for example in EXAMPLES.iter().filter(|example| example.title != "A crowd") {
+    for example in EXAMPLES.iter().filter(|example| example.title() != "A crowd") {
         let mut model = new_model();
-        open_situation(&mut model, example.title);
+        open_situation(&mut model, &example.title());
         assert!(model.run.player.events().is_empty() && !model.run.playback.playing && !needs_saving(&model));
         model.run.playback.still = true;
         let count = slide(&model).count;
         (0..count).for_each(|_| story::go(&mut model, Direction::Onward));
-        assert_eq!((slide(&model).number, model.run.now), (count, model.run.latest), "{}", example.title);
+        assert_eq!((slide(&model).number, model.run.now), (count, model.run.latest), "{}", example.title());
         (0..count).for_each(|_| story::go(&mut model, Direction::Back));
-        assert!(model.run.player.events().is_empty(), "{}", example.title);
+        assert!(model.run.player.events().is_empty(), "{}", example.title());
     }
 }
 

@@ -172,12 +172,12 @@ fn step(run: &mut Run, screen: &mut Screen, direction: Direction) {
         (Direction::Onward, None, Some(message)) => follow(run, screen, message),
         (Direction::Onward, None, None) => match decisions::find_next(&run.player, server) {
             Some(next) => approach(run, screen, server, next),
-            None => run.caption.remark(run.now, phrase!("run.inside.no_next", s = server).to_string()),
+            None => run.caption.remark(run.now, phrase!("inside.no_next", s = server).to_string()),
         },
         (Direction::Back, Some((count @ 1.., _)), _) => run.inside.uncovered = Some(count - 1),
         (Direction::Back, ..) => match find_previous(&run.player, &shown) {
             Some(previous) => visit(run, screen, server, previous),
-            None => run.caption.remark(run.now, phrase!("run.inside.no_previous", s = server).to_string()),
+            None => run.caption.remark(run.now, phrase!("inside.no_previous", s = server).to_string()),
         },
     }
 }
@@ -207,7 +207,7 @@ fn follow(run: &mut Run, screen: &mut Screen, message: MessageId) {
     let sent_in = run.inside.shown.as_ref().and_then(|it| it.event.as_ref()).map(|event| event.id);
     let Some(end) = decisions::find_end(&run.player, sent_in.unwrap_or(last_event_id(&run.player)), message)
     else {
-        return run.caption.remark(run.now, phrase!("run.inside.no_arrival").to_string());
+        return run.caption.remark(run.now, phrase!("inside.no_arrival").to_string());
     };
     match decisions::find_actor(&end) {
         Some(receiver) => approach(run, screen, receiver, end.id),
@@ -226,7 +226,7 @@ fn follow_waiting(run: &mut Run, screen: &mut Screen, position: usize) {
     };
     let since = shown.event.as_ref().map_or(last_event_id(&run.player), |event| event.id);
     let Some(release) = decisions::find_release(&run.player, since, shown.server, &is_message) else {
-        return run.caption.remark(run.now, phrase!("run.inside.no_release", s = shown.server).to_string());
+        return run.caption.remark(run.now, phrase!("inside.no_release", s = shown.server).to_string());
     };
     match release.sent().find(|packet| is_message(packet)) {
         Some(packet) => follow(run, screen, packet.id),

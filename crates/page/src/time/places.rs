@@ -15,7 +15,7 @@ use crate::model::place::SeekTarget;
 pub fn items(typed: &str) -> Vec<Item> {
     let item = |(target, name): (SeekTarget, String)| {
         Item::new(
-            "Time",
+            phrase!("message.time").text(),
             phrase!("go.to", name = name).to_string(),
             "",
             Action::Seek(SeekAction::GoTo(target)),
@@ -31,7 +31,7 @@ pub fn turning_point_items() -> Vec<Item> {
         let previous = phrase!("go.previous", what = name_category(sort));
         [(next, Direction::Onward), (previous, Direction::Back)].map(|(name, direction)| {
             Item::new(
-                "Time",
+                phrase!("message.time").text(),
                 name.to_string(),
                 "",
                 Action::Seek(SeekAction::GoTo(SeekTarget::Turn(direction, sort))),

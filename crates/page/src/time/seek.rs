@@ -360,8 +360,10 @@ fn before_violation(player: &mut Player) {
 fn no_turning_point_message(direction: Direction, wanted: Category) -> String {
     let what = places::name_category(wanted);
     match direction {
-        Direction::Onward => format!("No {what} comes in the next {} s.", MAX_LOOKAHEAD.0 / 1_000_000),
-        Direction::Back => format!("There was no {what} before."),
+        Direction::Onward => {
+            phrase!("message.no_turn_ahead", what = what, n = MAX_LOOKAHEAD.0 / 1_000_000).to_string()
+        }
+        Direction::Back => phrase!("message.no_turn_before", what = what).to_string(),
     }
 }
 

@@ -16,6 +16,7 @@ use crate::model::activity::{Activity, Story};
 use crate::model::decide::Source;
 use crate::tools::picture::palette::Palette;
 use crate::words;
+use crate::words::language::{Phrase, phrase};
 
 use crate::model::picture::View;
 
@@ -42,16 +43,16 @@ pub struct Title {
 }
 
 /// The views that can be exported, and their names.
-pub const VIEWS: [(View, &str); 9] = [
-    (View::Ring, "Ring"),
-    (View::Logs, "Logs"),
-    (View::History, "History"),
-    (View::Figures, "All figures"),
-    (View::Figure("terms"), "Terms and elections"),
-    (View::Figure("commit-latency"), "Commit latency"),
-    (View::Figure("messages-per-command"), "Messages per command"),
-    (View::Figure("bytes-per-command"), "Bytes per command"),
-    (View::Figure("availability"), "Availability"),
+pub const VIEWS: &[(View, Phrase)] = &[
+    (View::Ring, phrase!("message.ring")),
+    (View::Logs, phrase!("message.logs")),
+    (View::History, phrase!("message.history")),
+    (View::Figures, phrase!("message.all_figures")),
+    (View::Figure("terms"), phrase!("message.terms_elections")),
+    (View::Figure("commit-latency"), phrase!("message.commit_latency")),
+    (View::Figure("messages-per-command"), phrase!("message.messages_per")),
+    (View::Figure("bytes-per-command"), phrase!("message.bytes_per")),
+    (View::Figure("availability"), phrase!("message.availability")),
 ];
 
 /// The diagram of the whole run. [`View::History`] is the part that is in sight.
@@ -192,7 +193,7 @@ mod tests {
             "run 30ms",
         ]);
         let title = Title::of(&model, Some("https://example.org/#r=a&b".into()));
-        for (view, _) in VIEWS {
+        for &(view, _) in VIEWS {
             for palette in [&palette::LIGHT, &palette::DARK] {
                 let drawn = drawing(&model, view, palette);
                 assert_eq!(drawn.is_none(), matches!(view, View::Ring | View::History));

@@ -24,7 +24,7 @@ use crate::recording::Player;
 use crate::sim::statement::Setup;
 use crate::words::language::phrase;
 
-use crate::model::runs::{Runs, RunsAction};
+use crate::model::runs::{Runs, RunsAction, show_name};
 
 /// Applies an action to the saved runs.
 pub fn change(model: &mut Model, change: RunsAction) {
@@ -104,7 +104,7 @@ pub fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> bool {
     let has_opened = open_free_play(model, pace);
     if has_opened {
         model.load_run(player);
-        model.runs.said = format!("{} has begun. It is saved as soon as you do something.", model.runs.name);
+        model.runs.said = phrase!("message.has_begun_saved", run = show_name(&model.runs.name)).to_string();
     }
     has_opened
 }

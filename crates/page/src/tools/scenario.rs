@@ -55,20 +55,15 @@ pub fn open_situation(model: &mut Model, example: &'static Example, name: &str) 
     has_opened
 }
 
-/// Returns a situation's name in an address: its English title in lower case, with hyphens between the words.
-pub fn situation_id(example: &Example) -> String {
-    let words = example.title.split(|letter: char| !letter.is_ascii_alphanumeric());
-    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-").to_ascii_lowercase()
-}
-
-/// Finds a situation by a stored name: its id in an address, or its English title in a bookmark.
+/// Finds a situation by a stored name: its id, or in an older bookmark its English title, from which the id was made.
 pub fn find_situation(name: &str) -> Option<&'static Example> {
-    EXAMPLES.iter().find(|example| example.title == name || situation_id(example) == name)
+    let id = name.replace(' ', "-");
+    EXAMPLES.iter().find(|example| example.id.eq_ignore_ascii_case(&id))
 }
 
 /// Returns whether a situation is a moment of the scenario of Figure 8. Only links and lectures lead to that situation.
 pub fn is_figure_8(example: &Example) -> bool {
-    situation_id(example) == "figure-8"
+    example.id == "figure-8"
 }
 
 fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool {
@@ -119,7 +114,7 @@ mod tests {
         ];
         assert_eq!(stored.len(), EXAMPLES.len());
         for (title, id) in stored {
-            assert_eq!(find_situation(title).map(situation_id).as_deref(), Some(id));
+            assert_eq!(find_situation(title).map(|example| example.id), Some(id));
             assert_eq!(find_situation(id).map(is_figure_8), Some(title == "Figure 8"));
         }
     }

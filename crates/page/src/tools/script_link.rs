@@ -8,7 +8,7 @@ use crate::recording::Recording;
 use crate::script::Script;
 use crate::script::file::ScriptErrors;
 use crate::script::run::{NoObserver, Report, run_case_within};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 pub(super) const PREFIX: &str = "#script=";
 /// The script is run before anything is shown, so its length and its work are limited.
@@ -91,16 +91,17 @@ pub(super) fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, St
             phrase!("link.script.busy", line = line.to_string(), n = MAX_EVENTS.to_string()).to_string()
         })?;
     let (recording, end) = Recording::of_session(&session, &acts)
-        .map_err(|why| phrase!("link.script.refused", why = translate(&why.to_string())).to_string())?;
+        .map_err(|why| phrase!("link.script.refused", why = why).to_string())?;
     let slowdown = slowdown.unwrap_or_else(|| (PLAYING_TIME / end.0.max(1)).clamp(10, 100));
-    let failures = Vec::from_iter(report.failures.into_iter().map(|it| (it.error.line, it.error.message)));
+    let failures =
+        Vec::from_iter(report.failures.into_iter().map(|it| (it.error.line, it.error.problem.to_string())));
     let warning = describe_wrong_lines(&failures);
     Ok(ScriptLink { recording, end, slowdown, warning })
 }
 
 /// Names all lines of a script that can't be read.
 pub fn describe_errors(all: &ScriptErrors) -> String {
-    let lines = Vec::from_iter(all.errors.iter().map(|(error, text)| (error.line, error.translate(text))));
+    let lines = Vec::from_iter(all.errors.iter().map(|(error, text)| (error.line, error.describe(text))));
     describe_wrong_lines(&lines).unwrap_or_default()
 }
 
@@ -110,7 +111,7 @@ pub fn describe_wrong_lines(lines: &[(usize, String)]) -> Option<String> {
     let mut rows = Vec::new();
     for (number, message) in lines.iter().take(MAX_NAMED_LINES) {
         // Without the line beside it, the parser's example would look like a quotation.
-        let message = translate(message).replace(": `", &format!("{} `", phrase!("link.script.example")));
+        let message = message.replace(": `", &format!("{} `", phrase!("link.script.example")));
         rows.push(phrase!("link.script.line", n = *number, why = message.replace("?.", "?")).to_string());
     }
     if lines.len() > MAX_NAMED_LINES {

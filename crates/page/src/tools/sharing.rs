@@ -32,7 +32,7 @@ use crate::tools::runs::{self, NewPace};
 use crate::tools::scenario;
 use crate::tools::screen;
 use crate::tools::script_link::{self, ScriptLink};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 use crate::model::sharing::{ShareAction, Sharing};
 
@@ -202,7 +202,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         Target::Round(source) => decide::open(model, source),
         Target::Scenario(id) => _ = scenario::open(model, &id),
         Target::Situation(_) if model.locks.has(Lock::Settings) => assignment::show_locks(model),
-        Target::Situation(example) => _ = scenario::open_situation(model, example, &translate(example.title)),
+        Target::Situation(example) => _ = scenario::open_situation(model, example, &example.title()),
         Target::Lesson { link, homework } => lesson::homework::open_link(model, link, homework),
         Target::Plan { plan, step } => playing::present_plan(model, plan?, step),
         Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,

@@ -2,6 +2,7 @@
 //!
 //! A wrong `matchIndex` or lease rarely does visible harm, so checking them directly finds faults much earlier.
 
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::records::Records;
 use super::report::{Report, ViolationDetails, in_term, pair_key};
@@ -38,9 +39,7 @@ pub(super) fn check_match_index(
             servers: vec![leader, follower],
             index: Some(index),
             terms: vec![server.current_term],
-            text: format!(
-                "{leader} believes that {follower} has entry {index}, but it is not on {follower}'s disk"
-            ),
+            finding: Finding::FalseMatch { leader, follower, index },
         });
     }
 }
@@ -65,6 +64,6 @@ fn report_stale_lease(id: ServerId, term: Term, other: ServerId, later: Term, re
         servers: vec![id, other],
         index: None,
         terms: vec![term, later],
-        text: format!("{id} holds a lease of term {term}, though {other} has been elected in term {later}"),
+        finding: Finding::StaleLease { server: id, term, elected: other, later_term: later },
     });
 }

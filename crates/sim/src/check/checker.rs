@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use super::changes::Changes;
 use super::commits::{self, CommitAdvance};
+use super::finding::Finding;
 use super::history::{History, Moment, Step};
 use super::invariants::{Invariant, Violation};
 use super::linearize::Verdict;
@@ -276,15 +277,16 @@ impl InvariantChecker {
     }
 
     /// Reports a linearizability violation, naming any setting that permits it.
-    fn report_linearizability(&mut self, cluster: &Cluster, fault: (u64, u64), sentence: String) {
-        let mut text = sentence;
-        if cluster.settings.reads == Reads::Local {
-            text += " (reads=local)";
+    fn report_linearizability(&mut self, cluster: &Cluster, fault: (u64, u64), mut finding: Finding) {
+        if let Finding::NotLinearizable(text) | Finding::WrongRevision(text) = &mut finding {
+            if cluster.settings.reads == Reads::Local {
+                *text += " (reads=local)";
+            }
+            if !cluster.settings.sessions {
+                *text += " (sessions=off)";
+            }
         }
-        if !cluster.settings.sessions {
-            text += " (sessions=off)";
-        }
-        let found = || ViolationDetails { servers: Vec::new(), index: None, terms: Vec::new(), text };
+        let found = || ViolationDetails { servers: Vec::new(), index: None, terms: Vec::new(), finding };
         self.report.add(Invariant::Linearizability, fault, found);
     }
 }

@@ -9,6 +9,7 @@
 //! A wiped disk counts with its former contents: losing a disk is allowed, rejoining without it is not.
 
 use super::elections;
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::mirror::{Change, LogCopy};
 use super::records::{Committed, Records};
@@ -111,7 +112,7 @@ fn commit_entry(
             servers: vec![id],
             index: Some(index),
             terms: vec![term, commit_term],
-            text: format!("{id} committed entry {index} of term {term}, which no majority has on disk"),
+            finding: Finding::NoMajority { server: id, index, term },
         });
     }
     elections::check_later_leaders(advance.cluster, index, &committed, records, report);
@@ -174,16 +175,16 @@ pub(super) fn check_disk_change(
             servers: vec![id, *by],
             index: Some(index),
             terms: vec![term, *in_term],
-            text: match (has_forgotten, index <= disk.last_index) {
-                (true, _) => format!(
-                    "{id}'s disk lost entry {index} of term {term}, which {by} committed in term {in_term}"
-                ),
-                (false, true) => format!(
-                    "{id} overwrote entry {index} of term {term}, which {by} committed in term {in_term}"
-                ),
-                (false, false) => format!(
-                    "{id} deleted entry {index} of term {term}, which {by} committed in term {in_term}"
-                ),
+            finding: match (has_forgotten, index <= disk.last_index) {
+                (true, _) => {
+                    Finding::DiskLostEntry { server: id, index, term, by: *by, commit_term: *in_term }
+                }
+                (false, true) => {
+                    Finding::OverwroteEntry { server: id, index, term, by: *by, commit_term: *in_term }
+                }
+                (false, false) => {
+                    Finding::DeletedEntry { server: id, index, term, by: *by, commit_term: *in_term }
+                }
             },
         });
     }

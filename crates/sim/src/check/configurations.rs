@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::observation::Observation;
 use super::report::{Report, ViolationDetails};
@@ -31,9 +32,7 @@ pub(super) fn check_overlap(observed: &Observation, index: Index, new: &Configur
         servers: vec![id],
         index: Some(index),
         terms: Vec::new(),
-        text: format!(
-            "the configuration at index {index} and the one before it in {id}'s log have majorities that do not overlap"
-        ),
+        finding: Finding::MajoritiesApart { server: id, index },
     });
 }
 

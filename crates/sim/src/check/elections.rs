@@ -3,6 +3,7 @@
 //! Completeness is checked in both directions: a new leader against all entries committed in earlier terms, and a
 //! late commit against all leaders of later terms.
 
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::observation::Observation;
 use super::records::{Committed, Leader, Records};
@@ -43,7 +44,7 @@ fn check_append_only(observed: &Observation, term: Term, report: &mut Report) {
         servers: vec![id],
         index: Some(*index),
         terms: vec![term, *lost],
-        text: format!("{id} leads term {term} and lost its entry {index} of term {lost}"),
+        finding: Finding::LeaderLostEntry { leader: id, term, index: *index, entry_term: *lost },
     });
 }
 
@@ -55,7 +56,7 @@ fn check_single_leader(id: ServerId, term: Term, records: &Records, report: &mut
             servers: vec![other, id],
             index: None,
             terms: vec![term],
-            text: format!("{other} and {id} both became leader of term {term}"),
+            finding: Finding::TwoLeaders { first: other, second: id, term },
         });
     }
 }
@@ -105,11 +106,13 @@ fn report_missing_entry(id: ServerId, term: Term, index: Index, committed: &Comm
         servers: vec![id, by],
         index: Some(index),
         terms: [Some(term), entry, Some(in_term)].into_iter().flatten().collect(),
-        text: match entry {
-            Some(entry) => format!(
-                "{id} leads term {term} without entry {index} of term {entry}, which {by} committed in term {in_term}"
-            ),
-            None => format!("{id} leads term {term} without entry {index}, which {by} committed in term {in_term}"),
+        finding: Finding::LeaderLacksEntry {
+            leader: id,
+            term,
+            index,
+            entry_term: entry,
+            by,
+            commit_term: in_term,
         },
     });
 }

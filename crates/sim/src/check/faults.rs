@@ -70,9 +70,9 @@ impl Fixture {
             .check(&self.checked.cluster, &Event { id, at, cause: None, trigger, handled: None, news });
     }
 
-    fn violations(&self) -> Vec<(Invariant, &str)> {
+    fn violations(&self) -> Vec<(Invariant, String)> {
         let violations = self.checked.witness.violations();
-        violations.iter().map(|violation| (violation.invariant, violation.text.as_str())).collect()
+        violations.iter().map(|violation| (violation.invariant, violation.text())).collect()
     }
 }
 
@@ -105,6 +105,7 @@ fn sent(from: u16, to: u16, message: Message) -> EventDetail {
 
 /// Injects a fault and compares the reported violations.
 fn check(fault: impl FnOnce(&mut Fixture) -> Vec<EventDetail>, expected: &[(Invariant, &str)]) {
+    let expected = Vec::from_iter(expected.iter().map(|(invariant, text)| (*invariant, text.to_string())));
     let mut fixture = Fixture::new();
     assert_eq!(fixture.violations(), []);
     let news = fault(&mut fixture);

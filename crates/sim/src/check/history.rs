@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::changes::{Change, Changes, EntryEffect, commands, committed};
+use super::finding::Finding;
 use super::linearize::{CallId, Line, Model, Verdict};
 use super::model::{ExpectedAnswer, State, StoreModel, reads_only};
 use super::sparse_table::SparseTable;
@@ -174,8 +175,8 @@ impl History {
         self.moments.iter().map(|(_, moment)| moment)
     }
 
-    /// Records a step. Returns a description of the violation if it causes one.
-    pub fn take(&mut self, moment: Moment) -> Option<String> {
+    /// Records a step. Returns the violation if it causes one.
+    pub fn take(&mut self, moment: Moment) -> Option<Finding> {
         let (mut sentence, mut broken) = (None, None);
         match &moment.step {
             Step::Begins { call, operation, reads } => {
@@ -201,7 +202,7 @@ impl History {
         }
         *self.moments.slot(self.count) = Some(moment);
         self.count += 1;
-        sentence.or_else(|| Some(blame::describe(self, broken?)))
+        sentence.map(Finding::WrongRevision).or_else(|| Some(blame::describe(self, broken?)))
     }
 
     /// Returns an up-to-date verdict. This can be slow if many calls overlap.

@@ -4,6 +4,7 @@
 //! preceding term. Log Matching follows by induction.
 
 use super::configurations;
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::mirror::same_payload;
 use super::observation::Observation;
@@ -62,20 +63,11 @@ fn check_against_other_logs(
         return;
     }
     let (id, other, term) = (observed.id, seen.first_seen_on, entry.term);
-    let differs = if same_before {
-        "differ in that entry".into()
-    } else {
-        format!("differ before it, at index {}", index.previous())
-    };
     report.add(Invariant::LogMatching, pair_key(id, other), || ViolationDetails {
         servers: vec![other, id],
         index: Some(index),
         terms: vec![term],
-        text: if id == other {
-            format!("{id}'s log had an entry {index} of term {term} before: the two logs {differs}")
-        } else {
-            format!("{other} and {id} have an entry {index} of term {term}, and their logs {differs}")
-        },
+        finding: Finding::LogsDiffer { first: other, second: id, index, term, is_same_before: same_before },
     });
 }
 
@@ -85,6 +77,6 @@ fn report_falling_term(observed: &Observation, index: Index, term: Term, report:
         servers: vec![id],
         index: Some(index),
         terms: vec![term],
-        text: format!("the terms in {id}'s log fall to {term} at index {index}"),
+        finding: Finding::TermsFall { server: id, index, term },
     });
 }

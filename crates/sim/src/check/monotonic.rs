@@ -3,6 +3,7 @@
 //! A crash may lose a term or vote that was never sent. It may not lose one that others have seen, because they rely
 //! on it.
 
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::observation::Observation;
 use super::report::{FaultKey, Report, ViolationDetails};
@@ -38,15 +39,12 @@ impl SentTermAndVote {
 pub(super) fn check_restart(server: &Server, revealed: &SentTermAndVote, report: &mut Report) {
     let (id, term, vote) = (server.id, server.current_term, server.voted_for);
     if term < revealed.term {
-        let text = || {
-            format!("{id} restarted in term {term}, but had already sent a message in term {}", revealed.term)
-        };
-        report_fault(id, 0, vec![revealed.term, term], report, text);
+        let finding = Finding::ForgotTerm { server: id, term, sent_term: revealed.term };
+        report_fault(id, 0, vec![revealed.term, term], report, finding);
     }
     if let Some((_, to)) = revealed.vote.filter(|(in_term, to)| *in_term == term && vote != Some(*to)) {
-        let text =
-            || format!("{id} restarted in term {term} without its vote for {to}, which it had already sent");
-        report_fault(id, 1, vec![term], report, text);
+        let finding = Finding::ForgotVote { server: id, term, vote: to };
+        report_fault(id, 1, vec![term], report, finding);
     }
 }
 
@@ -55,41 +53,35 @@ pub(super) fn check(observed: &Observation, report: &mut Report) {
     let (Some(before), server, id) = (observed.before, observed.server, observed.id) else { return };
     let (old, new) = (before.current_term, server.current_term);
     if new < old {
-        report_fault(id, 2, vec![old, new], report, || {
-            format!("{id} went back from term {old} to term {new}")
-        });
+        report_fault(id, 2, vec![old, new], report, Finding::TermWentBack { server: id, old, new });
     }
-    let indexes = [
-        ("commit index", before.commit_index, server.commit_index),
-        ("applied index", before.last_applied, server.last_applied),
-    ];
-    for ((name, old, new), number) in indexes.into_iter().zip(3..) {
-        if new < old {
-            report_fault(id, number, vec![server.current_term], report, || {
-                format!("{id}'s {name} went back from {old} to {new}")
-            });
-        }
+    if server.commit_index < before.commit_index {
+        let finding =
+            Finding::CommitWentBack { server: id, old: before.commit_index, new: server.commit_index };
+        report_fault(id, 3, vec![new], report, finding);
+    }
+    if server.last_applied < before.last_applied {
+        let finding =
+            Finding::AppliedWentBack { server: id, old: before.last_applied, new: server.last_applied };
+        report_fault(id, 4, vec![new], report, finding);
     }
     if let Some(first) = before.voted_for.filter(|first| new == old && server.voted_for != Some(*first)) {
-        let now = server.voted_for.map_or("nobody".into(), |now| now.to_string());
-        report_fault(id, 5, vec![new], report, || {
-            format!("{id} voted for {first} in term {new}, and then for {now}")
-        });
+        report_fault(
+            id,
+            5,
+            vec![new],
+            report,
+            Finding::VotedTwice { server: id, term: new, first, second: server.voted_for },
+        );
     }
 }
 
-fn report_fault(
-    id: ServerId,
-    number: u64,
-    terms: Vec<Term>,
-    report: &mut Report,
-    text: impl FnOnce() -> String,
-) {
+fn report_fault(id: ServerId, number: u64, terms: Vec<Term>, report: &mut Report, finding: Finding) {
     let fault: FaultKey = (id.0.into(), number);
     report.add(Invariant::Monotonic, fault, || ViolationDetails {
         servers: vec![id],
         index: None,
         terms,
-        text: text(),
+        finding,
     });
 }

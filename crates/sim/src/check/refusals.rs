@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::report::{Report, ViolationDetails};
 use crate::raft::log::Payload;
@@ -68,9 +69,6 @@ fn report_applied_refusal(
         servers: vec![server],
         index: Some(index),
         terms: Vec::new(),
-        text: format!(
-            "request {sequence} of {} was reported as not executed, but {server} applied it at index {index}",
-            ClientId(client)
-        ),
+        finding: Finding::AppliedRefused { client: ClientId(client), sequence, server, index },
     });
 }

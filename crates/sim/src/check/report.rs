@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use super::finding::Finding;
 use super::invariants::{Invariant, Violation};
 use crate::raft::{Index, ServerId, Term, Time};
 use crate::sim::event::{Event, EventId};
@@ -26,7 +27,7 @@ pub(super) struct ViolationDetails {
     pub servers: Vec<ServerId>,
     pub index: Option<Index>,
     pub terms: Vec<Term>,
-    pub text: String,
+    pub finding: Finding,
 }
 
 impl Report {
@@ -44,9 +45,9 @@ impl Report {
     #[inline(never)]
     pub fn add(&mut self, invariant: Invariant, fault: FaultKey, found: impl FnOnce() -> ViolationDetails) {
         if self.faults.insert((invariant, fault)) {
-            let ViolationDetails { servers, index, terms, text } = found();
+            let ViolationDetails { servers, index, terms, finding } = found();
             let (event, at) = (self.event, self.at);
-            let violation = Violation { invariant, event, at, servers, index, terms, text };
+            let violation = Violation { invariant, event, at, servers, index, terms, finding };
             Arc::make_mut(&mut self.violations).push(violation);
         }
     }

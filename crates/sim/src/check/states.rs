@@ -4,6 +4,7 @@
 //! the whole store. Hosts update that digest entry by entry. To check them in turn, the checker computes it from
 //! scratch at the first indexes, after a restart and at every snapshot.
 
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::mirror::same_payload;
 use super::observation::Observation;
@@ -64,12 +65,18 @@ pub(super) fn check_applied(
             servers: vec![other, id],
             index: Some(index),
             terms: vec![other_term, term],
-            text: if other_term != term {
-                format!("{other} applied an entry of term {other_term} at index {index}, but {id} applied one of term {term}")
+            finding: if other_term != term {
+                Finding::AppliedOtherTerm {
+                    first: other,
+                    second: id,
+                    index,
+                    first_term: other_term,
+                    second_term: term,
+                }
             } else if differs {
-                format!("{other} and {id} applied different entries of term {term} at index {index}")
+                Finding::AppliedOtherEntry { first: other, second: id, index, term }
             } else {
-                format!("{other} and {id} applied entry {index} with different results")
+                Finding::ResultsDiffer { first: other, second: id, index }
             },
         });
     }
@@ -134,12 +141,7 @@ pub(super) fn compare_digest(
             servers: vec![other, id],
             index: Some(index),
             terms: Vec::new(),
-            text: match other == id {
-                true => format!("{id} applied everything up to index {index} twice, with different states"),
-                false => format!(
-                    "{other} and {id} applied everything up to index {index}, but their states differ"
-                ),
-            },
+            finding: Finding::StatesDiffer { first: other, second: id, index },
         });
     }
 }

@@ -60,7 +60,7 @@ fn setup_verdict(servers: [(&[u64], u64); 3]) -> String {
         commit: Some(Index(commit)),
     };
     let setup = Setup { given: servers.into_iter().enumerate().map(given).collect(), ..Setup::default() };
-    CheckedCluster::new(&setup).map_or_else(|refused| refused.0, |_| "fine".into())
+    CheckedCluster::new(&setup).map_or_else(|refused| refused.to_string(), |_| "fine".into())
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::finding::Finding;
 use super::invariants::Invariant;
 use super::mirror::Change;
 use super::observation::Observation;
@@ -17,24 +18,38 @@ pub(super) type LatestConfiguration = (Index, Arc<Configuration>);
 pub(super) fn check(observed: &Observation, latest: Option<&LatestConfiguration>, report: &mut Report) {
     let server = observed.server;
     let (prefix, last) = (server.log.prefix.index, server.log.last_index());
-    let steps = [
-        (prefix, server.last_applied, "has a snapshot up to", "applied only up to"),
-        (server.last_applied, server.commit_index, "applied up to", "committed only up to"),
-        (server.commit_index, last, "committed up to", "has a log that ends at"),
-    ];
-    for ((low, high, more, less), number) in steps.into_iter().zip(1..) {
-        if low > high {
-            report_fault(observed.id, number, Some(low), report, || {
-                format!("{} {more} {low}, but {less} {high}", observed.id)
-            });
-        }
+    let (id, applied, commit) = (observed.id, server.last_applied, server.commit_index);
+    if prefix > applied {
+        report_fault(
+            id,
+            1,
+            Some(prefix),
+            report,
+            Finding::SnapshotBeyondApplied { server: id, index: prefix, limit: applied },
+        );
+    }
+    if applied > commit {
+        report_fault(
+            id,
+            2,
+            Some(applied),
+            report,
+            Finding::AppliedBeyondCommit { server: id, index: applied, limit: commit },
+        );
+    }
+    if commit > last {
+        report_fault(
+            id,
+            3,
+            Some(commit),
+            report,
+            Finding::CommitBeyondLog { server: id, index: commit, limit: last },
+        );
     }
     let used = server.configuration();
     if let Some((index, _)) = latest.filter(|(_, last)| !std::ptr::eq(used, &**last) && *used != **last) {
-        let text = || {
-            format!("{} does not use the configuration of index {index}, the last in its log", observed.id)
-        };
-        report_fault(observed.id, 4, Some(*index), report, text);
+        let finding = Finding::OldConfiguration { server: id, index: *index };
+        report_fault(id, 4, Some(*index), report, finding);
     }
 }
 
@@ -43,7 +58,13 @@ pub(super) fn check_sent(id: ServerId, own: Term, to: ServerId, message: &Messag
     let term = message.term();
     if term > own && carries_own_term(message) {
         let kind = message.kind();
-        report_fault(id, 5, None, report, || format!("{id} in term {own} sent {to} {kind} of term {term}"));
+        report_fault(
+            id,
+            5,
+            None,
+            report,
+            Finding::SentLaterTerm { server: id, own_term: own, to, kind, term },
+        );
     }
 }
 
@@ -56,14 +77,8 @@ pub(super) fn carries_own_term(message: &Message) -> bool {
     }
 }
 
-fn report_fault(
-    id: ServerId,
-    number: u64,
-    index: Option<Index>,
-    report: &mut Report,
-    text: impl FnOnce() -> String,
-) {
-    let found = || ViolationDetails { servers: vec![id], index, terms: Vec::new(), text: text() };
+fn report_fault(id: ServerId, number: u64, index: Option<Index>, report: &mut Report, finding: Finding) {
+    let found = || ViolationDetails { servers: vec![id], index, terms: Vec::new(), finding };
     report.add(Invariant::WellFormed, (id.0.into(), number), found);
 }
 

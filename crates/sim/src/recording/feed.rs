@@ -68,7 +68,7 @@ impl Feed {
             let Some((text, offset)) = self.unread.front_mut() else { break };
             let line = text[*offset..].split_inclusive('\n').next().unwrap_or_default();
             if let Some(mut parsed) =
-                parse_line_in(line.trim_end(), self.meanings).map_err(|error| error.message)?
+                parse_line_in(line.trim_end(), self.meanings).map_err(|error| error.message())?
             {
                 if self.meanings == Meanings::Old {
                     self.conversion.convert_line(&mut parsed);

@@ -38,7 +38,7 @@ impl Recording {
 
     fn read(text: &str, meanings: Meanings) -> Result<(Recording, Time), ReadError> {
         let script = Script::parse_in(text, meanings).map_err(|unreadable| {
-            let first = unreadable.errors.first().map(|(error, _)| (error.line, error.message.as_str()));
+            let first = unreadable.errors.first().map(|(error, _)| (error.line, error.message()));
             let (line, message) = first.unwrap_or_default();
             ReadError::NoScript(format!("line {line}: {message}"))
         })?;

@@ -9,7 +9,6 @@ use super::player::{Player, SettleProgress};
 use super::timeline::Timeline;
 use super::wait_condition::WaitConditions;
 use super::{CommandLine, Moment, Recording, Timed};
-use crate::check::MAX_SETTLE_STEPS;
 use crate::raft::Time;
 use crate::raft::chunked_vec::ChunkedVec;
 use crate::sim::event::{Event, EventId, Trigger};
@@ -189,9 +188,7 @@ impl Player {
         self.execute_next_statement();
         while self.settling.is_some() && self.step() {}
         match &self.recording.acts[self.executed_statements - 1].statement {
-            Statement::Settle(among) if !self.checked.is_settled(among) => {
-                Err(Refused(format!("after {MAX_SETTLE_STEPS} messages it has not settled")))
-            }
+            Statement::Settle(among) if !self.checked.is_settled(among) => Err(Refused::NotSettled),
             _ => Ok(()),
         }
     }

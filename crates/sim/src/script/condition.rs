@@ -25,7 +25,7 @@ use crate::sim::event::{Event, EventDetail, Outcome, Trigger};
 use crate::sim::fate::Fate;
 use crate::sim::machine::Machine;
 use crate::sim::packet::{Comparison, Packet, Pattern};
-use crate::sim::statement::{ClientId, Statement};
+use crate::sim::statement::{ClientId, Refused, Statement};
 use crate::sim::watch::WatchEvent;
 
 /// What happened during one statement.
@@ -142,7 +142,7 @@ impl Scene<'_> {
         let machines = &self.cluster.machines;
         match who {
             ClaimSubject::One(id) => {
-                machines.get(&id).map_or(Err(format!("there is no {id}")), |machine| ask(id, machine))
+                ask(id, machines.get(&id).ok_or_else(|| Refused::NoSuchServer(id).phrase().in_english())?)
             }
             ClaimSubject::All => {
                 let running = machines.iter().filter(|(_, machine)| machine.is_running());
@@ -262,7 +262,7 @@ impl Scene<'_> {
         let broken =
             self.violations.iter().find(|violation| violation.invariant == Invariant::Linearizability);
         match (broken, self.history.verdict_now()) {
-            (Some(violation), _) => Err(violation.text.clone()),
+            (Some(violation), _) => Err(violation.text()),
             (None, Verdict::Linearizable) => Ok("the history is linearizable".into()),
             (None, Verdict::NotDecided) => Err("it could not be decided: too many operations at once".into()),
             (None, Verdict::NotLinearizable) => Err("the history is not linearizable".into()),
@@ -275,7 +275,7 @@ const MAX_LISTED_KINDS: usize = 6;
 
 /// Describes a violation, for the end of a sentence.
 pub fn describe_violation(violation: &Violation) -> String {
-    format!("{} is broken: {}", violation.invariant.id(), violation.text)
+    format!("{} is broken: {}", violation.invariant.id(), violation.text())
 }
 
 fn split_results(all: impl Iterator<Item = ClaimResult>) -> (Vec<String>, Vec<String>) {

@@ -1,6 +1,7 @@
 //! A cursor over the words of a statement. Its errors include the statement's usage.
 
 use super::error::{Error, Span};
+use super::problem::{Expected, Problem};
 use super::text::Word;
 use super::values::{self, is_arrow};
 use crate::raft::ServerId;
@@ -46,7 +47,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes the next word, or reports that `what` is missing.
-    pub fn next(&mut self, what: &str) -> Result<&'a Word, Error> {
+    pub fn next(&mut self, what: impl Into<Expected>) -> Result<&'a Word, Error> {
         let word = self.peek().ok_or_else(|| self.missing(what))?;
         self.position += 1;
         Ok(word)
@@ -62,7 +63,7 @@ impl<'a> Cursor<'a> {
     /// Parses the next word with `read`.
     pub(crate) fn parse_next<T>(
         &mut self,
-        what: &str,
+        what: impl Into<Expected>,
         read: impl FnOnce(&Word) -> Result<T, Error>,
     ) -> Result<T, Error> {
         let word = self.next(what)?;
@@ -72,9 +73,10 @@ impl<'a> Cursor<'a> {
     /// Parses all remaining words with `read`. There must be at least one.
     pub(crate) fn parse_remaining<T>(
         &mut self,
-        what: &str,
+        what: impl Into<Expected>,
         read: impl Fn(&Word) -> Result<T, Error>,
     ) -> Result<Vec<T>, Error> {
+        let what = what.into();
         let mut all = vec![self.parse_next(what, &read)?];
         while self.peek().is_some() {
             all.push(self.parse_next(what, &read)?);
@@ -83,17 +85,16 @@ impl<'a> Cursor<'a> {
     }
 
     pub fn server(&mut self) -> Result<ServerId, Error> {
-        self.parse_next("a server", values::server)
+        self.parse_next(Expected::Server, values::server)
     }
 
     /// Parses a link: `S1 -> S2` or `S1 - S2`.
     pub fn ends(&mut self) -> Result<Ends, Error> {
-        let mut parts = split_at_arrow(self.next("the two ends of a link")?);
+        let mut parts = split_at_arrow(self.next(Expected::Link)?);
         while parts.len() < 3 {
             parts.extend(split_at_arrow(self.next(MISSING_LINK_PART[parts.len() - 1])?));
             if let Some(other) = parts.get(1).filter(|part| !is_arrow(part)) {
-                let message = format!("expected -> or -, found {}", other.name());
-                return Err(self.with_usage(other.error(message)));
+                return Err(self.with_usage(other.instead_of(Expected::Arrow)));
             }
         }
         let [from, arrow, to] = parts.as_slice() else {
@@ -114,7 +115,7 @@ impl<'a> Cursor<'a> {
             self.position += 1;
         }
         let Some(index) = parts.iter().position(is_arrow) else {
-            return parts.first().map_or(Ok(None), |_| Err(self.expected_here("-> or -")));
+            return parts.first().map_or(Ok(None), |_| Err(self.expected_here(Expected::Arrow)));
         };
         let end = |part: Option<&Word>| part.map(values::party).transpose();
         let from = end(parts[..index].first()).map_err(|error| self.with_usage(error))?;
@@ -126,9 +127,9 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports that `what` was expected instead of the next word.
-    pub(crate) fn expected_here(&self, what: &str) -> Error {
+    pub(crate) fn expected_here(&self, what: impl Into<Expected>) -> Error {
         match self.peek() {
-            Some(word) => self.with_usage(word.error(format!("expected {what}, found {}", word.name()))),
+            Some(word) => self.with_usage(word.instead_of(what)),
             None => self.missing(what),
         }
     }
@@ -139,24 +140,23 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports that `what` is missing.
-    pub fn missing(&self, what: &str) -> Error {
-        Error::new(self.end, format!("expected {what}: `{}`", self.usage))
+    pub fn missing(&self, what: impl Into<Expected>) -> Error {
+        Error::new(self.end, Problem::Missing { what: what.into(), usage: self.usage })
     }
 
     /// Reports an unexpected word.
     pub fn unexpected(&self, word: &Word) -> Error {
-        word.error(format!("unexpected {}: `{}`", word.name(), self.usage))
+        word.error(Problem::Unexpected { word: word.name(), usage: self.usage })
     }
 
     /// Appends the statement's usage to an error.
     pub(crate) fn with_usage(&self, error: Error) -> Error {
-        let message = format!("{}: `{}`", error.message, self.usage);
-        Error { message, ..error }
+        Error { problem: Box::new(Problem::WithUsage(error.problem, self.usage)), ..error }
     }
 }
 
 /// What an error reports as missing if a link ends after its first or second word.
-const MISSING_LINK_PART: [&str; 2] = ["-> or -", "the other end"];
+const MISSING_LINK_PART: [Expected; 2] = [Expected::Arrow, Expected::Other("the other end")];
 
 fn ends(from: &Word, arrow: &Word, to: &Word) -> Result<Ends, Error> {
     let (from_id, to_id) = (values::party(from)?, values::party(to)?);
@@ -166,7 +166,7 @@ fn ends(from: &Word, arrow: &Word, to: &Word) -> Result<Ends, Error> {
 
 fn check_ends(from: Party, to: Party, word: &Word) -> Result<(), Error> {
     match (from, to) {
-        _ if from == to => Err(word.error(format!("a link has two ends, {to} is both"))),
+        _ if from == to => Err(word.error(Problem::SameEnds(to))),
         (Party::Client(_), Party::Client(_)) => Err(word.error("clients talk to servers only")),
         _ => Ok(()),
     }

@@ -11,7 +11,7 @@
 use std::fmt::Write;
 
 use super::cause::Cause;
-use crate::words::language::Phrase;
+use super::problem::Problem;
 
 /// A range within one line, in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,10 +43,7 @@ pub struct Error {
     pub column: usize,
     /// How many characters are at fault.
     pub length: usize,
-    /// What is wrong and what was expected.
-    pub message: String,
-    /// The message as a phrase, which can be translated; `None` if only its English exists.
-    pub(super) phrase: Option<Box<Phrase>>,
+    pub problem: Box<Problem>,
 }
 
 /// Maximum number of characters shown of a line.
@@ -62,7 +59,7 @@ impl Span {
 
 impl Error {
     /// Creates a syntax error in line 1.
-    pub fn new(span: Span, message: impl Into<String>) -> Error {
+    pub fn new(span: Span, problem: impl Into<Problem>) -> Error {
         let Span { column, length } = span;
         Error {
             kind: Kind::Form,
@@ -70,9 +67,18 @@ impl Error {
             line: 1,
             column,
             length,
-            message: message.into(),
-            phrase: None,
+            problem: Box::new(problem.into()),
         }
+    }
+
+    /// Returns in English what is wrong and what was expected.
+    pub fn message(&self) -> String {
+        self.problem.phrase().in_english()
+    }
+
+    /// Replaces the problem, and keeps the position and the cause.
+    pub(super) fn with_problem(self, problem: impl Into<Problem>) -> Error {
+        Error { problem: Box::new(problem.into()), ..self }
     }
 
     pub(super) fn caused_by(self, cause: Cause) -> Error {
@@ -97,7 +103,7 @@ impl Error {
     /// Formats the error for a terminal. `source` is the text of the line.
     pub fn explain(&self, file: &str, source: &str) -> String {
         let location = format!("{}:{}:{}", escaped(file), self.line, self.column);
-        format!("{location}: {}\n{}", self.message, excerpt(self.line, self.span(), source))
+        format!("{location}: {}\n{}", self.message(), excerpt(self.line, self.span(), source))
     }
 }
 

@@ -170,7 +170,7 @@ impl FieldInfo {
 /// Parses a test of a server field, such as `term>=3`.
 pub(super) fn claim(word: &Word) -> Result<FieldClaim, Error> {
     let Some((name, comparison, value)) = word.split_comparison() else {
-        return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
+        return Err(word.instead_of("NAME=VALUE"));
     };
     let (info, field) = field(&name)?;
     if info.values != ValueKind::Number && !matches!(comparison, Comparison::Is | Comparison::IsNot) {

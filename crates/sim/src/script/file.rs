@@ -103,7 +103,7 @@ impl ScriptErrors {
     fn of(mut errors: Vec<(Error, String)>) -> ScriptErrors {
         // The lines before the first case are checked once per case, so remove duplicates.
         let mut seen = BTreeSet::new();
-        errors.retain(|(error, _)| seen.insert((error.line, error.column, error.message.clone())));
+        errors.retain(|(error, _)| seen.insert((error.line, error.column, error.message())));
         errors.sort_by_key(|(error, _)| (error.line, error.column));
         ScriptErrors { errors }
     }

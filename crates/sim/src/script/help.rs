@@ -14,7 +14,7 @@ use crate::check::invariants::Invariant;
 use crate::raft::rules::RULES;
 use crate::sim::packet::all_kinds;
 use crate::store::{USAGES, Usage};
-use crate::words::language::{TableText, phrase, translate};
+use crate::words::language::{TableText, phrase};
 use crate::words::rule_order;
 
 /// Help topics other than statements and commands.
@@ -139,7 +139,7 @@ pub fn list(topic: &str) -> Option<Vec<(String, String)>> {
                 })
                 .collect()
         }
-        "invariants" => Invariant::ALL.iter().map(|all| (all.id().into(), translate(all.text()))).collect(),
+        "invariants" => Invariant::ALL.iter().map(|all| (all.id().into(), all.text().into())).collect(),
         _ => return None,
     })
 }

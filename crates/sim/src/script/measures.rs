@@ -1,6 +1,7 @@
 //! Parses and prints durations and percentages as integers: microseconds and parts per million.
 
 use super::error::Error;
+use super::problem::{Expected, Problem};
 use super::text::Word;
 use crate::raft::Micros;
 use crate::sim::settings::Share;
@@ -65,9 +66,8 @@ pub(super) fn range(word: &Word, min: Micros, max: Micros) -> Result<(Micros, Mi
 
 fn check_duration(word: &Word, found: Option<u64>, min: Micros, max: Micros) -> Result<Micros, Error> {
     found.map(Micros).filter(|span| (min..=max).contains(span)).ok_or_else(|| {
-        let allowed = format!("from {} to {}", print_span(min), print_span(max));
         let text = word.unquoted_text().unwrap_or_default();
-        let meant = match text.parse::<u64>() {
+        let guess = match text.parse::<u64>() {
             Ok(number) => format!(" ({number}ms?)"),
             Err(_)
                 if found.is_none()
@@ -83,12 +83,12 @@ fn check_duration(word: &Word, found: Option<u64>, min: Micros, max: Micros) -> 
                     offer_either(format!("{number}ms"), format!("{number}min"))
                 }),
         };
-        word.error(format!("expected a duration such as 500ms, {allowed}, found {}{meant}", word.name()))
+        word.error(Problem::Found { what: Expected::DurationBetween(min, max), word: word.name(), guess })
             .of_content()
     })
 }
 
-/// Returns the end of a message that offers two readings. It is translated here, because a message's phrase copies its end.
+/// Returns a guess that offers two readings, in the current language.
 fn offer_either(one: String, other: String) -> String {
     format!(" ({})", phrase!("mistake.either", one = one, other = other))
 }
@@ -113,13 +113,13 @@ pub(super) fn parse_percentage(word: &Word, min: Share, max: Share) -> Result<Sh
     let parts =
         text.strip_suffix('%').and_then(|digits| decimal(digits, 10_000)).filter(|p| *p <= max.0.into());
     parts.map(|parts| Share(parts as u32)).filter(|share| *share >= min).ok_or_else(|| {
-        let allowed = format!("from {} to {}", print_share(min), print_share(max));
-        let meant = match decimal(&text, 1_000_000) {
+        let guess = match decimal(&text, 1_000_000) {
             Some(parts @ 1..1_000_000) => offer_either(print_share(Share(parts as u32)), format!("{text}%")),
             Some(..=255_000_000) => format!(" ({text}%?)"),
             _ => String::new(),
         };
-        word.error(format!("expected a percentage {allowed}, found {}{meant}", word.name())).of_content()
+        word.error(Problem::Found { what: Expected::PercentageBetween(min, max), word: word.name(), guess })
+            .of_content()
     })
 }
 

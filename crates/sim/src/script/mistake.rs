@@ -1,38 +1,35 @@
 //! Says in the reader's language what is wrong with a line.
 //!
-//! The parser's message is the most exact description, but only the common messages have a translation. Any other mistake
+//! The parser's message is the most exact description, but only the common problems have a phrase. Any other mistake
 //! is described by its [`Cause`], so no mistake stays English.
 
 use super::cause::{Cause, Vocabulary};
 use super::settings::SettingInfo;
 use super::{Error, usage};
 use crate::store::text;
-use crate::words::language::{Language, Phrase, current, phrase};
+use crate::words::language::{Phrase, current, phrase};
 
 /// The number of characters of the word at fault that are repeated.
 const MAX_WORD_LETTERS: usize = 16;
 
 impl Error {
-    /// Returns the parser's message, or a description in the current language if that isn't English.
-    pub fn translate(&self, line: &str) -> String {
-        current::translation()
-            .map_or_else(|| self.message.clone(), |language| self.describe_in(language, line))
+    /// Describes the mistake in the current language.
+    pub fn describe(&self, line: &str) -> String {
+        if current::translation().is_some() {
+            self.translatable_phrase(line).to_string()
+        } else {
+            self.message()
+        }
     }
 
-    /// Describes the mistake in a language other than English.
+    /// Returns the most exact description that has a phrase for each of its parts.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn describe_in(&self, language: &Language, line: &str) -> String {
-        // A phrase's last slot could swallow the English remark about the comment.
-        let exact =
-            language.translate_whole_message(&self.message).filter(|_| self.cause != Cause::CutByComment);
-        exact.unwrap_or_else(|| language.render(&self.describe_cause(line)))
+    pub fn translatable_phrase(&self, line: &str) -> Phrase {
+        if self.problem.is_translatable() { self.problem.phrase() } else { self.describe_cause(line) }
     }
 
     /// Describes the mistake without the parser's message.
     pub fn describe_cause(&self, line: &str) -> Phrase {
-        if let Some(phrase) = &self.phrase {
-            return (**phrase).clone();
-        }
         let word = self.quote_word(line);
         match self.cause {
             Cause::Unknown { what, .. } => describe_unknown(word, what),

@@ -12,6 +12,7 @@ use named::NamedParties;
 use super::error::{Error, Span};
 use super::line::Line;
 use super::parse::ask::DEFAULT_CLIENT;
+use super::problem::Problem;
 use super::text::{self, Word};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
@@ -59,7 +60,7 @@ impl Names {
         named.line(line);
         let unknown = named.needed.iter().find(|party| !self.has(**party));
         unknown.map_or(Ok(()), |party| {
-            Err(Error::new(find_in_line(*party, line, source), listed().unknown_name_message(*party))
+            Err(Error::new(find_in_line(*party, line, source), listed().describe_unknown(*party))
                 .of_content())
         })
     }
@@ -86,18 +87,18 @@ impl Names {
         }
     }
 
-    fn unknown_name_message(&self, party: Party) -> String {
+    fn describe_unknown(&self, party: Party) -> Problem {
         match party {
             Party::Server(id) => {
                 let servers: Vec<String> = self.servers.iter().map(ServerId::to_string).collect();
-                format!(
-                    "unknown server {id} (this cluster has {})",
-                    join_as_ranges(servers, |id| self.has_both_neighbours(id))
-                )
+                Problem::UnknownServer {
+                    server: id,
+                    known: join_as_ranges(servers, |id| self.has_both_neighbours(id)),
+                }
             }
             Party::Client(id) => {
                 let clients: Vec<String> = self.clients.iter().map(ClientId::to_string).collect();
-                format!("unknown client {id} (there are {})", clients.join(", "))
+                format!("unknown client {id} (there are {})", clients.join(", ")).into()
             }
         }
     }
@@ -162,8 +163,12 @@ mod tests {
     fn check(names: &Names, source: &str, expected: Option<(usize, usize, &str)>) {
         let line = parse_line(source).unwrap().unwrap();
         let found = names.check(&line, source).err();
-        let found = found.as_ref().map(|error| (error.column, error.length, error.message.as_str()));
-        assert_eq!(found, expected, "{source}");
+        let found = found.as_ref().map(|error| (error.column, error.length, error.message()));
+        assert_eq!(
+            found,
+            expected.map(|(column, length, message)| (column, length, message.into())),
+            "{source}"
+        );
     }
 
     #[test]

@@ -22,6 +22,7 @@ use super::cursor::Cursor;
 use super::error::{Error, Span};
 use super::line::Line;
 use super::meanings::Meanings;
+use super::problem::Problem;
 use super::statements::{STATEMENTS, StatementInfo};
 use super::suggest;
 use super::synonyms;
@@ -29,9 +30,6 @@ use super::text::{self, Word};
 use super::values;
 use crate::sim::statement::Party;
 use crate::store::{Limits, USAGES};
-
-/// The advice for an unknown first word that resembles no known one.
-pub(crate) const NO_SUGGESTION: &str = "`help` lists them all";
 
 /// Maximum length in bytes of a line for which other spellings are tried.
 const MAX_LENIENT_LINE_BYTES: usize = 10_000;
@@ -150,10 +148,10 @@ fn add_comment_hint(error: Error, line: &str) -> Error {
         {
             let message = format!(
                 "{} (a `#` after a space begins a comment; in a value it is written in quotes)",
-                error.message
+                error.message()
             );
             let cause = if error.cause == Cause::Other { Cause::CutByComment } else { error.cause };
-            Error { message, cause, ..error }
+            error.with_problem(message).caused_by(cause)
         }
         _ => error,
     }
@@ -192,18 +190,19 @@ fn is_settings_statement(first: &Word, rest: &[Word]) -> bool {
 
 fn unknown_statement(word: &Word, rest: &[Word]) -> Error {
     if let Ok(Party::Client(id)) = values::party(word) {
-        return word.error(format!("put a colon after the client, as in `{id}: GET x`"));
+        return word.error(Problem::ClientWithoutColon(id));
     }
     if let Some(why) = synonyms::describe_prompt_command(word) {
         return word.error(why).caused_by(Cause::OnlyForPrompt);
     }
     if let Some(ours) = synonyms::translate(word, rest) {
-        let message = format!("unknown statement {}; that is `{ours}`", word.name());
-        return Error { cause: Cause::Synonym, ..word.error(message) };
+        return word.error(Problem::Synonym { word: word.name(), usage: ours }).caused_by(Cause::Synonym);
     }
     let statements = STATEMENTS.iter().map(|info| info.name);
     let known: Vec<&str> = statements.chain(USAGES.iter().map(|usage| usage.name)).collect();
-    suggest::unknown_or_advise(word, Vocabulary::Statement, "unknown statement", &known, NO_SUGGESTION)
+    let meant = suggest::nearest(&word.unquoted_text().unwrap_or_default(), &known);
+    word.error(Problem::UnknownStatement { word: word.name(), meant })
+        .caused_by(Cause::Unknown { what: Vocabulary::Statement, meant })
 }
 
 /// Returns the position after the last word.

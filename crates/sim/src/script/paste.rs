@@ -388,7 +388,7 @@ fn read_transaction(
             }
             Ok(line) => commands.extend(line.map(|line| line.to_string())),
             Err(error) => {
-                let reason = error.translate(command);
+                let reason = error.describe(command);
                 first_error = first_error.or(Some(Problem { number, reason, ..Problem::default() }))
             }
         }

@@ -17,10 +17,11 @@ use super::cause::Cause;
 use super::error::Error;
 use super::line::Line;
 use super::parse::{ask, parse_line, parse_lines, without_backticks, without_prompt};
+use super::problem::Problem;
 use super::synonyms;
 use super::text::{self, Word};
 use crate::store::text::cut;
-use crate::words::language::{Language, Phrase, phrase};
+use crate::words::language::{Phrase, phrase};
 
 pub(super) use settings::is_read_as_setting;
 
@@ -70,8 +71,7 @@ impl Ambiguity {
             (Some(line), None) => phrase!("mistake.corrected", line = line, reason = reason),
             (None, _) => reason,
         };
-        let error = Error::new(text::statement_span(line), Language::english().render(&phrase));
-        Error { cause: Cause::TwoReadings, phrase: Some(Box::new(phrase)), ..error }
+        Error::new(text::statement_span(line), Problem::TwoReadings(phrase)).caused_by(Cause::TwoReadings)
     }
 }
 

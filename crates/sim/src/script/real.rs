@@ -11,6 +11,7 @@ use super::line::Line;
 use super::measures::{self, print_span};
 use super::parse::ask;
 use super::parse::time::MAX_TIME;
+use super::problem::Expected;
 use super::text::Word;
 use super::values;
 use crate::host::wire::{decode_message, encode_message};
@@ -68,7 +69,7 @@ fn real(words: &mut Cursor) -> Result<Line, Error> {
             Party::Server(_) => Err(word.error("expected a client such as c1")),
         })?,
         "start" => RealEvent::Start { server: server(words)?, kept: number(words, u64::MAX)? },
-        "skip" => RealEvent::Skip(server(words)?, words.parse_next("a duration", duration)?),
+        "skip" => RealEvent::Skip(server(words)?, words.parse_next(Expected::Duration, duration)?),
         "digest" => RealEvent::Digest(server(words)?, number(words, u64::MAX)?),
         "compact" => RealEvent::Compact(server(words)?),
         "propose" => {
@@ -99,16 +100,16 @@ fn durations(words: &mut Cursor) -> Result<Durations, Error> {
         if words.keyword("?") {
             durations.messages.push_back(None);
         } else if words.keyword("write") {
-            durations.write = Some(words.parse_next("a duration", duration)?);
+            durations.write = Some(words.parse_next(Expected::Duration, duration)?);
         } else {
-            durations.messages.push_back(Some(words.parse_next("a duration", duration)?));
+            durations.messages.push_back(Some(words.parse_next(Expected::Duration, duration)?));
         }
     }
     Ok(durations)
 }
 
 fn server(words: &mut Cursor) -> Result<ServerId, Error> {
-    words.parse_next("a server", |word| match values::server(word)? {
+    words.parse_next(Expected::Server, |word| match values::server(word)? {
         ServerId::LEADER => Err(word.error("expected a server such as S1")),
         id => Ok(id),
     })

@@ -77,8 +77,8 @@ impl Report {
 impl Failure {
     /// Formats the failure for a terminal.
     pub fn explain(&self, file: &str) -> String {
-        let message = format!("{}{}", self.error.message, describe_run(self.case.as_deref(), self.rules));
-        Error { message, ..self.error.clone() }.explain(file, &self.source)
+        let message = format!("{}{}", self.error.message(), describe_run(self.case.as_deref(), self.rules));
+        self.error.clone().with_problem(message).explain(file, &self.source)
     }
 }
 
@@ -179,7 +179,7 @@ impl Runner<'_> {
                 &mut |event, watched| observer.event(event, watched),
                 left,
             ),
-            Err(error) => self.session.refuse(error.message),
+            Err(error) => self.session.refuse(error),
         }
     }
 
@@ -190,9 +190,9 @@ impl Runner<'_> {
             let at = (0..index).rev().find(|at| self.lines[*at].line == Ok(Line::Given(given.clone())));
             if let Some(at) = at {
                 if at + 1 == index {
-                    self.session.deeds.refused = Some(refused.0.clone());
+                    self.session.deeds.refused = Some(refused.to_string());
                 }
-                self.report_result(at, LineResult::Refused(refused.0));
+                self.report_result(at, LineResult::Refused(refused.into()));
             }
         }
         if let Some(watched) = self.session.watched.as_ref().filter(|_| fresh) {

@@ -3,6 +3,7 @@
 //! The cluster is built when the first line needs it. The caller sees each event through a callback.
 
 mod parts;
+mod refusal;
 mod time;
 
 use super::command_line::CommandLine;
@@ -17,6 +18,7 @@ use crate::sim::real::RealEvent;
 use crate::sim::statement::{ClientId, Given, Party, Refused, Setup, Statement};
 
 pub use parts::LineProgress;
+pub use refusal::LineRefusal;
 
 /// A run in progress.
 #[derive(Clone, Debug, Default)]
@@ -62,7 +64,7 @@ pub enum LineResult {
     /// The line was executed.
     Done,
     /// The line was refused for this reason, and changed nothing.
-    Refused(String),
+    Refused(LineRefusal),
     /// The expectation holds.
     Held,
     /// The expectation failed. Holds what was found instead.
@@ -154,7 +156,7 @@ impl Session {
             _ => self.execute(line, acts, observer),
         };
         if let LineResult::Refused(why) = &result {
-            self.deeds.refused = Some(why.clone());
+            self.deeds.refused = Some(why.to_string());
         }
         result
     }
@@ -188,9 +190,7 @@ impl Session {
             }
             Line::Step(count) => self.step(*count, observer),
             Line::At { time, nth, .. } => self.advance_to(*time, *nth, observer),
-            _ if self.has_begun() => {
-                LineResult::Refused("this must come before anything happens in a run".into())
-            }
+            _ if self.has_begun() => LineResult::Refused(LineRefusal::LateSetUp),
             Line::Cluster(servers) => {
                 self.setup.servers = *servers;
                 LineResult::Done
@@ -212,9 +212,10 @@ impl Session {
         }
     }
 
-    /// Records a refusal that happened before the statement reached the cluster.
-    pub fn refuse(&mut self, why: String) -> LineResult {
-        self.deeds = StatementEffects { refused: Some(why.clone()), ..StatementEffects::default() };
+    /// Records that a line was refused for a mistake, before it reached the cluster.
+    pub fn refuse(&mut self, error: super::error::Error) -> LineResult {
+        let why = LineRefusal::Mistake(error.problem);
+        self.deeds = StatementEffects { refused: Some(why.to_string()), ..StatementEffects::default() };
         LineResult::Refused(why)
     }
 
@@ -279,7 +280,7 @@ impl Session {
         match statement {
             Statement::Set(settings) => {
                 if let Err(why) = self.setup.settings.set_all(settings) {
-                    return LineResult::Refused(why);
+                    return LineResult::Refused(why.into());
                 }
             }
             Statement::Break(rules) => rules.iter().for_each(|rule| self.setup.rules.break_rule(*rule)),
@@ -300,7 +301,7 @@ impl Session {
         // Resolve `leader` first, because another server may lead afterwards.
         let statement = match cluster.resolve_leader(statement) {
             Ok(statement) => statement.into_owned(),
-            Err(Refused(why)) => return LineResult::Refused(why),
+            Err(why) => return LineResult::Refused(why.into()),
         };
         let result = self.act(&statement, observer);
         let is_replayed = matches!(statement, Statement::Real(_)) && result == LineResult::Done;
@@ -315,13 +316,13 @@ impl Session {
             return self.settle(among, observer);
         }
         match self.checked_mut().act(statement) {
-            Err(Refused(why)) => {
+            Err(why) => {
                 let cluster = &self.watched.as_ref().expect("the session has begun").cluster;
                 cluster
                     .refusal_details()
                     .iter()
                     .for_each(|news| self.deeds.record_detail(news, cluster.rules));
-                LineResult::Refused(why)
+                LineResult::Refused(why.into())
             }
             Ok(events) => {
                 if let Statement::Ask { client, .. } = statement {
@@ -346,7 +347,7 @@ impl Session {
                 return LineResult::Failed(why);
             }
             if messages > MAX_SETTLE_STEPS {
-                return LineResult::Failed(format!("after {MAX_SETTLE_STEPS} messages it has not settled"));
+                return LineResult::Failed(Refused::NotSettled.to_string());
             }
         }
         LineResult::Done

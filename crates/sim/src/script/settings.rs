@@ -5,6 +5,7 @@ use std::fmt;
 use super::cause::{Cause, Vocabulary};
 use super::error::Error;
 use super::measures::{self, MAX_DURATION, print_range, print_share, print_span};
+use super::problem::Problem;
 use super::suggest;
 use super::text::Word;
 use super::values;
@@ -326,7 +327,7 @@ impl SettingInfo {
 pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
     let known = || SETTINGS.iter().filter(|info| info.of_link || !of_link).map(|info| info.name);
     let Some((name, value)) = word.split_once(b'=') else {
-        return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
+        return Err(word.instead_of("NAME=VALUE"));
     };
     let info =
         name.unquoted_text().and_then(|n| SettingInfo::named(&n)).filter(|info| info.of_link || !of_link);
@@ -346,9 +347,9 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
         error.of_content()
     })?;
     info.read(&value).map_err(|error| {
-        let meant = error.message.rfind(" (").map_or("", |at| &error.message[at..]);
-        let message = format!("{} takes {}, found {}{meant}", info.name, info.allowed(), value.name());
-        Error { message, cause: Cause::WrongValue { setting: info.name }, ..error }.of_content()
+        let guess = if let Problem::Found { guess, .. } = &*error.problem { guess.as_str() } else { "" };
+        let message = format!("{} takes {}, found {}{guess}", info.name, info.allowed(), value.name());
+        error.with_problem(message).caused_by(Cause::WrongValue { setting: info.name }).of_content()
     })
 }
 
@@ -471,7 +472,7 @@ mod tests {
 
     #[test]
     fn a_wrong_value_is_refused_with_what_is_allowed() {
-        let check = |text: &str, message: &str| assert_eq!(parse(text).unwrap_err().message, message);
+        let check = |text: &str, message: &str| assert_eq!(parse(text).unwrap_err().message(), message);
         check("loss=200%", "loss takes 0% to 100%, found \"200%\"");
         check("timers=maybe", "timers takes on, off, found maybe");
         check("max-batch=0", "max-batch takes 1 to 10000, found 0");

@@ -5,6 +5,7 @@ use strsim::osa_distance;
 use super::cause::{Cause, Vocabulary};
 use super::error::Error;
 use super::text::Word;
+use crate::words::language::phrase;
 
 /// Reports an unknown word after the words `problem`, with the closest known one: `unknown kind raed; did you mean read?`
 /// Lists all known words if none is close.
@@ -22,13 +23,16 @@ pub(super) fn unknown_or_advise(
 ) -> Error {
     let meant = nearest(&word.unquoted_text().unwrap_or_default(), known);
     let message = match meant {
-        Some(meant) => format!("{problem} {}; did you mean {meant}?", word.name()),
+        Some(meant) => {
+            phrase!("message.did_mean", why = format!("{problem} {}", word.name()), word = meant).in_english()
+        }
         None => format!("{problem} {}; {advice}", word.name()),
     };
     Error { cause: Cause::Unknown { what, meant }, ..word.error(message) }
 }
 
-fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
+/// Returns the known word that is closest to the typed one; `None` if none is close.
+pub(super) fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
     let typed = typed.to_ascii_lowercase();
     // Up to a third of the letters may be wrong. Words that are too long to match are skipped.
     let max = (typed.chars().count() / 3).max(1);

@@ -156,7 +156,7 @@ mod tests {
     #[test]
     fn synonyms_resolve_and_shadow_no_keyword() {
         let check = |line: &str, expected: &str| {
-            assert_eq!(parse_line(line).unwrap_err().message, expected, "{line}")
+            assert_eq!(parse_line(line).unwrap_err().message(), expected, "{line}")
         };
         check("Restart", "unknown statement Restart; that is `start S1`");
         check("isolate S3", "unknown statement isolate; that is `partition S3`");

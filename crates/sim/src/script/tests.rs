@@ -204,7 +204,7 @@ fn supported_redis_commands_are_translated() {
     check("HSET h \"a:b\":\"c d\" e:f", "HSET h \"a:b\":\"c d\" e:f");
     check("HSET h home:'St James’s Square'", "HSET h \"home:St James’s Square\"");
     check("GET 'a b'", "GET \"a b\"");
-    let text = |line: &str| parse_line(line).unwrap_err().message;
+    let text = |line: &str| parse_line(line).unwrap_err().message();
     assert!(text("KEYS user:*:name").contains("prefix"));
     for line in ["CAS k me nil", "cas k me NIL @S1", "MULTI CAS k me nil; INCR n EXEC"] {
         assert!(text(line).contains("use `DELEX k IFEQ me`"), "{line}");
@@ -277,7 +277,7 @@ fn an_ambiguous_line_gets_a_suggestion() {
         ("SET user @ada", "\"@ada\""),
         ("HSET p a 1 color #ff8800", "begins a comment"),
     ] {
-        let message = parse_line(typed).unwrap_err().message;
+        let message = parse_line(typed).unwrap_err().message();
         assert!(message.contains(advice), "{message}");
     }
     for spaced in ["SET timeout 10 ms", "put share 20 %", "SET sum a = b"] {
@@ -308,10 +308,10 @@ fn values_are_stored_as_typed() {
     }
     for line in ["SET color #ff8800", "HSET page color #ff8800"] {
         let error = parse_line(line).unwrap_err();
-        assert!(error.message.contains("begins a comment"), "{}", error.message);
+        assert!(error.message().contains("begins a comment"), "{}", error.message());
     }
     let error = parse_line("SET greeting hello world").unwrap_err();
-    assert!(error.message.ends_with("`SET greeting \"hello world\"`"), "{}", error.message);
+    assert!(error.message().ends_with("`SET greeting \"hello world\"`"), "{}", error.message());
 }
 
 #[test]
@@ -401,7 +401,7 @@ proptest! {
             let before = events;
             let text = match session.names().check(line, &line.to_string()) {
                 Ok(()) => session.run_line(line, &mut |_, _| events += 1),
-                Err(error) => session.refuse(error.message),
+                Err(error) => session.refuse(error),
             };
             let moves = matches!(line, Line::At { .. });
             prop_assert!(moves || !matches!(text, LineResult::Refused(_)) || events == before, "{line} is refused and does something");
@@ -420,13 +420,13 @@ fn check_parse_result(line: &str) -> Result<(), TestCaseError> {
             let printed = parsed.to_string();
             prop_assert_eq!(parse_line(&printed), Ok(Some(parsed.clone())), "{}", printed);
             if let Err(error) = Names::of_cluster(3).check(&parsed, line) {
-                prop_assert!(error.message.starts_with("unknown "));
+                prop_assert!(error.message().starts_with("unknown "));
             }
         }
         Err(error) => {
             let shown = error.explain("test", line);
             prop_assert!(error.column >= 1 && error.column <= line.chars().count() + 1, "{}", shown);
-            prop_assert!(!error.message.chars().any(char::is_control), "{}", shown);
+            prop_assert!(!error.message().chars().any(char::is_control), "{}", shown);
         }
     }
     Ok(())

@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 use super::error::{Error, Span};
 use super::meanings::Meanings;
+use super::problem::{Expected, Problem};
 use crate::sim::packet::Comparison;
 
 /// One word: its bytes, and which of them were quoted.
@@ -164,8 +165,13 @@ impl Word {
     }
 
     /// Creates an error that points at this word.
-    pub fn error(&self, message: impl Into<String>) -> Error {
-        Error::new(self.span, message)
+    pub fn error(&self, problem: impl Into<Problem>) -> Error {
+        Error::new(self.span, problem)
+    }
+
+    /// Reports that `what` was expected in this word's place.
+    pub fn instead_of(&self, what: impl Into<Expected>) -> Error {
+        self.error(Problem::Found { what: what.into(), word: self.name(), guess: String::new() })
     }
 
     /// Returns the part before the first `#` outside quotes. `None` if there is no `#`.
@@ -353,7 +359,7 @@ mod tests {
         let check = |line: &str, column: usize, length: usize, message: &str| {
             let error = words(line).unwrap_err();
             assert_eq!((error.column, error.length), (column, length), "{line}");
-            assert!(error.message.starts_with(message), "{}", error.message);
+            assert!(error.message().starts_with(message), "{}", error.message());
         };
         check("SET x \"a b", 7, 1, "this quote does not close");
         check(r#"SET x "\q""#, 8, 2, "unknown escape");

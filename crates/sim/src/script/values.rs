@@ -3,6 +3,7 @@
 //! Each error says what was expected. Each value has one printed form.
 
 use super::error::Error;
+use super::problem::{Expected, Problem};
 use super::text::Word;
 use crate::raft::{ServerId, Term};
 use crate::sim::setup::MAX_SERVERS;
@@ -17,7 +18,7 @@ pub const MAX_ENTRIES: usize = 10_000;
 
 /// Parses a server, such as `S3`.
 pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
-    match parse_party(word, "a server such as S1")? {
+    match parse_party(word, Expected::ServerName)? {
         Party::Server(id) => Ok(id),
         Party::Client(id) => Err(word.error(format!("{id} is a client; expected a server such as S1"))),
     }
@@ -25,21 +26,21 @@ pub(super) fn server(word: &Word) -> Result<ServerId, Error> {
 
 /// Parses a server or a client, such as `S3` or `c1`.
 pub(super) fn party(word: &Word) -> Result<Party, Error> {
-    parse_party(word, "a server such as S1 or a client such as c1")
+    parse_party(word, Expected::PartyName)
 }
 
-fn parse_party(word: &Word, expected: &str) -> Result<Party, Error> {
+fn parse_party(word: &Word, what: Expected) -> Result<Party, Error> {
     if word.is("leader") {
         return Ok(ServerId::LEADER.into());
     }
     let number = split_letter_and_number(word).filter(|(letter, _)| *letter != 'm').ok_or_else(|| {
         let is_number = number(word, 1, MAX_SERVERS.into()).is_ok();
-        let meant = if is_number { format!(" (S{}?)", word.name()) } else { String::new() };
-        word.error(format!("expected {expected}, found {}{meant}", word.name()))
+        let guess = if is_number { format!(" (S{}?)", word.name()) } else { String::new() };
+        word.error(Problem::Found { what, word: word.name(), guess })
     })?;
     match number {
         ('s', Some(n @ 1..)) if n <= MAX_SERVERS.into() => Ok(ServerId(n as u16).into()),
-        ('s', _) => Err(word.error(format!("servers are S1 to S{MAX_SERVERS}")).of_content()),
+        ('s', _) => Err(word.error(Problem::ServerOutOfRange).of_content()),
         (_, Some(n @ 1..)) if n <= MAX_CLIENT_ID => Ok(ClientId(n).into()),
         _ => Err(word.error(format!("clients are c1 to c{MAX_CLIENT_ID}")).of_content()),
     }
@@ -79,7 +80,7 @@ pub(super) fn number(word: &Word, min: u64, max: u64) -> Result<u64, Error> {
         word.unquoted_text().filter(|text| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit()));
     let found = text.as_ref().and_then(|text| text.parse().ok()).filter(|n| (min..=max).contains(n));
     found.ok_or_else(|| {
-        let error = word.error(format!("expected a number from {min} to {max}, found {}", word.name()));
+        let error = word.instead_of(Expected::NumberBetween(min, max));
         if text.is_some() { error.of_content() } else { error }
     })
 }
@@ -97,7 +98,7 @@ pub(super) fn boolean(word: &Word) -> Result<bool, Error> {
     match () {
         () if word.is("true") => Ok(true),
         () if word.is("false") => Ok(false),
-        () => Err(word.error(format!("expected `true` or `false`, found {}", word.name()))),
+        () => Err(word.instead_of("`true` or `false`")),
     }
 }
 
@@ -120,9 +121,9 @@ pub(super) fn terms(word: &Word) -> Result<Vec<Term>, Error> {
 /// Parses a term with an optional count: `2` or `2*99`.
 pub(super) fn repeated_term(word: &Word) -> Result<(Term, usize), Error> {
     let term = |word: &Word| {
-        number(word, 1, MAX_NUMBER).map(Term).map_err(|_| {
-            word.error(format!("expected the terms of entries such as 1,1,2 or 2*99, found {}", word.name()))
-        })
+        number(word, 1, MAX_NUMBER)
+            .map(Term)
+            .map_err(|_| word.instead_of("the terms of entries such as 1,1,2 or 2*99"))
     };
     match word.split_once(b'*') {
         None => Ok((term(word)?, 1)),

@@ -26,10 +26,6 @@ type ActResult = Result<(), Refused>;
 /// The number of events after which a `settle` counts as endless.
 pub const MAX_SETTLE_STEPS: u32 = 10_000;
 
-pub(super) fn refuse<T>(why: impl Into<String>) -> Result<T, Refused> {
-    Err(Refused(why.into()))
-}
-
 impl Cluster {
     /// Runs a statement as one event. [`Statement::Settle`] causes many; use [`Cluster::settle_once`] to see them one
     /// by one.
@@ -39,7 +35,7 @@ impl Cluster {
     pub fn act(&mut self, statement: &Statement) -> ActResult {
         if let Statement::Settle(among) = statement {
             let endless = (0..MAX_SETTLE_STEPS).all(|_| self.settle_once(among));
-            return if endless { refuse("messages go on without end") } else { Ok(()) };
+            return if endless { Err(Refused::EndlessMessages) } else { Ok(()) };
         }
         if let Statement::Real(event) = statement {
             return self.replay_event(event);
@@ -95,7 +91,7 @@ impl Cluster {
             Statement::Ask { client, operation } => self.submit_operation(*client, operation),
             Statement::Load { client, load: None } => match self.loads.remove(client) {
                 Some(_) => Ok(()),
-                None => refuse(format!("{client} has no load to stop")),
+                None => Err(Refused::NoLoad(*client)),
             },
             Statement::Load { client, load: Some(load) } => {
                 self.begin_load(*client, load.clone());
@@ -140,7 +136,7 @@ impl Cluster {
 impl Cluster {
     fn set(&mut self, settings: &[Setting]) -> ActResult {
         let mut new = self.settings.clone();
-        new.set_all(settings).map_err(Refused)?;
+        new.set_all(settings)?;
         let old = std::mem::replace(&mut self.settings, new);
         if self.settings.server.clock_drift != old.server.clock_drift {
             let drift = Share(self.settings.server.clock_drift);
@@ -158,7 +154,7 @@ impl Cluster {
 
     fn switch_rules(&mut self, rules: &[Rule], keep: bool) -> ActResult {
         if let Some(rule) = rules.iter().find(|rule| !keep && rule.info().breaks.is_none()) {
-            return refuse(format!("`{}` cannot be switched off", rule.id()));
+            return Err(Refused::FixedRule(*rule));
         }
         for rule in rules {
             if keep { self.rules.mend(*rule) } else { self.rules.break_rule(*rule) }

@@ -53,7 +53,7 @@ impl Statement {
             }
         });
         match leader {
-            None if says_leader => Err(Refused("no server leads now".into())),
+            None if says_leader => Err(Refused::NoLeaderToName),
             Some(id) if says_leader => without_repeats(named, id),
             _ => Ok(named),
         }
@@ -79,7 +79,7 @@ fn without_repeats(mut statement: Statement, leader: ServerId) -> Result<Stateme
         _ => matches!(pattern, Some(Pattern::Fits { between: Some(between), .. })
             if between.from.is_some() && between.from == between.to),
     };
-    if is_loop { Err(Refused(format!("{leader} leads, and a link has two ends"))) } else { Ok(statement) }
+    if is_loop { Err(Refused::LeaderIsBothEnds(leader)) } else { Ok(statement) }
 }
 
 fn may_name_leader(statement: &Statement) -> bool {

@@ -11,7 +11,6 @@ mod requests;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use super::act::refuse;
 use super::cluster::{Cluster, Due};
 use super::disk::PendingWrite;
 use super::event::{EventDetail, EventId, Loss, Outcome, Trigger};
@@ -143,7 +142,9 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn replay_event(&mut self, event: &RealEvent) -> Result<(), Refused> {
         if !self.is_replay() && !event.is_expiry() {
-            return refuse("`real` only works in the run of real servers, which begins with `saved`");
+            return Err(Refused::BadReplay(
+                "`real` only works in the run of real servers, which begins with `saved`".into(),
+            ));
         }
         match event {
             RealEvent::Timer(id, durations) => {
@@ -168,7 +169,7 @@ impl Cluster {
             }
             RealEvent::Written(id, durations) => {
                 if !self.machines.get(id).is_some_and(|machine| machine.disk.can_finish()) {
-                    return refuse(format!("{id} waits for no write"));
+                    return Err(Refused::NoPendingWrite(*id));
                 }
                 self.unqueue(Due::Written(*id));
                 self.with_durations(durations, |cluster| cluster.process_due(Due::Written(*id)));
@@ -188,7 +189,9 @@ impl Cluster {
             RealEvent::Digest(id, real) => {
                 if self.machines.get(id).and_then(|machine| machine.host.as_ref()).map(digest) != Some(*real)
                 {
-                    return refuse(format!("the replay of {id} differs from the real server"));
+                    return Err(Refused::BadReplay(format!(
+                        "the replay of {id} differs from the real server"
+                    )));
                 }
             }
             RealEvent::Compact(id) => self.as_event(Statement::Snapshot(*id), |cluster| {
@@ -237,7 +240,7 @@ impl Cluster {
             machine.inbox.retain(|arrived| !arrived.packet().is_some_and(is_over));
             Some(packet)
         });
-        waiting.ok_or_else(|| Refused(format!("{id} is not in flight")))
+        waiting.ok_or_else(|| Refused::BadReplay(format!("{id} is not in flight")))
     }
 
     fn replay_arrival(&mut self, packet: Arc<Packet>) {
@@ -248,11 +251,13 @@ impl Cluster {
 
     fn replay_start(&mut self, id: ServerId, kept: u64) -> Result<(), Refused> {
         if self.require_up(id).is_ok() {
-            return refuse(format!("{id} runs already"));
+            return Err(Refused::RunsAlready(id));
         }
         let interrupted = self.replay.as_ref().and_then(|replay| replay.interrupted.get(&id));
         if kept > interrupted.map_or(0, |writes| writes.len() as u64) {
-            return refuse(format!("{id}'s disk has writes that its journal lacks, as after a power cut"));
+            return Err(Refused::BadReplay(format!(
+                "{id}'s disk has writes that its journal lacks, as after a power cut"
+            )));
         }
         let interrupted = self.replay.as_mut().and_then(|replay| replay.interrupted.remove(&id));
         if !self.machines.contains_key(&id) {

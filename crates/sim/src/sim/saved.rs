@@ -180,11 +180,13 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn from_saved(setup: &Setup) -> Result<Cluster, Refused> {
         if !setup.given.is_empty() {
-            return Err(Refused("a run begins either with `saved` or with `given`, not with both".into()));
+            return Err(Refused::BadSetup(
+                "a run begins either with `saved` or with `given`, not with both".into(),
+            ));
         }
         let mut cluster = Cluster::empty(setup.seed, setup.settings.clone(), setup.rules);
         for saved in &setup.saved {
-            let (clock, state) = saved.decode().map_err(Refused)?;
+            let (clock, state) = saved.decode().map_err(Refused::BadSetup)?;
             cluster.replay.get_or_insert_with(|| Replay::new(clock).into());
             cluster.restore_machine(saved.server, state);
         }

@@ -1,5 +1,6 @@
 //! The settings of a run: those of the servers, of the network, of disks, clocks and clients.
 
+use super::statement::Refused;
 use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes, Membership, Options};
 
@@ -126,7 +127,7 @@ impl Settings {
     ///
     /// # Errors
     /// As for [`set_all`](Settings::set_all).
-    pub fn set(&mut self, setting: Setting) -> Result<(), String> {
+    pub fn set(&mut self, setting: Setting) -> Result<(), Refused> {
         self.set_all(&[setting])
     }
 
@@ -134,7 +135,7 @@ impl Settings {
     ///
     /// # Errors
     /// If the resulting settings conflict.
-    pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
+    pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), Refused> {
         let mut new = self.clone();
         settings.iter().for_each(|setting| new.put(*setting));
         new.check()?;
@@ -177,9 +178,9 @@ impl Settings {
         }
     }
 
-    fn check(&self) -> Result<(), String> {
+    fn check(&self) -> Result<(), Refused> {
         if self.reads == Reads::Lease && !self.server.stickiness {
-            return Err("`reads=lease` is safe only with `stickiness=on`: set that first".into());
+            return Err(Refused::LeaseNeedsStickiness);
         }
         Ok(())
     }

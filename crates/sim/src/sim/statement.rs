@@ -12,6 +12,7 @@ use super::real::RealEvent;
 use super::saved::Saved;
 use super::settings::{Setting, Settings};
 use crate::raft::message::Field;
+use crate::raft::note::ChangeRefusal;
 use crate::raft::rules::{Rule, Rules};
 use crate::raft::{Index, Micros, ServerId, Term};
 use crate::store::Command;
@@ -247,9 +248,54 @@ pub enum ReadMode {
     Follower,
 }
 
-/// The reason why a statement was refused. A refused statement changes nothing.
+/// The reason why a statement was refused. A refused statement changes nothing. `words/refused.rs` has the sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refused(pub String);
+pub enum Refused {
+    NoSuchServer(ServerId),
+    Down(ServerId),
+    RunsAlready(ServerId),
+    Paused(ServerId),
+    NotPaused(ServerId),
+    WipeWhileRunning(ServerId),
+    NoPendingWrite(ServerId),
+    DiskFull(ServerId),
+    DiskBusy(ServerId),
+    /// The server leads.
+    NoElectionTimer(ServerId),
+    /// The server doesn't lead.
+    NoHeartbeatTimer(ServerId),
+    /// A leader's lease relies on this server's timer not firing yet.
+    LeaseNeedsTimer(ServerId),
+    NoOpenRequest(ClientId),
+    NoLoad(ClientId),
+    /// A change or a transfer needs a leader.
+    NoLeaderToAsk,
+    /// The statement says `leader`.
+    NoLeaderToName,
+    LeaderIsBothEnds(ServerId),
+    NoSuchMessage,
+    /// The server's number is out of range.
+    ImpossibleServer(ServerId),
+    FixedRule(Rule),
+    LeaseNeedsStickiness,
+    /// A `settle` of a cluster goes on for too long.
+    EndlessMessages,
+    /// A `settle` of a checked cluster goes on for too long.
+    NotSettled,
+    /// Real servers haven't recorded which disk belongs to this new member.
+    UnknownDisk(ServerId),
+    /// A server has refused an instruction.
+    ByServer {
+        server: ServerId,
+        why: ChangeRefusal,
+    },
+    /// `cluster`, `given` or `saved` describes an impossible state. Like the next two, it holds English for authors of scripts.
+    BadSetup(String),
+    /// `send` can't make this message.
+    BadMessage(String),
+    /// An event of real servers doesn't fit the run.
+    BadReplay(String),
+}
 
 impl Statement {
     /// Returns the pattern if the statement acts on a single message in flight.
@@ -304,11 +350,3 @@ impl From<ClientId> for Party {
         Party::Client(id)
     }
 }
-
-impl fmt::Display for Refused {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
-    }
-}
-
-impl std::error::Error for Refused {}

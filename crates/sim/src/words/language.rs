@@ -16,7 +16,6 @@
 pub mod current;
 mod english;
 mod everyday;
-mod messages;
 mod paper;
 mod rule_names;
 mod tables;
@@ -28,7 +27,6 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 pub use english::{NEEDS_ENGLISH, supply_english};
-pub use messages::translate;
 pub use rule_names::name_rule;
 pub use tables::TableText;
 pub(crate) use tables::translate_row;
@@ -94,10 +92,11 @@ const SCENARIO_PREFIX: &str = "scenario.";
 /// The same for the captions of situations, which a first visit doesn't load.
 const SITUATION_PREFIX: &str = "situation.";
 
-// English is in three files. The page loads and parses each only when something asks for one of its phrases.
+// English is in four files. The page loads and parses each only when something asks for one of its phrases.
 static ENGLISH: LazyLock<Language> = LazyLock::new(|| english::FIRST.parse());
 static STAGE_ENGLISH: LazyLock<Language> = LazyLock::new(|| english::STAGE.parse());
 static LATER_ENGLISH: LazyLock<Language> = LazyLock::new(|| english::LATER.parse());
+static STORE_ENGLISH: LazyLock<Language> = LazyLock::new(|| english::STORE.parse());
 
 impl Language {
     /// Returns English, which has every phrase.
@@ -144,7 +143,10 @@ impl Language {
 
     /// Iterates over the names of the language's phrases.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        let later = (*self == *ENGLISH).then(|| [&*STAGE_ENGLISH, &*LATER_ENGLISH]).into_iter().flatten();
+        let later = (*self == *ENGLISH)
+            .then(|| [&*STAGE_ENGLISH, &*LATER_ENGLISH, &*STORE_ENGLISH])
+            .into_iter()
+            .flatten();
         std::iter::once(self).chain(later).flat_map(|file| file.phrases.keys()).map(String::as_str)
     }
 
@@ -247,9 +249,19 @@ impl Phrase {
         }
     }
 
+    /// Renders the phrase in English, whatever the current language is.
+    pub fn in_english(&self) -> String {
+        Language::english().render_in_words(self, false)
+    }
+
     fn slot(&self, name: &str) -> Option<&Slot> {
         self.slots.iter().find(|(known, _)| *known == name).map(|(_, slot)| slot)
     }
+}
+
+/// Wraps a text that has no translation, for a place that needs a phrase.
+pub fn verbatim(text: &str) -> Phrase {
+    phrase!("verbatim", text = text)
 }
 
 /// Returns a scenario's title, description or note in the current language, and any other text as it is.
@@ -276,12 +288,17 @@ fn stage_parts(name: &str) -> Option<&'static Vec<Part>> {
 
 #[inline(never)] // Keeps these phrases out of what a first visit loads.
 fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
-    LATER_ENGLISH.phrases.get(name).or_else(|| paper::twin_named(name))
+    LATER_ENGLISH
+        .phrases
+        .get(name)
+        .or_else(|| paper::twin_named(name))
+        .or_else(|| STORE_ENGLISH.phrases.get(name))
 }
 
 /// Returns the name and the English of everything that a language's `phrases.txt` may translate.
 pub fn english_phrases() -> Vec<(String, String)> {
-    let files = [english::FIRST, english::STAGE, english::LATER, english::PAPER].map(english::File::text);
+    let files = [english::FIRST, english::STAGE, english::LATER, english::STORE, english::PAPER]
+        .map(english::File::text);
     let lines = files.iter().flat_map(|text| phrase_lines(text));
     lines
         .map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()))
@@ -408,6 +425,21 @@ impl From<Rule> for Slot {
 impl From<Phrase> for Slot {
     fn from(phrase: Phrase) -> Slot {
         Slot::Phrase(phrase)
+    }
+}
+
+impl From<crate::store::phrase::Phrase> for Phrase {
+    fn from(phrase: crate::store::phrase::Phrase) -> Phrase {
+        let convert = |slot| match slot {
+            // A translation may choose the singular by it.
+            crate::store::phrase::Slot::Word(word) if word == "1" => Slot::Number(1),
+            crate::store::phrase::Slot::Word(word) => Slot::Word(word),
+            crate::store::phrase::Slot::Phrase(phrase) => Slot::Phrase(phrase.into()),
+        };
+        Phrase {
+            name: phrase.name,
+            slots: phrase.slots.into_iter().map(|(name, slot)| (name, convert(slot))).collect(),
+        }
     }
 }
 

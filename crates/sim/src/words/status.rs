@@ -1,7 +1,7 @@
 //! Describes the current state of servers and of the cluster.
 
 use super::grammar::span;
-use super::language::{Phrase, Slot, TableText, phrase, translate};
+use super::language::{Phrase, Slot, TableText, phrase};
 use crate::facts::{self, ClockState, VoterSet};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Log;
@@ -39,10 +39,29 @@ pub fn role_in(cluster: &Cluster, id: ServerId) -> &'static str {
     }
 }
 
+/// Returns the name of a state in the current language, given its id in scripts or from [`role`]. Any other id stays as it is.
+pub fn name_state(id: &str) -> &str {
+    match id {
+        "leader" => phrase!("message.leader").text(),
+        "candidate" => phrase!("message.candidate").text(),
+        "pre-candidate" => phrase!("message.pre_candidate").text(),
+        "follower" => phrase!("message.follower").text(),
+        "learner" => phrase!("message.learner").text(),
+        "crashed" => phrase!("message.crashed").text(),
+        "paused" => phrase!("message.paused").text(),
+        "running" => phrase!("message.running").text(),
+        "removed" => phrase!("message.removed").text(),
+        "stored" => phrase!("message.stored").text(),
+        "committed" => phrase!("message.committed").text(),
+        "applied" => phrase!("message.applied").text(),
+        other => other,
+    }
+}
+
 /// Returns a server's role in the visitor's language. A removed server is called so even after it is switched off.
 pub fn name_role(cluster: &Cluster, id: ServerId) -> String {
     let is_removed = cluster.machines.contains_key(&id) && !is_member(cluster, id);
-    translate(if is_removed { "removed" } else { role_in(cluster, id) })
+    name_state(if is_removed { "removed" } else { role_in(cluster, id) }).into()
 }
 
 /// Returns whether a server is a member, as [`facts::is_member`] does.
@@ -88,7 +107,7 @@ pub fn state(cluster: &Cluster) -> String {
     let away = |word: &'static str| {
         let ids = members(cluster).filter(|(_, machine)| role(machine) == word);
         let ids: Vec<ServerId> = ids.map(|(id, _)| *id).collect();
-        (!ids.is_empty()).then(|| phrase!("state.away", servers = Slot::list(ids), word = translate(word)))
+        (!ids.is_empty()).then(|| phrase!("state.away", servers = Slot::list(ids), word = name_state(word)))
     };
     let ids = || members(cluster).map(|(id, _)| Party::from(*id));
     let cut = ids().any(|a| ids().any(|b| a != b && cluster.network.is_cut(a, b)));

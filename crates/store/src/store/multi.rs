@@ -10,7 +10,7 @@
 //! This differs from Redis, which queues the commands one by one and continues after a failure.
 
 use super::command::format_for_state;
-use super::{Bytes, Command, CommandError, Error, Limits, text};
+use super::{Bytes, Command, CommandError, CommandProblem, Error, Limits, text};
 
 /// Maximum number of commands in a `MULTI`.
 pub const MAX_COMMANDS: usize = 100;
@@ -26,14 +26,16 @@ impl Command {
     ///
     /// # Errors
     /// The position of the offending command, starting at 0, and the reason.
-    pub fn multi(commands: Vec<Command>) -> Result<Command, (usize, String)> {
+    pub fn multi(commands: Vec<Command>) -> Result<Command, (usize, CommandProblem)> {
         if commands.is_empty() || commands.len() > MAX_COMMANDS {
-            let found = commands.len();
-            return Err((0, format!("`MULTI` takes 1 to {MAX_COMMANDS} commands, found {found}")));
+            return Err((0, CommandProblem::MultiLength(commands.len())));
         }
         let forbidden = commands.iter().position(|command| FORBIDDEN_COMMANDS.contains(&command.name()));
         match forbidden {
-            Some(nth) => Err((nth, format!("`{}` is not allowed in a `MULTI`", commands[nth].name()))),
+            Some(nth) => Err((
+                nth,
+                CommandProblem::Other(format!("`{}` is not allowed in a `MULTI`", commands[nth].name())),
+            )),
             None => Ok(Command::Multi { is_guarded: has_cas(&commands), commands }),
         }
     }
@@ -81,7 +83,7 @@ pub(super) fn parse(words: &[Bytes], limits: Limits) -> Result<Command, CommandE
     let mut start = 1 + usize::from(is_unguarded);
     let body = match &words[start..] {
         [body @ .., last] if last.eq_ignore_ascii_case(b"EXEC") => body,
-        _ => return Err(CommandError { word: words.len(), message: syntax_help() }),
+        _ => return Err(CommandError { word: words.len(), problem: CommandProblem::MalformedMulti }),
     };
     let (mut commands, mut starts) = (Vec::new(), Vec::new());
     for stretch in body.split_inclusive(|word| word.ends_with(b";")) {
@@ -97,18 +99,14 @@ pub(super) fn parse(words: &[Bytes], limits: Limits) -> Result<Command, CommandE
     }
     let at = |nth: usize| starts.get(nth).copied().unwrap_or(words.len() - 1);
     if body.last().is_some_and(|last| last.ends_with(b";")) {
-        return Err(CommandError { word: words.len() - 1, message: syntax_help() });
+        return Err(CommandError { word: words.len() - 1, problem: CommandProblem::MalformedMulti });
     }
     let mut multi =
-        Command::multi(commands).map_err(|(nth, message)| CommandError { word: at(nth), message })?;
+        Command::multi(commands).map_err(|(nth, problem)| CommandError { word: at(nth), problem })?;
     if is_unguarded {
         multi.remove_guard();
     }
     Ok(multi)
-}
-
-fn syntax_help() -> String {
-    "`MULTI` is commands between `;`, and ends with `EXEC`: `MULTI SET x 1; INCR n EXEC`".into()
 }
 
 /// Adds to an error which command of the `MULTI` failed.
@@ -212,12 +210,13 @@ mod tests {
     fn parse_errors_give_position_and_reason() {
         let check = |line: &str, word: usize, message: &str| {
             let error = Command::parse(&random::words(line)).unwrap_err();
-            assert_eq!((error.word, error.message.as_str()), (word, message), "{line}");
+            assert_eq!((error.word, error.to_string().as_str()), (word, message), "{line}");
         };
-        check("MULTI", 1, &syntax_help());
-        check("MULTI SET x 1", 4, &syntax_help());
+        let syntax = "`MULTI` is commands between `;`, and ends with `EXEC`: `MULTI SET x 1; INCR n EXEC`";
+        check("MULTI", 1, syntax);
+        check("MULTI SET x 1", 4, syntax);
         check("MULTI EXEC", 1, "`MULTI` takes 1 to 100 commands, found 0");
-        check("MULTI SET x 1; EXEC", 4, &syntax_help());
+        check("MULTI SET x 1; EXEC", 4, syntax);
         check(
             "MULTI SET x 1; INCR y z EXEC",
             6,

@@ -3,9 +3,10 @@
 use std::fmt;
 
 use super::command::ABSENT;
+use super::phrase::phrase;
 use super::{
-    Bytes, Command, Comparison, Lifetime, Limits, MAX_LENGTH, USAGES, Usage, WatchTarget, duration, multi,
-    text,
+    Bytes, Command, CommandProblem, Comparison, Lifetime, Limits, MAX_LENGTH, USAGES, Usage, WatchTarget,
+    duration, multi, text,
 };
 
 /// A parse error in a command.
@@ -13,13 +14,12 @@ use super::{
 pub struct CommandError {
     /// The position of the offending word; the command's name is 0. For a missing word, the number of words.
     pub word: usize,
-    /// What is wrong and what was expected.
-    pub message: String,
+    pub problem: CommandProblem,
 }
 
 impl fmt::Display for CommandError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
+        self.problem.fmt(f)
     }
 }
 
@@ -82,7 +82,10 @@ fn find_usage(name: Option<&Bytes>) -> Result<&'static Usage, CommandError> {
     name.and_then(|name| Usage::of(name)).ok_or_else(|| {
         let found = name.map_or("no command".into(), |name| format!("unknown command {}", text::name(name)));
         let known: Vec<&str> = USAGES.iter().map(|usage| usage.name).collect();
-        CommandError { word: 0, message: format!("{found}; the store knows {}", known.join(", ")) }
+        CommandError {
+            word: 0,
+            problem: CommandProblem::Other(format!("{found}; the store knows {}", known.join(", "))),
+        }
     })
 }
 
@@ -127,7 +130,7 @@ impl<'a> Words<'a> {
             (None, None) => Ok(Command::Del { keys: vec![key] }),
             (None, Some(word)) => {
                 self.position += 1;
-                Err(self.error(format!("expected IFEQ or IFNE, found {}", text::name(word))))
+                Err(self.other_error(format!("expected IFEQ or IFNE, found {}", text::name(word))))
             }
         }
     }
@@ -140,11 +143,11 @@ impl<'a> Words<'a> {
         }
         let word = self.words.get(self.position);
         self.position += 1;
-        let word = word.ok_or_else(|| self.error_of_command("needs the expected value"))?;
+        let word = word.ok_or_else(|| self.missing("expected"))?;
         let value = self.check_value("value", word)?;
         if !self.is_at_end() {
             self.position += 1;
-            return Err(self.error_of_command("ends with its condition"));
+            return Err(self.extra_word(Some("condition")));
         }
         Ok(Some(if must_equal { Comparison::Equal(value) } else { Comparison::NotEqual(value) }))
     }
@@ -191,7 +194,7 @@ impl<'a> Words<'a> {
     fn pair(&mut self) -> Result<(Bytes, Bytes), CommandError> {
         let word = self.next()?;
         let Some(colon) = word.iter().position(|byte| *byte == b':') else {
-            return Err(self.error(format!("{} has no `:`", text::name(word))));
+            return Err(self.error(CommandProblem::NoColon { usage: self.usage, word: word.clone() }));
         };
         let field = self.check_name("field", &word[..colon])?;
         let value = self.check_value("value", &word[colon + 1..])?;
@@ -208,9 +211,11 @@ impl<'a> Words<'a> {
         let word = self.next()?;
         let micros = str::from_utf8(word).ok().and_then(duration::parse);
         micros.filter(|micros| (1..=self.limits.max_ttl).contains(micros)).ok_or_else(|| {
-            let longest = duration::print(self.limits.max_ttl);
-            let allowed = format!("expected a duration such as 500ms, from 1us to {longest}");
-            self.error(format!("{allowed}, found {}", text::name(word)))
+            self.error(CommandProblem::NotADuration {
+                usage: self.usage,
+                word: word.clone(),
+                max: self.limits.max_ttl,
+            })
         })
     }
 
@@ -220,9 +225,8 @@ impl<'a> Words<'a> {
             return Ok(1);
         }
         let word = self.next()?;
-        whole_number(word).ok_or_else(|| {
-            self.error(format!("expected a whole number of 64 bits, found {}", text::name(word)))
-        })
+        whole_number(word)
+            .ok_or_else(|| self.error(CommandProblem::NotANumber { usage: self.usage, word: word.clone() }))
     }
 
     /// Reads `x` or `PREFIX x`.
@@ -254,19 +258,19 @@ impl<'a> Words<'a> {
             Some(_) => {
                 if self.position == 1 {
                     self.position += 1;
-                    return Err(self.error_of_command("ends here"));
+                    return Err(self.extra_word(None));
                 }
                 let last = self.argument();
                 self.position += 1;
                 if self.usage.name == "SET" && last == "value" {
                     let found = text::name(&self.words[self.position - 1]);
                     return Err(
-                        self.error_of_command(&format!("ends with its value or a TTL, found {found}"))
+                        self.other_error(format!("`SET` ends with its value or a TTL, found {found}"))
                     );
                 }
                 let has_condition = self.usage.name == "SET" && (self.position - 1).is_multiple_of(2);
                 let last = if has_condition { "condition" } else { last };
-                Err(self.error_of_command(&format!("ends with its {last}")))
+                Err(self.extra_word(Some(last)))
             }
         }
     }
@@ -274,19 +278,12 @@ impl<'a> Words<'a> {
     fn next(&mut self) -> Result<&'a Bytes, CommandError> {
         let word = self.words.get(self.position);
         self.position += 1;
-        word.ok_or_else(|| {
-            let missing = match self.argument() {
-                "expected" => "the expected value".into(),
-                "new" => "the new value".into(),
-                argument => format!("a {argument}"),
-            };
-            self.error_of_command(&format!("needs {missing}"))
-        })
+        word.ok_or_else(|| self.missing(self.argument()))
     }
 
     fn check_name(&self, what: &str, word: &[u8]) -> Result<Bytes, CommandError> {
         match word {
-            [] => Err(self.error(format!("a {what} may not be empty"))),
+            [] => Err(self.other_error(format!("a {what} may not be empty"))),
             _ => self.check_length(what, word, MAX_LENGTH),
         }
     }
@@ -300,7 +297,8 @@ impl<'a> Words<'a> {
             return Ok(word.to_vec());
         }
         let (length, kib) = (word.len(), max >> 10);
-        Err(self.error(format!("this {what} has {length} bytes, at most {max} ({kib} KiB) are allowed")))
+        Err(self
+            .other_error(format!("this {what} has {length} bytes, at most {max} ({kib} KiB) are allowed")))
     }
 
     /// Returns the usage's name for the word that was read last.
@@ -309,20 +307,30 @@ impl<'a> Words<'a> {
     }
 
     /// Creates an error at the word that was read last.
-    fn error(&self, what: String) -> CommandError {
-        CommandError { word: self.position - 1, message: format!("{what}: `{}`", self.usage.usage) }
+    fn error(&self, problem: CommandProblem) -> CommandError {
+        CommandError { word: self.position - 1, problem }
     }
 
-    /// Like [`Words::error`], for a message that begins with the command's name.
-    fn error_of_command(&self, what: &str) -> CommandError {
-        self.error(format!("`{}` {what}", self.usage.name))
+    fn missing(&self, argument: &'static str) -> CommandError {
+        self.error(CommandProblem::Missing { usage: self.usage, argument })
+    }
+
+    fn extra_word(&self, last: Option<&'static str>) -> CommandError {
+        self.error(CommandProblem::ExtraWord { usage: self.usage, last })
+    }
+
+    fn other_error(&self, english: String) -> CommandError {
+        let message = phrase!("mistake.with_usage", why = english, usage = self.usage.usage);
+        self.error(CommandProblem::Other(message.to_string()))
     }
 }
 
 impl CommandError {
     /// Returns the message without the store's syntax at its end.
-    pub fn without_usage(&self) -> &str {
-        self.message.rsplit_once(": `").map_or(&self.message, |(why, _)| why)
+    pub fn without_usage(&self) -> String {
+        let mut message = self.to_string();
+        message.truncate(message.rfind(": `").unwrap_or(message.len()));
+        message
     }
 }
 
@@ -342,7 +350,7 @@ mod tests {
     #[test]
     fn an_error_can_lose_its_usage_and_name_another_command() {
         let error = Command::parse(&random::words("SSET s")).unwrap_err();
-        assert_eq!(rename_command(error.without_usage(), "SADD").unwrap(), "`SADD` needs a member");
+        assert_eq!(rename_command(&error.without_usage(), "SADD").unwrap(), "`SADD` needs a member");
         assert_eq!(rename_command("`kill` needs a server", "SADD"), None);
     }
 
@@ -362,7 +370,7 @@ mod tests {
     fn an_error_names_the_word_and_the_usage() {
         let check = |line: &str, word: usize, message: &str| {
             let error = Command::parse(&random::words(line)).unwrap_err();
-            assert_eq!((error.word, error.message.as_str()), (word, message), "{line}");
+            assert_eq!((error.word, error.to_string().as_str()), (word, message), "{line}");
         };
         check("SET", 1, "`SET` needs a key: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`");
         check("set x", 2, "`SET` needs a value: `SET key value [TTL duration] [NX|XX|IFEQ old|IFNE old]`");
@@ -448,7 +456,7 @@ mod tests {
         let check = |duration: &str| {
             let error = Command::parse(&random::words(&format!("EXPIRE x {duration}"))).unwrap_err();
             let expected = "expected a duration such as 500ms, from 1us to 3600s, found ";
-            assert_eq!(error.message, format!("{expected}{duration}: `EXPIRE key duration`"));
+            assert_eq!(error.to_string(), format!("{expected}{duration}: `EXPIRE key duration`"));
         };
         let wrong = ["0", "0ms", "-5ms", "5", "ms", "0.5us", "3601s", "9999999999999999999s", "1.2.3s"];
         wrong.into_iter().for_each(check);
@@ -461,7 +469,7 @@ mod tests {
             let known = "; the store knows SET, GET, DEL, HSET, HGET, HDEL, SSET, SHAS, SDEL, EXPIRE, PERSIST, TTL, \
                          INCR, APPEND, CAS, GETDEL, STRLEN, EXISTS, TYPE, KEYS, HGETALL, HKEYS, HLEN, SMEMBERS, SCARD, HISTORY, MULTI, \
                          WATCH, UNWATCH, DELEX";
-            assert_eq!((error.word, error.message), (0, message.to_owned() + known));
+            assert_eq!((error.word, error.to_string()), (0, message.to_owned() + known));
         };
         check(&[], "no command");
         check(&[b"FROB".to_vec()], "unknown command FROB");
@@ -473,7 +481,7 @@ mod tests {
     fn overlong_arguments_are_rejected() {
         let long = |length: usize| "a".repeat(length);
         let check = |line: String, refused: Option<&str>| {
-            let error = Command::parse(&random::words(&line)).err().map(|error| error.message);
+            let error = Command::parse(&random::words(&line)).err().map(|error| error.to_string());
             let start = error.as_ref().map(|message| message.split(':').next().unwrap());
             assert_eq!(start, refused);
         };

@@ -4,7 +4,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Bytes, Kind, MAX_LENGTH, duration, text};
+use super::phrase::{Phrase, phrase};
+use super::{Bytes, Command, Kind, MAX_LENGTH, duration, text};
 
 /// How the error about a committed transaction begins. Servers of different releases send it to each other, and its code
 /// is also that of a refused write, so these words must never change.
@@ -131,8 +132,21 @@ impl Error {
         self.code == Code::TooLong && self.sentence.starts_with(TRANSACTION_DONE)
     }
 
+    /// Returns the phrase from which the sentence was made, given the command that failed; `None` if there is no such phrase.
+    ///
+    /// Only the sentence is stored and sent, so this words each error that the command can have, and compares.
+    pub fn find_phrase(&self, command: &Command) -> Option<Phrase> {
+        const KINDS: [Kind; 3] = [Kind::String, Kind::Hash, Kind::Set];
+        let mut candidates = vec![describe_not_a_number(command.key())];
+        for holds in KINDS {
+            candidates
+                .extend(KINDS.map(|needs| describe_wrong_type(command.key(), holds, command.name(), needs)));
+        }
+        candidates.into_iter().find(|phrase| phrase.to_string() == self.sentence)
+    }
+
     pub(super) fn wrong_type(key: &[u8], holds: Kind, command: &str, needs: Kind) -> Error {
-        let sentence = format!("{} holds a {holds}, {command} needs a {needs}", text::name(key));
+        let sentence = describe_wrong_type(key, holds, command, needs).to_string();
         Error { code: Code::WrongType, sentence }
     }
 
@@ -147,7 +161,7 @@ impl Error {
     }
 
     pub(super) fn not_a_number(key: &[u8]) -> Error {
-        let sentence = format!("{} holds no whole number of 64 bits", text::name(key));
+        let sentence = describe_not_a_number(key).to_string();
         Error { code: Code::NotANumber, sentence }
     }
 
@@ -190,6 +204,20 @@ impl Error {
         let sentence = format!("request {sequence} came before and its answer is forgotten");
         Error { code: Code::SessionExpired, sentence }
     }
+}
+
+fn describe_wrong_type(key: &[u8], holds: Kind, command: &str, needs: Kind) -> Phrase {
+    phrase!(
+        "message.holds_needs",
+        key = text::name(key),
+        a = holds.to_string(),
+        c = command,
+        b = needs.to_string()
+    )
+}
+
+fn describe_not_a_number(key: &[u8]) -> Phrase {
+    phrase!("message.holds_no", key = text::name(key))
 }
 
 impl fmt::Display for Response {

@@ -9,7 +9,8 @@ use crate::sim::statement::Statement;
 use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::open_task::{StatementButton, StatementList, StatementOption};
-use crate::words::language::{phrase, translate};
+use crate::words;
+use crate::words::language::phrase;
 
 const CLOCK_RATES: [&str; 5] = ["25%", "50%", "100%", "150%", "200%"];
 
@@ -32,7 +33,7 @@ const CLOCK_JUMPS: [(&str, &str); 2] = [("+5s", "+5 s"), ("-5s", "−5 s")];
 
 /// Renders one machine's row in the Faults panel.
 pub fn row(id: ServerId, role: &'static str, machine: &Machine, send: &Callback<Msg>) -> Html {
-    let role = translate(role);
+    let role = words::name_state(role);
     let is_up = machine.host.is_some();
     let button = |label: &'static str, is_enabled: bool, statement: Statement| {
         html! { <StatementButton class="btn" {is_enabled} label={format!("{label} {id}")} msg={Action::Command(Command::Say(statement))} send={send.clone()}>{ label }</StatementButton> }

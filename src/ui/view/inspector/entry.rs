@@ -10,7 +10,7 @@ use crate::ui::base::clock;
 use crate::ui::state::tools::picture::cells::{Cell, log};
 use crate::why::entry::{Copy, EntryStatus, entry_status};
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Renders an entry, or returns `None` if the server's log does not have it.
 pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
@@ -59,7 +59,7 @@ fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> V
         (phrase!("copy.term").text(), entry.term.to_string()),
         (phrase!("copy.carries").text(), words::payload(&entry.payload)),
         (phrase!("copy.created").text(), clock::seconds(entry.stamp)),
-        (phrase!("copy.state").text(), translate(state)),
+        (phrase!("copy.state").text(), words::name_state(state).to_string()),
     ];
     fields.into_iter().map(|(name, value)| (name.to_string(), value)).collect()
 }

@@ -7,7 +7,7 @@ use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::{button, prose};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Draws the open entry, if any.
 pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
@@ -21,7 +21,7 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
         LoadState::Failed(why) => (
             "",
             html! {
-                <><p>{ phrase!("lesson.not_loaded", why = translate(why)).to_string() }</p>{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }</>
+                <><p>{ phrase!("lesson.not_loaded", why = why).to_string() }</p>{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }</>
             },
         ),
         LoadState::Not | LoadState::Coming => {

@@ -10,7 +10,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::run_line;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -47,7 +47,7 @@ pub(super) fn Slider(Props { dial, settings, send }: &Props) -> Html {
         .unwrap_or_default();
     html! {
         <label class="task-dial">
-            <span>{ translate(&dial.setting.replace('-', " ")) }</span><b aria-hidden="true">{ value.clone() }</b>
+            <span>{ name_setting(&dial.setting) }</span><b aria-hidden="true">{ value.clone() }</b>
             <input type="range" min="0" max={dial.values.len().saturating_sub(1).to_string()} value={position.unwrap_or(0).to_string()}
                 aria-valuetext={value} oninput={drag} onchange={release} />
         </label>
@@ -56,4 +56,13 @@ pub(super) fn Slider(Props { dial, settings, send }: &Props) -> Html {
 
 fn position_of(event: &Event) -> usize {
     event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize
+}
+
+/// Returns a dial's label. The settings of our own lessons' dials have a translation.
+fn name_setting(setting: &str) -> String {
+    match setting {
+        "loss" => phrase!("message.loss").to_string(),
+        "election-timeout" => phrase!("message.election_timeout").to_string(),
+        other => other.replace('-', " "),
+    }
 }

@@ -10,7 +10,7 @@ use crate::ui::state::model::lesson::data::IndexEntry;
 use crate::ui::state::model::lesson::link::print_homework;
 use crate::ui::state::run::assignment::append_locks;
 use crate::ui::state::tools::sharing::describe_copy;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 use crate::words::with_gap;
 
 /// The locks that leave every challenge solvable. A challenge itself forbids the settings that it doesn't need.
@@ -31,7 +31,7 @@ pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Htm
         let mut toggled = *locks;
         toggled.toggle(lock);
         let setter = locks.setter();
-        html! { <label><input type="checkbox" checked={locks.has(lock)} onchange={move |_| setter.set(toggled)} />{ translate(lock.sentence()) }</label> }
+        html! { <label><input type="checkbox" checked={locks.has(lock)} onchange={move |_| setter.set(toggled)} />{ lock.sentence() }</label> }
     });
     let link = shared_url() + &append_locks(&print_homework(&chosen), *locks);
     html! {

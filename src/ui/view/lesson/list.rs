@@ -14,7 +14,7 @@ use crate::ui::state::model::plan::{FIRST_LESSON, PLANS};
 use crate::ui::view::backup;
 use crate::ui::view::lesson::homework::HomeworkForm;
 use crate::ui::view::lesson::{button, drafts, review};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Draws one of the library's tabs from the course's index, once that index has loaded.
 pub(crate) fn view(
@@ -27,7 +27,7 @@ pub(crate) fn view(
         LoadState::Failed(why) => html! {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("course.lessons_didnt").text() }</h2>
-                <p>{ phrase!("lesson.why", why = translate(why)).to_string() }</p>
+                <p>{ phrase!("lesson.why", why = why).to_string() }</p>
                 <p class="row">{ button(send, "primary", phrase!("course.try_again").text(), LessonAction::Retry) }</p>
             </div>
         },

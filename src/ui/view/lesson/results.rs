@@ -17,7 +17,7 @@ use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::Results;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::{button, marks};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
@@ -31,7 +31,7 @@ pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
         }
         LoadState::Failed(why) => html! {
             <p class="row" role="alert">
-                { phrase!("codes.not_loaded", why = translate(why)).to_string() }{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }
+                { phrase!("codes.not_loaded", why = why).to_string() }{ button(send, "", phrase!("lesson.try_again").text(), LessonAction::Retry) }
             </p>
         },
     };
@@ -139,10 +139,10 @@ fn row(position: usize, submission: &Submission, verdict: &Result<Confirmed, Ver
             </>
         },
         Err(VerifyError::Failed(why)) => {
-            html! { <><td class="refused">{ phrase!("codes.refused").text() }</td><td colspan="3">{ translate(why) }</td></> }
+            html! { <><td class="refused">{ phrase!("codes.refused").text() }</td><td colspan="3">{ why }</td></> }
         }
         Err(VerifyError::OtherVersion(why)) => {
-            html! { <><td>{ phrase!("codes.undecided").text() }</td><td colspan="3">{ translate(why) }</td></> }
+            html! { <><td>{ phrase!("codes.undecided").text() }</td><td colspan="3">{ why }</td></> }
         }
     };
     html! { <tr><th scope="row">{ name }</th>{ cells }</tr> }

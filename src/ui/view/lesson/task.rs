@@ -21,7 +21,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::controls::{TaskControls, statement_button};
 use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, button, homework, prose};
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// Draws the goal, and under it the controls that the learner needs.
 pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
@@ -175,7 +175,7 @@ fn verdict(task: &Task, challenge: Option<&Challenge>, Props { learning, send, .
             html! { <><p><b>{ phrase!("task.thats_one").text() }</b></p>{ for then() }</> }
         }
         (Some(Err(why)), _) => {
-            html! { <p><b>{ phrase!("task.got_there").text() }</b>{ phrase!("task.because", why = translate(why)).to_string() }</p> }
+            html! { <p><b>{ phrase!("task.got_there").text() }</b>{ phrase!("task.because", why = why).to_string() }</p> }
         }
         (Some(Ok(_)), None) => {
             html! { <><p><b>{ phrase!("task.well_done").text() }</b></p>{ for then() }</> }

@@ -13,12 +13,13 @@ use crate::ui::state::model::action::{Action, StoryAction};
 use crate::ui::state::model::lecture::LectureAction;
 use crate::ui::state::model::lecture::item::{Item, Subject};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::runs::show_name;
 use crate::ui::state::run::storage::SavedWork;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::{items, link, playing};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::runs::import_button;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
     let lecture = &model.lecture;
@@ -81,7 +82,7 @@ fn offer_runs(model: &Model, send: &Callback<Msg>) -> Html {
     let listed: BTreeSet<&str> =
         model.lecture.items.iter().filter(|item| item.change.is_empty()).filter_map(Item::run_name).collect();
     let add = |name: &str| {
-        let label = phrase!("playlist.add", name = translate(name)).to_string();
+        let label = phrase!("playlist.add", name = show_name(name)).to_string();
         // The saved run of a built-in story is only a copy that keeps the visitor's "what if".
         let is_copy = model.activity().is_built_in_story() && !model.visit.is_claimed(name);
         let original = items::find_shown(model).filter(|_| name == model.runs.name && is_copy);

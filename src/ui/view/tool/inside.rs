@@ -35,7 +35,7 @@ use crate::ui::view::button::{button, listed_buttons, send_on_click};
 use crate::ui::view::inspector::Details;
 use crate::ui::view::inspector::annotated::AnnotatedMessage;
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(close_up) = inside::current(model) else {
@@ -151,7 +151,7 @@ fn Decision(
             { traffic::input(close_up, send) }
             <div class={classes!("server-box", hue(term))} data-mistake={mistake.map(Rule::id)}>
                 <h3>
-                    { close_up.server.to_string() }{ " " }<span>{ memory::change(&translate(words::role(before)), &translate(role)) }</span>{ " " }
+                    { close_up.server.to_string() }{ " " }<span>{ memory::change(&words::name_state(words::role(before)), &words::name_state(role)) }</span>{ " " }
                     <small data-quiet="">{ remarks.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</small>
                 </h3>
                 { checks }

@@ -77,7 +77,7 @@ fn parse_run(value: &Value, steps: usize, meanings: Meanings) -> Result<RunHisto
             known.parse_step(step, meanings)
         });
         let step = step.map_err(|why| format!("step {number}: {why}"))?;
-        parsed.broken.extend(parsed.history.take(Moment { at, step }));
+        parsed.broken.extend(parsed.history.take(Moment { at, step }).map(|finding| finding.to_string()));
     }
     Ok(parsed)
 }

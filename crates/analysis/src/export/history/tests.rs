@@ -19,7 +19,7 @@ fn random_run(seed: u64, rule: Option<Rule>) -> (CheckedCluster, Vec<String>) {
         .violations()
         .iter()
         .filter(|v| v.invariant == crate::check::Invariant::Linearizability);
-    let broken = broken.map(|violation| violation.text.clone()).collect();
+    let broken = broken.map(|violation| violation.text()).collect();
     (watched, broken)
 }
 

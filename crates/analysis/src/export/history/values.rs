@@ -9,6 +9,7 @@ use crate::check::model::{StoredKey, StoredValue};
 use crate::script::line::Line;
 use crate::script::meanings::Meanings;
 use crate::script::parse::parse_line_in;
+use crate::script::problem::Problem;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{Operation, Statement};
@@ -37,8 +38,8 @@ pub(crate) fn parse_outcome(step: &Object) -> Result<Outcome, String> {
 pub(crate) fn parse_operation(line: &str, meanings: Meanings) -> Result<Operation, String> {
     let why = match parse_line_in(&format!("c1: {line}"), meanings) {
         Ok(Some(Line::Act(Statement::Ask { operation, .. }))) => return Ok(operation),
-        Ok(_) => "expected a store command such as `SET x 1`".to_owned(),
-        Err(error) => error.message,
+        Ok(_) => Problem::ClientWithoutCommand.to_string(),
+        Err(error) => error.message(),
     };
     Err(format!("{}: {why}", text::quoted(text::cut(line, 60).as_bytes())))
 }

@@ -168,7 +168,7 @@ impl Run {
     pub fn to_script(&self, scope: &Scope) -> String {
         let rules = modified(self.checked.cluster.rules).map_or_else(String::new, |mark| format!("{mark}: "));
         let violations = self.checked.witness.violations().iter();
-        let texts = violations.map(|violation| format!("# {rules}{}.\n", violation.text));
+        let texts = violations.map(|violation| format!("# {rules}{}.\n", violation.text()));
         let statements = self.statements.iter().map(|statement| format!("{statement}\n"));
         let broken = self.broken_invariants();
         let expected = broken.iter().map(|invariant| format!("expect violated {}\n", invariant.id()));

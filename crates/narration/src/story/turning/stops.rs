@@ -206,7 +206,7 @@ mod tests {
 
     #[test]
     fn the_decisive_moment_is_one_stop() {
-        let situation = |title: &str| EXAMPLES.iter().find(|it| it.title == title).unwrap().script;
+        let situation = |title: &str| EXAMPLES.iter().find(|it| it.title() == title).unwrap().script;
         for (script, words) in [
             (situation("Snapshot catch-up"), "InstallSnapshot"),
             (situation("Exactly once"), "S2 has already applied"),

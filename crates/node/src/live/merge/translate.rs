@@ -52,7 +52,7 @@ pub(super) struct Translator {
 impl Translator {
     pub fn new(setup: &Setup, start: Time, faults: &Faults, header: String) -> Result<Translator, String> {
         let mut translator = Translator {
-            cluster: Cluster::new(setup).map_err(|refused| refused.0)?,
+            cluster: Cluster::new(setup).map_err(|refused| refused.to_string())?,
             start,
             text: header,
             taken_bytes: 0,
@@ -277,7 +277,7 @@ impl Translator {
             return Err(MergeError::Full);
         }
         self.text += &line;
-        self.cluster.act(&statement).map_err(|refused| self.mismatch_error(&refused.0))?;
+        self.cluster.act(&statement).map_err(|refused| self.mismatch_error(&refused.to_string()))?;
         self.cluster.take_events().iter().try_for_each(|event| self.track_messages(event))
     }
 

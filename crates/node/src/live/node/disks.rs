@@ -122,9 +122,7 @@ impl Node {
 
     pub(super) fn check_new_members(&self, admin: &Admin) -> Result<(), Refused> {
         match admin.new_members().into_iter().find(|id| self.lacks_agreed_disk(*id)) {
-            Some(id) if self.host().server.is_leader() => {
-                Err(Refused(format!("the cluster hasn't agreed on {id}'s disk yet; try again")))
-            }
+            Some(id) if self.host().server.is_leader() => Err(Refused::UnknownDisk(id)),
             Some(_) | None => Ok(()),
         }
     }

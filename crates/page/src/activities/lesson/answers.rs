@@ -56,12 +56,12 @@ fn is_same_press(model: &Model, id: ServerId) -> bool {
 pub fn reject_double_click_on_answer(model: &Model, statement: &Statement) -> Result<(), String> {
     match statement {
         Statement::Kill(id) | Statement::Start(id) if is_same_press(model, *id) => {
-            Err(format!("{id} was your answer. Watch what happens first"))
+            Err(phrase!("message.was_answer", s = *id).to_string())
         }
         Statement::Kill(_) | Statement::Start(_)
             if model.lesson.is_asking() && model.lesson.at.picked.is_some() =>
         {
-            Err("You are picking servers. Press Answer first".into())
+            Err(phrase!("message.are_picking").to_string())
         }
         _ => Ok(()),
     }

@@ -10,6 +10,7 @@ use crate::model::lesson::data;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::lesson::link::is_safe_name;
 use crate::model::msg::Effect;
+use crate::words::language::phrase;
 
 use crate::model::lesson::LoadState;
 
@@ -23,7 +24,7 @@ pub fn fetch(model: &mut Model, file: &str) {
         Some(drafts) if drafts.files.is_empty() && drafts.trouble.is_none() => {}
         // A lesson can name a challenge, and must not make the page ask for another address that way.
         Some(_) if !is_safe_name(file) => {
-            on_file_loaded(model, file, Err("there is none of that name".into()))
+            on_file_loaded(model, file, Err(phrase!("message.there_none").to_string()))
         }
         Some(_) | None => model.effects.push(Effect::Learn(LessonEffect::Fetch(file.into()))),
     }

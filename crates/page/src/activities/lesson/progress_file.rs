@@ -10,12 +10,12 @@ use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::storage::Request;
 use crate::run::storage::backup;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Merges a backup or a progress file into the visitor's work, or says why the file is refused.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn import(model: &mut Model, text: &Result<String, String>) {
-    match text.as_deref().map_err(|why| translate(why)).and_then(backup::read) {
+    match text.as_deref().map_err(String::clone).and_then(backup::read) {
         // Progress alone needs no room in the storage, so it is taken at once.
         Ok(backup) if backup.runs.is_empty() && backup.playlist.is_empty() => {
             let learning = Rc::make_mut(&mut model.lesson);

@@ -59,7 +59,8 @@ impl Live {
         match Player::open(feed.recording().clone()) {
             Ok(player) => self.loading = Some(Loading { player, until: feed.received_until() }),
             Err(why) => {
-                (self.feed, self.loading, self.connection) = (None, None, Connection::Unreadable(why.0))
+                (self.feed, self.loading, self.connection) =
+                    (None, None, Connection::Unreadable(why.to_string()))
             }
         }
     }

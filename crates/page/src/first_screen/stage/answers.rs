@@ -28,7 +28,7 @@ use crate::story::sides::is_gone;
 use crate::time::notes;
 use crate::why;
 use crate::words;
-use crate::words::language::{Phrase, Slot, phrase, translate};
+use crate::words::language::{Phrase, Slot, phrase};
 
 use crate::model::transcript::Answer;
 
@@ -277,7 +277,7 @@ fn pending(phrase: Phrase) -> Answer {
 
 fn refusal(line: &Line) -> Option<Answer> {
     let (LineContent::Refused(why) | LineContent::Error(why)) = &line.words else { return None };
-    Some(Answer { detail: translate(why), has_failed: true, ..result(phrase!("result.refused")) })
+    Some(Answer { detail: why.clone(), has_failed: true, ..result(phrase!("result.refused")) })
 }
 
 /// Returns the answer to a line such as `add S4 S5`, if some of its statements have run and others were refused.
@@ -288,7 +288,7 @@ fn partial_refusal(command: &IssuedCommand) -> Option<Answer> {
 
 fn remark(line: &Line) -> Option<Answer> {
     let LineContent::Remark(text) = &line.words else { return None };
-    Some(Answer { detail: translate(text), ..Answer::default() })
+    Some(Answer { detail: text.clone(), ..Answer::default() })
 }
 
 /// Returns what real servers answered to a request; `None` for other commands, and in a simulation.
@@ -384,7 +384,7 @@ fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answ
     let has_failed = answer.state == AnswerState::Failed;
     Answer {
         result: text(answer.result),
-        detail: translate(&text(answer.detail)),
+        detail: text(answer.detail),
         took: answer.took.filter(|time| time.0 > 0).map_or_else(String::new, words::span),
         is_pending: answer.state == AnswerState::Pending,
         has_failed,

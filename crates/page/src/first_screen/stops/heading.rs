@@ -7,9 +7,10 @@ use crate::model::Model;
 use crate::model::action::{Action, LeaveAction, StoryAction};
 use crate::model::activity::{Activity, Story};
 use crate::model::lecture::LectureAction;
+use crate::model::runs::show_name;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::stored::bookmark::Kind;
-use crate::words::language::{Phrase, phrase, scenario_text, translate};
+use crate::words::language::{Phrase, phrase, scenario_text};
 
 /// The open activity in the top bar.
 #[derive(Clone, Debug, PartialEq)]
@@ -84,13 +85,13 @@ fn describe(model: &Model, stops: Option<Stops<Action>>, is_what_if: bool) -> He
 fn name_story(model: &Model) -> String {
     match model.activity() {
         Activity::Story(Story::Scenario(scenario)) => scenario_text(scenario.title).into(),
-        Activity::Story(Story::Situation(example)) => translate(example.title),
+        Activity::Story(Story::Situation(example)) => example.title(),
         Activity::Story(Story::Mistake(_) | Story::Solution | Story::Demo)
         | Activity::FreePlay
         | Activity::Course
         | Activity::Puzzles
         | Activity::Decide
-        | Activity::Live => translate(&model.runs.name),
+        | Activity::Live => show_name(&model.runs.name),
     }
 }
 

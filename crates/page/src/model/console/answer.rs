@@ -11,7 +11,7 @@ use crate::sim::watch::WatchEvent;
 use crate::store::{Code, Command, KeyChange, Response, Value, shown};
 use crate::story::answers::{Answer, describe_log_time, describe_missing_result, describe_peculiarity};
 use crate::words;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// The number of a watch's latest changes that are listed, and of the characters of each.
 const MAX_LISTED_CHANGES: usize = 50;
@@ -123,13 +123,16 @@ pub fn describe_call(call: &Call, replication: Option<&ReplicationState>) -> (St
     let replication = replication.map(|state| &state.0);
     match Reply::of(call) {
         Reply::Awaited => ("…".into(), describe_pending(call, replication)),
-        Reply::Answered(Response::Error(error), _) if call.is_unknown() => {
-            (error.code.to_string(), format!("{}.", translate(&error.sentence)))
-        }
+        Reply::Answered(Response::Error(error), _) if call.is_unknown() => (
+            error.code.to_string(),
+            format!("{}.", words::describe_store_error(error, &call.operation.command)),
+        ),
         Reply::Answered(Response::Error(error), _) if error.code == Code::CasFailed => {
             (error.code.to_string(), phrase!("unchanged.undone").to_string())
         }
-        Reply::Answered(Response::Error(error), _) => (error.code.to_string(), translate(&error.sentence)),
+        Reply::Answered(Response::Error(error), _) => {
+            (error.code.to_string(), words::describe_store_error(error, &call.operation.command).to_string())
+        }
         Reply::Answered(response, _) => {
             let took =
                 call.end.as_ref().map_or_else(String::new, |end| words::span(end.at - call.invoked_at));

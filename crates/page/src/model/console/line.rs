@@ -13,7 +13,7 @@ use crate::raft::Time;
 use crate::recording::Frame;
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// A transcript line and its position in the run.
 #[derive(Clone, Debug, PartialEq)]
@@ -92,7 +92,7 @@ impl fmt::Display for Line {
             LineContent::Answer { said, .. } => write!(f, "{}  {}", said.answer, said.more),
             LineContent::Help(text) => f.write_str(text),
             LineContent::Refused(text) | LineContent::Error(text) | LineContent::Remark(text) => {
-                f.write_str(&translate(text))
+                f.write_str(text)
             }
         }
     }

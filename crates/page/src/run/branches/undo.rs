@@ -14,6 +14,7 @@ use crate::model::time::playback::Pause;
 use crate::recording::Recording;
 use crate::run::autosave;
 use crate::sim::statement::Statement;
+use crate::words::language::phrase;
 
 use crate::model::branches::{MAX_UNDO_STEPS, StepScope, UndoStep};
 use crate::model::live::Tracking;
@@ -147,7 +148,7 @@ pub fn undo(model: &mut Model) {
     }
     let Some(state) = model.run.branches.undo_stack.pop() else {
         if !model.go(Move::Undo) {
-            model.run.print(LineContent::Remark("There is nothing to undo.".into()));
+            model.run.print(LineContent::Remark(phrase!("message.there_nothing").to_string()));
         }
         return;
     };
@@ -161,7 +162,7 @@ pub fn redo(model: &mut Model) {
         return;
     }
     let Some(state) = model.run.branches.redo_stack.pop() else {
-        return model.run.print(LineContent::Remark("There is nothing to redo.".into()));
+        return model.run.print(LineContent::Remark(phrase!("message.there_nothing_redo").to_string()));
     };
     let now = inverse_step(&state, UndoStep::of(model));
     model.run.branches.undo_stack.push(now);

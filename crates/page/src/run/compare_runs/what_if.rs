@@ -13,7 +13,7 @@ use crate::script::{self, Line};
 use crate::sim::statement::Statement;
 use crate::store::shown::abridge_to;
 use crate::story::turning::stops::{self, moment_of};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 use crate::words::with_gap;
 
 /// A longer statement is shortened in the line about the "what if".
@@ -127,7 +127,7 @@ impl RunComparison {
 }
 
 fn describe_refusal(why: &str) -> String {
-    phrase!("compare.refused", reason = translate(why)).to_string()
+    phrase!("compare.refused", reason = why).to_string()
 }
 
 /// Returns a copy of a run in which these statements replace all that came after the playhead.

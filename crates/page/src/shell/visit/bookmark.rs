@@ -100,7 +100,7 @@ fn describe(activity: Activity) -> Kind {
     match activity {
         Activity::FreePlay => Kind::FreePlay,
         Activity::Story(Story::Scenario(scenario)) => Kind::Scenario(scenario.id.into()),
-        Activity::Story(Story::Situation(example)) => Kind::Situation(example.title.into()),
+        Activity::Story(Story::Situation(example)) => Kind::Situation(example.id.into()),
         Activity::Story(Story::Demo) => Kind::Demo,
         Activity::Course => Kind::Course,
         Activity::Puzzles => Kind::Puzzles,

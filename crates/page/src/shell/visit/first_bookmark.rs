@@ -11,7 +11,6 @@ use crate::stored::bookmark::Bookmark;
 use crate::stored::tab::FirstBookmark;
 use crate::time::notes;
 use crate::tools::scenario;
-use crate::words::language::translate;
 
 /// Returns to a bookmark, after the page has opened what its address names. A damaged bookmark is ignored.
 pub(super) fn restore(model: &mut Model, text: &str) {
@@ -23,7 +22,7 @@ pub(super) fn restore(model: &mut Model, text: &str) {
         return;
     }
     if let Some(example) = first.situation.as_deref().and_then(scenario::find_situation) {
-        scenario::open_situation(model, example, &translate(example.title));
+        scenario::open_situation(model, example, &example.title());
     }
     if model.run.player.recording().acts.len() != first.statements || model.activity() == Activity::Live {
         return;

@@ -325,7 +325,7 @@ fn every_situation_can_be_added_and_is_known_by_its_address() {
     for (position, example) in EXAMPLES.iter().enumerate() {
         tab.send(stops::open_situation(example));
         tab.send(stops::lecture::offer_to_add(&tab.model).unwrap().msg.unwrap());
-        assert_eq!(items::describe(&tab.model, &tab.model.lecture.items[position]), example.title);
+        assert_eq!(items::describe(&tab.model, &tab.model.lecture.items[position]), example.title());
     }
     edit_lecture(&mut tab, LectureAction::Present(1));
     assert_presents(&tab, 1);

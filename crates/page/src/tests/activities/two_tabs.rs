@@ -14,10 +14,11 @@ use crate::model::input::Input;
 use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
 use crate::model::lesson::progress::Progress;
-use crate::model::runs::RunsAction;
+use crate::model::runs::{RunsAction, show_name};
 use crate::recording::Recording;
 use crate::run::autosave::is_about_unsaved_run;
 use crate::run::storage::Storage;
+use crate::words::language::phrase;
 use lectures::LectureAct;
 
 /// Pieces of text that mean something in one of our formats.
@@ -226,7 +227,11 @@ impl RandomVisit {
             let rules = saved_run::read(&text).unwrap().recording.ever_broken();
             assert_eq!(saved_run::is_modified(&text), rules.are_modified(), "{text}");
             reader.send(OpenAction::Saved(name.clone()));
-            assert_eq!(reader.model.runs.said, format!("{name} is open."), "{text}");
+            assert_eq!(
+                reader.model.runs.said,
+                phrase!("message.open", run = show_name(&name)).to_string(),
+                "{text}"
+            );
             assert!(self.shown.contains(reader.model.run.player.recording()), "{text}");
             assert_eq!(find_tags(&saved_run::write(&reader.model)), find_tags(&text), "a branch is lost");
             assert_eq!(

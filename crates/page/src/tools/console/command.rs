@@ -110,7 +110,7 @@ fn report_mistake(model: &mut Model, text: &str, error: Error) {
         describe_correction(mistakes::of_syntax(&model.run.player.checked().cluster, text, &error));
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
     let similar = (is_unknown && correction.is_none()).then(|| palette::best_match(model, text)).flatten();
-    let message = correction.unwrap_or_else(|| error.translate(text));
+    let message = correction.unwrap_or_else(|| error.describe(text));
     if model.screen.tool() != Some(Tool::Commands) {
         model.run.caption.refuse(model.run.now, &message);
     }

@@ -62,11 +62,11 @@ pub fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &Error) -> M
 /// Says what is wrong with a line. The parser's message is used where it says more than the cause.
 fn describe(line: &str, error: &Error) -> String {
     match error.cause {
-        Cause::Unknown { what: Vocabulary::Other, meant: None } => error.translate(line),
+        Cause::Unknown { what: Vocabulary::Other, meant: None } => error.describe(line),
         Cause::Unknown { .. } | Cause::MissingOption { .. } | Cause::UnquotedNil => {
             error.describe_cause(line).to_string()
         }
-        _ => error.translate(line),
+        _ => error.describe(line),
     }
 }
 
@@ -218,7 +218,7 @@ mod tests {
             ("given S1 trem=1", Some("given S1 term=1"), "`trem` isn't known"),
         ] {
             let mut error = command::parse(&cluster, line).unwrap_err();
-            error.message.clear();
+            *error.problem = "".into();
             let mistake = of_syntax(&cluster, line, &error);
             assert!(
                 mistake.offer.as_deref() == offer && mistake.reason.contains(reason),

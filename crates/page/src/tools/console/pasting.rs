@@ -19,7 +19,7 @@ use crate::tools::console::command::{self, expects_refusal, page_commands, print
 use crate::tools::console::mistakes;
 use crate::tools::console::pasting::plan::Plan;
 use crate::words::join_sentences;
-use crate::words::language::{Slot, phrase, translate};
+use crate::words::language::{Slot, phrase};
 
 /// The number of characters of a line that a message repeats.
 const MAX_LINE_LETTERS: usize = 32;
@@ -144,7 +144,7 @@ fn describe_problems(text: &str, problems: &[Problem]) -> String {
         cut(&rows.get(problem.number - 1).unwrap_or(&"").trim().replace('`', ""), MAX_LINE_LETTERS)
     };
     let describe_cause = |problem: &Problem| {
-        let reason = translate(&problem.reason);
+        let reason = problem.reason.clone();
         command::describe_correction(Mistake { reason: reason.clone(), ..problem.clone().into() })
             .unwrap_or(reason)
     };
@@ -245,7 +245,7 @@ fn stop(model: &mut Model, left: &[PlannedLine], all: usize) {
         1 => phrase!("console.stopped.one"),
         more => phrase!("console.stopped.more", n = more),
     };
-    let cause = translate(model.run.console.latest_error().unwrap_or_default());
+    let cause = model.run.console.latest_error().unwrap_or_default().to_owned();
     let place = phrase!("console.stopped", n = left[0].number, all = all, line = &left[0].text, rest = rest)
         .to_string();
     print_line(model, LineContent::Error(place.clone()));

@@ -75,7 +75,7 @@ pub fn read_case(text: &str, case_index: usize) -> Result<ScriptRunner, String> 
     let mut report = Report::default();
     let (session, _) =
         run_case(&script, &Case { name: None, lines: set_up.into() }, &mut report, &mut NoObserver);
-    let failed = report.failures.into_iter().next().map(|it| (it.error.line, it.error.message));
+    let failed = report.failures.into_iter().next().map(|it| (it.error.line, it.error.problem.to_string()));
     let statements =
         rest.iter().map(|at| (script.lines[*at].number, spell_statement(&script.lines, *at))).collect();
     let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();

@@ -11,6 +11,7 @@ use crate::model::time::playback::Pause;
 use crate::run::actions;
 use crate::tools::find::{explain, highlight};
 use crate::why::Subject;
+use crate::words::language::phrase;
 
 /// Returns the item that a DOM attribute such as `data-server` names.
 pub fn find_by_attribute(model: &Model, at: Option<(&'static str, String)>) -> Option<Selection> {
@@ -70,7 +71,7 @@ pub fn resume_after_message(run: &mut Run) {
 pub fn select_next(model: &mut Model, kind: SelectableKind) {
     match actions::next_selection(model, kind) {
         None if kind == SelectableKind::Message => {
-            model.run.caption.refuse(model.run.now, "no message is in flight")
+            model.run.caption.refuse(model.run.now, phrase!("message.no_message").text())
         }
         None => {}
         next => select(&mut model.run, &mut model.screen, next),

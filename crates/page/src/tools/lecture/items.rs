@@ -8,13 +8,13 @@ use crate::model::compare_runs::OtherRun;
 use crate::model::decide::Source;
 use crate::model::lecture::item::{Item, Subject};
 use crate::model::lesson::LoadState;
+use crate::model::runs::show_name;
 use crate::run::{autosave, compare_runs};
 use crate::script::{Line, parse_line};
 use crate::sim::statement::Statement;
 use crate::store::text::cut;
 use crate::tools::route::{Route, Target};
-use crate::tools::scenario;
-use crate::words::language::{Slot, phrase, scenario_text, translate};
+use crate::words::language::{Slot, phrase, scenario_text};
 
 /// How the addresses begin that an item can have. A lecture from a stranger must not, say, connect to real servers.
 const ADDRESS_PREFIXES: [&str; 7] =
@@ -32,7 +32,7 @@ pub(super) fn find_target(item: &Item) -> Option<Target> {
 /// Returns an item's title; `None` if this release can't open the item.
 pub fn find_title(model: &Model, item: &Item) -> Option<String> {
     let title = match item.run_name() {
-        Some(name) => translate(name),
+        Some(name) => show_name(name),
         None => name_target(model, find_target(item)?)?,
     };
     if item.change.is_empty() {
@@ -62,7 +62,7 @@ fn name_target(model: &Model, target: Target) -> Option<String> {
     let titles = &model.lecture.titles;
     match target {
         Target::Scenario(id) => Some(scenario_text(Scenario::find_by_id(&id)?.title).into()),
-        Target::Situation(example) => Some(translate(example.title)),
+        Target::Situation(example) => Some(example.title()),
         Target::Lesson { link, .. } if titles.is_empty() => Some(link.step.unwrap_or(link.file)),
         Target::Lesson { link, .. } => titles.get(&link.fragment()).cloned(),
         Target::Round(Source::Single(number)) => {
@@ -106,9 +106,7 @@ fn find_open(model: &Model) -> Option<Item> {
             autosave::needs_saving(model).then(|| Item::of_run(&model.runs.name))?
         }
         Activity::Story(Story::Scenario(scenario)) => Item::of_address(&scenario.fragment()),
-        Activity::Story(Story::Situation(example)) => {
-            Item::of_address(&format!("#situation={}", scenario::situation_id(example)))
-        }
+        Activity::Story(Story::Situation(example)) => Item::of_address(&format!("#situation={}", example.id)),
         Activity::Story(Story::Mistake(number)) => Item::of_address(&Source::Single(number).fragment()),
         Activity::Decide => {
             Item::of_address(&Source::Single(model.practice.as_ref()?.shown.as_ref()?.case.number).fragment())

@@ -7,12 +7,12 @@ use crate::model::activity::Move;
 use crate::model::lecture::item::LectureEdit;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::runs::RunsAction;
+use crate::model::runs::{RunsAction, show_name};
 use crate::model::storage::{DeletedRun, Reopening, Request};
 use crate::run::autosave::schedule_save;
 use crate::run::branches::undo::find_position;
 use crate::run::saved_run;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 pub(super) fn delete(model: &mut Model, name: String) {
     let is_listed = model.lecture.items.iter().any(|item| item.run_name() == Some(&name));
@@ -20,8 +20,8 @@ pub(super) fn delete(model: &mut Model, name: String) {
     LectureEdit::RemoveRun(name.clone()).apply(&mut model.lecture.items);
     close_without_saving(model, &name);
     model.runs.said = match is_listed {
-        true => phrase!("runs.deleted.listed", name = translate(&name)).to_string(),
-        false => phrase!("runs.deleted", name = translate(&name)).to_string(),
+        true => phrase!("runs.deleted.listed", name = show_name(&name)).to_string(),
+        false => phrase!("runs.deleted", name = show_name(&name)).to_string(),
     };
     let had_no_room = model.runs.trouble.is_some();
     model.effects.push(Effect::TrashRun { name, was_open });
@@ -36,7 +36,7 @@ pub(super) fn discard_changes(model: &mut Model) {
     let name = model.runs.name.clone();
     let text = saved_run::write(model);
     close_without_saving(model, &name);
-    let news = phrase!("runs.discarded", name = translate(&name)).to_string();
+    let news = phrase!("runs.discarded", name = show_name(&name)).to_string();
     model.notice =
         Some(Notice::new(news, phrase!("branches.undo").text(), Action::Runs(RunsAction::UndoDeletion)));
     let undo_position = find_position(model);
@@ -54,7 +54,7 @@ pub(super) fn show_restored(model: &mut Model, name: String, reopening: Reopenin
     if let Some(shelf) = shelf {
         model.screen.open_library(shelf);
     }
-    model.runs.said = phrase!("runs.restored", name = translate(&name)).to_string();
+    model.runs.said = phrase!("runs.restored", name = show_name(&name)).to_string();
     if shelf.is_none() && model.notice.is_none() {
         model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
     }

@@ -10,7 +10,7 @@ use crate::model::console::line::LineContent;
 use crate::model::layout::Shelf;
 use crate::model::lecture::Arrival;
 use crate::model::notice::Notice;
-use crate::model::runs::{RunsAction, SavedRunInfo};
+use crate::model::runs::{RunsAction, SavedRunInfo, show_name};
 use crate::model::screen::Dialog;
 use crate::model::script_runner::ScriptDraft;
 use crate::model::script_runner::ScriptRunner;
@@ -26,7 +26,7 @@ use crate::tools::lecture::playing;
 use crate::tools::runs::file_kind::FileKind;
 use crate::tools::runs::{NewPace, open_free_play};
 use crate::tools::{scenario, script_link, sharing};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Reopens the run from the last visit, if there is one.
 pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, String)>) {
@@ -61,14 +61,14 @@ pub fn leave_abandoned_what_if(model: &mut Model) {
 /// Starts a new run from a script, such as an example's. Without a name, the script comes from the form for a new run.
 pub fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
     let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
-        Some(example) => scenario::open_situation(model, example, name.as_deref().unwrap_or(example.title)),
+        Some(example) => scenario::open_situation(model, example, &name.unwrap_or_else(|| example.title())),
         None => open_script(model, name, script).unwrap_or_else(|why| {
             model.runs.said = phrase!("open.cannot_begin", why = why).to_string();
             false
         }),
     };
     if has_opened {
-        model.runs.said = format!("{} has begun.", model.runs.name);
+        model.runs.said = phrase!("message.has_begun", run = show_name(&model.runs.name)).to_string();
         if play {
             model.run.playback.resume();
         }
@@ -121,9 +121,8 @@ pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String
         }
         let (why, wrong_lines) = why.split_at(why.find('\n').unwrap_or(why.len()));
         let why = why.trim_end_matches(['.', '?']);
-        let summary = format!("{name} cannot be opened: {why}. Your run is unchanged.");
-        // The view can translate the summary only if nothing follows it.
-        model.runs.said = if wrong_lines.is_empty() { summary } else { translate(&summary) + wrong_lines };
+        let summary = phrase!("message.cannot_opened", run = show_name(name), why = why).to_string();
+        model.runs.said = summary + wrong_lines;
         let draft =
             editable.filter(|_| !wrong_lines.is_empty()).map(|text| ScriptDraft { name: name.into(), text });
         let offer = draft.is_some().then(|| (phrase!("open.correct").text(), Action::Show(Dialog::Runs)));
@@ -181,7 +180,7 @@ fn open_text(
         model.runs.name =
             model.runs.unique_name(name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name));
     }
-    model.runs.said = format!("{} is open.", model.runs.name);
+    model.runs.said = phrase!("message.open", run = show_name(&model.runs.name)).to_string();
     if model.run.script.is_none() {
         open_story(model);
         notes::open_at_first(model);
@@ -230,7 +229,7 @@ fn describe_unreadable(text: &str) -> String {
         }
         Err(all) => {
             let (error, line) = &all.errors[0];
-            let why = phrase!("open.line", n = error.line, why = error.translate(line));
+            let why = phrase!("open.line", n = error.line, why = error.describe(line));
             phrase!("open.unknown", why = why).to_string()
         }
         Ok(_) => phrase!("open.unknown", why = phrase!("open.empty")).to_string(),

@@ -10,12 +10,13 @@ use crate::model::lesson::LessonState;
 use crate::model::lesson::progress::Progress;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
+use crate::model::runs::show_name;
 use crate::model::storage::StorageReport;
 use crate::run::autosave;
 use crate::run::storage::{backup, is_seen};
 use crate::tools::lecture::{self, playing};
 use crate::tools::runs::{deleting, set_trouble};
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Handles a report, and returns the action that continues it, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -40,7 +41,7 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
                 model.visit.claim_run(name);
             }
             let status =
-                phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
+                phrase!("storage.renamed", old = show_name(&old), name = show_name(name)).to_string();
             model.run.print(LineContent::Remark(status.clone()));
             model.runs.said = status;
         }
@@ -74,7 +75,7 @@ fn continue_as_saved_run(model: &mut Model, name: String) {
     // Undoing the file's lines would take them out of a run that was there before.
     model.run.branches.clear_undo_stack();
     model.notice.take_if(|notice| *notice == autosave::announce_set_aside(&name));
-    model.runs.said = format!("{name} is open.");
+    model.runs.said = phrase!("message.open", run = show_name(&name)).to_string();
     model.runs.name = name;
 }
 
@@ -97,7 +98,7 @@ fn adopt_progress(learning: &mut Rc<LessonState>, stored: &str) {
 fn describe_trouble(model: &Model, is_available: bool) -> Option<String> {
     let pending = model.pending.borrow();
     let run = pending.runs.get(&model.runs.name).filter(|_| autosave::needs_saving(model))?;
-    let name = translate(&model.runs.name);
+    let name = show_name(&model.runs.name);
     let size = run.text.len() / 1_000 + 1;
     let sentence = match model.runs.kept.len() {
         _ if !is_available => phrase!("storage.none"),
@@ -128,9 +129,9 @@ fn announce_outdated(model: &Model, name: String) -> Option<Notice> {
         return None;
     }
     if !model.runs.has(&name) {
-        let text = phrase!("storage.deleted_elsewhere", name = translate(&name)).to_string();
+        let text = phrase!("storage.deleted_elsewhere", name = show_name(&name)).to_string();
         return Some(Notice { text, offer: None });
     }
-    let text = phrase!("storage.changed_elsewhere", name = translate(&name)).to_string();
+    let text = phrase!("storage.changed_elsewhere", name = show_name(&name)).to_string();
     Some(Notice::new(text, phrase!("storage.open_newer").text(), Action::Open(OpenAction::Saved(name))))
 }

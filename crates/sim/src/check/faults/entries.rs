@@ -211,7 +211,7 @@ fn stores_are_compared_at_every_index_of_a_long_run() {
     run(&mut fixture, Statement::Resume(s(3)));
     assert_eq!(
         fixture.violations(),
-        [(StateMachineSafety, "S1 and S3 applied everything up to index 75, but their states differ")]
+        [(StateMachineSafety, "S1 and S3 applied everything up to index 75, but their states differ".into())]
     );
 }
 
@@ -225,6 +225,6 @@ fn an_incomplete_snapshot_is_reported() {
     watched.witness.check_snapshots(&watched.cluster);
     assert_eq!(
         fixture.violations(),
-        [(StateMachineSafety, "S1 and S2 applied everything up to index 3, but their states differ")]
+        [(StateMachineSafety, "S1 and S2 applied everything up to index 3, but their states differ".into())]
     );
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{BUDGET, CallEvent, History, NOBODY, Step, carry_out, is_ordered};
+use crate::check::finding::Finding;
 use crate::check::linearize::{CallId, Line};
 use crate::check::model::{self, State, StoreModel};
 use crate::check::recorded::{Call, Calls, smallest};
@@ -28,14 +29,14 @@ struct RecentCalls {
 }
 
 /// Describes why the calls on one group of keys aren't linearizable.
-pub(super) fn describe(history: &History, line: usize) -> String {
+pub(super) fn describe(history: &History, line: usize) -> Finding {
     let recent = RecentCalls::of(history, line);
     let blamed = smallest(&recent.calls, MAX_SEARCH_STEPS);
     let some: Vec<String> =
         blamed.iter().rev().take(MAX_RECENT_CALLS).rev().map(|index| recent.describe_call(*index)).collect();
     let more = blamed.len().saturating_sub(MAX_RECENT_CALLS);
     let more = if more > 0 { format!("{more} calls and ") } else { String::new() };
-    format!("no single store could give these answers: {more}{}", some.join(", "))
+    Finding::NotLinearizable(more + &some.join(", "))
 }
 
 impl RecentCalls {

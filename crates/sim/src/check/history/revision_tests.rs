@@ -22,7 +22,7 @@ fn apply(history: &mut History, commands: &[&str], oldest: u64) {
 }
 
 fn record_step(history: &mut History, step: Step) -> Option<String> {
-    history.take(Moment { at: Time(0), step })
+    history.take(Moment { at: Time(0), step }).map(|finding| finding.to_string())
 }
 
 fn request_changes(history: &mut History, watched: &str, after: u64) -> Option<String> {

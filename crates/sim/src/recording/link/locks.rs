@@ -4,6 +4,7 @@
 //! was solved.
 
 use crate::sim::statement::Statement;
+use crate::words::language::phrase;
 
 /// Something that is locked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,11 +42,11 @@ impl Lock {
     /// Returns the explanation shown to users.
     pub fn sentence(self) -> &'static str {
         match self {
-            Lock::Settings => "settings and rules are fixed",
-            Lock::Faults => "servers, links and messages are left alone",
-            Lock::Console => "the console is closed",
-            Lock::Hints => "there are no hints",
-            Lock::Solutions => "there are no solutions",
+            Lock::Settings => phrase!("message.settings_rules").text(),
+            Lock::Faults => phrase!("message.servers_links").text(),
+            Lock::Console => phrase!("message.console_closed").text(),
+            Lock::Hints => phrase!("message.there_are").text(),
+            Lock::Solutions => phrase!("message.there_are_no").text(),
         }
     }
 }

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use super::Scene;
 use crate::raft::ServerId;
 use crate::script::line::{Claim, ClaimSubject, FieldClaim, ServerField, Value};
+use crate::sim::statement::Refused;
 
 impl Scene<'_> {
     /// Replaces `leader` in a claim by the current leader.
@@ -24,7 +25,7 @@ impl Scene<'_> {
         match (says_leader, leader) {
             (false, _) => Ok(Cow::Borrowed(claim)),
             (true, Some(_)) => Ok(Cow::Owned(named)),
-            (true, None) => Err("no server leads now".into()),
+            (true, None) => Err(Refused::NoLeaderToName.phrase().in_english()),
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::script::cursor::Cursor;
 use crate::script::error::{Error, Span};
 use crate::script::line::Line;
 use crate::script::meanings::Meanings;
+use crate::script::problem::Problem;
 use crate::script::text::{self, Word};
 use crate::script::values;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
@@ -33,7 +34,7 @@ pub(crate) fn client_command(
         return Err(client.error("expected a client such as c1"));
     };
     if words.is_empty() {
-        return Err(Error::new(end, "expected a store command such as `SET x 1`"));
+        return Err(Error::new(end, Problem::ClientWithoutCommand));
     }
     ask(id, words, end, limits)
 }
@@ -107,7 +108,7 @@ fn parse_target_server(
 
 fn require_read_only(words: &Cursor, word: &Word, operation: &Operation) -> Result<(), Error> {
     let name = operation.command.name();
-    let error = || word.error(format!("{} is for commands that read, {name} writes", word.name()));
+    let error = || word.error(Problem::OnlyForReads { word: word.name(), command: name });
     if operation.command.reads_only() { Ok(()) } else { Err(words.with_usage(error())) }
 }
 
@@ -164,8 +165,9 @@ fn parse_native_command(words: &[Word], end: Span, limits: Limits) -> Result<Com
         _ => {}
     }
     let bytes: Vec<Bytes> = arguments.iter().map(|(bytes, _)| bytes.clone()).collect();
-    Command::parse_within(&bytes, limits)
-        .map_err(|error| Error::new(arguments.get(error.word).map_or(end, |(_, span)| *span), error.message))
+    Command::parse_within(&bytes, limits).map_err(|error| {
+        Error::new(arguments.get(error.word).map_or(end, |(_, span)| *span), Problem::Command(error.problem))
+    })
 }
 
 /// One of a command's words, and where it is in the line.
@@ -210,9 +212,7 @@ fn prefix(pattern: &Word) -> Result<Option<Argument>, Error> {
     let text = pattern.unquoted_text().unwrap_or_default();
     match text.trim_end_matches('*') {
         _ if pattern.is_quoted() => Ok(Some((pattern.value(), pattern.span))),
-        prefix if prefix.contains(['*', '?']) => Err(pattern.error(
-            "KEYS takes a prefix, such as `KEYS user:*`; a key with such a character in it is written in quotes",
-        )),
+        prefix if prefix.contains(['*', '?']) => Err(pattern.error(Problem::KeysPattern)),
         "" => Ok(None),
         prefix => Ok(Some((prefix.into(), pattern.span))),
     }
@@ -245,7 +245,8 @@ fn parse_multi(body: &[Word], exec: Span, limits: Limits) -> Result<Command, Err
             *command = Command::SetIf { key: key.clone(), value: new.clone(), ttl: None, exists: false };
         }
     }
-    let mut multi = Command::multi(commands).map_err(|(nth, message)| Error::new(spans[nth], message))?;
+    let mut multi = Command::multi(commands)
+        .map_err(|(nth, problem)| Error::new(spans[nth], Problem::Command(problem)))?;
     if !is_guarded {
         multi.remove_guard();
     }

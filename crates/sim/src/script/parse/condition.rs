@@ -8,6 +8,7 @@ use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::fields;
 use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply};
+use crate::script::problem::Expected;
 use crate::script::suggest;
 use crate::script::text::{self, Word};
 use crate::script::values;
@@ -215,7 +216,7 @@ fn error_code(words: &mut Cursor) -> Result<Reply, Error> {
 }
 
 fn fired(words: &mut Cursor) -> Result<Claim, Error> {
-    let rule = words.parse_next("a rule", rule)?;
+    let rule = words.parse_next(Expected::Rule, rule)?;
     if !words.keyword("at") {
         return Err(words.expected_here("`at` and a server"));
     }

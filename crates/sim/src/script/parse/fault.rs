@@ -10,6 +10,7 @@ use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::measures::MAX_DURATION;
+use crate::script::problem::{Expected, Problem};
 use crate::script::text::Word;
 use crate::script::{measures, settings, values};
 use crate::sim::settings::Share;
@@ -34,7 +35,7 @@ pub fn rules(words: &mut Cursor, make: fn(Vec<Rule>) -> Statement) -> Result<Lin
             .caused_by(Cause::FixedRule)
             .of_content()),
     };
-    Ok(Line::Act(make(words.parse_remaining("a rule", switchable)?)))
+    Ok(Line::Act(make(words.parse_remaining(Expected::Rule, switchable)?)))
 }
 
 /// Parses a statement that takes one server, such as `kill S1`.
@@ -44,7 +45,7 @@ pub fn server(words: &mut Cursor, make: fn(ServerId) -> Statement) -> Result<Lin
 
 /// `timeout S3`, `timeout c1`
 pub fn timeout(words: &mut Cursor) -> Result<Line, Error> {
-    words.parse_next("a server or a client", values::party).map(|party| Line::Act(Statement::Timeout(party)))
+    words.parse_next(Expected::Party, values::party).map(|party| Line::Act(Statement::Timeout(party)))
 }
 
 /// `clock S1 50%`, `clock S1 +5s`, `clock S1 -5s`
@@ -67,7 +68,7 @@ pub fn clock(words: &mut Cursor) -> Result<Line, Error> {
 /// `disk S1 100..200ms`, `disk S1 usual`, `disk S1 full`, `disk S1 blocks 500ms`
 pub fn disk(words: &mut Cursor) -> Result<Line, Error> {
     let server = words.server()?;
-    let expected = "how long a write takes, such as 200ms, or usual, fails, full, forgets or blocks";
+    let expected = Expected::DiskTime;
     let statement = words.parse_next(expected, |word| {
         let fault = DiskFault::ALL.iter().find(|(_, name)| word.is(name));
         match fault {
@@ -92,7 +93,7 @@ pub fn disk(words: &mut Cursor) -> Result<Line, Error> {
 pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
     let parts: Vec<Word> = words.rest().iter().flat_map(Word::split_operators).collect();
     if parts.is_empty() {
-        return Err(words.missing("the servers of a group"));
+        return Err(words.missing(Expected::Group));
     }
     let mut groups = vec![Vec::new()];
     let mut named = BTreeSet::new();
@@ -100,13 +101,13 @@ pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
         let is_bar = word.unquoted_text().is_some_and(|text| text == "|");
         match groups.last_mut() {
             Some(group) if is_bar && group.is_empty() => {
-                return Err(words.with_usage(word.error("this group is empty")));
+                return Err(words.with_usage(word.error(Problem::EmptyGroup)));
             }
             _ if is_bar => groups.push(Vec::new()),
             group => {
                 let server = values::server(word).map_err(|error| words.with_usage(error))?;
                 if !named.insert(server) {
-                    return Err(words.with_usage(word.error(format!("{server} is named twice")).of_content()));
+                    return Err(words.with_usage(word.error(Problem::NamedTwice(server)).of_content()));
                 }
                 group.into_iter().for_each(|group| group.push(server));
             }
@@ -114,7 +115,7 @@ pub fn partition(words: &mut Cursor) -> Result<Line, Error> {
     }
     match (groups.last(), parts.last()) {
         (Some(group), Some(bar)) if group.is_empty() => {
-            Err(words.with_usage(bar.error("the group after it is empty")))
+            Err(words.with_usage(bar.error(Problem::EmptyLastGroup)))
         }
         _ => Ok(Line::Act(Statement::Partition(groups))),
     }
@@ -142,7 +143,7 @@ pub fn link(words: &mut Cursor) -> Result<Line, Error> {
 pub fn settle(words: &mut Cursor) -> Result<Line, Error> {
     let mut among: Vec<Party> = Vec::new();
     while words.peek().is_some() {
-        among.push(words.parse_next("a server or a client", values::party)?);
+        among.push(words.parse_next(Expected::Party, values::party)?);
     }
     Ok(Line::Act(Statement::Settle(among)))
 }

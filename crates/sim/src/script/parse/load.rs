@@ -39,12 +39,11 @@ pub fn load(words: &mut Cursor) -> Result<Line, Error> {
 
 /// Applies one `NAME=VALUE`, and returns the name.
 fn apply_option(word: &Word, load: &mut Load) -> Result<&'static str, Error> {
-    let expected = || word.error(format!("expected rate=, mix=, keys= or off, found {}", word.name()));
+    let expected = || word.instead_of("rate=, mix=, keys= or off");
     let (name, value) = word.split_once(b'=').ok_or_else(expected)?;
     match () {
         () if name.is("rate") => {
-            let in_seconds =
-                || value.error(format!("expected operations a second such as 20/s, found {}", value.name()));
+            let in_seconds = || value.instead_of("operations a second such as 20/s");
             let (rate, unit) = value.split_once(b'/').ok_or_else(in_seconds)?;
             if !unit.is("s") {
                 return Err(in_seconds());
@@ -106,7 +105,7 @@ mod tests {
         assert_eq!(printed("load c2"), "load c2 rate=10/s mix=get:1,set:1 keys=3");
         assert_eq!(printed("load c2 keys=1 mix=SET,get:4"), "load c2 rate=10/s mix=set:1,get:4 keys=1");
         let check = |line: &str, message: &str| {
-            let error = parse_line(line).unwrap_err().message;
+            let error = parse_line(line).unwrap_err().message();
             assert!(error.starts_with(message), "{line}: {error}");
         };
         check("load", "expected a client");

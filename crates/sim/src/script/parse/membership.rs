@@ -4,6 +4,7 @@ use crate::raft::ServerId;
 use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
+use crate::script::problem::{Expected, Problem};
 use crate::script::text::Word;
 use crate::script::values;
 use crate::sim::statement::Statement;
@@ -43,10 +44,8 @@ pub fn remove(words: &mut Cursor) -> Result<Line, Error> {
 pub fn reconfigure(words: &mut Cursor) -> Result<Line, Error> {
     let mut voters: Vec<ServerId> = vec![words.server()?];
     while words.peek().is_some_and(|word| !word.starts_with_unquoted(b'@')) {
-        let server = words.parse_next("a server", |word| match values::server(word)? {
-            server if voters.contains(&server) => {
-                Err(word.error(format!("{server} is named twice")).of_content())
-            }
+        let server = words.parse_next(Expected::Server, |word| match values::server(word)? {
+            server if voters.contains(&server) => Err(word.error(Problem::NamedTwice(server)).of_content()),
             server => Ok(server),
         })?;
         voters.push(server);

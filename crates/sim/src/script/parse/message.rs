@@ -118,7 +118,7 @@ fn kind(word: &Word) -> Result<Kind, Error> {
 /// Parses `term>=2`. The field must exist in this kind of message, or in any kind if `of` is `None`.
 fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, Error> {
     let Some((name, comparison, value)) = word.split_comparison() else {
-        return Err(word.error(format!("expected FIELD=VALUE, found {}", word.name())));
+        return Err(word.instead_of("FIELD=VALUE"));
     };
     let (known, kind) = field(&name, of)?;
     let value = field_value(&value, kind, known)?;

@@ -6,6 +6,7 @@ use super::options::{has_options_of_set, is_comparison, is_condition};
 use crate::script::error::{Error, Span};
 use crate::script::meanings::Meanings;
 use crate::script::measures;
+use crate::script::problem::Problem;
 use crate::script::settings::SettingInfo;
 use crate::script::text::Word;
 use crate::store::{duration, text};
@@ -99,7 +100,7 @@ pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
             Ok([vec![name(ours), key.clone()], with_unit(time, unit)].concat())
         }
         Translation::Unsupported(near) => {
-            Err(first.error(format!("the store has no {}; the closest is `{near}`", first.name())))
+            Err(first.error(Problem::UnsupportedCommand { word: first.name(), closest: near }))
         }
         Translation::Special => return translate_special(first, rest),
     })
@@ -207,12 +208,10 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
             None if !has_options_of_set(options) => {
                 let words = std::iter::once(value).chain(options).map(Word::value);
                 let whole = text::quoted(&words.collect::<Vec<_>>().join(&b' '));
-                return Some(Err(option.error(format!(
-                    "`SET` ends with its value or a TTL, found {}; a value with spaces is written in quotes: `SET {} {}`",
-                    option.name(),
-                    key.name(),
-                    text::cut(&whole, 60)
-                ))));
+                return Some(Err(option.error(Problem::UnquotedValue {
+                    word: option.name(),
+                    corrected: format!("{} {}", key.name(), text::cut(&whole, 60)),
+                })));
             }
             _ => return None,
         }

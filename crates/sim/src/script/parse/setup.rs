@@ -6,6 +6,7 @@ use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
+use crate::script::problem::Expected;
 use crate::script::suggest;
 use crate::script::text::Word;
 use crate::script::values::{self, MAX_ENTRIES, MAX_NUMBER};
@@ -31,7 +32,7 @@ pub fn seed(words: &mut Cursor) -> Result<Line, Error> {
 
 /// `given S1 term=6 log=1,1,4 vote=S2 commit=2`
 pub fn given(words: &mut Cursor) -> Result<Line, Error> {
-    let server = words.parse_next("a server", numbered_server)?;
+    let server = words.parse_next(Expected::Server, numbered_server)?;
     let mut given = Given { server, term: None, vote: None, snapshot: None, log: Vec::new(), commit: None };
     let mut seen = Vec::new();
     while words.peek().is_some() {
@@ -80,7 +81,7 @@ fn apply_field(given: &mut Given, name: &str, value: &Word) -> Result<(), Error>
 /// Parses `5:2`, the last index and term of a snapshot.
 fn snapshot(value: &Word) -> Result<(Index, Term), Error> {
     let Some((index, term)) = value.split_once(b':') else {
-        return Err(value.error(format!("expected INDEX:TERM such as 5:2, found {}", value.name())));
+        return Err(value.instead_of("INDEX:TERM such as 5:2"));
     };
     Ok((Index(values::number(&index, 1, MAX_NUMBER)?), Term(values::number(&term, 1, MAX_NUMBER)?)))
 }
@@ -123,6 +124,6 @@ fn command_entry(part: &Word) -> Result<(Term, Command), Error> {
     let term = term.parse().ok().filter(|term| (1..=MAX_NUMBER).contains(term));
     let term = term.ok_or_else(|| part.error("expected a term before the `:`, as in \"1:SET x 1\""))?;
     let command =
-        ask::parse_command_text(command, part.meanings()).map_err(|error| part.error(error.message))?;
+        ask::parse_command_text(command, part.meanings()).map_err(|error| part.error(*error.problem))?;
     Ok((Term(term), command))
 }

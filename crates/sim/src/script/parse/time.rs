@@ -7,6 +7,7 @@ use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::measures::{self, MAX_DURATION};
+use crate::script::problem::Expected;
 use crate::script::text::Word;
 use crate::script::values;
 
@@ -18,7 +19,7 @@ pub const MAX_STEPS: u64 = 1_000_000;
 /// `run 500ms`, `run until CONDITION within 5s`
 pub fn run(words: &mut Cursor) -> Result<Line, Error> {
     if !words.keyword("until") {
-        let span = words.parse_next("a duration such as 500ms, or `until`", |word| {
+        let span = words.parse_next(Expected::DurationOrUntil, |word| {
             measures::duration(word, Micros(0), MAX_DURATION)
         })?;
         return Ok(Line::Run(span));

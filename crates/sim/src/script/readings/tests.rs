@@ -13,10 +13,10 @@ use crate::store::{Command, Limits, USAGES};
 fn assert_refused(line: &str, offers: &[&str]) {
     assert_eq!(paste::read(line).expect_err(line).offers, offers, "{line}");
     let typed = parse_typed(line).expect_err(line);
-    assert_eq!(typed.cause, Cause::TwoReadings, "{line}: {}", typed.message);
-    assert_eq!(Script::parse(line).expect_err(line).errors[0].0.message, typed.message);
+    assert_eq!(typed.cause, Cause::TwoReadings, "{line}: {}", typed.message());
+    assert_eq!(Script::parse(line).expect_err(line).errors[0].0.message(), typed.message());
     for offer in offers {
-        assert!(typed.message.contains(&format!("`{offer}`")), "{line}: {}", typed.message);
+        assert!(typed.message().contains(&format!("`{offer}`")), "{line}: {}", typed.message());
         assert!(parse_typed(offer).is_ok() && paste::read(offer).is_ok(), "{offer}");
     }
 }
@@ -76,7 +76,7 @@ fn a_command_of_redis_keeps_its_meaning_or_is_refused() {
     assert_refused("SCAN 0 MATCH user", &["EXISTS user", "KEYS user*"]);
     assert_eq!(print(parse_typed("SCAN 0 MATCH a* COUNT 5").unwrap()), "KEYS a");
     for line in ["SCAN 0 MATCH a* TYPE hash", "SCAN 0 MATCH a* COUNT 5 TYPE hash"] {
-        assert!(parse_typed(line).unwrap_err().message.contains("no option TYPE"), "{line}");
+        assert!(parse_typed(line).unwrap_err().message().contains("no option TYPE"), "{line}");
     }
     assert!(parse_typed("SCAN 0 MATCH a* b*").is_err());
 }
@@ -94,7 +94,7 @@ fn punctuation_is_not_stored_unasked() {
 #[test]
 fn only_a_script_takes_a_word_with_a_hash_sign_for_a_comment() {
     let error = parse_typed("SADD tags a #b").unwrap_err();
-    assert!(error.message.contains("`SADD tags a \"#b\"` or `SADD tags a`"), "{}", error.message);
+    assert!(error.message().contains("`SADD tags a \"#b\"` or `SADD tags a`"), "{}", error.message());
     assert_eq!(print(parse_checked("SADD tags a #b", Source::Script).unwrap()), "SSET tags a");
     assert_eq!(print(parse_typed("SADD tags a # b").unwrap()), "SSET tags a");
 }

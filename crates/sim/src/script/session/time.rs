@@ -1,6 +1,6 @@
 //! Advances a session to a time, by a number of events, or until a condition holds.
 
-use super::{EventCallback, LineResult, Session, Timed};
+use super::{EventCallback, LineRefusal, LineResult, Session, Timed};
 use crate::raft::{Micros, Time};
 use crate::script::line::{Condition, Line};
 use crate::words::format_time;
@@ -39,7 +39,7 @@ impl Session {
         for done in 0..count {
             match self.step_once(observer) {
                 Ok(true) => {}
-                Ok(false) if done == 0 => return LineResult::Refused("nothing is due".into()),
+                Ok(false) if done == 0 => return LineResult::Refused(LineRefusal::NothingDue),
                 Ok(false) => return LineResult::Done,
                 Err(why) => return LineResult::Failed(why),
             }
@@ -74,7 +74,7 @@ impl Session {
         observer: &mut EventCallback,
     ) -> LineResult {
         if time < self.now() {
-            return LineResult::Refused(format!("that is past: it is {} already", format_time(self.now())));
+            return LineResult::Refused(LineRefusal::Past { now: self.now() });
         }
         let Some(nth) = nth else { return line_result(self.run_to(time, observer)) };
         while self.checked().cluster.next_at().is_some_and(|at| at < time) {
@@ -89,10 +89,7 @@ impl Session {
                 (happened, _) if happened == nth => return LineResult::Done,
                 (happened, Some(at)) if happened < nth && at == time => {}
                 (happened, _) => {
-                    return LineResult::Refused(format!(
-                        "{happened} events happen at {}, not {nth}",
-                        format_time(time)
-                    ));
+                    return LineResult::Refused(LineRefusal::EventCount { time, happened, asked: nth });
                 }
             }
             if let Err(why) = self.step_once(observer) {

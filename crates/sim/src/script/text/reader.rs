@@ -6,6 +6,7 @@ use super::quotes::{is_opening, json_end, quotation_at};
 use super::{Word, WordByte};
 use crate::script::error::{Error, Span};
 use crate::script::meanings::Meanings;
+use crate::script::problem::Problem;
 
 /// Returns the words of a line.
 pub fn words(line: &str) -> Result<Vec<Word>, Error> {
@@ -138,7 +139,7 @@ impl Reader {
                 Some(c) => word.push(c, true, column),
             }
         }
-        let error = Error::new(at(opening), "this quote does not close");
+        let error = Error::new(at(opening), Problem::OpenQuote);
         let end = quotation_at(&self.line, opening - 1).ok_or(error)?.to;
         word.letters.retain(|letter| letter.column <= end);
         self.position = end + 1;

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use super::refuse;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::message::{
     AppendEntries, AppendEntriesReply, Field, InstallSnapshot, InstallSnapshotReply, Message, ReadIndex,
@@ -21,7 +20,7 @@ impl Cluster {
         let HandMade { from, to, .. } = *hand_made;
         self.require_running(to)?;
         if from == to {
-            return refuse(format!("{from} does not send messages to itself"));
+            return Err(Refused::BadMessage(format!("{from} does not send messages to itself")));
         }
         let Some(host) = self.machines.get(&to).and_then(|machine| machine.host.as_ref()) else {
             return Ok(());
@@ -41,13 +40,19 @@ fn check(message: &Message, receiver: &Server) -> Result<(), Refused> {
     let (id, last) = (receiver.id, receiver.log.last_index());
     match message {
         Message::AppendEntries(m) if receiver.is_leader() && m.term == receiver.current_term => {
-            refuse(format!("{id} leads term {}: no other server can send AppendEntries of that term", m.term))
+            Err(Refused::BadMessage(format!(
+                "{id} leads term {}: no other server can send AppendEntries of that term",
+                m.term
+            )))
         }
         Message::AppendEntries(m) if m.entries.iter().any(|e| e.term > m.term) => {
-            refuse("an entry's term cannot be above its message's")
+            Err(Refused::BadMessage("an entry's term cannot be above its message's".into()))
         }
         Message::AppendEntriesReply(m) if receiver.is_leader() && m.match_index > last => {
-            refuse(format!("matchIndex={} is beyond {id}'s log, which ends at {last}", m.match_index))
+            Err(Refused::BadMessage(format!(
+                "matchIndex={} is beyond {id}'s log, which ends at {last}",
+                m.match_index
+            )))
         }
         _ => Ok(()),
     }
@@ -81,7 +86,7 @@ impl Fields<'_> {
                 let index = self.index("index");
                 Message::ReadIndexReply(ReadIndexReply { term: self.term(), index, read: 0 })
             }
-            kind => return refuse(format!("a {kind} cannot be made by hand")),
+            kind => return Err(Refused::BadMessage(format!("a {kind} cannot be made by hand"))),
         })
     }
 
@@ -133,7 +138,9 @@ impl Fields<'_> {
 
     fn snapshot(&self) -> Result<InstallSnapshot, Refused> {
         if self.number("data") > 0 {
-            return refuse("a snapshot made by hand has no data: it is of an empty store");
+            return Err(Refused::BadMessage(
+                "a snapshot made by hand has no data: it is of an empty store".into(),
+            ));
         }
         Ok(InstallSnapshot {
             term: self.term(),

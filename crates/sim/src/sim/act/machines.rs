@@ -1,6 +1,6 @@
 //! Statements about machines: crashes, restarts, disks, pauses and clocks.
 
-use super::{ActResult, refuse};
+use super::ActResult;
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{ChangeRefusal, Note};
 use crate::raft::rules::Rule;
@@ -9,7 +9,7 @@ use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::{Cluster, Due};
 use crate::sim::event::EventDetail;
 use crate::sim::settings::Share;
-use crate::sim::statement::DiskFault;
+use crate::sim::statement::{DiskFault, Refused};
 
 impl Cluster {
     pub(super) fn kill(&mut self, id: ServerId) -> ActResult {
@@ -21,8 +21,8 @@ impl Cluster {
     pub(super) fn start(&mut self, id: ServerId) -> ActResult {
         let wiped_may_return = !self.rules.keep(Rule::NewDiskNewServer);
         match self.machines.get_mut(&id) {
-            None => return refuse(format!("there is no {id}")),
-            Some(machine) if machine.host.is_some() => return refuse(format!("{id} runs already")),
+            None => return Err(Refused::NoSuchServer(id)),
+            Some(machine) if machine.host.is_some() => return Err(Refused::RunsAlready(id)),
             Some(machine) if machine.disk.wiped && !wiped_may_return => {
                 self.emit(EventDetail::Server(id, Note::ChangeRefused { why: ChangeRefusal::DiskLost }));
                 return self.check_server_refusal();
@@ -35,9 +35,9 @@ impl Cluster {
     }
 
     pub(super) fn wipe(&mut self, id: ServerId) -> ActResult {
-        let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
+        let Some(machine) = self.machines.get_mut(&id) else { return Err(Refused::NoSuchServer(id)) };
         if machine.host.is_some() {
-            return refuse(format!("{id} runs: kill it before its disk is wiped"));
+            return Err(Refused::WipeWhileRunning(id));
         }
         let prefix = &machine.disk.durable.log.prefix;
         let first =
@@ -57,7 +57,7 @@ impl Cluster {
 
     pub(super) fn resume(&mut self, id: ServerId) -> ActResult {
         let Some(machine) = self.machines.get_mut(&id).filter(|m| m.paused) else {
-            return refuse(format!("{id} is not paused"));
+            return Err(Refused::NotPaused(id));
         };
         machine.paused = false;
         self.emit(EventDetail::Stalled { server: id, paused: false });
@@ -75,14 +75,14 @@ impl Cluster {
 
     pub(super) fn set_clock_rate(&mut self, id: ServerId, rate: Share) -> ActResult {
         let now = self.now;
-        let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
+        let Some(machine) = self.machines.get_mut(&id) else { return Err(Refused::NoSuchServer(id)) };
         machine.clock.set_rate(rate, now);
         self.set_timer(id);
         Ok(())
     }
 
     pub(super) fn set_write_time(&mut self, id: ServerId, own: Option<(Micros, Micros)>) -> ActResult {
-        let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
+        let Some(machine) = self.machines.get_mut(&id) else { return Err(Refused::NoSuchServer(id)) };
         machine.disk.own = own;
         machine.disk.set_fault(None);
         self.shorten_writes(id);
@@ -91,7 +91,7 @@ impl Cluster {
     }
 
     pub(super) fn break_disk(&mut self, id: ServerId, fault: DiskFault) -> ActResult {
-        let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
+        let Some(machine) = self.machines.get_mut(&id) else { return Err(Refused::NoSuchServer(id)) };
         machine.disk.set_fault(Some(fault));
         let writes = !machine.disk.pending.is_empty();
         self.unqueue(Due::Written(id));
@@ -108,7 +108,7 @@ impl Cluster {
 
     pub(super) fn shift_clock(&mut self, id: ServerId, by: Micros, back: bool) -> ActResult {
         let now = self.now;
-        let Some(machine) = self.machines.get_mut(&id) else { return refuse(format!("there is no {id}")) };
+        let Some(machine) = self.machines.get_mut(&id) else { return Err(Refused::NoSuchServer(id)) };
         machine.clock.jump(by, back, now);
         self.set_timer(id);
         Ok(())
@@ -117,10 +117,10 @@ impl Cluster {
     pub(super) fn sync(&mut self, id: ServerId) -> ActResult {
         let waits = self.machines.get(&id).is_some_and(|m| !m.disk.pending.is_empty());
         if !waits {
-            return refuse(format!("{id} waits for no write"));
+            return Err(Refused::NoPendingWrite(id));
         }
         if self.machines.get(&id).is_some_and(|machine| !machine.disk.can_finish()) {
-            return refuse(format!("{id}'s disk is full: `disk {id} usual` makes room"));
+            return Err(Refused::DiskFull(id));
         }
         self.unqueue(Due::Written(id));
         self.finish_write(id);
@@ -135,8 +135,8 @@ impl Cluster {
 
     pub(in crate::sim) fn require_up(&self, id: ServerId) -> ActResult {
         match self.machines.get(&id) {
-            None => refuse(format!("there is no {id}")),
-            Some(machine) if machine.host.is_none() => refuse(format!("{id} is down")),
+            None => Err(Refused::NoSuchServer(id)),
+            Some(machine) if machine.host.is_none() => Err(Refused::Down(id)),
             Some(_) => Ok(()),
         }
     }
@@ -144,10 +144,8 @@ impl Cluster {
     pub(in crate::sim) fn require_running(&self, id: ServerId) -> ActResult {
         self.require_up(id)?;
         match self.machines.get(&id) {
-            Some(machine) if machine.paused => refuse(format!("{id} is paused")),
-            Some(machine) if machine.disk.is_blocking() => {
-                refuse(format!("{id} waits for its disk: `sync {id}` ends the write"))
-            }
+            Some(machine) if machine.paused => Err(Refused::Paused(id)),
+            Some(machine) if machine.disk.is_blocking() => Err(Refused::DiskBusy(id)),
             _ => Ok(()),
         }
     }

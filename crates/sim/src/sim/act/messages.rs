@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{ActResult, refuse};
+use super::ActResult;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::{Cluster, Due};
 use crate::sim::event::{EventDetail, Loss};
@@ -15,7 +15,7 @@ impl Cluster {
     pub(super) fn partition(&mut self, groups: &[Vec<ServerId>]) -> ActResult {
         let named: Vec<ServerId> = groups.iter().flatten().copied().collect();
         if let Some(id) = named.iter().find(|id| !self.machines.contains_key(id)) {
-            return refuse(format!("there is no {id}"));
+            return Err(Refused::NoSuchServer(*id));
         }
         // The unnamed servers all have the group `None`.
         let group = |id: ServerId| groups.iter().position(|g| g.contains(&id));
@@ -63,7 +63,7 @@ impl Cluster {
 
     pub(super) fn find(&self, pattern: &Pattern) -> Result<Arc<Packet>, Refused> {
         let found = self.network.oldest(pattern).map(|flight| flight.packet.clone());
-        found.ok_or_else(|| Refused("no such message is in flight".into()))
+        found.ok_or(Refused::NoSuchMessage)
     }
 
     /// Holds future messages that match the pattern. If it is a message number, holds that message in flight.
@@ -122,7 +122,7 @@ impl Cluster {
 
     pub(super) fn submit_operation(&mut self, client: ClientId, operation: &Operation) -> ActResult {
         if let Some(id) = operation.at.filter(|id| !self.machines.contains_key(id)) {
-            return refuse(format!("there is no {id}"));
+            return Err(Refused::NoSuchServer(id));
         }
         self.call(client, operation.clone());
         Ok(())

@@ -1,9 +1,9 @@
 //! Statements that fire timers or instruct a leader: membership changes and transfers.
 
-use super::{ActResult, refuse};
+use super::ActResult;
 use crate::raft::configuration::Configuration;
 use crate::raft::membership::Change;
-use crate::raft::note::{ChangeRefusal, Note};
+use crate::raft::note::Note;
 use crate::raft::server::{Durable, Input};
 use crate::raft::{ServerId, Term};
 use crate::sim::changes::ChangeGoal;
@@ -18,22 +18,20 @@ impl Cluster {
         let Some(machine) = self.machines.get(&id) else { return Ok(()) };
         let Some(host) = &machine.host else { return Ok(()) };
         if host.server.is_leader() {
-            return refuse(format!("{id} leads and has no election timer"));
+            return Err(Refused::NoElectionTimer(id));
         }
         if host.server.relies_on_timer(machine.clock.local_time(self.now)) {
-            return refuse(format!(
-                "{id} heard a leader within the shortest election timeout: with `reads=lease` its timer cannot fire yet"
-            ));
+            return Err(Refused::LeaseNeedsTimer(id));
         }
         self.with_host(id, |host, call| host.input(Input::ElectionTimeout, call));
         Ok(())
     }
 
     pub(super) fn timeout_client(&mut self, id: ClientId) -> ActResult {
-        let Some(client) = self.clients.get(&id) else { return refuse(format!("{id} waits for no answer")) };
+        let Some(client) = self.clients.get(&id) else { return Err(Refused::NoOpenRequest(id)) };
         let watches: Vec<u64> = client.watches.iter().map(|watch| watch.number).collect();
         if client.open.is_none() && watches.is_empty() {
-            return refuse(format!("{id} waits for no answer"));
+            return Err(Refused::NoOpenRequest(id));
         }
         if client.open.is_some() {
             self.client_timed_out(id);
@@ -48,7 +46,7 @@ impl Cluster {
         let leads =
             self.machines.get(&id).and_then(|m| m.host.as_ref()).is_some_and(|h| h.server.is_leader());
         if !leads {
-            return refuse(format!("{id} does not lead: it has no heartbeat timer"));
+            return Err(Refused::NoHeartbeatTimer(id));
         }
         self.with_host(id, |host, call| host.input(Input::HeartbeatTimeout, call));
         Ok(())
@@ -60,7 +58,7 @@ impl Cluster {
 
     /// Gives an input directly to server `at`, or else to the leader with the highest term.
     pub(super) fn hand_to_leader(&mut self, at: Option<ServerId>, input: Input) -> ActResult {
-        let Some(leader) = at.or_else(|| self.leader()) else { return refuse("there is no leader now") };
+        let Some(leader) = at.or_else(|| self.leader()) else { return Err(Refused::NoLeaderToAsk) };
         self.require_running(leader)?;
         let mut term = Term(0);
         self.with_host(leader, |host, call| {
@@ -78,7 +76,9 @@ impl Cluster {
 
     pub(super) fn check_server_refusal(&self) -> ActResult {
         let refusal = |news: &EventDetail| match news {
-            EventDetail::Server(id, Note::ChangeRefused { why }) => Some(Refused::by_server(*id, why)),
+            EventDetail::Server(id, Note::ChangeRefused { why }) => {
+                Some(Refused::ByServer { server: *id, why: why.clone() })
+            }
             _ => None,
         };
         self.current_details().iter().find_map(refusal).map_or(Ok(()), Err)
@@ -103,7 +103,7 @@ impl Cluster {
     ) -> Result<Vec<ServerId>, Refused> {
         let new: Vec<ServerId> = servers.into_iter().filter(|id| !self.machines.contains_key(id)).collect();
         if let Some(id) = new.iter().find(|id| !(1..=MAX_SERVERS).contains(&id.0)) {
-            return refuse(format!("there cannot be {id}: servers are S1 to S{MAX_SERVERS}"));
+            return Err(Refused::ImpossibleServer(*id));
         }
         for id in &new {
             self.add_machine(*id, Durable::new(Configuration::default()));
@@ -118,44 +118,5 @@ impl Cluster {
             self.machines.retain(|id, _| !new.contains(id));
         }
         done
-    }
-}
-
-impl Refused {
-    /// Explains why a server refused an instruction.
-    pub fn by_server(id: ServerId, why: &ChangeRefusal) -> Refused {
-        Refused(explain(id, why))
-    }
-}
-
-fn explain(leader: ServerId, why: &ChangeRefusal) -> String {
-    match why {
-        ChangeRefusal::NotLeader => format!("{leader} does not lead"),
-        ChangeRefusal::ChangePending => {
-            format!("{leader} has a change under way: one at a time (D 4.1)")
-        }
-        ChangeRefusal::NothingCommitted => {
-            format!("{leader} has committed nothing in its own term yet (raft-dev 2015-07-10)")
-        }
-        ChangeRefusal::MoreThanOne => {
-            "more than one voter would change at once: that needs `membership=joint` (D 4.1)".into()
-        }
-        ChangeRefusal::NothingChanges => "that changes nothing".into(),
-        ChangeRefusal::NoVoterLeft => "no voter would be left".into(),
-        ChangeRefusal::Transferring => {
-            format!("{leader} is handing leadership over (D 3.10)")
-        }
-        ChangeRefusal::NotCaughtUp { server } => {
-            format!("{server} lacks committed entries (D 4.2.1)")
-        }
-        ChangeRefusal::NoTarget { server } if *server == leader => format!("{server} leads already"),
-        ChangeRefusal::NoTarget { server } => format!("{server} is not fit for that in this configuration"),
-        ChangeRefusal::DiskLost => format!(
-            "{leader} lost its disk and with it its vote: it cannot come back under its old name; \
-             remove it and add a new server (D 3.8)"
-        ),
-        ChangeRefusal::NothingToCompact => {
-            format!("{leader} has applied nothing that a snapshot could cover")
-        }
     }
 }

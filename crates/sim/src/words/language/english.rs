@@ -33,6 +33,9 @@ pub(super) const FIRST: File = english_file!("english-first.txt");
 pub(super) const STAGE: File = english_file!("english.txt");
 pub(super) const LATER: File = english_file!("english-later.txt");
 pub(super) const PAPER: File = english_file!("english-paper.txt");
+/// The store prints its errors by itself, so every program has this file compiled in.
+pub(super) const STORE: File =
+    File { name: "store/english.txt", compiled_text: crate::store::phrase::ENGLISH };
 
 /// Sets the function that returns the text of a file in `words/languages/`, given its name. See [`NEEDS_ENGLISH`].
 pub fn supply_english(read_file: fn(&str) -> String) {
@@ -48,7 +51,7 @@ pub(super) struct File {
 
 impl File {
     pub(super) fn text(self) -> Cow<'static, str> {
-        match NEEDS_ENGLISH {
+        match NEEDS_ENGLISH && self.compiled_text.is_empty() {
             true => READ_FILE.get().expect("the page has called `supply_english`")(self.name).into(),
             false => self.compiled_text.into(),
         }

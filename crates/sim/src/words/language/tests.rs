@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::messages::MESSAGE_PREFIX;
 use super::*;
 
 /// Returns the source code in a folder, without the files of tests.
@@ -79,9 +78,7 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
     }
     let script = fs::read_to_string(workspace().join("public/language.js")).unwrap();
     let is_looked_up = |name: &str| {
-        [SCENARIO_PREFIX, SITUATION_PREFIX, MESSAGE_PREFIX, "setting.", "statement."]
-            .iter()
-            .any(|it| name.starts_with(it))
+        [SCENARIO_PREFIX, SITUATION_PREFIX, "setting.", "statement."].iter().any(|it| name.starts_with(it))
     };
     for name in english.names().filter(|name| !is_looked_up(name) && !script.contains(&format!("'{name}'"))) {
         assert!(
@@ -117,20 +114,6 @@ fn no_phrase_about_a_disk_calls_its_work_a_write() {
 fn no_phrase_is_in_two_english_files() {
     let mut seen = BTreeSet::new();
     assert_eq!(Language::english().names().find(|name| !seen.insert(*name)), None);
-}
-
-#[test]
-fn a_message_is_recognised_by_its_english() {
-    let german = "message.there_no = {s} gibt es nicht\nmessage.there_no_leader = niemand führt\n\
-                  message.expected_found = {word} statt {what}\nmessage.server_such = eines Servers";
-    let german = Language::translation(german).unwrap();
-    let check = |english: &str, expected: &str| assert_eq!(german.translate_message(english), expected);
-    check("there is no S9", "S9 gibt es nicht");
-    check("there is no leader now", "niemand führt");
-    check("expected a server such as S1, found \"a b\"", "\"a b\" statt eines Servers");
-    for other in ["there is no such thing", "there is no ", "S1 is down", ""] {
-        check(other, other);
-    }
 }
 
 #[test]

@@ -13,7 +13,7 @@ use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Stands for a value that a crashed server has lost, and for each value while a question is open.
 const LOST: &str = "–";
@@ -47,7 +47,8 @@ fn list_rows(cluster: &Cluster, is_quiz: bool) -> Vec<Row> {
     let leader = cluster.leader().map(|id| read_values(&cluster.machines[&id]));
     let mut rows = Vec::new();
     for (&id, machine) in cluster.machines.iter().filter(|(id, _)| !has_left(cluster, **id)) {
-        let mut row = Row { id, role: translate(words::role(machine)), cells: Vec::new() };
+        let mut row =
+            Row { id, role: words::name_state(words::role(machine)).to_string(), cells: Vec::new() };
         // A removed server may not know that, and goes on in its role.
         if words::role_in(cluster, id) != words::role(machine) {
             row.role += &format!(" ({})", outsider_label(cluster, id));

@@ -171,6 +171,6 @@ fn parse_statement(text: &str) -> Result<Statement, String> {
     match parse_line(text) {
         Ok(Some(Line::Act(statement))) => Ok(statement),
         Ok(_) => Err("expected a statement, such as `set sessions=off`".into()),
-        Err(error) => Err(error.message),
+        Err(error) => Err(error.message()),
     }
 }

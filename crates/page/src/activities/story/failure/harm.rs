@@ -8,7 +8,7 @@ use crate::raft::log::Payload;
 use crate::raft::rules::Rule;
 use crate::sim::event::{Event, EventDetail, Outcome};
 use crate::words;
-use crate::words::language::{Phrase, phrase, translate};
+use crate::words::language::{Phrase, phrase};
 
 /// Describes the violation of the run's harm in the last of the played steps; `None` if there is no such violation.
 pub(super) fn describe_harm(
@@ -33,7 +33,7 @@ pub(super) fn describe_harm(
         (Invariant::Linearizability, ..) => describe_answer(rule, event, end),
         _ => None,
     };
-    Some(plain.unwrap_or_else(|| phrase!("found.harm.other", how = translate(&violation.text))).to_string())
+    Some(plain.unwrap_or_else(|| phrase!("found.harm.other", how = violation.finding.phrase())).to_string())
 }
 
 /// Describes a leader that lacks a committed entry.

@@ -92,7 +92,7 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
         }
         (Verb::Key, None) if !model.shows_puzzles() => {
             for action in ACTIONS.iter().filter(|action| !action.keys.is_empty()) {
-                offers.add(action.name, action.msg.clone());
+                offers.add(action.name.text(), action.msg.clone());
             }
         }
         _ => {}

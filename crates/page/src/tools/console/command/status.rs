@@ -10,7 +10,7 @@ use crate::model::layout::Section;
 use crate::sim::cluster::Cluster;
 use crate::tools::console::command::print_line;
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Stands for a value that a crashed server has lost.
 const LOST: &str = "–";
@@ -54,7 +54,7 @@ fn list_rows(cluster: &Cluster) -> Vec<Vec<String>> {
         let host = machine.host.as_ref();
         rows.push(vec![
             id.to_string(),
-            translate(words::role(machine)),
+            words::name_state(words::role(machine)).into(),
             host.map_or(machine.disk.durable.current_term, |it| it.server.current_term).to_string(),
             log_of(machine).last_index().to_string(),
             host.map_or(LOST.into(), |it| it.server.commit_index.to_string()),

@@ -63,7 +63,7 @@ fn restore(script: &ScriptRunner) -> ScriptProgress {
         let Some(line) = script::parse_line(text).transpose().filter(|_| budget > 0) else { continue };
         match check_names(&session, text, line) {
             Ok(line) => session.record_within(&line, &mut Vec::new(), &mut |_, _| {}, &mut budget),
-            Err(error) => session.refuse(error.message),
+            Err(error) => session.refuse(error),
         };
     }
     let failures = Vec::from_iter(script.failed.clone());
@@ -136,7 +136,7 @@ fn advance_session(
     let outcome = match (progress.unfinished.take(), check_names(session, text, line)) {
         (Some(rest), _) => session.continue_line(*rest, acts, MAX_EVENTS_PER_FRAME),
         (None, Ok(line)) => session.begin_line(&line, acts, MAX_EVENTS_PER_FRAME),
-        (None, Err(error)) => LineProgress::Finished(session.refuse(error.message)),
+        (None, Err(error)) => LineProgress::Finished(session.refuse(error)),
     };
     match outcome {
         LineProgress::Finished(result) => Some(result),
@@ -171,7 +171,7 @@ fn print_and_record(model: &mut Model, text: &str, result: LineResult, act: Opti
     match result {
         LineResult::Done => {}
         LineResult::Held => print_line(model, LineContent::Remark(phrase!("console.holds").to_string())),
-        LineResult::Refused(why) => print_line(model, LineContent::Refused(why)),
+        LineResult::Refused(why) => print_line(model, LineContent::Refused(why.to_string())),
         LineResult::Failed(found) => {
             print_line(model, LineContent::Refused(phrase!("console.fails", found = found).to_string()))
         }

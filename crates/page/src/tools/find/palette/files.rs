@@ -7,7 +7,7 @@ use crate::model::picture::Format;
 use crate::model::runs::RunsAction;
 use crate::model::sharing::{LinkOption, ShareAction};
 use crate::tools::picture::VIEWS;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Returns the items that are not already in the table of actions.
 pub fn all() -> Vec<Item> {
@@ -17,23 +17,38 @@ pub fn all() -> Vec<Item> {
         (Form::Tla, phrase!("palette.export.tla").text()),
     ];
     let exports = exports.map(|(form, name)| {
-        Item::new("Files", name, form.file(), Action::Runs(RunsAction::ExportTrace(form)))
+        Item::new(
+            phrase!("message.group_files").text(),
+            name,
+            form.file(),
+            Action::Runs(RunsAction::ExportTrace(form)),
+        )
     });
     let formats = [(Format::Svg, "SVG"), (Format::Png, "PNG")];
     let pictures = VIEWS.iter().flat_map(|(view, name)| {
         formats.map(|(format, word)| {
-            let name = phrase!("palette.picture", format = word, name = translate(name)).to_string();
-            Item::new("Files", name, "", Action::Download(DownloadAction::Picture(*view, format)))
+            let name = phrase!("palette.picture", format = word, name = name.text()).to_string();
+            Item::new(
+                phrase!("message.group_files").text(),
+                name,
+                "",
+                Action::Download(DownloadAction::Picture(*view, format)),
+            )
         })
     });
     let stories = [
         Item::new(
-            "Files",
+            phrase!("message.group_files").text(),
             phrase!("palette.film").text(),
             phrase!("palette.film.hint").text(),
             Action::Share(ShareAction::Show),
         ),
-        Item::new("Files", phrase!("palette.handout").text(), "PDF", Action::Share(ShareAction::Show)),
+        Item::new(
+            phrase!("message.group_files").text(),
+            phrase!("palette.handout").text(),
+            "PDF",
+            Action::Share(ShareAction::Show),
+        ),
     ];
     exports.into_iter().chain(pictures).chain(stories).chain(share_link_items()).collect()
 }
@@ -48,7 +63,7 @@ fn share_link_items() -> [Item; 4] {
     ];
     let share = |(choice, how): (LinkOption, &str)| {
         Item::new(
-            "Files",
+            phrase!("message.group_files").text(),
             phrase!("palette.share", how = how).to_string(),
             "",
             Action::Share(ShareAction::ShowWith(choice)),

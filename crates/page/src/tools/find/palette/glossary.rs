@@ -15,7 +15,7 @@ pub(super) fn all(model: &Model) -> Vec<Item> {
         let define = Action::Page(PageAction::Define(
             phrase!("palette.definition", word = title.clone(), text = text.clone()).to_string(),
         ));
-        Item::new("Help", name, text, define)
+        Item::new(phrase!("message.group_help").text(), name, text, define)
     };
     glossary.values().map(item).collect()
 }

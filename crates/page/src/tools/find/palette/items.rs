@@ -26,7 +26,7 @@ use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
 use crate::time::places;
 use crate::tools::find::palette::{files, glossary, links, starting_points};
-use crate::words::language::{Phrase, TableText, phrase, translate};
+use crate::words::language::{Phrase, TableText, phrase};
 use crate::words::rule_order;
 
 use crate::model::palette::items::Item;
@@ -52,7 +52,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(runs(model));
     items.extend(rule_order::list_all().flat_map(|rule| rule_items(cluster, rule)));
     items.push(Item::new(
-        "Help",
+        phrase!("message.group_help").text(),
         phrase!("palette.help").text(),
         "",
         Action::Command(Command::Hear("help".into())),
@@ -75,13 +75,18 @@ fn action_item(action: &NamedAction) -> Item {
     } else {
         ""
     };
-    Item { keys, ..Item::new(action.group.title(), translate(action.name), hint, action.msg.clone()) }
+    Item { keys, ..Item::new(action.group.title(), action.name.text(), hint, action.msg.clone()) }
 }
 
 /// Returns the "Go to…" items, which start a query for the user to finish.
 fn go_to_prompts() -> Vec<Item> {
     let prompt = |name: &str, hint: &str, typed: &str| {
-        Item::new("Time", name, hint, Action::Palette(PaletteAction::Query(typed.into())))
+        Item::new(
+            phrase!("message.time").text(),
+            name,
+            hint,
+            Action::Palette(PaletteAction::Query(typed.into())),
+        )
     };
     vec![
         prompt(phrase!("palette.go.moment").text(), "1.862 s, 450 ms", "time "),
@@ -99,7 +104,7 @@ fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
         id.to_string()
     };
     let select = Item::new(
-        "Server",
+        phrase!("message.group_server").text(),
         phrase!("palette.select", who = who.clone()).to_string(),
         "",
         Action::Select(Some(Selection::Server(id))),
@@ -107,10 +112,18 @@ fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
     let item = |action: ListedAction| {
         let (name, hint) = (action_name(&action, id, &who), action.statements[0].to_string());
         match <[Statement; 1]>::try_from(action.statements) {
-            Ok([statement]) => Item::new("Server", name, hint, Action::Command(Command::Say(statement))),
-            Err(statements) => {
-                Item::new("Server", name, hint + " …", Action::Command(Command::Remedy(statements)))
-            }
+            Ok([statement]) => Item::new(
+                phrase!("message.group_server").text(),
+                name,
+                hint,
+                Action::Command(Command::Say(statement)),
+            ),
+            Err(statements) => Item::new(
+                phrase!("message.group_server").text(),
+                name,
+                hint + " …",
+                Action::Command(Command::Remedy(statements)),
+            ),
         }
     };
     let actions = action_list::of_server(cluster, id).into_iter().filter(|action| action.is_enabled);
@@ -149,7 +162,7 @@ fn speeds() -> Vec<Item> {
         } else {
             phrase!("palette.slowed", n = u64::from(*times))
         };
-        Item::new("Time", name.to_string(), "", Action::Time(TimeAction::Speed(stop)))
+        Item::new(phrase!("message.time").text(), name.to_string(), "", Action::Time(TimeAction::Speed(stop)))
     };
     SPEEDS.iter().enumerate().map(speed).collect()
 }
@@ -159,13 +172,18 @@ fn words_item(model: &Model) -> Item {
         true => phrase!("palette.everyday"),
         false => phrase!("palette.paper"),
     };
-    Item::new("Screen", name.text(), "", Action::Page(PageAction::SwitchWords))
+    Item::new(phrase!("message.screen").text(), name.text(), "", Action::Page(PageAction::SwitchWords))
 }
 
 fn languages(model: &Model) -> impl Iterator<Item = Item> {
     model.screen.languages.iter().map(|LanguageChoice { code, name, other_names }| {
         let name = phrase!("palette.language", name = name.clone()).to_string();
-        Item::new("Screen", name, other_names, Action::Page(PageAction::ChooseLanguage(code.clone())))
+        Item::new(
+            phrase!("message.screen").text(),
+            name,
+            other_names,
+            Action::Page(PageAction::ChooseLanguage(code.clone())),
+        )
     })
 }
 
@@ -180,13 +198,15 @@ fn what_if_items(model: &Model) -> impl Iterator<Item = Item> {
         (phrase!("editor.title"), phrase!("palette.editor.hint"), Action::Tool(ToolAction::EditLogs)),
     ];
     let items = items.into_iter().filter(|_| model.lesson.link.is_none() && !model.screen.embedded);
-    items.map(|(name, hint, msg)| Item::new("Settings", name.text(), hint.text(), msg))
+    items.map(|(name, hint, msg)| {
+        Item::new(phrase!("message.group_settings").text(), name.text(), hint.text(), msg)
+    })
 }
 
 fn themes(model: &Model) -> Vec<Item> {
     let theme = |(theme, name): (Theme, Phrase)| {
         Item::new(
-            "Screen",
+            phrase!("message.screen").text(),
             name.text(),
             "",
             Action::Page(PageAction::SetPreferences(Preferences { theme, ..model.screen.look })),
@@ -208,7 +228,12 @@ fn runs(model: &Model) -> Vec<Item> {
     // the situation before a saved run that was made from it.
     let item = |name: &String| {
         let text = phrase!("palette.open_run", name = name.clone()).to_string();
-        Item::new("Runs", text, "", Action::Open(OpenAction::Saved(name.clone())))
+        Item::new(
+            phrase!("message.group_runs").text(),
+            text,
+            "",
+            Action::Open(OpenAction::Saved(name.clone())),
+        )
     };
     others.map(item).collect()
 }
@@ -228,13 +253,13 @@ fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
     if rule.info().breaks.is_some() {
         items.push(match cluster.rules.keep(rule) {
             true => Item::new(
-                "Rules",
+                phrase!("message.group_rules").text(),
                 phrase!("palette.break", name = name).to_string(),
                 text,
                 Action::Command(Command::Say(Statement::Break(vec![rule]))),
             ),
             false => Item::new(
-                "Rules",
+                phrase!("message.group_rules").text(),
                 phrase!("palette.mend", name = name).to_string(),
                 text,
                 Action::Command(Command::Say(Statement::Mend(vec![rule]))),
@@ -243,7 +268,12 @@ fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
     }
     if protected_invariant(rule).is_some() {
         let find = phrase!("palette.find", name = name).to_string();
-        items.push(Item::new("Rules", find, text, Action::Search(SearchAction::Begin(rule))));
+        items.push(Item::new(
+            phrase!("message.group_rules").text(),
+            find,
+            text,
+            Action::Search(SearchAction::Begin(rule)),
+        ));
     }
     items
 }
@@ -257,12 +287,17 @@ fn settings() -> Vec<Item> {
             for value in offers {
                 let text = format!("set {}={value}", info.name);
                 let hint = starting_points::with_technical_names(&text, info.describe());
-                items.push(Item::new("Settings", text.clone(), hint, Action::Command(Command::Hear(text))));
+                items.push(Item::new(
+                    phrase!("message.group_settings").text(),
+                    text.clone(),
+                    hint,
+                    Action::Command(Command::Hear(text)),
+                ));
             }
         } else {
             let text = format!("set {}=", info.name);
             items.push(Item::new(
-                "Settings",
+                phrase!("message.group_settings").text(),
                 format!("{text}…"),
                 info.describe(),
                 Action::Edit(Edit::Draft(text)),
@@ -277,7 +312,12 @@ fn templates() -> Vec<Item> {
     let statements = STATEMENTS.iter().map(|info| (info.name, info.usage, info.describe()));
     let commands = USAGES.iter().map(|usage| (usage.name, usage.usage, TableText::Summary(usage).text()));
     let draft = |(name, usage, summary): (&str, &str, &str)| {
-        Item::new("Command", usage, summary, Action::Edit(Edit::Draft(format!("{name} "))))
+        Item::new(
+            phrase!("message.group_command").text(),
+            usage,
+            summary,
+            Action::Edit(Edit::Draft(format!("{name} "))),
+        )
     };
     statements.chain(commands).map(draft).collect()
 }
@@ -288,7 +328,7 @@ fn help() -> Vec<Item> {
     let topics = TOPICS.into_iter().chain(["page"]).chain(statements).chain(commands);
     let item = |topic: &str| {
         Item::new(
-            "Help",
+            phrase!("message.group_help").text(),
             phrase!("palette.help.topic", topic = topic).to_string(),
             "",
             Action::Command(Command::Hear(format!("help {topic}"))),

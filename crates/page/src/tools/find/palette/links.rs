@@ -20,14 +20,19 @@ fn link_items(cluster: &Cluster, from: ServerId, to: ServerId) -> Vec<Item> {
     let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
     let ends = |both| Ends { from: from.into(), to: to.into(), both };
     let item = |name: Phrase, statement: Statement| {
-        Item::new("Links", name.to_string(), statement.to_string(), Action::Command(Command::Say(statement)))
+        Item::new(
+            phrase!("message.group_links").text(),
+            name.to_string(),
+            statement.to_string(),
+            Action::Command(Command::Say(statement)),
+        )
     };
     let (both_ways, one_way) = (format!("{from} – {to}"), format!("{from} → {to}"));
     let mut items = Vec::new();
     if from < to {
         let select = Action::Select(Some(Selection::Link(ends(true))));
         items.push(Item::new(
-            "Links",
+            phrase!("message.group_links").text(),
             phrase!("palette.select_link", link = both_ways.clone()).to_string(),
             "",
             select,

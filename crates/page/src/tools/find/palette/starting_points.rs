@@ -16,11 +16,12 @@ use crate::model::lesson::data::IndexEntry;
 use crate::model::lesson::link::Link;
 use crate::model::palette::items::Item;
 use crate::model::puzzles::PuzzleAction;
+use crate::model::runs::show_name;
 use crate::run::plan::{CLUSTER_SIZES, Plan};
-use crate::run::presets::PRESETS;
+use crate::script::presets::PRESETS;
 use crate::sim::statement::Statement;
 use crate::tools::scenario::is_figure_8;
-use crate::words::language::{Phrase, phrase, scenario_text, translate};
+use crate::words::language::{Phrase, phrase, scenario_text};
 
 /// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in
 /// every language.
@@ -50,23 +51,28 @@ pub fn all(model: &Model) -> Vec<Item> {
         .chain(situations())
         .chain(lessons(model))
         .chain([Item::new(
-            "Lessons",
+            phrase!("message.lessons").text(),
             phrase!("figure_2.title").text(),
             phrase!("figure_2.hint").text(),
             Action::Page(PageAction::OpenLibrary(Shelf::Figure2(None))),
         )])
         .chain(VARIABLES.map(|(name, row, _)| {
             let open = Action::Page(PageAction::OpenLibrary(find_shelf(row)));
-            Item::new("Lessons", phrase!("figure_2.variable", name = name).to_string(), "", open)
+            Item::new(
+                phrase!("message.lessons").text(),
+                phrase!("figure_2.variable", name = name).to_string(),
+                "",
+                open,
+            )
         }))
         .chain([Item::new(
-            "Lessons",
+            phrase!("message.lessons").text(),
             phrase!("palette.decide").text(),
             phrase!("palette.decide.hint").text(),
             Action::Practice(PracticeAction::Start(None)),
         )])
         .chain([Item::new(
-            "Lessons",
+            phrase!("message.lessons").text(),
             phrase!("palette.puzzles").text(),
             phrase!("palette.puzzles.hint").text(),
             Action::Puzzle(PuzzleAction::Show),
@@ -81,7 +87,12 @@ pub fn all(model: &Model) -> Vec<Item> {
 fn lessons(model: &Model) -> Vec<Item> {
     let LoadState::Here(index) = &model.lesson.index else { return Vec::new() };
     let item = |name: Phrase, link: Link| {
-        Item::new("Lessons", name.to_string(), "", Action::Lesson(LessonAction::Open(link)))
+        Item::new(
+            phrase!("message.lessons").text(),
+            name.to_string(),
+            "",
+            Action::Lesson(LessonAction::Open(link)),
+        )
     };
     let lesson = |it: &IndexEntry| {
         let name = phrase!("palette.lesson", title = it.title.clone());
@@ -94,7 +105,7 @@ fn lessons(model: &Model) -> Vec<Item> {
 }
 
 fn teaching() -> [Item; 2] {
-    let item = |name: Phrase, hint, msg| Item::new("Lessons", name.text(), hint, msg);
+    let item = |name: Phrase, hint, msg| Item::new(phrase!("message.lessons").text(), name.text(), hint, msg);
     [
         item(
             phrase!("palette.lecture"),
@@ -114,7 +125,7 @@ fn scenarios() -> impl Iterator<Item = Item> {
         let msg = Action::Open(OpenAction::Scenario(scenario.id));
         let name = phrase!("palette.scenario", title = scenario_text(scenario.title).to_string());
         Item::new(
-            "Runs",
+            phrase!("message.group_runs").text(),
             name.to_string(),
             with_technical_names(scenario.id, scenario_text(scenario.text)),
             msg,
@@ -124,9 +135,9 @@ fn scenarios() -> impl Iterator<Item = Item> {
 
 fn situations() -> impl Iterator<Item = Item> {
     EXAMPLES.iter().filter(|example| !is_figure_8(example)).map(|example| {
-        let msg = start_run_message(Some(example.title), example.script.into(), false);
-        let name = phrase!("palette.situation", title = translate(example.title));
-        Item::new("Runs", name.to_string(), translate(example.text), msg)
+        let msg = start_run_message(Some(&example.title()), example.script.into(), false);
+        let name = phrase!("palette.situation", title = example.title());
+        Item::new(phrase!("message.group_runs").text(), name.to_string(), example.text(), msg)
     })
 }
 
@@ -134,15 +145,20 @@ fn sizes() -> impl Iterator<Item = Item> {
     CLUSTER_SIZES.iter().map(|servers| {
         let plan = Plan { servers: *servers, ..Plan::default() };
         let name = phrase!("palette.size", n = u64::from(*servers)).to_string();
-        Item::new("Runs", name, "", start_run_message(None, plan.script(), true))
+        Item::new(
+            phrase!("message.group_runs").text(),
+            name,
+            "",
+            start_run_message(None, plan.script(), true),
+        )
     })
 }
 
 fn presets() -> impl Iterator<Item = Item> {
     PRESETS.iter().map(|preset| {
-        let name = phrase!("palette.preset", name = translate(preset.name)).to_string();
+        let name = phrase!("palette.preset", name = preset.name()).to_string();
         Item::new(
-            "Settings",
+            phrase!("message.group_settings").text(),
             name,
             preset.describe(),
             Action::Command(Command::Say(Statement::Set(preset.settings()))),
@@ -153,16 +169,16 @@ fn presets() -> impl Iterator<Item = Item> {
 fn branches(model: &Model) -> Vec<Item> {
     let others = model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open);
     let both = |(id, name): (u32, &String)| {
-        let name = &translate(name);
+        let name = &show_name(name);
         [
             Item::new(
-                "Runs",
+                phrase!("message.group_runs").text(),
                 phrase!("palette.branch", name = name).to_string(),
                 "",
                 Action::Branch(BranchAction::Open(id)),
             ),
             Item::new(
-                "Runs",
+                phrase!("message.group_runs").text(),
                 phrase!("palette.branch.compare", name = name).to_string(),
                 "",
                 Action::Compare(CompareAction::Branch(id)),
