@@ -6,6 +6,7 @@ use crate::facts::{self, ChangeState, Majority, Reply};
 use crate::raft::message::Message;
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
+use crate::script::presets::Preset;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::settings::{Setting, Share};
@@ -13,6 +14,9 @@ use crate::sim::statement::{Party, Statement};
 use crate::why::defeats;
 use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{self, Sentence, join_sentences};
+
+/// The longest list of settings that fits into a sentence on the card.
+const MAX_SETTINGS_CHARS: usize = 100;
 
 /// Describes an event. `before` are the events before it, and `is_latest` says whether `cluster` is the state right
 /// after the event, and not a later one.
@@ -47,7 +51,7 @@ fn describe_switching_off(cluster: &Cluster, event: &Event) -> Option<Phrase> {
         .then(|| phrase!("crashed.removed", s = id))
 }
 
-/// Describes a change of one setting of *Network and size* without the script's syntax.
+/// Describes a change of one setting of *Network and size* without the script's syntax, and sums up a long list of settings.
 fn describe_setting(event: &Event) -> Option<Phrase> {
     let Trigger::Act(statement) = &event.trigger else { return None };
     let Statement::Set(settings) = &**statement else { return None };
@@ -56,7 +60,18 @@ fn describe_setting(event: &Event) -> Option<Phrase> {
         [Setting::Loss(share)] => phrase!("act.set.loss", percent = percent(share)?),
         [Setting::Duplicate(share)] => phrase!("act.set.duplicates", percent = percent(share)?),
         [Setting::Latency(_, longest)] => phrase!("act.set.latency", time = words::span(longest)),
-        _ => return None,
+        [] | [_] => return None,
+        _ => return summarize_settings(settings),
+    })
+}
+
+/// Names a preset, or counts settings that are too many to list. Returns `None` if they fit.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn summarize_settings(settings: &[Setting]) -> Option<Phrase> {
+    let length: usize = settings.iter().map(|setting| setting.to_string().len() + ", ".len()).sum();
+    (length > MAX_SETTINGS_CHARS).then(|| match Preset::with_settings(settings) {
+        Some(preset) => phrase!("act.set.preset", name = preset.name()),
+        None => phrase!("act.set.many", n = settings.len()),
     })
 }
 
