@@ -189,7 +189,7 @@ pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
     match effect {
         Effect::FillLine => {
             with_element(COMMAND_LINE_ID, |line| {
-                line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.run.console.input);
+                line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.field.input);
                 Ok(())
             });
         }
@@ -208,7 +208,7 @@ pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
             save_words(&model.screen);
         }
         Effect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
-        Effect::SaveInputHistory => save_setting(INPUT_HISTORY_KEY, &model.run.console.history.join("\n")),
+        Effect::SaveInputHistory => save_setting(INPUT_HISTORY_KEY, &model.input_history.lines.join("\n")),
         Effect::Download { name, text } => files::download_text(&name, &text),
         Effect::SavePicture(view, format) => files::save_picture(model, view, format, send),
         Effect::SaveRun

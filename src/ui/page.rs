@@ -333,8 +333,7 @@ impl Component for App {
                     Ok(notes_sender) => self.notes_sender = Some(notes_sender),
                     Err(why) => self.send.emit(Msg::Reply(Ticket::Page, Reply::Failed(why))),
                 },
-                Effect::LeaveLine if self.model.run.console.input.is_empty() && browser::has_typed_text() => {
-                }
+                Effect::LeaveLine if self.model.field.input.is_empty() && browser::has_typed_text() => {}
                 Effect::LeaveLine => self.focus.leave_text_input(),
                 effect => browser::run(effect, &self.model, &self.send),
             }

@@ -24,6 +24,8 @@ use raftarium_page::model::reply::{Reply, Ticket};
 use raftarium_page::model::{Model, StartupInput};
 use raftarium_page::shell::update::apply as update;
 use raftarium_page::time::notes;
+use raftarium_page::tools::console::command::{self, Entrance};
+use raftarium_sim::recording::Author;
 
 /// The file with the cases of *Be a server*.
 pub const CASES: &str = include_str!("../../public/cases.txt");
@@ -36,6 +38,11 @@ pub fn in_new_tab(input: StartupInput) -> Model {
 
 pub fn at_address(fragment: &str) -> Model {
     in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
+}
+
+/// Runs a line exactly as it is written, past the page's messages. Returns whether it has succeeded.
+pub fn run_command_line(model: &mut Model, text: &str) -> bool {
+    command::run_line(model, text, text, Entrance::exact(Author::Typed)).is_ok()
 }
 
 /// Returns the course's files as the page loads them.

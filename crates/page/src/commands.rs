@@ -1,4 +1,4 @@
-//! The one path of a command, whether it was typed, pasted, pressed or sent by an article.
+//! The one path of a command, whether it was typed, pasted, pressed or sent by an article: [`execute`].
 //!
 //! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call [`release_due`].
 
@@ -8,16 +8,17 @@ pub mod queue;
 pub mod statements;
 pub mod waiting;
 
-use crate::commands::statements::{apply_and_echo, apply_statement};
+use crate::commands::newcomers::Newcomers;
 use crate::model::Model;
 use crate::model::branches::StepScope;
-use crate::model::console::line::LineContent;
+use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::model::lesson::requests::names_client;
 use crate::model::queue::{Waiting, WaitingId};
 use crate::model::run::Run;
 use crate::model::stage::Stage;
-use crate::raft::{ServerId, Time};
-use crate::recording::Moment;
+use crate::raft::{Micros, ServerId, Time};
+use crate::recording::{Author, CommandLine, Moment};
 use crate::run::{apply, autosave, branches};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
@@ -28,33 +29,86 @@ use crate::words::language::phrase;
 /// The number of commands at the end of the queue that get a frame each during a jump in time.
 const UNBATCHED_COMMANDS: usize = 100;
 
-/// How a statement is run.
+/// How a line is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Manner {
-    /// The page chooses the client and the leader, lets the statement wait for its turn, and switches a removed server
+    /// The page chooses the client and the leader, lets a statement wait for its turn, and switches a removed server
     /// off. Where [`can_manage`] is false, this is the same as `Exact`.
     Managed,
     /// At once, and as it is written.
     Exact,
-    /// Like `Exact`, for a statement of a line that the transcript already shows.
-    Scripted,
 }
 
-/// Runs a statement, or queues it.
-pub fn submit(model: &mut Model, statement: Statement, manner: Manner) {
-    submit_typed(model, statement, manner, None);
+/// The statements of one line, on their way into the run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EnteredLine {
+    pub statements: Vec<Statement>,
+    pub author: Author,
+    /// The text as it was entered; `None` if there was none.
+    pub text: Option<String>,
+    /// Whether the line has a request that must keep its client, as `c2: GET x` has.
+    pub names_client: bool,
 }
 
-/// Like [`submit`]. `typed` is the text that the statement was typed as, or `None` for a press.
-pub fn submit_typed(model: &mut Model, statement: Statement, manner: Manner, typed: Option<String>) {
-    match manner {
-        Manner::Managed if can_manage(model) => send_or_queue(model, statement, typed),
-        Manner::Managed | Manner::Exact => {
-            let cluster = &model.run.player.checked().cluster;
-            order::record_request(&mut model.run.stage, cluster, &statement, Manner::Exact);
-            apply_and_echo(model, statement, typed);
-        }
-        Manner::Scripted => apply_statement(model, statement),
+/// What became of a line that wasn't refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Ran,
+    Queued,
+    /// It is on its way to real servers.
+    Sent,
+}
+
+impl EnteredLine {
+    /// Creates the line of a statement that nobody has spelt.
+    pub fn of(statement: Statement, author: Author) -> EnteredLine {
+        EnteredLine { statements: vec![statement], author, text: None, names_client: false }
+    }
+
+    /// Creates the line of the statements that `text` stands for.
+    pub fn of_text(statements: Vec<Statement>, author: Author, text: &str) -> EnteredLine {
+        // Requests that run together keep their order only if they keep their client.
+        let keeps_client = |it: &Statement| {
+            names_client(text, it) || statements.len() > 1 && matches!(it, Statement::Ask { .. })
+        };
+        let names_client = statements.iter().any(keeps_client);
+        // The line of a button is only shown where its statement wouldn't say the same.
+        let is_shown = author != Author::Pressed || names_client || statements.len() > 1;
+        EnteredLine { statements, author, text: is_shown.then(|| text.into()), names_client }
+    }
+}
+
+/// Returns whether each of a line's statements takes its own turn. A line such as `kill S1 S2` never waits, so it is run as
+/// a whole, and gets one answer.
+pub fn takes_turns(statements: &[Statement]) -> bool {
+    statements.len() == 1 || statements.iter().any(queue::is_change)
+}
+
+/// Runs a line, queues it, or sends it to real servers. Nothing else adds a command's statements to the run.
+///
+/// # Errors
+///
+/// Why a statement was refused. *Commands* then lists the refusal.
+pub fn execute(model: &mut Model, line: EnteredLine, manner: Manner) -> Result<Outcome, String> {
+    let manner = if can_manage(model) { manner } else { Manner::Exact };
+    if manner == Manner::Exact || line.names_client || !takes_turns(&line.statements) {
+        return run_now(model, line, manner, Micros(0));
+    }
+    let text = line.text.filter(|_| line.statements.len() == 1);
+    let mut result = Ok(Outcome::Ran);
+    for statement in line.statements {
+        let line = EnteredLine { text: text.clone(), ..EnteredLine::of(statement, line.author) };
+        result = result.and(run_in_turn(model, line));
+    }
+    result
+}
+
+/// Runs the statements of a button or a gesture, each as a line of its own.
+pub fn press(model: &mut Model, statements: impl IntoIterator<Item = Statement>) {
+    for statement in statements {
+        let text = statement.to_string();
+        // The caption and *Commands* have shown a refusal.
+        _ = execute(model, EnteredLine::of_text(vec![statement], Author::Pressed, &text), Manner::Managed);
     }
 }
 
@@ -64,22 +118,85 @@ pub fn can_manage(model: &Model) -> bool {
     model.lesson.link.is_none() && !model.run.player.checked().cluster.is_replay()
 }
 
-fn send_or_queue(model: &mut Model, statement: Statement, typed: Option<String>) {
+/// Runs a line of one statement if it is due, and otherwise queues it.
+fn run_in_turn(model: &mut Model, line: EnteredLine) -> Result<Outcome, String> {
+    let statement = line.statements[0].clone();
     model.run.finish_seek();
     // A new branch begins without waiting commands.
     let has_company = !apply::begins_branch(model);
     if queue::is_due(&model.run.stage, &model.run.player.checked().cluster, &statement, has_company) {
-        send(model, statement.clone(), typed);
+        let outcome = run_now(model, line, Manner::Managed, Micros(0))?;
         // The cluster hasn't settled as long as that lets another command go.
         while matches!(statement, Statement::Settle(_)) && release_due(model) {
-            send(model, statement.clone(), None);
+            run_now(model, EnteredLine::of(statement.clone(), Author::Page), Manner::Managed, Micros(0))?;
         }
-        return;
+        return Ok(outcome);
     }
     // `expect reply` must not take an earlier request's reply for that of a waiting one.
     let asker = model.run.last_statement.asker.filter(|_| queue::is_change(&statement));
     model.run.last_statement = LastStatement { asker, ..LastStatement::since(&model.run.player) };
-    statements::enqueue(model, &statement, typed);
+    let waiting = CommandLine { text: line.text.clone(), ..CommandLine::by(line.author) };
+    statements::enqueue(model, &statement, waiting)
+        .inspect_err(|why| list_unrecorded(model, line, CommandReply::Refused(why.clone())))
+}
+
+/// Runs all statements of a line, which has waited so long. The recording gets the line, or else the console does.
+fn run_now(model: &mut Model, line: EnteredLine, manner: Manner, waited: Micros) -> Result<Outcome, String> {
+    let mut recorded = CommandLine { author: line.author, text: line.text.clone(), waited, continues: false };
+    let mut outcome = Outcome::Ran;
+    let mut refusal = None;
+    for statement in line.statements.iter().cloned() {
+        match run_statement(model, statement, recorded.clone(), manner, line.names_client) {
+            Ok(Outcome::Ran) => recorded = CommandLine { continues: true, ..CommandLine::by(line.author) },
+            Ok(other) => outcome = other,
+            Err(why) => _ = refusal.get_or_insert(why),
+        }
+    }
+    match refusal.clone() {
+        Some(why) if recorded.continues => list_unrecorded(model, line, CommandReply::PartlyRefused(why)),
+        Some(why) => list_unrecorded(model, line, CommandReply::Refused(why)),
+        None if outcome == Outcome::Sent => list_unrecorded(model, line, CommandReply::Sent(None)),
+        None => {}
+    }
+    refusal.map_or(Ok(outcome), Err)
+}
+
+fn list_unrecorded(model: &mut Model, line: EnteredLine, reply: CommandReply) {
+    let EnteredLine { statements, author, text, .. } = line;
+    let statement = <[Statement; 1]>::try_from(statements).ok().map(|[only]| only);
+    model.run.list_command(Unrecorded { author, text, statement, is_for_page: false, reply });
+}
+
+/// Runs one statement at once. In a managed run, a server that it brings into a split joins one side.
+fn run_statement(
+    model: &mut Model,
+    mut statement: Statement,
+    line: CommandLine,
+    manner: Manner,
+    names_client: bool,
+) -> Result<Outcome, String> {
+    let cluster = &model.run.player.checked().cluster;
+    let is_managed = manner == Manner::Managed;
+    let chooses_client = is_managed && !names_client;
+    if chooses_client {
+        address_request(&mut statement, &model.run.stage, cluster);
+    }
+    if line.author != Author::Script {
+        order::record_request(&mut model.run.stage, cluster, &statement, !chooses_client);
+    }
+    let mut leaving = None;
+    if is_managed && let Statement::Remove { server, .. } = &mut statement {
+        *server = cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
+        leaving = Some(*server);
+    }
+    let newcomers =
+        (is_managed && cluster.network.any_cut()).then(|| Newcomers::of(cluster, &statement)).flatten();
+    model.run.last_statement =
+        LastStatement { asker: model.run.last_statement.asker, ..LastStatement::since(&model.run.player) };
+    let outcome = statements::apply(model, statement, line)?;
+    newcomers.into_iter().for_each(|newcomers| newcomers.place(model));
+    model.run.stage.queue.leaving.extend(leaving);
+    Ok(outcome)
 }
 
 /// Runs a waiting command before its turn, at the end of its branch.
@@ -112,17 +229,19 @@ pub fn cancel(model: &mut Model, id: WaitingId) {
 
 /// Runs a waiting command.
 fn release(model: &mut Model, id: WaitingId) {
-    if let Some(Waiting { statement, line, .. }) = model.run.stage.queue.remove(id, true) {
-        continue_branch(model, statement, line.text);
+    if let Some(Waiting { statement, line, entered_at, .. }) = model.run.stage.queue.remove(id, true) {
+        let line = EnteredLine { text: line.text, ..EnteredLine::of(statement, line.author) };
+        continue_branch(model, line, model.run.player.now().max(entered_at) - entered_at);
         report_finished_paste(model);
     }
 }
 
-/// Runs a statement that the queue had. It belongs to the undo step and the branch in which it joined the queue.
-fn continue_branch(model: &mut Model, statement: Statement, typed: Option<String>) {
+/// Runs a line that the queue had. It belongs to the undo step and the branch in which it joined the queue.
+fn continue_branch(model: &mut Model, line: EnteredLine, waited: Micros) {
     model.run.sync();
     let scope = std::mem::replace(&mut model.run.step_scope, StepScope::Releasing);
-    send(model, statement, typed);
+    // Nobody awaits the result, and *Commands* lists a refusal.
+    _ = run_now(model, line, Manner::Managed, waited);
     model.run.step_scope = scope;
 }
 
@@ -130,22 +249,6 @@ fn continue_branch(model: &mut Model, statement: Statement, typed: Option<String
 fn report_finished_paste(model: &mut Model) {
     if let Some(ran) = model.run.stage.queue.take_finished_paste().filter(|ran| *ran > 1) {
         model.run.print(LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
-    }
-}
-
-/// Runs a managed statement whose turn has come.
-fn send(model: &mut Model, mut statement: Statement, typed: Option<String>) {
-    let cluster = &model.run.player.checked().cluster;
-    address_request(&mut statement, &model.run.stage, cluster);
-    order::record_request(&mut model.run.stage, cluster, &statement, Manner::Managed);
-    let mut leaving = None;
-    if let Statement::Remove { server, .. } = &mut statement {
-        *server = cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
-        leaving = Some(*server);
-    }
-    apply_and_echo(model, statement, typed);
-    if model.run.last_statement.refused.is_none() {
-        model.run.stage.queue.leaving.extend(leaving);
     }
 }
 
@@ -170,7 +273,9 @@ pub fn release_due(model: &mut Model) -> bool {
     while let Some(due) = queue::find_due(&mut model.run.stage, &model.run.player.checked().cluster) {
         match due {
             queue::Due::Command(id) => release(model, id),
-            queue::Due::SwitchOff(server) => continue_branch(model, Statement::Kill(server), None),
+            queue::Due::SwitchOff(server) => {
+                continue_branch(model, EnteredLine::of(Statement::Kill(server), Author::Page), Micros(0))
+            }
         }
         has_run = true;
     }

@@ -60,6 +60,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::model::article::Article;
+use crate::model::console::{ConsoleState, InputHistory};
 use crate::model::decide::Round;
 use crate::model::lecture::Lecture;
 use crate::model::lesson::LessonState;
@@ -83,6 +84,9 @@ use crate::recording::link::locks::Locks;
 #[derive(Clone)]
 pub struct Model {
     pub run: Run,
+    /// The command field.
+    pub field: Rc<ConsoleState>,
+    pub input_history: InputHistory,
     /// The search for a run that breaks a rule.
     pub search: Rc<SearchState>,
     pub palette: Rc<Palette>,

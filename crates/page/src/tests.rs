@@ -26,6 +26,7 @@ mod languages;
 mod layout;
 mod lecture_link;
 pub(crate) mod lesson;
+mod lines;
 mod live;
 mod members;
 pub(crate) mod newcomers;
@@ -60,7 +61,8 @@ use crate::base::selection::Selection;
 use crate::model::action::{
     Action, Command, PageAction, RingAction, SeekAction, SelectableKind, TimeAction, ToolAction, UserAction,
 };
-use crate::model::console::line::LineContent;
+use crate::model::console::issued::Source;
+use crate::model::console::line::{CommandReply, LineContent};
 use crate::model::explain::ExplainAction;
 use crate::model::input::Input;
 use crate::model::layout::{Section, Tool};
@@ -68,14 +70,14 @@ use crate::model::lesson::LessonAction;
 use crate::model::msg::{Effect, Msg};
 use crate::model::screen::{Dialog, Theme};
 use crate::model::time::playback;
+use crate::model::transcript::ItemKey;
 use crate::model::{Model, StartupInput};
-use crate::page_fixture;
+use crate::page_fixture::{self, run_command_line};
 use crate::raft::{ServerId, Time};
 use crate::run::saved_run;
 use crate::run::set_button::NextSetCommand;
 use crate::shell::update::apply as update;
 use crate::sim::statement::{ClientId, Statement};
-use crate::tools::console::command;
 
 /// Plays at 60 frames per second until `holds` is true, for at most ten seconds. Returns the real
 /// microseconds played.
@@ -126,16 +128,44 @@ fn with_a_leader() -> (Model, ServerId) {
     (model, leader)
 }
 
+/// Returns the commands and other lines of the open branch, and what the console has replied to each.
 fn console_lines(model: &Model) -> Vec<String> {
-    let words = model.run.console.lines.iter().map(|line| match &line.words {
-        LineContent::Typed { text, .. }
-        | LineContent::Clicked(text)
-        | LineContent::Refused(text)
-        | LineContent::Error(text) => text.clone(),
-        LineContent::Answer { said, .. } => said.answer.clone(),
-        LineContent::Asked(text) | LineContent::Help(text) | LineContent::Remark(text) => text.clone(),
-    });
-    words.collect()
+    let mut lines = Vec::new();
+    for listed in Vec::from_iter(model.run.listing().list()).iter().rev() {
+        lines.extend(listed.text().or(listed.statement().map(Statement::to_string)));
+        lines.extend(find_reply(&listed.source).map(|(text, _)| text.clone()));
+    }
+    lines
+}
+
+/// Returns what the console has said in a line, and whether that is an error; `None` if it has said nothing.
+fn find_reply<'a>(source: &Source<'a>) -> Option<(&'a String, bool)> {
+    match source {
+        Source::Recorded(_) => None,
+        Source::Output(LineContent::Refused(text) | LineContent::Error(text)) => Some((text, true)),
+        Source::Output(LineContent::Help(text) | LineContent::Remark(text)) => Some((text, false)),
+        Source::Unrecorded(command) => match &command.reply {
+            CommandReply::None | CommandReply::Done | CommandReply::Sent(_) => None,
+            CommandReply::Remark(text) | CommandReply::Table(_, text) => Some((text, false)),
+            CommandReply::Refused(why) | CommandReply::PartlyRefused(why) | CommandReply::Mistake(_, why) => {
+                Some((why, true))
+            }
+        },
+    }
+}
+
+/// Returns the errors and refusals among the console's entries from this id on.
+fn list_errors(model: &Model, first: usize) -> Vec<&String> {
+    let new = model.run.listing().list().filter(|it| matches!(it.key, ItemKey::Printed(id) if id >= first));
+    new.filter_map(|it| find_reply(&it.source))
+        .filter(|(_, is_error)| *is_error)
+        .map(|(text, _)| text)
+        .collect()
+}
+
+/// Returns whether each line of the open branch is struck out.
+fn list_undone(model: &Model) -> Vec<bool> {
+    Vec::from_iter(model.run.listing().list()).iter().rev().map(|line| line.is_undone).collect()
 }
 
 #[test]
@@ -255,7 +285,7 @@ fn seeks_to_just_before_a_violation() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     for line in ["break majority-elects one-vote-a-term", "timeout S3", "timeout S2", "run 50ms"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     assert!(!model.run.frame.violations.is_empty() && model.run.caption.told.broken);
     update(&mut model, SeekAction::BeforeViolation);
@@ -389,8 +419,8 @@ fn time_waits_while_a_message_is_dragged() {
 
 #[test]
 fn refusal_is_shown_in_the_caption() {
-    let (mut model, _) = with_a_leader();
-    update(&mut model, Command::Do(UserAction::Promote));
+    let (mut model, leader) = with_a_leader();
+    update(&mut model, Command::Say(Statement::Start(leader)));
     assert!(model.run.caption.told.text.starts_with("Refused: "), "{:?}", model.run.caption.told);
 }
 
@@ -398,11 +428,11 @@ fn refusal_is_shown_in_the_caption() {
 fn set_button_is_answered_and_increments_its_value() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Command::Do(UserAction::SetX));
-    assert_eq!(console_lines(&model), ["SET x 1", "…"]);
+    assert_eq!(stage::replies(&model), ["SET x 1 → No answer yet."]);
     update(&mut model, TimeAction::PlayOrPause);
     update(&mut model, TimeAction::Speed(playback::SPEEDS.len() - 1));
-    play_until(&mut model, |model| console_lines(model)[1] != "…");
-    assert_eq!(console_lines(&model), ["SET x 1", "OK"]);
+    play_until(&mut model, |model| stage::replies(model) == ["SET x 1 → OK. Saved. [GET x]"]);
+    assert_eq!(stage::replies(&model), ["SET x 1 → OK. Saved. [GET x]"]);
     let next = |model: &Model| NextSetCommand::of(model).statement().to_string();
     assert_eq!(next(&model), "SET x 2");
     update(&mut model, Command::Try("c2: SET x 40".into()));
@@ -447,10 +477,7 @@ fn the_past_can_be_changed_and_what_came_later_is_undone() {
     update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
     update(&mut model, Command::Do(UserAction::Isolate));
-    assert_eq!(
-        model.run.console.lines.iter().map(|line| line.undone).collect::<Vec<_>>(),
-        [true, false, false]
-    );
+    assert_eq!(list_undone(&model), [true, false, false]);
     update(&mut model, SeekAction::Latest);
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }

@@ -105,7 +105,7 @@ fn operations(cluster: &Cluster, client: &Client) -> Html {
     let calls =
         client.open.iter().chain(client.closed.iter().rev().map(Arc::as_ref).take(MAX_LISTED_OPERATIONS));
     let operation = |call: &Call| {
-        let (answer, more) = answer::describe_call(call, None);
+        let (answer, more) = answer::describe_call(call);
         let found = RealOutcome::of(cluster, client.id, call);
         let alarm = found.as_ref().is_some_and(|outcome| outcome.is_alarm);
         let again = if call.attempts > 1 {

@@ -10,13 +10,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::store::shown;
-use crate::ui::base::clock;
 use crate::ui::draw::auto_scroll::{scroll_into_view, use_auto_scroll};
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, FieldAction};
-use crate::ui::state::model::console::ConsoleState;
-use crate::ui::state::model::console::line::{ErrorSpan, Line, LineContent};
+use crate::ui::state::model::console::line::{ErrorSpan, LineContent};
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::transcript::{Item, ItemKey};
@@ -48,10 +46,10 @@ pub(crate) fn draw_cell(model: &Model, send: &Callback<Msg>) -> Html {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let transcript = &model.run.transcript;
-    let talk = &model.run.console;
-    let draw_news = |line: &usize| {
-        let command = shown::cut(&transcript.find_answer(*line)?.command, MAX_NEWS_LETTERS);
-        let id = item::element_id(ItemKey::Line(*line));
+    let talk = &model.field;
+    let draw_news = |key: &ItemKey| {
+        let command = shown::cut(&transcript.find_answer(*key)?.command, MAX_NEWS_LETTERS);
+        let id = item::element_id(*key);
         Some(
             html! { <button class="offer" onclick={move |_| scroll_into_view(&id)}>{ "↑ " }{ command }</button> },
         )
@@ -71,7 +69,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 #[derive(Properties)]
 struct ItemsProps {
     items: Rc<Vec<Rc<Item>>>,
-    news: Vec<usize>,
+    news: Vec<ItemKey>,
     /// A number that changes whenever the visitor enters a line.
     entered: usize,
     has_examples: bool,
@@ -102,7 +100,7 @@ fn Items(ItemsProps { items, news, entered, has_examples, send }: &ItemsProps) -
             is_last: nth + 1 == items.len(),
             is_newest_answer: Some(nth) == newest,
             is_tab_stop: Some(nth) == tab_stop,
-            is_news: matches!(item.key, ItemKey::Line(line) if news.contains(&line)),
+            is_news: news.contains(&item.key),
         };
         html! { <ItemView key={item::element_id(item.key)} item={item.clone()} {place} send={send.clone()} /> }
     };
@@ -123,7 +121,7 @@ pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
         <details class="console-options">
             <summary>{ phrase!("console.options").text() }</summary>
             <div>
-                { toolbar(&model.run.console, send) }
+                { toolbar(model, send) }
                 if network::is_offered(model) {
                     <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
                 }
@@ -134,7 +132,7 @@ pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// Renders the console's toolbar.
-pub(crate) fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
+fn toolbar(model: &Model, send: &Callback<Msg>) -> Html {
     let tool = |word: &'static str, title: &'static str, edit: Action, disabled: bool| {
         let press = send.reform(move |_: MouseEvent| edit.clone().into());
         html! { <button {title} {disabled} onclick={press}>{ word }</button> }
@@ -142,38 +140,26 @@ pub(crate) fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
     html! {
         <div class="tools" role="group" aria-label={phrase!("rail.commands").text()}>
             { tool(phrase!("help.title").text(), phrase!("console.help").text(), Command::Hear("help".into()).into(), false) }
-            { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search.into(), talk.history.is_empty()) }
-            { tool(if talk.copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), talk.lines.is_empty()) }
-            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), talk.lines.is_empty()) }
+            { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search.into(), model.input_history.lines.is_empty()) }
+            { tool(if model.run.transcript.is_copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), model.run.transcript.items.is_empty()) }
+            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), model.run.transcript.items.is_empty()) }
         </div>
     }
 }
 
-/// Draws one of the console's lines as it is.
-pub(crate) fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
-    let undone = line.undone.then_some("undone");
-    let later = line.later.then_some("later");
-    match &line.words {
-        LineContent::Typed { text, fault } => html! {
-            <p key={number} class={classes!("typed", undone)} data-later={later} data-said={line.event.0.to_string()}>{ typed_line(text, *fault) }</p>
-        },
-        LineContent::Asked(text) => html! { <p key={number} class="typed" lang="en">{ text }</p> },
-        LineContent::Clicked(text) => html! {
-            <p key={number} class={classes!("clicked", undone)} data-later={later} data-said={line.event.0.to_string()}>
-                { phrase!("reply.at", time = clock::milliseconds(line.at)).to_string() }{ " " }<b>{ shown::line(text) }</b>
-            </p>
-        },
-        LineContent::Answer { said, .. } => html! {
-            <p key={number} class={classes!("answer", undone)} data-later={later}><b aria-hidden={(said.answer == "…").then_some("true")}>{ &said.answer }</b><span>{ &said.more }</span></p>
-        },
+/// Draws an item's line that is no command.
+pub(crate) fn transcript_line(item: &Item, line: &LineContent, is_last: bool) -> Html {
+    let undone = item.is_undone.then_some("undone");
+    let later = item.is_later.then_some("later");
+    match line {
         LineContent::Refused(text) | LineContent::Error(text) => html! {
-            <p key={number} class={classes!("error", undone)} data-later={later}>{ sentence(text) }</p>
+            <p class={classes!("error", undone)} data-later={later}>{ sentence(text) }</p>
         },
         LineContent::Help(text) => {
-            html! { <div key={number} class="help" aria-live="off" data-beginning={is_last.then_some("")}>{ for text.lines().enumerate().map(help_line) }</div> }
+            html! { <div class="help" aria-live="off" data-beginning={is_last.then_some("")}>{ for text.lines().enumerate().map(help_line) }</div> }
         }
         LineContent::Remark(text) => {
-            html! { <p key={number} class={classes!("remark", undone)} data-later={later}>{ sentence(text) }</p> }
+            html! { <p class={classes!("remark", undone)} data-later={later}>{ sentence(text) }</p> }
         }
     }
 }

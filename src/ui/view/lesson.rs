@@ -38,7 +38,6 @@ use crate::ui::state::activities::lesson::{loading, show, steps};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, ToolAction};
-use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
@@ -64,14 +63,12 @@ pub struct Props {
     /// What an assignment has locked.
     pub locks: Locks,
     /// The console's input and output.
-    pub talk: Rc<ConsoleState>,
     pub send: Callback<Msg>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.learning, &other.learning)
-            && Rc::ptr_eq(&self.talk, &other.talk)
             && self.drafts == other.drafts
             && (self.showing, self.locks) == (other.showing, other.locks)
     }
@@ -84,7 +81,6 @@ pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -
         drafts: model.drafts.clone(),
         showing: show::is_under_way(model),
         locks: model.locks,
-        talk: model.run.console.clone(),
         send: send.clone(),
     };
     html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={model.screen.present} /> }

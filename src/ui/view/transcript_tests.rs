@@ -24,6 +24,7 @@ use std::path::Path;
 
 use crate::listing::list_folder;
 use crate::page_fixture;
+use crate::page_fixture::run_command_line;
 use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action as Button};
 use crate::ui::base::direction::Direction;
@@ -37,7 +38,6 @@ use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::{action_list, saved_run};
 use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::time::inside;
-use crate::ui::state::tools::console::command::run_command_line;
 
 /// The real microseconds of one frame.
 const FRAME: f64 = 100_000.0;
@@ -137,7 +137,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
             return Some(views::close_up(model));
         }
         ("roles", _) => return Some(views::roles_in_paper_words(model)),
-        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.run.console.latest_error()),
+        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.run.output.entries().last()),
     }
     transcript::sync(model, false);
     None

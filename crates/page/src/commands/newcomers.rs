@@ -3,14 +3,11 @@
 //! In the simulator all links of a new server work, so it would join the sides. Scripts rely on that. The page therefore
 //! records further statements, right after the one that brings the server.
 
-use std::rc::Rc;
-
 use crate::commands::statements::are_allowed;
 use crate::facts::Connection;
 use crate::model::Model;
-use crate::model::console::line::LineContent;
-use crate::model::last_statement::last_event_id;
 use crate::raft::ServerId;
+use crate::recording::{Author, CommandLine};
 use crate::run::{branches, rewiring};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
@@ -63,12 +60,11 @@ impl Newcomers {
             return;
         }
         for statement in statements {
-            let line = LineContent::Clicked(statement.to_string());
-            if model.run.player.act(statement).is_ok() {
-                let console = Rc::make_mut(&mut model.run.console);
-                console.append(model.run.now, line);
-                console.link_to_event(last_event_id(&model.run.player));
-            }
+            // The links only change between servers that exist, so the cluster refuses none.
+            _ = model
+                .run
+                .player
+                .act_as(statement, CommandLine { continues: true, ..CommandLine::by(Author::Page) });
         }
         branches::record_playhead(model);
         model.run.sync();

@@ -4,7 +4,6 @@
 //! on its way. Once it has arrived, the log keeps two writes in order. But a read is served beside the log, so a read and
 //! a write can pass each other until the earlier one has taken effect.
 
-use crate::commands::Manner;
 use crate::facts;
 use crate::model::stage::Stage;
 use crate::raft::{Index, Micros, ServerId, Time};
@@ -20,16 +19,21 @@ pub fn own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
 }
 
 /// Records whether a request that is about to run names its client, which the cluster doesn't know.
-pub(super) fn record_request(stage: &mut Stage, cluster: &Cluster, statement: &Statement, manner: Manner) {
+pub(super) fn record_request(
+    stage: &mut Stage,
+    cluster: &Cluster,
+    statement: &Statement,
+    names_client: bool,
+) {
     let Statement::Ask { client, .. } = statement else { return };
     let key = (*client, cluster.clients.get(client).map_or(0, last_sequence) + 1);
     // An undone request may have had the same number.
     stage.named_requests.remove(&key);
-    stage.named_requests.extend((manner != Manner::Managed).then_some((key, cluster.now)));
+    stage.named_requests.extend(names_client.then_some((key, cluster.now)));
 }
 
 /// Returns the sequence number of the last request that a client was given.
-fn last_sequence(client: &Client) -> u64 {
+pub fn last_sequence(client: &Client) -> u64 {
     client.latest().map_or(0, |call| call.sequence) + client.waiting.len() as u64
 }
 

@@ -1,32 +1,27 @@
 //! The list of a demo's lines: what it shows, and what its buttons do.
 
+mod insertion;
+
 use crate::base::clock;
 use crate::model::Model;
 use crate::model::action::Action;
 use crate::model::branches::BranchAction;
 use crate::model::demo::{Backdrop, DemoAction, Draft, Mark, hash_last_line};
 use crate::model::event_list::EventListAction;
-use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::runs::show_name;
-use crate::model::stage::Mistake;
 use crate::model::stops::Control;
 use crate::raft::{Micros, ServerId, Time};
 use crate::run::autosave;
 use crate::run::branches;
 use crate::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
 use crate::run::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner};
-use crate::script::{self, paste};
 use crate::sim::statement::Statement;
-use crate::story;
 use crate::time::notes;
 use crate::tools::console::{command, mistakes};
 use crate::words::join_sentences;
 use crate::words::language::phrase;
-
-/// The longest time that one `run` may insert, in seconds.
-const MAX_INSERTED_SECONDS: u64 = 10;
 
 /// A line as the list shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -315,50 +310,22 @@ fn write_line(before: &Take, draft: &Draft, text: &str, latest: Time) -> Result<
     if draft.replaces && !later.is_empty() {
         later.remove(0);
     }
-    let first = Line { at, events_before, statement: Statement::Note(text.into()) };
+    // What follows the new line can't be a part of the line before it.
+    later.iter_mut().take(1).for_each(|next| next.entered.continues = false);
+    let first = Line::new(at, events_before, Statement::Note(text.into()));
     if draft.is_caption {
         return Ok(([earlier, &[first], &later].concat(), Micros(0)));
     }
     let setup = &before.player.recording().setup;
     let mut take = Take::of_lines(setup, earlier).ok_or_else(describe_limits)?;
-    let added = play_typed(&mut take, first, text)?;
+    take.advance_to(&first).ok_or_else(describe_limits)?;
+    let (acts, span) = insertion::run(&take.player, text)?;
+    for act in &acts {
+        take.play_recorded(act).ok_or_else(describe_limits)?;
+    }
+    // The later lines give way to the time that the text lets pass, and to a command that has had to wait.
+    let next_at = later.first().map_or(latest.max(at), |next| next.at);
+    let added = take.player.now().max(next_at + span) - next_at;
     later.iter_mut().for_each(|line| line.postpone(added));
     Ok(([take.lines, later].concat(), added))
-}
-
-/// Plays a typed text from the place of `line` on, and returns the time that the text lets pass.
-fn play_typed(take: &mut Take, mut line: Line, text: &str) -> Result<Micros, String> {
-    let start = line.at;
-    let pasted = paste::read(command::without_slash(text)).map_err(|it| describe(Mistake::from(it)))?;
-    for text in pasted.lines.iter().map(|line| &line.text) {
-        let parsed = command::parse(take.cluster(), text)
-            .map_err(|error| describe(mistakes::of_syntax_without_help(take.cluster(), text, &error)))?;
-        for typed in parsed {
-            match typed {
-                script::Line::Act(statement) => play_action(take, Line { statement, ..line.clone() }, text)?,
-                script::Line::Run(span) if span <= Micros::millis(1_000 * MAX_INSERTED_SECONDS) => {
-                    line.postpone(span)
-                }
-                _ => return Err(phrase!("demo.no_action", seconds = MAX_INSERTED_SECONDS).to_string()),
-            }
-            line.events_before = 0;
-        }
-    }
-    Ok(line.at - start)
-}
-
-fn play_action(take: &mut Take, mut line: Line, text: &str) -> Result<(), String> {
-    if !names_client(text, &line.statement)
-        && let Statement::Ask { client, .. } = &mut line.statement
-    {
-        *client = story::idle_client(take.cluster());
-    }
-    let position = take.lines.len();
-    take.play(line).ok_or_else(describe_limits)?;
-    take.refusals.get(&position).map_or(Ok(()), |why| Err(why.clone()))
-}
-
-fn describe(mistake: Mistake) -> String {
-    let reason = mistake.reason.clone();
-    command::describe_correction(Mistake { reason: reason.clone(), ..mistake }).unwrap_or(reason)
 }

@@ -10,8 +10,8 @@ use std::rc::Rc;
 use crate::activities::lesson::slide;
 use crate::activities::lesson::sync::refuses_any;
 use crate::activities::live;
+use crate::commands;
 use crate::commands::keep_watching;
-use crate::commands::statements::apply_from_ui;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::model::Model;
 use crate::model::activity::Activity;
@@ -26,6 +26,7 @@ use crate::model::segment::is_note;
 use crate::model::time::playback::{Pause, Playback};
 use crate::raft::{ServerId, Time};
 use crate::recording::Player;
+use crate::recording::{Author, CommandLine};
 use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
@@ -106,7 +107,7 @@ pub fn explain(model: &mut Model) {
 pub fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
     model.screen.dialog = None;
     model.screen.close_if_open(Tool::Why);
-    statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
+    commands::press(model, statements);
     model.run.playback.resume();
 }
 
@@ -182,7 +183,8 @@ pub fn tick(run: &mut Run, wall: f64) -> bool {
         && !run.guide.has_only_auto_write
         && let Some(leader) = run.player.checked().cluster.leader()
     {
-        run.guide.has_only_auto_write = run.player.act(story::first_write(leader)).is_ok();
+        run.guide.has_only_auto_write =
+            run.player.act_as(story::first_write(leader), CommandLine::by(Author::Page)).is_ok();
     }
     run.guide.shortens_waits && !Rc::ptr_eq(&run.player.frame(), &run.frame) && shorten_waits(run)
 }
@@ -196,7 +198,9 @@ fn shorten_waits(run: &mut Run) -> bool {
         scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
     // A statement at an earlier playhead position would replace the rest of the run.
     let is_present = run.player.now() > run.latest;
-    story::prompt_retry(cluster).is_some_and(|timeout| is_present && run.player.act(timeout).is_ok())
+    story::prompt_retry(cluster).is_some_and(|timeout| {
+        is_present && run.player.act_as(timeout, CommandLine::by(Author::Page)).is_ok()
+    })
 }
 
 /// Updates what depends on the rest of the model, after each message.

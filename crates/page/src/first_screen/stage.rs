@@ -16,18 +16,18 @@ pub mod transcript;
 
 use std::rc::Rc;
 
-use crate::commands::{self, Manner};
-use crate::commands::{queue, statements};
+use crate::commands::statements;
+use crate::commands::{self, EnteredLine, Manner};
 use crate::facts::{highest_index, seated_servers};
 use crate::first_screen::guide;
 use crate::model::Model;
 use crate::model::action::{Action, Command, SeekAction};
 use crate::model::layout::{Section, Tool};
-use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
 use crate::model::screen::Screen;
-use crate::model::stage::{Help, Mistake, SkipTarget, Stage};
+use crate::model::stage::{Mistake, SkipTarget, Stage};
 use crate::raft::ServerId;
+use crate::recording::Author;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
@@ -36,9 +36,9 @@ use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::Statement;
 use crate::story::{self, Action as Button, Scene};
 use crate::time::notes;
-use crate::tools::console::command::{self, page_commands};
+use crate::tools::console::command::{self, Entrance, Failure};
 use crate::tools::console::editing;
-use crate::tools::console::{mistakes, pasting};
+use crate::tools::console::pasting;
 use crate::tools::screen;
 use crate::words;
 use crate::words::language::phrase;
@@ -107,29 +107,30 @@ fn needs_timers(cluster: &Cluster) -> bool {
 /// Runs a command.
 pub fn run_command(model: &mut Model, command: Command) {
     match command {
-        Command::Say(statement) => statements::apply_from_ui(model, statement),
+        Command::Say(statement) => commands::press(model, [statement]),
         Command::Do(action) => statements::perform(model, action),
         Command::Try(line) => try_line(model, &line),
         Command::Act(button) => press_button(model, button),
         Command::Remedy(statements) => guide::apply_remedy(model, statements),
         Command::Hear(text) => {
-            command::run_command_line(model, &text);
+            // The transcript shows a failure.
+            _ = command::run_line(model, &text, &text, Entrance::exact(Author::Typed));
             screen::go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
         }
         Command::Enter => editing::enter(model),
         Command::Paste(text) => paste(model, text),
-        Command::Submit if model.run.console.input.trim().is_empty() && skip::is_offered(model) => {
+        Command::Submit if model.field.input.trim().is_empty() && skip::is_offered(model) => {
             skip::start(model, SkipTarget::Answers)
         }
         Command::Submit => {
-            if !model.run.console.input.trim().is_empty() {
+            if !model.field.input.trim().is_empty() {
                 hide_transcript(&mut model.screen);
             }
             submit(model);
             // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
             // command does. A mistake stays there to be corrected.
             let covers_ring = model.screen.is_small && model.screen.tool() != Some(Tool::Commands);
-            let releases_field = (model.screen.present || covers_ring) && model.run.console.input.is_empty();
+            let releases_field = (model.screen.present || covers_ring) && model.field.input.is_empty();
             model.effects.extend(releases_field.then_some(Effect::LeaveLine));
         }
         Command::Run(lines) => run_button(model, &lines),
@@ -138,7 +139,7 @@ pub fn run_command(model: &mut Model, command: Command) {
                 run_pressed_line(model, &format!("add {server}"));
             }
         }
-        Command::RunRest => pasting::run_rest(model, run_line),
+        Command::RunRest => pasting::run_rest(model, choose_entrance(model, Author::Typed)),
     }
 }
 
@@ -153,7 +154,8 @@ pub fn press_button(model: &mut Model, action: Button) {
         if let Statement::Ask { operation, .. } = &mut statement {
             operation.at.take_if(|_| !keeps_server);
         }
-        commands::submit(model, statement, Manner::Managed);
+        // The caption and *Commands* show a refusal.
+        _ = commands::execute(model, EnteredLine::of(statement, Author::Pressed), Manner::Managed);
     }
     guide::resume(&mut model.run, &mut model.screen);
 }
@@ -177,22 +179,18 @@ pub fn open_tool(model: &mut Model, tool: Tool) {
 
 /// Runs the commands of a button, one on each line.
 fn run_button(model: &mut Model, lines: &str) {
-    if model.run.stage.mistake.take().is_some() {
-        Rc::make_mut(&mut model.run.console).take_input();
+    let is_correction =
+        |mistake: &mut Mistake| [&mistake.offer, &mistake.alternative].contains(&&Some(lines.into()));
+    if model.run.stage.mistake.take_if(is_correction).is_some() {
+        Rc::make_mut(&mut model.field).take_input();
     }
     screen::close_menu(&mut model.screen, &mut model.run.selection);
     for line in lines.lines() {
-        let parsed = script::parse_line(line);
         // A wall needs the ring's full size, and the next press is usually *Write*.
-        if matches!(parsed, Ok(Some(Line::Act(Statement::Partition(_))))) {
+        if matches!(script::parse_line(line), Ok(Some(Line::Act(Statement::Partition(_))))) {
             model.screen.close_if_open(Tool::Settings);
         }
-        match parsed {
-            Ok(Some(Line::Act(statement))) if model.lesson.link.is_some() => {
-                commands::submit(model, statement, Manner::Exact)
-            }
-            _ => _ = run_pressed_line(model, line),
-        }
+        run_pressed_line(model, line);
     }
 }
 
@@ -222,17 +220,19 @@ pub fn paste(model: &mut Model, text: String) {
     if prints_transcript(&model.screen) {
         return editing::run_text(model, &text);
     }
-    pasting::run(model, &text, run_line);
+    pasting::run(model, &text, choose_entrance(model, Author::Typed));
     model.effects.push(Effect::SaveInputHistory);
 }
 
-/// Runs the line of a button in a tool. It does only what it says, but it doesn't overtake waiting commands.
+/// Runs the line of a button in a tool. It leaves the field and the playback as they are.
 pub fn try_line(model: &mut Model, line: &str) {
-    if model.run.stage.queue.is_empty() {
-        command::run_command_line(model, line);
-    } else {
-        run_pressed_line(model, line);
-    }
+    // The caption and *Commands* show a failure.
+    _ = command::run_line(
+        model,
+        line,
+        line,
+        Entrance { is_terminal: true, ..choose_entrance(model, Author::Pressed) },
+    );
 }
 
 /// Puts a phone's transcript away, because it covers the ring.
@@ -248,109 +248,33 @@ fn submit(model: &mut Model) {
         model.run.stage.help = None;
         return editing::enter(model);
     }
-    if model.run.console.input.trim().contains('\n') {
-        return paste(model, model.run.console.input.trim().into());
+    if model.field.input.trim().contains('\n') {
+        return paste(model, model.field.input.trim().into());
     }
-    let console = Rc::make_mut(&mut model.run.console);
-    let line = console.take_input();
-    console.add_to_history(&line);
-    // A semicolon may separate several commands, and each of them gets a line of its own.
-    model.run.stage.submitted = (!line.contains(';')).then(|| line.clone());
-    pasting::run(model, &line, run_line);
-    model.run.stage.submitted = None;
+    let line = Rc::make_mut(&mut model.field).take_input();
+    model.input_history.add(&line);
+    let entrance = choose_entrance(model, Author::Typed);
+    pasting::run(model, &line, entrance);
     let is_name = std::mem::take(&mut model.run.stage.asks_name) && line.starts_with(NAME_COMMAND);
     if let Some(quoted) =
         model.run.stage.mistake.clone().filter(|_| is_name).and_then(|it| it.alternative.or(it.offer))
     {
-        Rc::make_mut(&mut model.run.console).take_input();
-        run_line(model, &quoted);
-    }
-    if model.run.stage.mistake.is_some() && model.run.console.input.is_empty() {
-        Rc::make_mut(&mut model.run.console).type_in(line);
+        pasting::run(model, &quoted, entrance);
     }
     model.effects.extend([Effect::FillLine, Effect::SaveInputHistory]);
 }
 
-/// Runs a line that was typed or pasted. Returns whether it succeeded or waits for its turn.
-fn run_line(model: &mut Model, text: &str) -> bool {
-    let submitted = model.run.stage.submitted.clone();
-    run_any_line(model, text, Some(command::without_slash(submitted.as_deref().unwrap_or(text))))
-}
-
-/// Like [`run_line`], for the line of a button.
-fn run_pressed_line(model: &mut Model, text: &str) -> bool {
-    run_any_line(model, text, None)
-}
-
-fn run_any_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
-    (model.run.stage.help, model.run.stage.mistake) = (None, None);
-    let text = command::without_slash(text);
-    let succeeded = page_commands::run(model, text).unwrap_or_else(|| run_script_line(model, text, typed));
-    // The next line of a paste must find the queue as it would after a message of its own.
-    if succeeded {
-        commands::release_due(model);
-    }
-    succeeded
-}
-
-fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
-    let cluster = &model.run.frame.cluster;
-    let lines = match pasting::parse_after_queue(model, text) {
-        Ok(lines) => lines,
-        Err(error) => {
-            model.run.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error));
-            return false;
-        }
-    };
-    if let [Line::Help(topic)] = &lines[..] {
-        open_help(&mut model.run.stage, &mut model.screen, topic.as_deref());
-        return model.run.stage.mistake.is_none();
-    }
-    if let Some(mistake) = mistakes::of_restart(cluster, text) {
-        model.run.last_statement.refused = Some(mistake.reason.clone());
-        model.run.stage.mistake = Some(mistake);
-        return false;
-    }
+/// Returns how the stage runs a line of this author.
+fn choose_entrance(model: &Model, author: Author) -> Entrance {
     let is_exact = model.screen.runs_lines_exactly || model.lesson.link.is_some();
-    let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {
-        return command::run_command_line(model, text);
-    };
-    // A request that is under way may still change the type of a key.
-    if !queue::has_open_request(&model.run.stage, cluster) {
-        model.run.stage.mistake =
-            statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
-    }
-    if model.run.stage.mistake.is_some() {
-        return false;
-    }
-    let mut succeeded = true;
-    let typed = typed.filter(|_| statements.len() == 1);
-    for statement in statements {
-        let manner = if names_client(text, &statement) { Manner::Exact } else { Manner::Managed };
-        commands::submit_typed(model, statement, manner, typed.map(String::from));
-        succeeded &= model.run.last_statement.refused.is_none();
-    }
-    guide::resume(&mut model.run, &mut model.screen);
-    succeeded
+    Entrance { author, manner: if is_exact { Manner::Exact } else { Manner::Managed }, is_terminal: false }
 }
 
-/// Returns a line's statements; `None` if it has none, or several that never wait. A line such as `kill S1 S2` is run as
-/// a whole, and so gets one answer.
-fn list_managed_statements(lines: Vec<Line>) -> Option<Vec<Statement>> {
-    let statement_in = |line| if let Line::Act(statement) = line { Some(statement) } else { None };
-    let statements: Vec<Statement> = lines.into_iter().map(statement_in).collect::<Option<_>>()?;
-    (statements.len() == 1 || statements.iter().any(queue::is_change)).then_some(statements)
-}
-
-fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) {
-    screen.open_tool(Tool::Commands);
-    let text = match topic {
-        None => return stage.help = Some(Help::Overview),
-        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::describe_page()),
-        Some(topic) => script::help(Some(topic)),
-    };
-    match text {
-        Ok(text) => stage.help = Some(Help::Topic(text)),
-        Err(reason) => stage.mistake = Some(Mistake::new(None, reason)),
+fn run_pressed_line(model: &mut Model, text: &str) {
+    model.run.stage.help = None;
+    if let Err(Failure::Mistake(mistake)) =
+        command::run_line(model, text, text, choose_entrance(model, Author::Pressed))
+    {
+        model.run.stage.mistake = Some(*mistake);
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::model::console::ConsoleState;
+use crate::model::console::output::Output;
 use crate::model::queue::Queue;
 use crate::model::runs::{MAIN_BRANCH, TextHash};
 use crate::raft::Time;
@@ -54,8 +54,8 @@ pub struct Branch {
     pub latest: Time,
     /// Which version made it.
     pub origin: Origin,
-    /// The branch's console.
-    pub console: Rc<ConsoleState>,
+    /// What the console has printed in this branch.
+    pub console: Rc<Output>,
     pub queue: Queue,
     /// Whether the branch began as a "what if". Until it gets a caption, its parent is what a presentation plays.
     pub is_what_if: bool,
@@ -180,7 +180,7 @@ pub struct UndoStep {
     pub origin: Origin,
     /// The playhead after the action, where the opposite step (redo or undo) returns to.
     pub playhead_after: Option<Moment>,
-    pub console: Rc<ConsoleState>,
+    pub console: Rc<Output>,
     pub queue: Queue,
     pub run_name: String,
     pub text_hash: Option<TextHash>,

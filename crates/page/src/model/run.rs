@@ -4,8 +4,9 @@ use crate::base::selection::Selection;
 use crate::model::branches::{Branches, StepScope};
 use crate::model::caption::CaptionState;
 use crate::model::compare_runs::RunComparison;
-use crate::model::console::ConsoleState;
-use crate::model::console::line::LineContent;
+use crate::model::console::issued::Listing;
+use crate::model::console::line::{LineContent, Position, Unrecorded};
+use crate::model::console::output::{Output, Slot};
 use crate::model::demo::Demo;
 use crate::model::event_list::EventList;
 use crate::model::event_list::found::EventMatches;
@@ -47,8 +48,8 @@ pub struct Run {
     pub playback: Playback,
     /// The caption.
     pub caption: CaptionState,
-    /// The console.
-    pub console: Rc<ConsoleState>,
+    /// What the console has printed in the open branch.
+    pub output: Rc<Output>,
     /// Recently lost messages.
     pub lost: Rc<Vec<LostMark>>,
     /// The outcome of the latest statement, for `expect`.
@@ -109,7 +110,7 @@ impl Run {
         Run {
             playback: Playback::new(&player, false),
             caption,
-            console: Rc::default(),
+            output: Rc::default(),
             last_statement: LastStatement::default(),
             selection: None,
             event_list: Rc::default(),
@@ -181,8 +182,35 @@ impl Run {
         self.segment.as_ref().is_some_and(|segment| !segment.is_over(&self.player))
     }
 
-    /// Adds a line to the console's transcript.
+    /// Returns the open branch as *Commands* reads it.
+    pub fn listing(&self) -> Listing<'_> {
+        Listing::of(&self.player, &self.output, self.now)
+    }
+
+    pub fn output_mut(&mut self) -> &mut Output {
+        Rc::make_mut(&mut self.output)
+    }
+
+    /// Adds a line to the transcript.
     pub fn print(&mut self, line: LineContent) {
-        Rc::make_mut(&mut self.console).append(self.now, line);
+        let position = Position::of(&self.player, self.now);
+        self.output_mut().print(position, line);
+    }
+
+    /// Returns the place below all lines of the transcript.
+    pub fn find_end_of_output(&self) -> Slot {
+        self.output.find_end(Position::of(&self.player, self.now))
+    }
+
+    /// Adds a command to the transcript that has left no statement in the recording.
+    pub fn list_command(&mut self, command: Unrecorded) {
+        let slot = self.find_end_of_output();
+        self.output_mut().add_command(slot, command);
+    }
+
+    /// Empties the transcript. The statements so far stay in the recording.
+    pub fn clear_transcript(&mut self) {
+        let recorded = self.player.recording().acts.len();
+        self.output_mut().clear(recorded);
     }
 }

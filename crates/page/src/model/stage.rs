@@ -9,7 +9,7 @@ use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Statement};
 
-/// What the stage remembers besides the run. The console keeps the commands that have run.
+/// What the stage remembers besides the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Stage {
     /// The queue of the open branch.
@@ -23,8 +23,6 @@ pub struct Stage {
     pub asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.
     pub mistake: Option<Mistake>,
-    /// The line that is being submitted, before a prompt or `redis-cli` is dropped from it; `None` at any other time.
-    pub submitted: Option<String>,
     /// How often the visitor has entered a line.
     pub submissions: usize,
     /// The open help, if there is one.

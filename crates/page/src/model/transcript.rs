@@ -1,11 +1,11 @@
 //! The transcript as the tool *Commands* shows it: commands with their answers, and what happened between them.
 //!
-//! It is derived from the console's lines and from the run, by `first_screen::stage::transcript`.
+//! It is derived from the open branch's recording, queue and output, by `first_screen::stage::transcript`.
 
 use std::rc::Rc;
 
 use crate::model::action::Action;
-use crate::model::console::line::{ErrorSpan, Line};
+use crate::model::console::line::{ErrorSpan, LineContent};
 use crate::model::place::SeekTarget;
 use crate::raft::{Index, ServerId};
 use crate::recording::Frame;
@@ -18,8 +18,12 @@ use crate::words::join_sentences;
 pub struct Transcript {
     /// The items, oldest first. Each `Rc` changes only with its content, so that views can compare pointers.
     pub items: Rc<Vec<Rc<Item>>>,
-    /// The lines of the older commands whose answers have changed since the latest command, oldest change first.
-    pub news: Vec<usize>,
+    /// The older commands whose answers have changed since the latest command, oldest change first.
+    pub news: Vec<ItemKey>,
+    /// The position of the first statement that was entered since the items were derived; `None` if none was.
+    pub first_new_statement: Option<usize>,
+    /// Whether the items have been copied since the last one was added.
+    pub is_copied: bool,
     /// What a screen reader has yet to hear, oldest first.
     pub unspoken: Vec<String>,
     /// What the items were derived from; `None` before the first command.
@@ -29,9 +33,15 @@ pub struct Transcript {
 /// What decides which items a transcript has. While it stays the same, only open answers can change.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Outline {
-    pub total_lines: usize,
-    /// The number of kept lines up to the playhead.
-    pub past_lines: usize,
+    /// The recording's edition and the number of statements up to the playhead. Both are 0 for real servers, whose events
+    /// are statements that no item lists.
+    pub edition: u32,
+    pub executed_statements: usize,
+    pub first_listed: usize,
+    /// The id that the console's next entry will get.
+    pub next_entry: usize,
+    /// The number of the console's entries up to the playhead.
+    pub past_entries: usize,
     pub waiting_commands: usize,
     pub won_elections: usize,
     /// The event in which keys last expired; `None` if none has.
@@ -47,7 +57,7 @@ pub struct Item {
     pub content: Content,
     /// Where the item happened; `None` if it hasn't, or in another branch.
     pub moment: Option<SeekTarget>,
-    /// The latest event after its line was run; `None` unless the line is a statement.
+    /// The event of its last statement; `None` unless it is recorded, and that event is in memory.
     pub event: Option<EventId>,
     pub is_later: bool,
     pub is_undone: bool,
@@ -56,12 +66,14 @@ pub struct Item {
 /// The identity of an item while the transcript grows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ItemKey {
-    /// The console's line with this number.
-    Line(usize),
-    /// The elections before the line with this number.
-    Elections(usize),
-    /// The keys that expired before the line with this number.
-    Expiries(usize),
+    /// The line that begins at this position of the recording.
+    Recorded(usize),
+    /// The console's entry with this id.
+    Printed(usize),
+    /// The elections after this event.
+    Elections(EventId),
+    /// The keys that expired after this event.
+    Expiries(EventId),
     /// The waiting command with this id.
     Waiting(usize),
     /// The count of the waiting commands that aren't listed.
@@ -76,7 +88,7 @@ pub enum Content {
     /// A sentence about the cluster.
     Sentence(String),
     /// A line that is no part of an answer, such as help.
-    Output(Box<Line>),
+    Output(LineContent),
 }
 
 /// A command and what became of it. The field, the transcript and the screen reader all use these words.
@@ -140,9 +152,9 @@ impl Item {
 }
 
 impl Transcript {
-    /// Returns the answer to the command in the line with this number.
-    pub fn find_answer(&self, line: usize) -> Option<&Answer> {
-        self.items.iter().rev().find(|item| item.key == ItemKey::Line(line))?.answer()
+    /// Returns the answer to the command with this key.
+    pub fn find_answer(&self, key: ItemKey) -> Option<&Answer> {
+        self.items.iter().rev().find(|item| item.key == key)?.answer()
     }
 
     /// Returns whether the answer to a typed command is on its way.

@@ -1,13 +1,12 @@
 //! Applies a statement to the simulated run, and returns what it changed.
 
-use std::rc::Rc;
-
 use crate::model::Model;
 use crate::model::branches::{StepScope, UndoStep};
-use crate::model::console::line::LineContent;
+use crate::model::console::line::{Position, Unrecorded};
+use crate::model::console::spelling;
 use crate::model::last_statement::last_event_id;
 use crate::model::run::Run;
-use crate::recording::{Author, CommandLine};
+use crate::recording::CommandLine;
 use crate::run::autosave;
 use crate::run::{branches, notes};
 use crate::sim::event::{EventId, Trigger};
@@ -37,7 +36,7 @@ pub struct Fork {
 /// # Errors
 ///
 /// Why the statement was refused.
-pub fn simulate(model: &mut Model, statement: &Statement) -> Result<RunChange, String> {
+pub fn simulate(model: &mut Model, statement: &Statement, line: CommandLine) -> Result<RunChange, String> {
     model.run.finish_seek();
     let was_real = model.run.player.checked().cluster.is_replay();
     if was_real
@@ -60,13 +59,27 @@ pub fn simulate(model: &mut Model, statement: &Statement) -> Result<RunChange, S
         return Err(why.to_string());
     }
     let fork = departure.map(|departure| departure.fork(model, statement));
+    record_line(&mut model.run, line);
     branches::record_playhead(model);
     Ok(RunChange { before, fork })
 }
 
+/// Gives the statement that has just run its line.
+fn record_line(run: &mut Run, mut line: CommandLine) {
+    let position = run.player.executed_statement_count() - 1;
+    let recorded = &run.player.recording().acts;
+    line.text.take_if(|text| *text == spelling::print(&recorded[position].statement));
+    // A caption may stand before other statements, which stay.
+    if position + 1 == recorded.len() {
+        run.output_mut().enter_at(position);
+    }
+    run.player.set_line(position, line);
+    run.transcript.first_new_statement.get_or_insert(position);
+}
+
 /// Lets a statement wait at the playhead. Where running it would begin a branch, so does this, because waiting commands only
 /// continue their own branch. Returns the branch that was left, if any.
-pub fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) -> Option<Fork> {
+pub fn enqueue(model: &mut Model, statement: &Statement, line: CommandLine) -> Option<Fork> {
     let departure = Departure::of(model, statement);
     branches::push_step(model);
     let fork = departure.map(|departure| {
@@ -74,8 +87,6 @@ pub fn enqueue(model: &mut Model, statement: &Statement, typed: Option<String>) 
         model.notice = None;
         departure.fork(model, statement)
     });
-    let author = if typed.is_some() { Author::Typed } else { Author::Pressed };
-    let line = CommandLine { text: typed, ..CommandLine::by(author) };
     model.run.stage.queue.push(statement.clone(), line, model.run.now);
     branches::record_playhead(model);
     fork
@@ -97,6 +108,9 @@ pub fn begins_branch(model: &Model) -> bool {
 /// The branch that a statement is about to leave.
 struct Departure {
     state: UndoStep,
+    playhead: Position,
+    /// The commands that the new branch strikes out; `None` in a story, whose end they would give away.
+    later_lines: Option<Vec<(usize, Unrecorded)>>,
     was_real: bool,
     /// The branch of which the new one is a "what if"; `None` if the new one is the run from now on.
     story: Option<u32>,
@@ -107,6 +121,9 @@ impl Departure {
     fn of(model: &Model, statement: &Statement) -> Option<Departure> {
         (!matches!(statement, Statement::Note(_)) && begins_branch(model)).then(|| Departure {
             state: UndoStep::of(model),
+            playhead: model.run.listing().playhead,
+            later_lines: (!are_told(model) && !is_item_without_captions(model))
+                .then(|| model.run.listing().copy_later_lines()),
             was_real: model.run.player.checked().cluster.is_replay(),
             story: find_story_to_keep(model),
         })
@@ -118,6 +135,12 @@ impl Departure {
             model.run.branches.mark_what_if(story);
         }
         model.run.latest = model.run.now;
+        let output = model.run.output_mut();
+        match self.later_lines {
+            Some(lines) => output.strike_out_after(self.playhead, lines),
+            None => output.remove_after(self.playhead),
+        }
+        output.enter_at(self.playhead.executed);
         Fork { name, was_real: self.was_real }
     }
 }
@@ -128,10 +151,10 @@ fn has_simultaneous_statement_ahead(model: &Model) -> bool {
     next.is_some_and(|next| next.at == model.run.now && matches!(next.trigger, Trigger::Act(_)))
 }
 
-/// Shows why a statement was refused, in the console and the caption.
-pub fn refuse(run: &mut Run, why: &str) {
-    run.last_statement.refused = Some(why.into());
-    Rc::make_mut(&mut run.console).append(run.now, LineContent::Refused(why.into()));
-    run.caption.refuse(run.now, why);
+/// Shows in the caption why a statement was refused, and returns that reason.
+pub fn refuse(run: &mut Run, why: String) -> String {
+    run.caption.refuse(run.now, &why);
+    run.last_statement.refused = Some(why.clone());
     run.sync();
+    why
 }

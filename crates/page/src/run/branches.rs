@@ -48,9 +48,6 @@ pub fn fork_from(model: &mut Model, before: &UndoStep, statement: &Statement) ->
     }
     let open = model.run.branches.open;
     save_branch(&mut model.run.branches, before, open);
-    if let Some(left) = model.run.branches.get_mut(open) {
-        Rc::make_mut(&mut left.console).remove_last_statement(model.run.now);
-    }
     let from = model.run.branches.parent_for(open, model.run.player.recording(), model.run.now);
     let old = model.run.branches.name().to_string();
     let id = find_free_id(model);

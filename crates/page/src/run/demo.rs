@@ -83,6 +83,8 @@ pub fn replace_run(model: &mut Model, take: &Take, latest: Time, position: Optio
         now,
         latest,
         origin: Origin::current(),
+        // What the console has printed is about the run before the edit.
+        console: Rc::default(),
         ..UndoStep::of(model)
     };
     // The marks come first, because loading the run also saves it.

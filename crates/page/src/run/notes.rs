@@ -1,12 +1,9 @@
 //! The user's notes. They are stored in the recording but do not change what happens after them.
 
-use std::rc::Rc;
-
 use crate::base::selection::Selection;
 use crate::model::Model;
 use crate::model::branches::BranchAction;
 use crate::model::caption::CaptionState;
-use crate::model::last_statement::last_event_id;
 use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::recording::Moment;
@@ -22,9 +19,9 @@ use crate::time::notes::find_story;
 ///
 /// If the player refuses the note.
 pub fn insert(run: &mut Run, text: &str) -> Result<(), Refused> {
-    let before = last_event_id(&run.player);
+    let position = run.player.executed_statement_count();
     run.player.note(text)?;
-    Rc::make_mut(&mut run.console).renumber_after(before, 1);
+    run.output_mut().shift_after(position, 1);
     let here = run.player.moment();
     refresh_after_renumbering(run, here);
     Ok(())
@@ -41,7 +38,8 @@ pub fn delete(model: &mut Model, event: EventId) {
     if was_removed {
         now.after = now.after.map(|after| if at == now.at && count <= after { after - 1 } else { after });
         model.run.caption = CaptionState::default();
-        Rc::make_mut(&mut model.run.console).renumber_after(EventId(event.0.saturating_sub(1)), -1);
+        let position = model.run.player.executed_statement_count();
+        model.run.output_mut().shift_after(position, -1);
     } else {
         branches::discard_step(model);
     }

@@ -14,13 +14,16 @@ use crate::model::article::{Article, ArticleMsg};
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::screen::Theme;
+use crate::model::stage::Mistake;
 use crate::model::time::playback::Pause;
+use crate::recording::Author;
 use crate::recording::{Frame, Player};
 use crate::run::assignment;
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
 use crate::time::notes;
 use crate::tools::console::command;
+use crate::tools::console::command::Entrance;
 
 /// The number of events after a seek among which answers are looked for.
 const MAX_REPORTED_EVENTS: usize = 2_000;
@@ -78,9 +81,8 @@ fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
     }
     // Commands of the page, such as those that save files, don't parse as a script.
     command::parse(&model.run.frame.cluster, line).map_err(|error| error.message())?;
-    if !command::run_command_line(model, line) {
-        return Err(model.run.console.latest_error().unwrap_or_default().into());
-    }
+    command::run_line(model, line, line, Entrance::exact(Author::Script))
+        .map_err(|it| Mistake::from(it).reason)?;
     commands::keep_watching(&mut model.run);
     Ok(())
 }

@@ -59,7 +59,6 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Select(Some(Selection::Server(id))) if lesson::answers::press_server(model, id) => {}
         Action::Select(selection) => select(&mut model.run, &mut model.screen, selection),
         Action::Ring(action) => update_ring(model, action),
-        Action::Edit(Edit::Copy) => editing::copy(model, &model.run.transcript.to_text()),
         Action::Edit(edit) => editing::edit(model, edit),
         Action::Field(action) => update_field(model, action),
         Action::Tool(action) => update_tool(model, action),

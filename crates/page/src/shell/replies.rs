@@ -43,7 +43,7 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::Storage(_) => {}
         Reply::Live(report) => {
             for statement in live::update(model, report).unwrap_or_default() {
-                statements::simulate(model, statement);
+                statements::simulate_instead(model, statement);
             }
         }
         Reply::Search(report) => search::on_worker_message(model, report),

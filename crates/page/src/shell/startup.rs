@@ -7,7 +7,7 @@ use crate::lesson::view::View;
 use crate::model::activity::{Activity, Move, PlaceId};
 use crate::model::article::Article;
 use crate::model::caption::CaptionState;
-use crate::model::console::ConsoleState;
+use crate::model::console::InputHistory;
 use crate::model::event_list::found::EventMatches;
 use crate::model::guide::Guide;
 use crate::model::last_statement::LastStatement;
@@ -45,7 +45,7 @@ impl Model {
         let mut model = Model::blank();
         model.visit = Visit::new(first_place);
         model.run.playback.still = input.still;
-        model.run.console = Rc::new(ConsoleState::new(input.history));
+        model.input_history.lines = input.history;
         model.lesson = Rc::new(LessonState::new(&input.progress));
         model.screen = Screen::new(input.look, input.dark_system);
         model.screen.embedded = input.embedded;
@@ -94,6 +94,8 @@ impl Model {
             run: Run::new(player),
             search: Rc::default(),
             palette: Rc::default(),
+            field: Rc::default(),
+            input_history: InputHistory::default(),
             sharing: Sharing::default(),
             locks: Locks::default(),
             unknown_lock: None,
@@ -166,7 +168,8 @@ impl Model {
         self.run.caption = CaptionState::default();
         self.run.caption.update(&self.run.frame, &[], true);
         self.run.last_statement = LastStatement::default();
-        Rc::make_mut(&mut self.run.console).begin();
+        self.run.clear_transcript();
+        self.run.transcript.source = None;
         self.run.selection = None;
         self.run.told_of_origin = false;
         self.run.event_matches = EventMatches::default();

@@ -90,7 +90,7 @@ fn is_command_prefix(model: &Model, letters: &str) -> bool {
 
 /// Appends text to the command line, and opens it.
 fn type_text(model: &mut Model, text: &str, now: f64) {
-    editing::edit(model, Edit::Draft(format!("{}{text}", model.run.console.input)));
+    editing::edit(model, Edit::Draft(format!("{}{text}", model.field.input)));
     model.effects.push(Effect::FillLine);
     model.last_key = Some(LastKey::Typed { at: now });
 }

@@ -75,7 +75,7 @@ fn open_file(name: &str, text: String) -> Action {
 fn link_to_a_run() -> String {
     let mut model = new_model();
     for line in ["run 400ms", "kill S2"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     update(&mut model, ShareAction::Show);
     model.sharing.fragment
@@ -213,7 +213,7 @@ fn describe_fully(tab: &Tab) -> String {
         tab.send(msg);
         let model = &tab.model;
         let answers: Vec<_> = answers::latest(model).into_iter().map(|it| it.result).collect();
-        let seen = (&model.run.caption.told.text, answers, model.run.selection, &model.run.console.input);
+        let seen = (&model.run.caption.told.text, answers, model.run.selection, &model.field.input);
         text += &format!("{}\n{seen:?}\n\n", describe(model));
     }
     text

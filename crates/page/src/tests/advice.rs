@@ -19,7 +19,7 @@ use crate::words;
 
 pub(super) fn run_lines(model: &mut Model, lines: &str) {
     for line in lines.split("; ") {
-        assert!(command::run_command_line(model, line), "{line}");
+        assert!(run_command_line(model, line), "{line}");
     }
 }
 
@@ -185,7 +185,7 @@ fn health_settings_and_why_agree_on_timing() {
 fn a_challenge_gets_no_repair_that_it_forbids() {
     let mut model = lesson::open(Link::challenge("break-the-restriction"));
     let solution = model.lesson.task().unwrap().solution.clone();
-    solution.lines().for_each(|line| _ = command::run_command_line(&mut model, line));
+    solution.lines().for_each(|line| _ = run_command_line(&mut model, line));
     watch(&mut model, 30);
     assert!(matches!(diagnose(&model).reason.remedy[..], [Statement::Mend(_)]));
     assert!(list_buttons(&model).is_empty());

@@ -34,7 +34,7 @@ fn locked_actions_are_announced_and_refused() {
     );
     let before = model.run.player.recording().clone();
     for line in ["set latency=5..5ms", "break persist-vote", "kill S1"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
         assert!(
             console_lines(&model).iter().any(|text| text.contains("Locked by this assignment")),
             "{line}"
@@ -44,7 +44,7 @@ fn locked_actions_are_announced_and_refused() {
     update(&mut model, OpenAction::New);
     assert_eq!(model.run.player.recording(), &before);
     assert!(notice(&model).contains("Locked"), "{}", notice(&model));
-    command::run_command_line(&mut model, "SET x 1");
+    run_command_line(&mut model, "SET x 1");
     assert_eq!(model.run.player.recording().acts.len(), before.acts.len() + 1, "clients may be asked");
 }
 
@@ -63,6 +63,6 @@ fn locked_console_ignores_input_but_buttons_work() {
 fn without_locks_nothing_is_refused() {
     let mut model = model_with_locks("");
     assert_eq!(notice(&model), "");
-    command::run_command_line(&mut model, "set latency=5..5ms");
+    run_command_line(&mut model, "set latency=5..5ms");
     assert_eq!(model.run.player.recording().acts.len(), 1);
 }

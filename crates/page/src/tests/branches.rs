@@ -23,13 +23,13 @@ fn fork(model: &mut Model, fork: BranchAction) {
 pub(super) fn model_with_two_branches() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
     let before = model.run.now;
-    command::run_command_line(&mut model, "run 100ms");
+    run_command_line(&mut model, "run 100ms");
     update(&mut model, Command::Do(UserAction::CrashOrStart));
-    command::run_command_line(&mut model, "run 900ms");
+    run_command_line(&mut model, "run 900ms");
     update(&mut model, SeekAction::ToTime(Time(before.0 + 50_000)));
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     update(&mut model, Command::Do(UserAction::Isolate));
-    command::run_command_line(&mut model, "run 300ms");
+    run_command_line(&mut model, "run 300ms");
     (model, leader)
 }
 
@@ -80,7 +80,7 @@ fn changing_the_past_shows_a_notice_and_can_be_undone() {
     assert_eq!(notice.offer.as_ref().map(|(word, _)| *word), Some("Undo"));
     update(&mut model, notice.offer.unwrap().1);
     assert_eq!((names(&model).len(), model.run.branches.name()), (0, "Main"));
-    assert!(model.run.console.lines.iter().all(|line| !line.undone));
+    assert!(!list_undone(&model).contains(&true));
     update(&mut model, SeekAction::Latest);
     assert!(is_down(&model, leader));
     fork(&mut model, BranchAction::Undo);
@@ -125,13 +125,13 @@ fn branch_names_are_unique() {
 #[test]
 fn redo_returns_to_the_time_of_the_action() {
     let (mut model, _) = with_a_leader();
-    command::run_command_line(&mut model, "run 500ms");
+    run_command_line(&mut model, "run 500ms");
     let end = model.run.now;
     update(&mut model, SeekAction::ToTime(Time(end.0 - 100_000)));
     for action in ["note \"here\"", "kill S2"] {
-        command::run_command_line(&mut model, action);
+        run_command_line(&mut model, action);
         let (here, event) = (model.run.now, model.run.player.events().last().map(|event| event.id));
-        command::run_command_line(&mut model, "run 50ms");
+        run_command_line(&mut model, "run 50ms");
         for _ in 0..2 {
             fork(&mut model, BranchAction::Undo);
             assert_eq!(model.run.now, here, "{action}");
@@ -161,7 +161,7 @@ fn tree(model: &Model) -> Vec<(usize, &str)> {
 fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
     let (mut model, _) = with_a_leader();
     let before = model.run.now;
-    command::run_command_line(&mut model, "run 1s");
+    run_command_line(&mut model, "run 1s");
     let after = |millis: u64| Time(before.0 + 1_000 * millis);
     pause_at(&mut model, after(300), 1);
     pause_at(&mut model, after(600), 2);
@@ -193,7 +193,7 @@ fn replacing_the_run_can_be_undone() {
     update(&mut model, OpenAction::New);
     let other = model.runs.name.clone();
     assert!(other != name && model.run.player.recording().acts.is_empty());
-    command::run_command_line(&mut model, "cluster 3");
+    run_command_line(&mut model, "cluster 3");
     assert_eq!(model.run.frame.cluster.machines.len(), 3);
     fork(&mut model, BranchAction::Undo);
     assert_eq!((model.run.frame.cluster.machines.len(), &model.runs.name), (5, &other));
@@ -253,8 +253,8 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     let (mut model, leader) = model_with_two_branches();
     update(&mut model, TimeAction::Speed(4));
     // Stop between two requests that have the same timestamp.
-    command::run_command_line(&mut model, "c1: SET x 1");
-    command::run_command_line(&mut model, "c2: SET y 2");
+    run_command_line(&mut model, "c1: SET x 1");
+    run_command_line(&mut model, "c2: SET y 2");
     update(&mut model, SeekAction::Step(Direction::Back));
     assert!(model.run.moment().after.is_some());
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
@@ -297,7 +297,7 @@ fn reloading_a_link_keeps_later_changes() {
     update(&mut model, ShareAction::Show);
     update(&mut model, ShareAction::Switch(LinkOption::Bare));
     let fragment = model.sharing.fragment.clone();
-    command::run_command_line(&mut model, "SET x 1");
+    run_command_line(&mut model, "SET x 1");
     let left_open = Some(("Shared run".into(), saved_run::write(&model)));
     let again = page_fixture::in_new_tab(StartupInput {
         fragment,
@@ -344,7 +344,7 @@ fn very_long_run_opens_without_blocking() {
 fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
     let (mut model, _) = with_a_leader();
     for line in ["break persist-vote", "set latency=40ms", "run 300ms"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     for (line, name) in [("mend persist-vote", "With the rule"), ("latency=5ms", "With latency=5ms")] {
         update(&mut model, CompareAction::With(line.into()));

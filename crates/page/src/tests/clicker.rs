@@ -97,7 +97,7 @@ fn enter_sends_a_word_that_was_typed_before_the_field_got_the_focus() {
     for name in "kill S2".chars().map(String::from).chain(["Enter".into()]) {
         update(&mut model, Input::Key { press: key(&name, Focus::Page), at: 0.0 });
     }
-    assert_eq!(model.run.console.input, "");
+    assert_eq!(model.field.input, "");
     assert!(model.run.frame.cluster.machines[&ServerId(2)].host.is_none());
 }
 

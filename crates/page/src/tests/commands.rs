@@ -42,7 +42,7 @@ pub(super) fn paused_cluster(servers: u16, has_leader: bool) -> Model {
     let mut model = new_model();
     let election: &[&str] = if has_leader { &["timeout S1", "run 60ms"] } else { &[] };
     for line in ["pause", &format!("cluster {servers}")].iter().chain(election) {
-        assert!(command::run_command_line(&mut model, line), "{line}");
+        assert!(run_command_line(&mut model, line), "{line}");
     }
     model
 }
@@ -64,12 +64,12 @@ pub(super) fn paste(model: &mut Model, lines: &[&str]) {
 
 /// Types a line, and returns whether it was accepted.
 fn try_typing(model: &mut Model, line: &str) -> bool {
-    let first = model.run.console.total_lines();
+    let first = model.run.output.next_id();
     model.run.last_statement.refused = None;
     enter(model, line);
     // A waiting command that is refused while time passes is not this line's fault.
     let is_refused = if FAULTS.contains(&line) {
-        !model.run.console.has_no_error_since(first)
+        !list_errors(model, first).is_empty()
     } else {
         model.run.last_statement.refused.is_some()
     };
@@ -93,9 +93,8 @@ fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) 
 
 /// Returns the answers under the field and in the transcript.
 fn all_answers(model: &Model) -> (Vec<Answer>, Vec<String>) {
-    let lines = model.run.console.lines.iter().filter(|line| !line.later);
-    let replies = lines.filter(|line| matches!(line.words, LineContent::Answer { .. }));
-    (answers::latest(model), replies.map(ToString::to_string).collect())
+    let answers = model.run.transcript.items.iter().filter_map(|item| item.answer());
+    (answers::latest(model), answers.map(Answer::to_line).collect())
 }
 
 fn add_caption(model: &mut Model) {

@@ -34,7 +34,7 @@ fn open(text: String) -> Model {
 
 fn record(script: &[&str]) -> Model {
     let mut model = new_model();
-    script.iter().for_each(|line| _ = command::run_command_line(&mut model, line));
+    script.iter().for_each(|line| _ = run_command_line(&mut model, line));
     open(saved_run::write(&model))
 }
 

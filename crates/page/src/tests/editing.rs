@@ -8,7 +8,7 @@ use crate::tools::console::editing::{self, edit};
 
 fn type_in(model: &mut Model, text: &str) -> Vec<String> {
     update(model, Edit::Type(text.into()));
-    model.run.console.offers.words.clone()
+    model.field.offers.words.clone()
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn typing_shows_completions() {
         "it cannot be switched off"
     );
     for line in ["SET greeting 1", "run 200ms"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     assert_eq!(type_in(&mut model, "GET gr"), ["greeting"]);
     assert_eq!(type_in(&mut model, ""), [""; 0]);
@@ -36,15 +36,15 @@ fn tab_completes_the_common_prefix_and_then_selects() {
     let mut tab = |typed: &str, expected: &str| {
         type_in(&mut model, typed);
         update(&mut model, Edit::Complete);
-        assert_eq!(model.run.console.input, expected);
-        model.run.console.offers.chosen
+        assert_eq!(model.field.input, expected);
+        model.field.offers.chosen
     };
     assert_eq!(tab("ki", "kill "), None);
     assert_eq!(tab("break commit-o", "break commit-own-term "), None);
     assert_eq!(tab("break commit-", "break commit-"), Some(0));
     update(&mut model, Edit::Walk(Direction::Onward));
     update(&mut model, Command::Enter);
-    assert_eq!(model.run.console.input, "break commit-up-to-new ");
+    assert_eq!(model.field.input, "break commit-up-to-new ");
     update(&mut model, Edit::Close);
     update(&mut model, Command::Enter);
     assert_eq!(console_lines(&model), ["break commit-up-to-new"]);
@@ -60,9 +60,9 @@ fn history_search_fills_in_the_chosen_line() {
     assert_eq!(type_in(&mut model, "set"), ["SET y 2", "SET x 1"]);
     edit(&mut model, Edit::Walk(Direction::Onward));
     editing::enter(&mut model);
-    assert_eq!((model.run.console.input.as_str(), model.run.console.offers.are_open()), ("SET x 1", false));
+    assert_eq!((model.field.input.as_str(), model.field.offers.are_open()), ("SET x 1", false));
     edit(&mut model, Edit::Walk(Direction::Back));
-    assert_eq!(model.run.console.input, "SET y 2", "the arrows go through the history again");
+    assert_eq!(model.field.input, "SET y 2", "the arrows go through the history again");
 }
 
 #[test]
@@ -77,9 +77,9 @@ fn pasted_lines_run_as_a_script() {
         console_lines(&model)
     );
     assert!(model.run.frame.cluster.machines[&ServerId(5)].host.is_none());
-    assert_eq!(model.run.console.input, "");
+    assert_eq!(model.field.input, "");
     edit(&mut model, Edit::Walk(Direction::Back));
-    assert_eq!(model.run.console.input, "kill S5", "its lines are in the history");
+    assert_eq!(model.field.input, "kill S5", "its lines are in the history");
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
         update(&mut model, Command::Paste(text.clone()));
         let reason = model.run.stage.mistake.clone().unwrap().reason;
         assert!(reason.contains(&format!("line 3, `{line}`")) && reason.contains(cause), "{reason}");
-        assert_eq!((statements(&model).len(), &model.run.console.input), (0, &text));
+        assert_eq!((statements(&model).len(), &model.field.input), (0, &text));
     }
     update(&mut model, Command::Paste("cluster 7\nkill S7\npause".into()));
     assert_eq!(statements(&model), ["kill S7"]);
@@ -108,7 +108,7 @@ fn a_line_that_the_cluster_refuses_takes_the_whole_paste_back() {
     update(&mut model, Command::Paste(text.into()));
     let reason = model.run.stage.mistake.clone().unwrap().reason;
     assert!(reason.starts_with("Nothing was run, because of line 4, `kill S5`. S5 "), "{reason}");
-    assert_eq!((state(&model), &*model.run.console.input), (before, text));
+    assert_eq!((state(&model), &*model.field.input), (before, text));
     assert_eq!(model.run.operation_log.0.borrow().of((crate::sim::statement::ClientId(1), 1)), []);
 }
 
@@ -134,9 +134,9 @@ fn an_ambiguous_line_is_refused_however_it_arrives() {
     let (mut model, _) = with_a_leader();
     super::stage::enter(&mut model, "SET x 1;");
     assert_eq!(model.run.stage.mistake.clone().and_then(|it| it.offer).as_deref(), Some("SET x 1"));
-    assert_eq!((statements(&model).len(), &*model.run.console.input), (0, "SET x 1;"));
-    assert!(!command::run_command_line(&mut model, "SET x 1;"));
-    command::run_command_line(&mut model, "SET x \"1;\"");
+    assert_eq!((statements(&model).len(), &*model.field.input), (0, "SET x 1;"));
+    assert!(!run_command_line(&mut model, "SET x 1;"));
+    run_command_line(&mut model, "SET x \"1;\"");
     assert_eq!(statements(&model), ["SET x \"1;\""]);
 }
 
@@ -164,7 +164,7 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
         editing::run_text(model, script);
         let last = console_lines(model).last().cloned().unwrap_or_default();
         assert!(last.starts_with(line), "{last}");
-        assert_eq!(model.run.console.input, left);
+        assert_eq!(model.field.input, left);
     };
     check(
         &mut model,
@@ -190,23 +190,23 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
 #[test]
 fn transcript_is_copied_with_the_disabled_rules_and_can_be_cleared() {
     let (mut model, _) = with_a_leader();
-    command::run_command_line(&mut model, "break persist-vote");
+    super::stage::enter(&mut model, "break persist-vote");
     model.effects.clear();
     edit(&mut model, Edit::Copy);
-    let expected = "# Modified Raft without persist-vote\nbreak persist-vote\n";
+    let expected = "# Modified Raft without persist-vote\n> break persist-vote\nDone.\n";
     assert_eq!(model.effects, [Effect::Copy(expected.into())]);
-    command::run_command_line(&mut model, " Clear ");
-    assert!(model.run.console.lines.is_empty());
+    super::stage::enter(&mut model, " Clear ");
+    assert!(model.run.transcript.items.is_empty());
 }
 
 #[test]
 fn help_is_complete() {
     let (mut model, _) = with_a_leader();
-    command::run_command_line(&mut model, "help");
+    run_command_line(&mut model, "help");
     let text = console_lines(&model).pop().unwrap_or_default();
     for part in ["kill S1", "SET key value", "expect", "clear", "Ctrl R", "Ctrl K"] {
         assert!(text.contains(part), "{part}");
     }
-    command::run_command_line(&mut model, "help clear");
+    run_command_line(&mut model, "help clear");
     assert!(console_lines(&model).pop().is_some_and(|text| text.contains("Empties the console")));
 }

@@ -15,7 +15,7 @@ use crate::sim::event::EventId;
 fn with_event_list() -> Model {
     let (mut model, _) = with_a_leader();
     for line in ["SET x 1", "run 300ms", "kill S5", "run 100ms"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     update(&mut model, ToolAction::Open(Tool::Events));
     model

@@ -84,8 +84,8 @@ fn seeking_to_a_cause_keeps_the_answer() {
 #[test]
 fn everything_that_can_be_selected_can_be_asked_about() {
     let (mut model, leader) = with_a_leader();
-    command::run_command_line(&mut model, "SET x 1");
-    command::run_command_line(&mut model, "run 300ms");
+    run_command_line(&mut model, "SET x 1");
+    run_command_line(&mut model, "run 300ms");
     let other = model.run.frame.cluster.machines.keys().copied().find(|id| *id != leader).unwrap();
     let ends = Ends { from: leader.into(), to: other.into(), both: true };
     for selection in [
@@ -112,7 +112,7 @@ fn everything_that_can_be_selected_can_be_asked_about() {
 fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
     let (mut model, leader) = with_a_leader();
     for line in ["SET x 1", "run 200ms", "kill S5", "run 100ms"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     let (acts, latest) = (model.run.player.recording().acts.len(), model.run.latest);
     let text = saved_run::write(&model);
@@ -151,7 +151,7 @@ fn a_selected_refusal_gives_its_reason_on_its_card_and_under_why() {
     for why in [Action::Tool(ToolAction::Explain), Action::Explain(ExplainAction::Told)] {
         let (mut model, _) = with_a_leader();
         for line in ["run 100ms", "hold S3 -> S2 RequestVoteReply", "timeout S2", "timeout S3", "run 50ms"] {
-            assert!(command::run_command_line(&mut model, line), "{line}");
+            assert!(run_command_line(&mut model, line), "{line}");
         }
         let held = model.run.frame.cluster.network.in_flight.values().find(|flight| flight.held);
         let packet = held.unwrap().packet.clone();

@@ -12,7 +12,7 @@ use crate::story::{self, Action as Button, Step};
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     for line in lines {
-        assert!(command::run_command_line(model, line), "{line}: {:?}", console_lines(model));
+        assert!(run_command_line(model, line), "{line}: {:?}", console_lines(model));
     }
 }
 

@@ -10,7 +10,7 @@ use crate::tools::find::history_highlights::collect;
 fn sample_run() -> Model {
     let (mut model, _) = with_a_leader();
     for line in ["SET x 1", "run 300ms"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     update(&mut model, Action::Select(None));
     update(&mut model, ToolAction::Toggle(crate::model::panes::Pane::History));
@@ -19,6 +19,13 @@ fn sample_run() -> Model {
 
 fn is_highlighted(model: &Model, selector: &str) -> bool {
     highlighted(model).iter().any(|lit| lit == selector)
+}
+
+/// Returns the event that *Commands* links to the first command that begins like this.
+fn find_event_of(model: &mut Model, command: &str) -> crate::sim::event::EventId {
+    update(model, Msg::Frame(0.0));
+    let mut items = model.run.transcript.items.iter();
+    items.find(|item| item.answer().is_some_and(|it| it.command.starts_with(command))).unwrap().event.unwrap()
 }
 
 #[test]
@@ -48,11 +55,10 @@ fn event_highlights_its_row_servers_message_and_entry() {
 #[test]
 fn crash_highlights_its_server_and_console_line() {
     let mut model = sample_run();
-    command::run_command_line(&mut model, "kill S3");
+    run_command_line(&mut model, "kill S3");
     let event = model.run.player.events().last().unwrap().id;
-    command::run_command_line(&mut model, "kill S4");
-    let statement_event =
-        model.run.console.lines.iter().find(|line| line.to_string() == "kill S3").unwrap().event;
+    run_command_line(&mut model, "kill S4");
+    let statement_event = find_event_of(&mut model, "kill S3");
     assert_eq!(
         parse_attribute(&model, "data-said", &statement_event.0.to_string()),
         Some(Selection::Event(event))
@@ -80,7 +86,8 @@ fn entry_highlights_its_events_only_while_paused() {
 
 #[test]
 fn data_attributes_parse_to_selections() {
-    let model = sample_run();
+    let mut model = sample_run();
+    let statement_event = find_event_of(&mut model, "SET");
     let check = |attribute, value: &str, found| {
         assert_eq!(parse_attribute(&model, attribute, value), found, "{value}")
     };
@@ -91,7 +98,6 @@ fn data_attributes_parse_to_selections() {
     check("data-server", "", None);
     check("data-of", "Süd", None);
     check("data-entry", "S3", None);
-    let statement_event = model.run.console.lines.first().unwrap().event;
     let found = parse_attribute(&model, "data-said", &statement_event.0.to_string());
     assert!(matches!(found, Some(Selection::Event(_))), "{found:?}");
 }
@@ -99,12 +105,12 @@ fn data_attributes_parse_to_selections() {
 #[test]
 fn seek_shows_the_most_important_skipped_event() {
     let (mut model, leader) = with_a_leader();
-    command::run_command_line(&mut model, &format!("kill {leader}"));
-    command::run_command_line(&mut model, "run 900ms");
+    run_command_line(&mut model, &format!("kill {leader}"));
+    run_command_line(&mut model, "run 900ms");
     let shown = &model.run.caption.told;
     assert!(["leads term 2", "has saved entry"].iter().any(|words| shown.text.contains(words)), "{shown:?}");
-    command::run_command_line(&mut model, "SET x 1");
-    command::run_command_line(&mut model, "settle");
+    run_command_line(&mut model, "SET x 1");
+    run_command_line(&mut model, "settle");
     assert!(!model.run.caption.told.text.contains("changes nothing"), "{:?}", model.run.caption.told);
 }
 
@@ -125,13 +131,13 @@ fn future_event_is_not_highlighted() {
 fn the_console_goes_to_turning_points_of_a_kind() {
     let mut model = sample_run();
     let end = model.run.now;
-    assert!(command::run_command_line(&mut model, "go start") && model.run.now == crate::raft::Time(0));
-    assert!(command::run_command_line(&mut model, "go next election"));
+    assert!(run_command_line(&mut model, "go start") && model.run.now == crate::raft::Time(0));
+    assert!(run_command_line(&mut model, "go next election"));
     let elected = model.run.now;
     assert!(crate::words::caption(model.run.frame.event.as_ref().unwrap()).text.contains("leads term"));
-    assert!(command::run_command_line(&mut model, "go next answer") && model.run.now > elected);
+    assert!(run_command_line(&mut model, "go next answer") && model.run.now > elected);
     assert!(model.run.caption.told.text.contains("has its answer"), "{:?}", model.run.caption.told);
-    assert!(command::run_command_line(&mut model, "go previous election") && model.run.now == elected);
-    assert!(command::run_command_line(&mut model, "go end") && model.run.now == end);
-    assert!(!command::run_command_line(&mut model, "go nowhere"));
+    assert!(run_command_line(&mut model, "go previous election") && model.run.now == elected);
+    assert!(run_command_line(&mut model, "go end") && model.run.now == end);
+    assert!(!run_command_line(&mut model, "go nowhere"));
 }

@@ -16,9 +16,9 @@ use crate::model::screen::Dialog;
 use crate::model::sharing::ShareAction;
 use crate::model::{Model, StartupInput};
 use crate::page_fixture;
+use crate::page_fixture::run_command_line;
 use crate::recording::link::Link;
 use crate::shell::update::apply as update;
-use crate::tools::console::command::run_command_line;
 use crate::tools::find::history_highlights::collect;
 use crate::tools::history;
 

@@ -117,6 +117,7 @@ fn heartbeats_leave_the_close_up_as_it_is() {
 #[test]
 fn a_refused_change_shows_the_check_that_refused_it() {
     let mut model = open_after(&["timeout S1", "run 200ms", "remove S5"]);
+    model.screen.runs_lines_exactly = true;
     update(&mut model, Command::Try("remove S4".into()));
     assert_eq!(deciding(&model), (1, Check::NoChangeUnderWay));
 }

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use super::advice::after;
 use crate::model::runs::show_name;
-use crate::tools::console::command;
+use crate::page_fixture::run_command_line;
 use crate::words::language::current::select_phrases;
 
 /// Set for the process that runs the test in Spanish. A process can select a language only once.
@@ -27,12 +27,13 @@ fn a_spanish_page_words_errors_in_spanish() {
     ] {
         let mut model = after(3, "run 1ms");
         for line in lines.split("; ") {
-            command::run_command_line(&mut model, line);
+            run_command_line(&mut model, line);
         }
         let slots = values.iter().map(|(slot, value)| (*slot, (*value).into())).collect();
         let phrase = crate::words::language::Phrase { name: key, slots };
         assert_ne!(phrase.to_string(), phrase.in_english());
-        let shown = Vec::from_iter(model.run.console.lines.iter().map(ToString::to_string)).join("\n");
+        super::update(&mut model, crate::model::msg::Msg::Frame(0.0));
+        let shown = model.run.transcript.to_text();
         assert!(shown.contains(&phrase.to_string()), "{lines}: {shown}");
     }
     assert_ne!(show_name("Run 12"), "Run 12");

@@ -44,7 +44,7 @@ fn watch(model: &mut Model) {
 }
 
 fn enter_line(model: &mut Model, line: &str) {
-    command::run_command_line(model, line);
+    run_command_line(model, line);
     update(model, PageAction::Dismiss);
 }
 

@@ -23,6 +23,7 @@ use crate::model::press::{Focus, KeyPress};
 use crate::model::reply::Reply;
 use crate::model::sharing::ShareAction;
 use crate::page_fixture;
+use crate::page_fixture::run_command_line;
 use crate::raft::membership::Change;
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::timeline::lanes::Part;
@@ -31,7 +32,6 @@ use crate::run::saved_run;
 use crate::shell::update::apply as update;
 use crate::sim::statement::Statement;
 use crate::story::{self, Action as Button};
-use crate::tools::console::command::run_command_line;
 
 /// A page and its cluster. It does what the browser and the cluster's routes would do.
 struct LiveFixture {

@@ -31,8 +31,8 @@ fn list_sides(model: &Model) -> Vec<Vec<u16>> {
 /// Runs a change as a script would, in a copy. Returns whether it is saved before any timer can run out.
 fn is_saved_by_script(model: &Model, change: &str) -> bool {
     let mut model = copy(model);
-    command::run_command_line(&mut model, change)
-        && command::run_command_line(&mut model, "run 140ms")
+    run_command_line(&mut model, change)
+        && run_command_line(&mut model, "run 140ms")
         && facts::recent_changes(&model.run.frame.cluster)
             .next()
             .is_some_and(|it| it.state == ChangeState::Done)
@@ -140,7 +140,7 @@ fn a_new_server_joins_the_side_of_the_leader_that_gets_the_request() {
     assert!(line.ends_with("S6 joins on S3's side."), "{line}");
     update(&mut model, BranchAction::Undo);
     assert_eq!(statements(&model), before);
-    assert!(command::run_command_line(&mut model, "add S6"));
+    assert!(run_command_line(&mut model, "add S6"));
     assert!(list_sides(&model).is_empty(), "in a script, all links of a new server work");
 }
 

@@ -5,8 +5,8 @@ use super::*;
 /// Runs a line on a cluster with a leader and returns the console's output.
 fn run_and_read_output(line: &str) -> (Model, String) {
     let (mut model, _) = with_a_leader();
-    let before = model.run.console.total_lines();
-    command::run_command_line(&mut model, line);
+    let before = console_lines(&model).len();
+    run_command_line(&mut model, line);
     let output = console_lines(&model).split_off(before);
     (model, output.join(" "))
 }
@@ -14,7 +14,7 @@ fn run_and_read_output(line: &str) -> (Model, String) {
 #[test]
 fn common_guesses_work() {
     let (model, output) = run_and_read_output("isolate S3");
-    assert_eq!(output, "isolate S3 partition S3 | S1 S2 S4 S5");
+    assert_eq!(output, "isolate S3");
     assert!(model.run.frame.cluster.network.is_cut(ServerId(3).into(), ServerId(1).into()));
     assert!(run_and_read_output("why is S2 no leader?").0.run.explanation.is_some());
     assert!(run_and_read_output("why").0.run.explanation.is_some());
@@ -25,9 +25,9 @@ fn common_guesses_work() {
     }
     assert_eq!(run_and_read_output("load c2").0.run.frame.cluster.loads.len(), 1);
     let (mut model, _) = run_and_read_output("kill S3");
-    command::run_command_line(&mut model, "undo");
+    run_command_line(&mut model, "undo");
     assert!(model.run.frame.cluster.machines[&ServerId(3)].host.is_some());
-    command::run_command_line(&mut model, "redo");
+    run_command_line(&mut model, "redo");
     assert!(model.run.frame.cluster.machines[&ServerId(3)].host.is_none());
 }
 

@@ -24,7 +24,7 @@ fn open(text: String) -> Model {
 fn sample_run(last: &str) -> Model {
     let (mut model, _) = with_a_leader();
     for line in ["SET x 1", "run 300ms", last, "run 1s"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     model
 }
@@ -51,7 +51,7 @@ fn difference_is_reported_once_with_a_link_to_the_original_release() {
         text.contains(&format!("\n# Core {} ", CORE + 1)),
         "as it is, it is still a run of that version: {text}"
     );
-    command::run_command_line(&mut model, "SET y 1");
+    run_command_line(&mut model, "SET y 1");
     assert!(saved_run::write(&model).contains(&format!("\n# Core {CORE} ")), "{}", saved_run::write(&model));
 }
 
@@ -67,7 +67,7 @@ fn each_branch_keeps_its_origin() {
     let mut model = sample_run("kill S3");
     let before = Time(model.run.now.0 - 1_200_000);
     update(&mut model, SeekAction::ToTime(before));
-    command::run_command_line(&mut model, "SET y 1");
+    run_command_line(&mut model, "SET y 1");
     let text = saved_run::write(&model);
     assert_eq!(text.matches("# Core ").count(), 2, "{text}");
     let other = text.replacen(&format!("#| # Core {CORE} "), &format!("#| # Core {} ", CORE + 1), 1);

@@ -89,7 +89,7 @@ fn focus_moves_to_the_opened_panel() {
 fn palette_drafts_statements_and_shows_help() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "partition S1 S2");
-    assert_eq!((model.run.console.input.as_str(), model.screen.tool()), ("partition ", None));
+    assert_eq!((model.field.input.as_str(), model.screen.tool()), ("partition ", None));
     assert!(model.effects.contains(&Effect::FocusCommand));
     run_first_match(&mut model, "help on transfer");
     assert!(console_lines(&model).last().is_some_and(|text| text.contains("transfer S2")));
@@ -104,14 +104,14 @@ fn terms(model: &Model) -> impl Iterator<Item = Term> {
 #[test]
 fn search_for_the_next_turning_point_is_bounded() {
     let (mut model, _) = with_a_leader();
-    command::run_command_line(&mut model, "run 2s");
+    run_command_line(&mut model, "run 2s");
     let (here, event) = (model.run.moment(), model.run.frame.event.as_ref().map(|event| event.id));
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     assert_eq!(model.run.caption.told.text, "This is the last stop: nothing more changes by itself.");
     assert_eq!((model.run.moment(), model.run.frame.event.as_ref().map(|event| event.id)), (here, event));
-    command::run_command_line(&mut model, "go next commit");
+    run_command_line(&mut model, "go next commit");
     assert_eq!(model.run.caption.told.text, "No commit comes in the next 10 s.");
-    command::run_command_line(&mut model, "c1: SET x 1");
+    run_command_line(&mut model, "c1: SET x 1");
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     assert!(
@@ -125,7 +125,7 @@ fn search_for_the_next_turning_point_is_bounded() {
 fn seeks_to_a_time_event_term_or_index() {
     let (mut model, leader) = with_a_leader();
     for line in ["SET x 1".to_string(), "run 300ms".into(), format!("kill {leader}"), "run 2s".into()] {
-        command::run_command_line(&mut model, &line);
+        run_command_line(&mut model, &line);
     }
     let (end, elected) = (model.run.now, terms(&model).max().unwrap());
     run_first_match(&mut model, "0.3 s");
@@ -177,9 +177,9 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     run_first_match(&mut model, "preset flaky");
     assert_eq!(model.run.frame.cluster.settings.link.loss.0, 100_000);
     let end = model.run.now;
-    command::run_command_line(&mut model, "run 500ms");
+    run_command_line(&mut model, "run 500ms");
     update(&mut model, SeekAction::ToTime(end));
-    command::run_command_line(&mut model, &format!("kill {leader}"));
+    run_command_line(&mut model, &format!("kill {leader}"));
     assert_eq!(open(&mut model, "compare with the branch").len(), 1);
     let figure_8 = open(&mut model, "figure 8");
     assert_eq!(

@@ -87,7 +87,7 @@ fn removed_servers_are_neither_members_nor_cut_off() {
         story::narrate(cluster).verdict,
         story::narrate(&after(4, "run 1ms").run.frame.cluster).verdict
     );
-    let error = command::parse(cluster, "kill S7").unwrap_err().message();
+    let error = crate::tools::console::command::parse(cluster, "kill S7").unwrap_err().message();
     assert!(error.contains("this cluster has S1, S3…S5"), "{error}");
 }
 

@@ -8,9 +8,9 @@ use crate::model::action::{TimeAction, ToolAction};
 use crate::model::msg::Msg;
 use crate::model::panes::Pane;
 use crate::model::time::playback::REAL_TIME;
+use crate::page_fixture::run_command_line;
 use crate::shell::update::apply as update;
 use crate::time::ring_frame::RingFrame;
-use crate::tools::console::command::run_command_line;
 
 fn under_load() -> Model {
     let mut model = new_model();

@@ -23,8 +23,8 @@ fn saved_run_info(name: &str) -> SavedRunInfo {
 fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
     let (mut model, text) = model_and_saved_text();
     assert!(!saved_run::is_modified(&text));
-    command::run_command_line(&mut model, "break persist-vote");
-    command::run_command_line(&mut model, "mend persist-vote");
+    run_command_line(&mut model, "break persist-vote");
+    run_command_line(&mut model, "mend persist-vote");
     let text = saved_run::write(&model);
     assert!(saved_run::is_modified(&text), "{text}");
     assert!(text.contains("# Modified Raft without persist-vote\n"));
@@ -35,7 +35,7 @@ fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
 fn model_and_saved_text() -> (Model, String) {
     let (mut model, leader) = with_a_leader();
     for line in ["set loss=5%".to_string(), "SET x 1".into(), "run 300ms".into(), format!("kill {leader}")] {
-        command::run_command_line(&mut model, &line);
+        run_command_line(&mut model, &line);
     }
     update(&mut model, TimeAction::Speed(4));
     let before = Time(model.run.now.0 - 40_000);

@@ -121,7 +121,7 @@ fn next_line_waits_for_a_long_seek() {
 #[test]
 fn action_during_a_long_seek_applies_at_the_time_reached() {
     let (mut model, leader) = with_a_leader();
-    command::run_command_line(&mut model, "run 1000s");
+    run_command_line(&mut model, "run 1000s");
     let reached = model.run.now;
     update(&mut model, Command::Say(Statement::Kill(leader)));
     assert_eq!(
@@ -129,7 +129,7 @@ fn action_during_a_long_seek_applies_at_the_time_reached() {
         (reached, reached, None),
         "that no future was there is known"
     );
-    command::run_command_line(&mut model, "run 1000s");
+    run_command_line(&mut model, "run 1000s");
     update(&mut model, TimeAction::PlayOrPause);
     assert!(model.run.goal.is_none() && model.run.playback.playing, "it goes on as slowly as usual");
 }

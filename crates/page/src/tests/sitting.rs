@@ -45,7 +45,7 @@ impl Page {
 
     fn enter(&mut self, lines: &str) {
         for line in lines.split("; ") {
-            assert!(command::run_command_line(&mut self.model, line), "{line}");
+            assert!(run_command_line(&mut self.model, line), "{line}");
             self.send(Msg::Frame(0.0));
         }
     }

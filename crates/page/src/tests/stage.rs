@@ -97,10 +97,10 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
     for (line, offer) in [("GET pet", "HGETALL pet"), ("name = Sam Lee", "SET name \"Sam Lee\"")] {
         let before = statements(&model);
         enter(&mut model, line);
-        assert_eq!((&*model.run.console.input, statements(&model)), (line, before));
+        assert_eq!((&*model.field.input, statements(&model)), (line, before));
         assert_eq!(model.run.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
         update(&mut model, Command::Run(offer.into()));
-        assert_eq!((&*model.run.console.input, &model.run.stage.mistake), ("", &None));
+        assert_eq!((&*model.field.input, &model.run.stage.mistake), ("", &None));
         assert!(replies(&model)[0].starts_with(offer));
     }
 }
@@ -313,7 +313,7 @@ fn the_write_button_goes_to_the_chosen_side() {
 fn a_name_that_the_card_asks_for_needs_no_quotes() {
     let mut model = settled();
     update(&mut model, FieldAction::AskName);
-    let line = format!("{}Sam Lee", model.run.console.input);
+    let line = format!("{}Sam Lee", model.field.input);
     enter(&mut model, &line);
     assert_eq!(statements(&model), ["SET name \"Sam Lee\" @S1"]);
 }

@@ -43,7 +43,7 @@ fn play_to_stop(model: &mut Model) -> Vec<Vec<&'static str>> {
 pub(super) fn demo() -> String {
     let mut model = new_model();
     for line in ["run 1s", "note \"one\"", "SET x 1", "run 1s", "note \"two\"", "kill S1"] {
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
     }
     saved_run::write(&model)
 }

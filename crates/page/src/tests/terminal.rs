@@ -15,7 +15,7 @@ use crate::story::Action as Button;
 use crate::tools::find::highlight;
 
 /// Returns a paused cluster with an empty transcript, in which S1 leads.
-fn five_servers() -> Model {
+pub(super) fn five_servers() -> Model {
     let mut model = paused_cluster(5, true);
     enter(&mut model, "clear");
     model.run.transcript.unspoken.clear();
@@ -23,7 +23,7 @@ fn five_servers() -> Model {
 }
 
 /// Enters these lines. An empty one skips to the answers.
-fn enter_all(model: &mut Model, lines: &[&str]) {
+pub(super) fn enter_all(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| enter(model, line));
 }
 
@@ -41,7 +41,7 @@ fn print(item: &Item) -> String {
     }
 }
 
-fn items(model: &Model) -> Vec<String> {
+pub(super) fn items(model: &Model) -> Vec<String> {
     model.run.transcript.items.iter().map(|item| print(item)).collect()
 }
 

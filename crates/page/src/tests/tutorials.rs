@@ -19,7 +19,7 @@ fn list_requests(model: &mut Model) -> Vec<String> {
 fn run_rest(model: &mut Model) -> String {
     let (label, _) = model.run.stage.mistake.clone().unwrap().rest.unwrap();
     update(model, Command::RunRest);
-    assert_eq!((&*model.run.console.input, &model.run.stage.mistake), ("", &None));
+    assert_eq!((&*model.field.input, &model.run.stage.mistake), ("", &None));
     label
 }
 
@@ -94,7 +94,7 @@ fn the_lines_that_depend_on_a_wrong_one_stay_for_editing() {
         let (label, _) = model.run.stage.mistake.clone().and_then(|it| it.rest).expect(kept);
         assert!(!model.run.stage.mistake.clone().unwrap().reason.contains("`DEL a`"), "{kept}");
         update(&mut model, Command::RunRest);
-        assert_eq!((&*label, &*model.run.console.input), ("Run the lines before line 3", kept));
+        assert_eq!((&*label, &*model.field.input), ("Run the lines before line 3", kept));
         assert_eq!(list_requests(&mut model), ["SET a 1"], "{kept}");
     }
 }

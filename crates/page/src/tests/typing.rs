@@ -18,7 +18,7 @@ fn type_keys(model: &mut Model, text: &str, pause: f64) {
 #[test]
 fn every_word_goes_to_the_console_and_changes_nothing_else() {
     let (mut before, _) = with_a_leader();
-    command::run_command_line(&mut before, "cut S2 - S3");
+    run_command_line(&mut before, "cut S2 - S3");
     update(&mut before, FieldAction::Focus);
     let mut words = script::complete("", &KnownNames::of(&before.run.frame.cluster)).words;
     assert!(
@@ -29,7 +29,7 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
     for word in words {
         let (mut model, line) = (before.clone(), format!("{word} x 1"));
         type_keys(&mut model, &line, 120.0);
-        assert_eq!(model.run.console.input, line);
+        assert_eq!(model.field.input, line);
         let state = |model: &Model| {
             (
                 statements(model),
@@ -48,7 +48,7 @@ fn single_keys_keep_their_meaning() {
     let (mut model, _) = with_a_leader();
     type_keys(&mut model, "xxxx", 100.0);
     assert_eq!(statements(&model), ["kill S1", "start S1", "kill S1", "start S1"]);
-    assert_eq!(model.run.console.input, "");
+    assert_eq!(model.field.input, "");
 }
 
 #[test]
@@ -68,6 +68,6 @@ fn undoing_a_shortcut_deletes_the_run_that_it_saved() {
 #[test]
 fn a_leading_slash_is_accepted() {
     let (mut model, _) = with_a_leader();
-    assert!(command::run_command_line(&mut model, "/kill S2"));
+    assert!(run_command_line(&mut model, "/kill S2"));
     assert_eq!(statements(&model), ["kill S2"]);
 }

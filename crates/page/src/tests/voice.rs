@@ -114,7 +114,7 @@ fn the_line_takes_the_first_topic_that_applies() {
     ];
     for (lines, topic, start) in cases {
         let (mut model, _) = with_a_leader();
-        lines.iter().for_each(|it| assert!(command::run_command_line(&mut model, it), "{it}"));
+        lines.iter().for_each(|it| assert!(run_command_line(&mut model, it), "{it}"));
         let line = line(&model);
         assert!(line.topic == topic && line.text.starts_with(start), "{lines:?}: {line:?}");
     }
@@ -125,7 +125,7 @@ fn the_way_back_says_where_it_leads() {
     let mut model = new_model();
     assert_eq!(heading::of(&model), None);
     update(&mut model, OpenAction::Scenario("slow-disk"));
-    assert!(command::run_command_line(&mut model, "kill S2"));
+    assert!(run_command_line(&mut model, "kill S2"));
     for (label, is_what_if) in [("Back to the scenario", true), ("Back to your run", false)] {
         let heading = heading::of(&model).unwrap();
         assert_eq!((&*heading.stops.title, heading.stops.leave.label), ("One slow disk", label));

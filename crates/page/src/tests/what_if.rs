@@ -351,7 +351,7 @@ fn the_console_corrects_what_the_stage_corrects() {
     for line in ["x = 1", "loss = 10%", "SET name Sam Lee", "kil S1"] {
         enter(&mut model, line);
         let offer = model.run.stage.mistake.clone().unwrap().offer.unwrap();
-        command::run_command_line(&mut model, line);
+        run_command_line(&mut model, line);
         assert!(console_lines(&model).last().unwrap().starts_with(&format!("Did you mean `{offer}`?")));
     }
 }

@@ -1,7 +1,5 @@
 //! Finds the stops of a run that has captions. A caption is a `note` statement.
 
-use std::rc::Rc;
-
 use crate::base::direction::Direction;
 use crate::model::Model;
 use crate::model::activity::{Activity, Move, Story};
@@ -127,7 +125,7 @@ pub fn open_at_first(model: &mut Model) {
 
 /// Lets the guide show the run's captions.
 pub fn show_as_story(model: &mut Model) {
-    Rc::make_mut(&mut model.run.console).mark_as_reopened();
+    model.run.output_mut().mark_as_reopened();
     model.screen.make_room_for_text();
     tell(model);
     update_ending(model);

@@ -1,8 +1,6 @@
 //! Warns if a run recorded by another version plays differently in this one, and links to that release if it
 //! is deployed.
 
-use std::rc::Rc;
-
 use crate::model::action::{Action, PageAction};
 use crate::model::console::line::LineContent;
 use crate::model::msg::Effect;
@@ -25,7 +23,7 @@ pub fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec<Effect
     }
     let Some(text) = run.player.describe_divergence(run.latest) else { return };
     run.told_of_origin = true;
-    Rc::make_mut(&mut run.console).append(run.now, LineContent::Refused(text.clone()));
+    run.print(LineContent::Refused(text.clone()));
     *notice = Some(Notice { text, offer: None });
     find_release(run, effects);
 }

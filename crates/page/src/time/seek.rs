@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::facts;
-use crate::model::console as state;
+use crate::model::last_statement::last_event_id;
 use crate::model::place::SeekTarget;
 use crate::model::run::Run;
 use crate::model::time::lost::{LostMark, list_current_losses, lost_in};
@@ -137,7 +137,15 @@ impl Run {
         let is_new = begun.is_none();
         let mut search = begun.unwrap_or_else(|| StopSearch::new(&self.player, direction));
         let outcome = search.advance();
-        match outcome {
+        match &outcome {
+            // The stop's sentence wouldn't hold before the line, where the playhead would come to rest.
+            Outcome::Found(stop)
+                if direction == Direction::Back
+                    && self.player.recording().is_inside_line(moment_of(stop.position)) =>
+            {
+                self.player.go_to(moment_of(stop.position));
+                return self.search_stop(direction, kind);
+            }
             Outcome::Found(_) => search.hand_over(&mut self.player),
             Outcome::Settled => {}
             Outcome::Unfinished => self.guide.waiting_press = Some(WaitingPress { search, kind }),
@@ -313,6 +321,9 @@ impl Run {
 
     /// Brings the other fields up to date with the player's position.
     pub fn sync(&mut self) {
+        if self.player.is_inside_line() {
+            self.leave_line();
+        }
         self.now = self.dragged_to().unwrap_or_else(|| self.player.now());
         self.latest = Time::max(self.latest, self.now);
         // Once the run has had a leader, the initial speed-up stays off, even after seeking back.
@@ -323,7 +334,6 @@ impl Run {
             return;
         }
         let frame = self.player.frame();
-        state::sync(&mut self.console, &frame, self.now);
         if Rc::ptr_eq(&frame, &self.frame) {
             return;
         }
@@ -338,6 +348,17 @@ impl Run {
         self.operation_log.0.borrow_mut().sync(events);
         self.caption.update(&self.frame, events, self.playback.playing);
         self.clear_stale_selection();
+    }
+
+    /// Moves the player from between the statements of one line, such as `kill S4 S5`, to the line's end. If the playhead
+    /// has just come from that end, the player goes to the line's start.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn leave_line(&mut self) {
+        let here = last_event_id(&self.player);
+        let goes_back =
+            self.frame.event.as_ref().is_some_and(|it| it.at == self.player.now() && it.id > here);
+        let step = if goes_back { Player::back } else { Player::step };
+        while self.player.is_inside_line() && step(&mut self.player) {}
     }
 
     /// Clears the selection if its item no longer exists, such as a delivered message.

@@ -51,10 +51,11 @@ impl PartialEq for Props {
 
 pub(super) fn element_id(key: ItemKey) -> String {
     match key {
-        ItemKey::Line(number) => format!("line-{number}"),
-        ItemKey::Elections(number) => format!("elections-{number}"),
+        ItemKey::Recorded(position) => format!("line-{position}"),
+        ItemKey::Printed(id) => format!("printed-{id}"),
+        ItemKey::Elections(event) => format!("elections-{}", event.0),
         ItemKey::Waiting(number) => format!("waiting-{number}"),
-        ItemKey::Expiries(number) => format!("expiries-{number}"),
+        ItemKey::Expiries(event) => format!("expiries-{}", event.0),
         ItemKey::Unlisted => "unlisted".into(),
         ItemKey::Paste(number) => format!("paste-{number}"),
     }
@@ -64,7 +65,7 @@ pub(super) fn element_id(key: ItemKey) -> String {
 pub(super) fn ItemView(Props { item, place, send }: &Props) -> Html {
     let is_unfolded = use_state_eq(|| false);
     let content = match &item.content {
-        Content::Output(line) => return transcript_line(0, line, place.is_last),
+        Content::Output(line) => return transcript_line(item, line, place.is_last),
         Content::Sentence(text) => html! { <p class="happened">{ text }</p> },
         Content::Command(answer) => draw_command(answer, place.is_newest_answer, &is_unfolded, send),
     };

@@ -107,12 +107,12 @@ fn count_rows(pieces: &[Piece]) -> usize {
 mod tests {
     use super::*;
     use crate::page_fixture::open_lesson as open;
+    use crate::page_fixture::run_command_line;
     use crate::ui::state::activities::lesson::LessonAction;
     use crate::ui::state::model::action::Action;
     use crate::ui::state::model::lesson::link::Link;
 
     use crate::ui::state::shell::update::apply;
-    use crate::ui::state::tools::console::command::run_command_line;
 
     fn read_line(model: &Model) -> String {
         Vec::from_iter(list_pieces(model).iter().map(Piece::text)).join(" | ")

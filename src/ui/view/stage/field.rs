@@ -23,6 +23,7 @@ use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::{Help, Mistake};
 use crate::ui::state::model::transcript::Answer;
+use crate::ui::state::model::transcript::Content;
 use crate::ui::state::model::transcript::Item;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{help_line, item, line, sentence};
@@ -71,7 +72,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { for examples.iter().copied().enumerate().map(example) }
                 { help_button(tab_index(examples.len()), send) }
             </div>
-            <Field talk={model.run.console.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} {placeholder} send={send.clone()} />
+            <Field talk={model.field.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} {placeholder} send={send.clone()} />
             <div class="replies" data-announce={model.run.stage.mistake.is_some().then_some("")}>
                 if has_answers { { draw_answers(model, send) } }
                 if let Some(it) = &model.run.stage.mistake { { mistake(it, send) } }
@@ -125,8 +126,8 @@ pub(crate) fn shows_transcript(model: &Model) -> bool {
 
 /// Returns whether the latest answer is only in the tool, because it is help.
 fn needs_transcript(model: &Model) -> bool {
-    let ends_with_help =
-        model.run.console.lines.last().is_some_and(|line| matches!(line.words, LineContent::Help(_)));
+    let last = model.run.transcript.items.last().map(|item| &item.content);
+    let ends_with_help = matches!(last, Some(Content::Output(LineContent::Help(_))));
     model.run.stage.help.is_some() || ends_with_help
 }
 

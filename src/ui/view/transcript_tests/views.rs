@@ -17,14 +17,13 @@ use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::answer::describe_call;
-use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::transcript::Answer;
 use crate::ui::view::ring::labels::tests::lay_out;
 use crate::why::{self, Subject};
 
 /// A ring that has room for every label in its long form.
 const RING: (f64, f64, bool) = (1400.0, 800.0, false);
-/// The number of the History's latest labels, and of the console's latest answers, that are printed.
+/// The number of the History's latest labels, and of the latest answers in *Commands*, that are printed.
 const MAX_LABELS: usize = 6;
 const MAX_CONSOLE_ANSWERS: usize = 2;
 
@@ -63,7 +62,6 @@ pub(super) fn all(model: &Model) -> String {
         section("data", [Data::of(&frame.cluster, !frame.violations.is_empty(), &Sight::default()).verdict]),
         section("history", [history(model)]),
         section("why", explain(model, &diagnosis)),
-        section("console", console(model)),
         section("clients", clients(model)),
     ]
     .concat()
@@ -245,25 +243,12 @@ fn commands(model: &Model) -> Vec<String> {
     others.map(|answer| format!("{} → {}", answer.command, answer.to_line())).collect()
 }
 
-fn console(model: &Model) -> Vec<String> {
-    let answers = model
-        .run
-        .console
-        .lines
-        .iter()
-        .filter(|line| !line.later && matches!(line.words, LineContent::Answer { .. }));
-    let mut lines: Vec<String> =
-        answers.rev().take(MAX_CONSOLE_ANSWERS).map(|line| line.to_string().trim().into()).collect();
-    lines.reverse();
-    lines
-}
-
 /// Prints each client's latest call.
 fn clients(model: &Model) -> Vec<String> {
     let cluster = &model.run.frame.cluster;
     let mut lines = Vec::new();
     for (id, call) in cluster.clients.values().filter_map(|client| Some((client.id, client.latest()?))) {
-        let (answer, more) = describe_call(call, None);
+        let (answer, more) = describe_call(call);
         let outcome = RealOutcome::of(cluster, id, call).map_or_else(String::new, |it| it.text.to_string());
         lines.push(join([format!("{id}: {} → {answer}", call.operation), more, outcome], " | "));
     }

@@ -354,8 +354,6 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     let replaced_what_if = autosave::warn_if_unsaved(model, &model.runs.name);
     model.load_run(player);
     model.notice = replaced_what_if.or(report);
-    // The console's output belongs to the previous run.
-    Rc::make_mut(&mut model.run.console).clear();
     model.run.playback.end_fast_forward();
     model.runs.seen.set(None);
     show::play_to(&mut model.run.player, staged.begin);

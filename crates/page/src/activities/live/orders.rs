@@ -2,8 +2,6 @@
 //!
 //! Links, files, lessons and scenarios never get here: each opens a run of its own, which ends the tracking.
 
-use std::rc::Rc;
-
 use crate::base::clock;
 use crate::live::order::Order;
 use crate::model::LastKey;
@@ -98,7 +96,7 @@ pub(super) fn on_reply(
             return Some([statement].into_iter().chain(rest).collect());
         }
         OrderReply::Done(answer) => {
-            Rc::make_mut(&mut run.console).record_real_reply(&statement, &answer);
+            run.output_mut().record_real_reply(&statement, &answer);
             let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
             live.answer = if is_sentence { answer } else { join_answer(&statement, &answer) };
             if is_live {
@@ -107,7 +105,7 @@ pub(super) fn on_reply(
             LineContent::Remark(live.answer.clone())
         }
         OrderReply::Failed(why) | OrderReply::OnlySimulated(why) => {
-            Rc::make_mut(&mut run.console).record_real_reply(&statement, &why);
+            run.output_mut().record_real_reply(&statement, &why);
             live.answer = join_answer(&statement, &why);
             LineContent::Refused(live.answer.clone())
         }

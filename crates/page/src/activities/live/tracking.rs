@@ -1,7 +1,6 @@
 //! Moves the playhead through a real run: along with the cluster, or through its past.
 
 use std::mem::take;
-use std::rc::Rc;
 
 use crate::activities::live::{highlight, report_difference, warn};
 use crate::model::Model;
@@ -195,10 +194,9 @@ fn show_loaded(model: &mut Model, player: Player) {
     } else {
         model.runs.name = model.runs.unique_name(phrase!("live.run_name").text());
         model.runs.seen.set(None);
-        Rc::make_mut(&mut model.run.console).clear();
     }
     if is_same_run {
-        (model.run.branches, model.run.console) = (branches, before.console);
+        (model.run.branches, model.run.output) = (branches, before.console);
     } else {
         if was_real && is_worth_keeping {
             let text = phrase!("live.recording_has").text();

@@ -1,21 +1,24 @@
 //! Puts what became of a command into words, as of the playhead.
 
-use crate::commands::waiting;
+use crate::commands::{order, waiting};
 use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
 };
-use crate::first_screen::stage::mistakes;
 use crate::model::Model;
-use crate::model::action::Command::Run;
-use crate::model::action::{Action, QueueAction};
+use crate::model::action::{self, Action, QueueAction};
 use crate::model::activity::Activity;
 use crate::model::console::answer::{describe_watch, list_changes};
-use crate::model::console::issued::IssuedCommand;
-use crate::model::console::line::{Line, LineContent};
+use crate::model::console::issued::{Listed, RecordedLine, Source};
+use crate::model::console::line::{CommandReply, Unrecorded};
+use crate::model::console::spelling::print_operation;
+use crate::model::demo::Mark;
 use crate::model::queue::Waiting;
+use crate::model::run::Run;
+use crate::raft::Time;
+use crate::recording::{Author, Player, Timed};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::EventId;
+use crate::sim::event::{EventId, Trigger};
 use crate::sim::packet::{Body, Packet};
 use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
@@ -23,9 +26,9 @@ use crate::store::{Command, Kind, Response, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::idle_client;
-use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
 use crate::story::sides::is_gone;
 use crate::time::notes;
+use crate::tools::console::mistakes;
 use crate::why;
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
@@ -45,17 +48,14 @@ pub fn latest(model: &Model) -> Vec<Answer> {
     for waiting in model.run.stage.queue.commands().rev().take(MAX_ANSWERS) {
         answers.push(of_waiting(model, waiting));
     }
-    let commands = model.run.console.issued_commands();
-    for (nth, command) in commands.iter().enumerate().rev() {
-        // A story's captions say what its own commands do.
-        if answers.len() == MAX_ANSWERS || command.details.is_reopened && notes::are_told(model) {
-            break;
-        }
-        if !is_by_page(&model.run.frame.cluster, command, &commands[..nth]) {
-            answers.push(of_command(model, command));
-        }
-    }
+    answers.extend(list_answered(model).take(MAX_ANSWERS - answers.len()).map(|it| of_command(model, &it)));
     answers
+}
+
+/// Returns the commands whose answers the field may show, newest first. A story's captions say what its own commands do.
+fn list_answered(model: &Model) -> impl Iterator<Item = Listed<'_>> {
+    let is_story = notes::are_told(model);
+    model.run.listing().list_answered().take_while(move |command| !(command.is_reopened && is_story))
 }
 
 /// Returns the answers under the field, newest first, each with whether it is news. That is an older command whose answer
@@ -84,14 +84,10 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
         .commands()
         .rev()
         .map(|it| (is_request(Some(&it.statement)), of_waiting(model, it)));
-    let commands = model.run.console.issued_commands();
-    let cluster = &model.run.frame.cluster;
-    let issued = commands.iter().enumerate().rev();
-    let issued = issued
-        .take_while(|(_, command)| !(command.details.is_reopened && notes::are_told(model)))
-        .filter(|(nth, command)| nth + 1 == commands.len() || is_request(command.statement))
-        .filter(|(nth, command)| !is_by_page(cluster, command, &commands[..*nth]))
-        .map(|(_, command)| (is_request(command.statement), of_command(model, command)));
+    let issued = list_answered(model)
+        .enumerate()
+        .filter(|(nth, command)| *nth == 0 || is_request(command.statement()))
+        .map(|(_, command)| (is_request(command.statement()), of_command(model, &command)));
     let mut answers = Vec::new();
     let mut requests = 0;
     for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
@@ -116,25 +112,15 @@ pub fn describe_unlisted(model: &Model) -> Option<String> {
     (!is_listed).then(|| format!("{} → {}", newest.command, newest.result))
 }
 
-/// Returns whether the page has issued a command by itself, after the `earlier` ones.
-pub(super) fn is_by_page(cluster: &Cluster, command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
-    let is_typed = command.details.typed.is_some() || find_typed_text(command.line).is_some();
-    let is_refused = command.replies.iter().any(|line| refusal(line).is_some());
-    let Some(statement) = command.statement.filter(|_| !is_typed && !is_refused) else { return false };
-    let before = earlier.iter().rev().take(MAX_STATEMENTS).filter_map(|it| Some((it.line.at, it.statement?)));
-    is_automatic(cluster, command.line.at, statement, &Vec::from_iter(before))
-}
-
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn of_waiting(model: &Model, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
-    let typed = &line.text;
     let cluster = &model.run.frame.cluster;
     let scene = Scene::of(cluster);
     let detail = waiting::describe(&model.run.stage, cluster, statement);
     Answer {
-        command: typed.as_deref().map_or_else(|| print_statement(statement), shown::line),
-        is_typed: typed.is_some(),
+        command: line.text.as_deref().map_or_else(|| print_statement(statement), shown::line),
+        is_typed: line.author == Author::Typed,
         is_stuck: scene.working_leader().is_none(),
         offer: Some((phrase!("result.cancel").to_string(), Action::Queue(QueueAction::Cancel(*id)))),
         send_now: matches!(statement, Statement::Ask { .. })
@@ -146,7 +132,7 @@ pub fn of_waiting(model: &Model, Waiting { id, statement, line, .. }: &Waiting) 
 /// Prints a statement as it could have been typed, without the client and the server that the page chooses.
 fn print_statement(statement: &Statement) -> String {
     match statement {
-        Statement::Ask { operation, .. } => command_line(operation).replacen(
+        Statement::Ask { operation, .. } => print_operation(operation).replacen(
             &operation.command.to_string(),
             &shown::command(&operation.command),
             1,
@@ -157,16 +143,21 @@ fn print_statement(statement: &Statement) -> String {
 
 /// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn of_command(model: &Model, command: &IssuedCommand) -> Answer {
+pub(super) fn of_command(model: &Model, command: &Listed) -> Answer {
     let cluster = &model.run.frame.cluster;
-    let has_run = !command.is_later() && !command.is_undone();
-    let mut answer = if has_run { describe_outcome(cluster, command) } else { Answer::default() };
-    let typed = command.details.typed.as_deref().or(find_typed_text(command.line));
-    answer.is_typed = typed.is_some();
-    answer.command =
-        typed.map(shown::line).or_else(|| command.statement.map(print_statement)).unwrap_or_default();
-    if let LineContent::Typed { text, fault: Some(fault) } = &command.line.words {
-        answer.command = text.clone();
+    let has_outcome = command.has_answer() && !command.is_later && !command.is_undone;
+    let mut answer = if has_outcome { describe_outcome(&model.run, command) } else { Answer::default() };
+    answer.is_typed = command.is_typed();
+    let text = command.text();
+    answer.command = text
+        .as_deref()
+        .map(shown::line)
+        .or_else(|| command.statement().map(print_statement))
+        .unwrap_or_default();
+    if let Source::Unrecorded(Unrecorded { reply: CommandReply::Mistake(Some(fault), _), .. }) =
+        command.source
+    {
+        answer.command = text.unwrap_or_default();
         answer.fault = Some(*fault);
     }
     // In a lesson or a story, the button would give the answer away.
@@ -193,7 +184,8 @@ fn offer_unchecked_read(answer: &mut Answer, cluster: &Cluster) {
     let read = Operation { at: Some(call.asked), how: ReadMode::Local, ..Operation::clone(&call.operation) };
     // A line that names its client doesn't wait for the requests that are stuck at this leader.
     let line = format!("{}: {read}", idle_client(cluster));
-    answer.offer = Some((phrase!("result.read_unchecked").to_string(), Action::Command(Run(line))));
+    answer.offer =
+        Some((phrase!("result.read_unchecked").to_string(), Action::Command(action::Command::Run(line))));
     answer.can_change = true;
 }
 
@@ -204,31 +196,71 @@ fn asks_lonely_leader(cluster: &Cluster, call: &Call) -> bool {
         && !facts::reaches_majority(cluster, call.asked)
 }
 
-fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
-    let IssuedCommand { replies, statement, is_newest, .. } = *command;
-    let outcome = real_outcome(cluster, command)
-        .or_else(|| partial_refusal(command))
-        .or_else(|| replies.iter().find_map(refusal))
-        .or_else(|| request(cluster, command))
-        .or_else(|| change(cluster, command))
-        .or_else(|| {
-            statement
-                .filter(|it| **it == Statement::Heal(None) && is_newest)
-                .and_then(|_| lasting_loss(cluster))
-        })
-        .or_else(|| lasting_disk_speeds(cluster, statement.filter(|_| is_newest)?))
-        .or_else(|| replies.first().and_then(remark).filter(|_| statement.is_none()));
-    Answer {
-        table: command.details.table.clone(),
-        ..outcome.unwrap_or_else(|| result(phrase!("result.done")))
+fn describe_outcome(run: &Run, command: &Listed) -> Answer {
+    let outcome = match &command.source {
+        Source::Recorded(line) => of_recorded(run, line, command),
+        Source::Unrecorded(unrecorded) => of_unrecorded(&run.frame.cluster, unrecorded, command.at),
+        Source::Output(_) => None,
+    };
+    outcome.unwrap_or_else(|| result(phrase!("result.done")))
+}
+
+/// Looks up in the run what became of a recorded line; `None` if it was simply done.
+fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answer> {
+    if let Some(why) = line.positions.clone().find_map(|position| find_refusal(run, position)) {
+        return Some(refusal(phrase!("result.refused"), &why));
+    }
+    let cluster = &run.frame.cluster;
+    let statement = command.statement()?;
+    let event = find_event(&run.player, line.first());
+    if let Statement::Ask { client, .. } = statement {
+        let call = find_call(run, line.positions.start, event);
+        return Some(
+            call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, *client, call)),
+        );
+    }
+    let newest = Some(statement).filter(|_| command.is_newest);
+    change(cluster, statement, command.at, event)
+        .or_else(|| newest.filter(|it| **it == Statement::Heal(None)).and_then(|_| lasting_loss(cluster)))
+        .or_else(|| lasting_disk_speeds(cluster, newest?))
+}
+
+/// Returns why the cluster refuses the statement at this position of an edited run; `None` if it doesn't.
+fn find_refusal(run: &Run, position: usize) -> Option<String> {
+    if let Some(Mark::Impossible(why)) = run.demo.marks.get(&position) {
+        return Some(why.clone());
+    }
+    let (at, statement, why) = run.player.timeline().refused.as_ref()?;
+    let act = &run.player.recording().acts[position];
+    let is_refused = (*at, statement) == (act.at, &act.statement) && find_event(&run.player, act).is_none();
+    is_refused.then(|| why.to_string())
+}
+
+/// Describes a command that has left no statement; `None` if it was simply done.
+fn of_unrecorded(cluster: &Cluster, command: &Unrecorded, at: Time) -> Option<Answer> {
+    let remark = |text: &str| Answer { detail: text.into(), ..Answer::default() };
+    match (&command.reply, &command.statement) {
+        (CommandReply::None | CommandReply::Done, _) => None,
+        (CommandReply::Remark(text), _) => Some(remark(text)),
+        (CommandReply::Table(rows, text), _) => Some(Answer { table: rows.clone(), ..remark(text) }),
+        (CommandReply::Refused(why) | CommandReply::Mistake(_, why), _) => {
+            Some(refusal(phrase!("result.refused"), why))
+        }
+        (CommandReply::PartlyRefused(why), _) => Some(refusal(phrase!("result.partly"), why)),
+        (CommandReply::Sent(None), Some(Statement::Ask { .. })) => Some(pending(phrase!("result.none"))),
+        (CommandReply::Sent(Some(reply)), Some(Statement::Ask { .. })) => {
+            Some(Answer { result: reply.clone(), ..Answer::default() })
+        }
+        (CommandReply::Sent(_), statement) => change(cluster, statement.as_ref()?, at, None),
     }
 }
 
-/// Returns the number of the refusal or the remark that is a command's answer; `None` if its answer is neither.
-pub(super) fn find_answer_line(command: &IssuedCommand) -> Option<usize> {
-    let refusal = command.replies.iter().position(|line| refusal(line).is_some());
-    let has_remark = command.statement.is_none() && command.replies.first().and_then(remark).is_some();
-    refusal.or(has_remark.then_some(0)).map(|nth| command.first_reply + nth)
+/// Returns the event of a recorded statement; `None` if it has none of its own, or that event is no longer in memory.
+pub(super) fn find_event(player: &Player, act: &Timed) -> Option<EventId> {
+    let events = player.kept_events();
+    let event = events.get(events.partition_point(|event| event.at < act.at) + act.nth as usize)?;
+    let is_own = matches!(&event.trigger, Trigger::Act(statement) if **statement == act.statement);
+    (is_own && event.at == act.at).then_some(event.id)
 }
 
 /// Returns the answer to `heal` if the network is still set to lose messages, with a button that stops the loss; `None`
@@ -237,7 +269,10 @@ fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
     let remedy = Vec::from_iter(why::stop_loss(cluster).iter().map(Statement::to_string));
     (!remedy.is_empty()).then(|| Answer {
         detail: phrase!("story.loss").to_string(),
-        offer: Some((phrase!("card.stop_loss").to_string(), Action::Command(Run(remedy.join("\n"))))),
+        offer: Some((
+            phrase!("card.stop_loss").to_string(),
+            Action::Command(action::Command::Run(remedy.join("\n"))),
+        )),
         ..result(phrase!("result.done"))
     })
 }
@@ -254,19 +289,6 @@ fn lasting_disk_speeds(cluster: &Cluster, statement: &Statement) -> Option<Answe
     })
 }
 
-/// Returns the text of a typed line; `None` for any other line.
-pub(super) fn find_typed_text(line: &Line) -> Option<&str> {
-    match &line.words {
-        LineContent::Typed { text, .. } | LineContent::Asked(text) => Some(text),
-        LineContent::Clicked(_)
-        | LineContent::Answer { .. }
-        | LineContent::Refused(_)
-        | LineContent::Error(_)
-        | LineContent::Help(_)
-        | LineContent::Remark(_) => None,
-    }
-}
-
 fn result(phrase: Phrase) -> Answer {
     Answer { result: phrase.to_string(), ..Answer::default() }
 }
@@ -275,67 +297,32 @@ fn pending(phrase: Phrase) -> Answer {
     Answer { detail: phrase.to_string(), is_pending: true, ..Answer::default() }
 }
 
-fn refusal(line: &Line) -> Option<Answer> {
-    let (LineContent::Refused(why) | LineContent::Error(why)) = &line.words else { return None };
-    Some(Answer { detail: why.clone(), has_failed: true, ..result(phrase!("result.refused")) })
+fn refusal(verdict: Phrase, why: &str) -> Answer {
+    Answer { detail: why.into(), has_failed: true, ..result(verdict) }
 }
 
-/// Returns the answer to a line such as `add S4 S5`, if some of its statements have run and others were refused.
-fn partial_refusal(command: &IssuedCommand) -> Option<Answer> {
-    let answer = command.replies.iter().find_map(refusal).filter(|_| command.details.is_partly_done)?;
-    Some(Answer { result: phrase!("result.partly").to_string(), ..answer })
-}
-
-fn remark(line: &Line) -> Option<Answer> {
-    let LineContent::Remark(text) = &line.words else { return None };
-    Some(Answer { detail: text.clone(), ..Answer::default() })
-}
-
-/// Returns what real servers answered to a request; `None` for other commands, and in a simulation.
-fn real_outcome(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
-    let answered = |reply: &str| Answer { result: reply.into(), ..Answer::default() };
-    (cluster.is_replay() && matches!(command.statement, Some(Statement::Ask { .. })))
-        .then(|| command.real_reply.map_or_else(|| pending(phrase!("result.none")), answered))
-}
-
-/// Describes a request; `None` for any other command.
-fn request(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
-    let known = command
-        .replies
-        .iter()
-        .find_map(|line| if let LineContent::Answer { whose, .. } = line.words { whose } else { None });
-    let (client, call) = match (known, command.statement) {
-        (Some((client, sequence)), _) => {
-            (client, cluster.clients.get(&client).and_then(|it| it.call(sequence)))
-        }
-        (None, Some(Statement::Ask { client, operation })) => {
-            (*client, find_reopened_call(cluster, *client, operation, command))
-        }
-        (None, _) => return None,
+/// Finds the call of the request at this position of the recording, which has this event. Returns `None` while its client
+/// is busy with an earlier request.
+fn find_call(run: &Run, position: usize, event: Option<EventId>) -> Option<&Call> {
+    let acts = &run.player.recording().acts;
+    let Timed { at, statement: Statement::Ask { client: id, operation }, .. } = &acts[position] else {
+        return None;
     };
-    Some(call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, client, call)))
-}
-
-/// Finds the call for a request of a run that was opened; `None` while its client is busy with an earlier request.
-fn find_reopened_call<'a>(
-    cluster: &'a Cluster,
-    client: ClientId,
-    operation: &Operation,
-    command: &IssuedCommand,
-) -> Option<&'a Call> {
-    let client = cluster.clients.get(&client)?;
-    let is_since = |call: &&Call| call.invoked_in >= command.line.event && call.invoked_at >= command.line.at;
-    let counted = client.call(command.details.sequence?)?;
-    if is_since(&counted) && counted.operation.command == operation.command {
-        return Some(counted);
-    }
-    // An automatic load uses sequence numbers too.
+    let client = run.frame.cluster.clients.get(id)?;
+    let is_since = |call: &&Call| call.invoked_at >= *at && Some(call.invoked_in) >= event;
+    let is_same = |call: &&Call| call.operation.command == operation.command;
     let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
-    calls
-        .take(MAX_SEARCHED_CALLS)
-        .take_while(is_since)
-        .filter(|call| call.operation.command == operation.command)
-        .last()
+    let mut calls = calls.take(MAX_SEARCHED_CALLS).take_while(is_since).filter(is_same);
+    if let Some(call) = calls.clone().find(|call| Some(call.invoked_in) == event) {
+        return Some(call);
+    }
+    // The request had to wait at its client, which numbers its requests in order.
+    let later =
+        acts.from(position + 1).take(run.player.executed_statement_count().saturating_sub(position + 1));
+    let later = later.filter(|act| matches!(&act.statement, Statement::Ask { client, .. } if client == id));
+    let counted = client.call(order::last_sequence(client).checked_sub(later.count() as u64)?)?;
+    // An automatic load uses sequence numbers too.
+    Some(counted).filter(is_since).filter(is_same).or_else(|| calls.by_ref().last())
 }
 
 /// Says what keeps a request from being answered; `None` if nothing obvious does.
@@ -370,14 +357,6 @@ fn find_message<'a>(cluster: &'a Cluster, client: ClientId, call: &Call) -> Opti
         .map(|packet| &packet.body)
 }
 
-/// Prints an operation as it would be typed. The page chooses the server by itself, except for special reads.
-fn command_line(operation: &Operation) -> String {
-    match operation.how == ReadMode::AsSet && operation.revision.is_none() {
-        true => operation.command.to_string(),
-        false => operation.to_string(),
-    }
-}
-
 /// Renders an answer. If its command has failed, `retry` gives the label and the line of the button that repeats it.
 fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answer {
     let text = |phrase: Option<Phrase>| phrase.map_or_else(String::new, |phrase| phrase.to_string());
@@ -388,7 +367,9 @@ fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answ
         took: answer.took.filter(|time| time.0 > 0).map_or_else(String::new, words::span),
         is_pending: answer.state == AnswerState::Pending,
         has_failed,
-        offer: has_failed.then(retry).map(|(label, line)| (label.to_string(), Action::Command(Run(line)))),
+        offer: has_failed
+            .then(retry)
+            .map(|(label, line)| (label.to_string(), Action::Command(action::Command::Run(line)))),
         ..Answer::default()
     }
 }
@@ -443,12 +424,12 @@ fn of_read_or_write(cluster: &Cluster, client: ClientId, call: &Call) -> Answer 
         _ => None,
     };
     let is_answered = answer.took.is_some();
-    let mut answer = render(answer, &|| (phrase!("result.again"), command_line(&call.operation)));
+    let mut answer = render(answer, &|| (phrase!("result.again"), print_operation(&call.operation)));
     if is_answered {
         add_expiry(&mut answer, cluster, call);
     }
     if let Some(read) = written.map(|kind| mistakes::read_of(kind, command.key()).to_string()) {
-        answer.offer = Some((read.clone(), Action::Command(Run(read))));
+        answer.offer = Some((read.clone(), Action::Command(action::Command::Run(read))));
     }
     answer
 }
@@ -459,8 +440,11 @@ fn add_expiry(answer: &mut Answer, cluster: &Cluster, call: &Call) {
     answer.is_explained = true;
     answer.can_change = true;
     if TimeLeft::of_key(cluster, &key) == Some(TimeLeft::AwaitsEntry) {
-        let lines = format!("{ANY_WRITE}\n{}", command_line(&call.operation));
-        answer.offer = Some((phrase!("result.write_and_read").to_string(), Action::Command(Run(lines))));
+        let lines = format!("{ANY_WRITE}\n{}", print_operation(&call.operation));
+        answer.offer = Some((
+            phrase!("result.write_and_read").to_string(),
+            Action::Command(action::Command::Run(lines)),
+        ));
     }
 }
 
@@ -471,41 +455,28 @@ fn of_watch(watch: &WatchProgress) -> Answer {
     Answer { result: lines.join("\n"), can_change: watch.is_active, ..Answer::default() }
 }
 
-/// Returns the last known answer to a change that the cluster no longer remembers. It is empty in a reopened run.
-fn recall_change(command: &IssuedCommand) -> Answer {
-    let result = command.replies.iter().find_map(|line| {
-        if let LineContent::Answer { said, .. } = &line.words { Some(said.answer.clone()) } else { None }
-    });
-    Answer { result: result.unwrap_or_default(), ..Answer::default() }
-}
-
-/// Describes a change of members or of the leader; `None` for other commands.
-fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
-    let statement = command.statement?;
-    let event = command.line.event;
+/// Describes a change of members or of the leader that was entered at this time; `None` for other statements.
+fn change(cluster: &Cluster, statement: &Statement, at: Time, event: Option<EventId>) -> Option<Answer> {
     if let Statement::Kill(server) = statement {
         // In `kill leader`, the id is a placeholder that belongs to no server.
         let was_removed = cluster.machines.contains_key(server)
             && facts::is_removed(cluster, *server)
-            && facts::latest_removal(cluster, *server).is_none_or(|removal| removal.event < event);
+            && facts::latest_removal(cluster, *server)
+                .is_none_or(|removal| Some(removal.event) < event || removal.asked_at < at);
         return was_removed.then(|| result(phrase!("result.off")));
     }
     let goal = ChangeGoal::of(statement)?;
-    let request = match cluster.is_replay() {
-        // The event of a reopened run's early statement may no longer be in memory.
-        false if event == EventId(0) => {
-            facts::recent_changes(cluster).find(|it| it.asked_at == command.line.at && it.goal == goal)
-        }
-        false => facts::change_in(cluster, event),
+    let request = match event {
+        Some(event) => facts::change_in(cluster, event),
         // The journals of real servers show the request some events later.
-        true => facts::recent_changes(cluster).filter(|it| it.event >= event && it.goal == goal).last(),
+        None if cluster.is_replay() => {
+            facts::recent_changes(cluster).filter(|it| it.asked_at >= at && it.goal == goal).last()
+        }
+        None => facts::recent_changes(cluster).find(|it| it.asked_at == at && it.goal == goal),
     };
     let Some(request) = request else {
-        return Some(if cluster.is_replay() {
-            pending(phrase!("result.none"))
-        } else {
-            recall_change(command)
-        });
+        // A simulated cluster remembers only its latest changes.
+        return Some(if cluster.is_replay() { pending(phrase!("result.none")) } else { Answer::default() });
     };
     let mut answer = render(answers::Answer::of_change(cluster, request), &|| {
         (phrase!("result.retry"), goal.statement().to_string())
@@ -520,15 +491,16 @@ fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
             || cluster.leader().is_none()
             || facts::list_learners(cluster).contains(server);
         let promotion = answers::offer_promotion(cluster, request);
-        answer.offer = promotion
-            .map(|(label, statement)| (label.to_string(), Action::Command(Run(statement.to_string()))));
+        answer.offer = promotion.map(|(label, statement)| {
+            (label.to_string(), Action::Command(action::Command::Run(statement.to_string())))
+        });
     }
     if let Some(obstacle) = ChangeObstacle::of(cluster, request)
         && let Some(remedy) = obstacle.remedy(cluster)
     {
         let retry = if answer.has_failed { goal.statement().to_string() } else { String::new() };
         let label = answers::name_remedy(obstacle).to_string();
-        answer.offer = Some((label, Action::Command(Run(format!("{remedy}\n{retry}")))));
+        answer.offer = Some((label, Action::Command(action::Command::Run(format!("{remedy}\n{retry}")))));
     }
     if matches!(statement, Statement::Remove { server, .. } if request.state == ChangeState::Done && is_gone(cluster, *server))
     {

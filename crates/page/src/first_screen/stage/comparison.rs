@@ -6,6 +6,7 @@ use crate::base::selection::Selection;
 use crate::commands;
 use crate::model::Model;
 use crate::model::compare_runs::{Pressed, RunComparison, WhatIfAction};
+use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
 use crate::model::stage::{Mistake, Stage};
 use crate::recording::link::locks::Locks;
@@ -83,7 +84,7 @@ fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
             if let Some(lock) = locks.lock_forbidding(&statement) {
                 return Err(assignment::refusal(lock));
             }
-            if !super::names_client(text, &statement) {
+            if !names_client(text, &statement) {
                 commands::address_request(&mut statement, &Stage::default(), cluster);
             }
             statements.push(statement);

@@ -1,6 +1,6 @@
 //! Offers to watch the repair of a log again, with nextIndex going back one entry at a time as in Figure 2.
 
-use crate::commands::statements::apply_from_ui;
+use crate::commands;
 use crate::first_screen::stage::network;
 use crate::model::Model;
 use crate::model::action::{Action, OpenAction};
@@ -46,6 +46,6 @@ pub fn replay_by_entry(model: &mut Model) {
     let Some(jump) = first_jump(model) else { return };
     model.run.player.seek_event(EventId(jump.0 - 1));
     model.run.sync();
-    apply_from_ui(model, Statement::Set(vec![Setting::BackUp(BackUp::Entry)]));
+    commands::press(model, [Statement::Set(vec![Setting::BackUp(BackUp::Entry)])]);
     model.run.playback.play();
 }

@@ -2,7 +2,7 @@
 
 use super::comparison;
 use crate::activities::story::find_way_back;
-use crate::commands::statements::apply_from_ui;
+use crate::commands;
 use crate::model::Model;
 use crate::model::compare_runs::WhatIfAction;
 use crate::model::time::playback::Pause;
@@ -30,7 +30,7 @@ pub fn start_if_needed(model: &mut Model) -> bool {
     if find_way_back(model).is_none() || model.run.branches.is_step_again || !is_stuck(&model.run.player) {
         return false;
     }
-    apply_from_ui(model, start);
+    commands::press(model, [start]);
     // A lock may have refused the statement, and must not trap the clicker.
     let has_started = model.run.player.checked().cluster.settings.timers;
     if has_started {

@@ -1,167 +1,235 @@
-//! The transcript's commands that have an answer, each with its statement and its replies.
-//!
-//! A command is identified by the number of its line, which counts dropped lines too and so never changes.
+//! Reads a branch's commands from its recording, and merges them with what the console has printed.
 
 use std::ops::Range;
-use std::rc::Rc;
 
-use crate::model::console::ConsoleState;
-use crate::model::console::line::{Line, LineContent};
-use crate::sim::event::EventId;
+use crate::model::console::line::{CommandReply, Entry, EntryContent, LineContent, Position, Unrecorded};
+use crate::model::console::output::Output;
+use crate::model::console::spelling;
+use crate::model::transcript::ItemKey;
+use crate::raft::Time;
+use crate::recording::{Author, Player, Recording, Timed};
+use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
+use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
 
-/// What the console keeps of a command besides its lines.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct CommandRecord {
-    pub line: usize,
-    /// The numbers of the lines that the command printed.
-    replies: Range<usize>,
-    statement: Option<Statement>,
-    real_reply: Option<String>,
-    details: CommandDetails,
-}
+/// The number of the latest commands and other lines that are listed.
+const MAX_LISTED_LINES: usize = 200;
 
-/// What a command's lines don't say.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct CommandDetails {
-    /// The text that was typed, if the page has rewritten it.
-    pub typed: Option<String>,
-    /// Whether the command comes from a run that was opened.
-    pub is_reopened: bool,
-    /// Whether the command has several statements, of which some have run and others were refused.
-    pub is_partly_done: bool,
-    /// Which of its client's requests a reopened request is, counting from 1.
-    pub sequence: Option<u64>,
-    /// The rows of the answer, with the headings first; empty unless it is a table.
-    pub table: Vec<Vec<String>>,
-}
-
-/// A command that was run or refused.
+/// A branch, as seen from its playhead.
 #[derive(Clone, Copy)]
-pub struct IssuedCommand<'a> {
-    /// The number of its line.
-    pub number: usize,
+pub struct Listing<'a> {
+    pub recording: &'a Recording,
+    pub output: &'a Output,
+    pub cluster: &'a Cluster,
+    pub playhead: Position,
+}
+
+/// A command, or another line of *Commands*.
+#[derive(Clone)]
+pub struct Listed<'a> {
+    pub key: ItemKey,
+    pub at: Time,
+    pub is_later: bool,
+    pub is_undone: bool,
+    /// Whether it comes from a run that was opened.
+    pub is_reopened: bool,
+    /// Whether it is the newest command that has an answer.
     pub is_newest: bool,
-    pub line: &'a Line,
-    pub details: &'a CommandDetails,
-    /// The number of the first of `replies`.
-    pub first_reply: usize,
-    /// The lines that the command printed.
-    pub replies: &'a [Line],
-    /// `None` unless the command is a single statement.
-    pub statement: Option<&'a Statement>,
-    /// What real servers answered; `None` until they have, and in a simulation.
-    pub real_reply: Option<&'a str>,
+    pub source: Source<'a>,
 }
 
-impl IssuedCommand<'_> {
-    /// Returns whether the command comes after the playhead. A question to the page does if its answer does.
-    pub fn is_later(&self) -> bool {
-        self.line.later || self.answer_of_page().is_some_and(|reply| reply.later)
+#[derive(Clone)]
+pub enum Source<'a> {
+    Recorded(RecordedLine<'a>),
+    Unrecorded(&'a Unrecorded),
+    Output(&'a LineContent),
+}
+
+/// The statements of a recording that one line has made.
+#[derive(Clone)]
+pub struct RecordedLine<'a> {
+    recording: &'a Recording,
+    pub positions: Range<usize>,
+}
+
+impl<'a> RecordedLine<'a> {
+    /// Returns the line that ends just before this position; `None` at the start, and where real servers made the run.
+    fn ending_at(recording: &'a Recording, end: usize) -> Option<RecordedLine<'a>> {
+        let last = recording.acts.get(end.checked_sub(1)?)?;
+        if matches!(last.statement, Statement::Real(_)) && !last.statement.is_expiry() {
+            return None;
+        }
+        let mut start = end - 1;
+        while start > 0 && recording.acts[start].line.continues && recording.acts[start - 1].at == last.at {
+            start -= 1;
+        }
+        Some(RecordedLine { recording, positions: start..end })
     }
 
-    /// Returns whether a change earlier in the run has undone the command.
-    pub fn is_undone(&self) -> bool {
-        self.line.undone || self.answer_of_page().is_some_and(|reply| reply.undone)
+    pub fn first(&self) -> &'a Timed {
+        &self.recording.acts[self.positions.start]
     }
 
-    fn answer_of_page(&self) -> Option<&Line> {
-        self.replies.first().filter(|_| matches!(self.line.words, LineContent::Asked(_)))
+    pub fn last(&self) -> &'a Timed {
+        &self.recording.acts[self.positions.end - 1]
+    }
+
+    /// Returns the statements, without those that the page has added.
+    fn statements(&self) -> impl Iterator<Item = &'a Statement> {
+        let recording = self.recording;
+        let acts = self.positions.clone().map(move |position| &recording.acts[position]);
+        acts.filter(|act| act.line.author != Author::Page).map(|act| &act.statement)
+    }
+
+    /// Returns whether the page has made the line. A run that was stored without its lines doesn't say, so this guesses.
+    fn is_by_page(&self, cluster: &Cluster, is_reopened: bool) -> bool {
+        let Timed { at, statement, line, .. } = self.first();
+        match line.author {
+            Author::Page => true,
+            Author::Script if is_reopened => {
+                let earlier = (0..self.positions.start).rev().take(MAX_STATEMENTS);
+                let earlier = earlier.map(|position| &self.recording.acts[position]);
+                is_automatic(
+                    cluster,
+                    *at,
+                    statement,
+                    &Vec::from_iter(earlier.map(|it| (it.at, &it.statement))),
+                )
+            }
+            // The guide shows a caption. Only one that has just been typed is repeated here.
+            Author::Pressed => matches!(statement, Statement::Note(_)),
+            Author::Typed | Author::Script => is_reopened && matches!(statement, Statement::Note(_)),
+        }
     }
 }
 
-impl ConsoleState {
-    /// Lists the command in this line, unless it is a caption that was accepted. Call this after running the command:
-    /// an undo step copies the console while the command runs, and must not list it.
-    pub fn record_command(&mut self, line: usize, statement: Option<Statement>) {
-        self.record_with_details(line, statement, CommandDetails::default());
+impl<'a> Listing<'a> {
+    pub fn of(player: &'a Player, output: &'a Output, now: Time) -> Listing<'a> {
+        let cluster = &player.checked().cluster;
+        Listing { recording: player.recording(), output, cluster, playhead: Position::of(player, now) }
     }
 
-    /// Like [`ConsoleState::record_command`], with what the command's lines don't say.
-    pub fn record_with_details(
-        &mut self,
-        line: usize,
-        statement: Option<Statement>,
-        details: CommandDetails,
-    ) {
-        let is_caption = matches!(statement, Some(Statement::Note(_))) && self.has_succeeded(line);
-        let first = self.first_line_of_run.max(self.gone);
-        self.commands.retain(|command| command.line >= first);
-        if line >= first && !is_caption {
-            let replies = self.first_reply_to(line)..self.total_lines();
-            let position = self.commands.partition_point(|command| command.line < line);
-            self.commands.insert(
-                position,
-                Rc::new(CommandRecord { line, replies, statement, real_reply: None, details }),
-            );
-        }
-    }
-
-    /// Returns whether the command in this line, which has just run, printed no error.
-    pub fn has_succeeded(&self, line: usize) -> bool {
-        self.has_no_error_since(self.first_reply_to(line))
-    }
-
-    /// Skips the lines of other commands that ran meanwhile, such as those that waited until a `run`.
-    fn first_reply_to(&self, line: usize) -> usize {
-        self.commands.last().map_or(0, |command| command.replies.end).max(line + 1)
-    }
-
-    /// Treats all commands so far as those of a run that was opened. The field doesn't show them beside a story.
-    pub fn mark_as_reopened(&mut self) {
-        for command in &mut self.commands {
-            Rc::make_mut(command).details.is_reopened = true;
-        }
-    }
-
-    /// Gives the reply of real servers to the commands with this statement that have none yet.
-    pub fn record_real_reply(&mut self, statement: &Statement, reply: &str) {
-        for command in &mut self.commands {
-            if command.statement.as_ref() == Some(statement) && command.real_reply.is_none() {
-                Rc::make_mut(command).real_reply = Some(reply.into());
-            }
-        }
-    }
-
-    /// Returns the commands up to the playhead that haven't been undone, oldest first.
-    pub fn issued_commands(&self) -> Vec<IssuedCommand<'_>> {
-        let commands = self.commands.iter().filter_map(|command| self.find_lines(command));
-        commands.filter(|command| !command.is_later() && !command.is_undone()).collect()
-    }
-
-    /// Returns the command in the line with this number; `None` if that line has no command with an answer.
-    pub fn find_command(&self, number: usize) -> Option<IssuedCommand<'_>> {
-        let position = self.commands.binary_search_by_key(&number, |command| command.line).ok()?;
-        self.find_lines(&self.commands[position])
-    }
-
-    /// Returns a command with its lines; `None` if they were dropped.
-    fn find_lines<'a>(&'a self, command: &'a CommandRecord) -> Option<IssuedCommand<'a>> {
-        Some(IssuedCommand {
-            number: command.line,
-            is_newest: self.commands.last().is_some_and(|last| last.line == command.line),
-            details: &command.details,
-            first_reply: command.replies.start,
-            line: self.lines.get(command.line.checked_sub(self.gone)?)?,
-            replies: self.lines.get(command.replies.start - self.gone..command.replies.end - self.gone)?,
-            statement: command.statement.as_ref(),
-            real_reply: command.real_reply.as_deref(),
-        })
-    }
-
-    /// Shifts the ids of the events after `last`, because a caption was added (1) or deleted (-1) there.
-    pub fn renumber_after(&mut self, last: EventId, by: i64) {
-        let shift = |event: &mut EventId| {
-            if *event > last {
-                event.0 = event.0.saturating_add_signed(by);
-            }
+    /// Returns the latest lines, newest first.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn list(self) -> impl Iterator<Item = Listed<'a>> {
+        let first = RecordedLine::ending_at(self.recording, self.recording.acts.len());
+        let lines = std::iter::successors(first, move |it| {
+            RecordedLine::ending_at(self.recording, it.positions.start)
+        });
+        let mut lines = lines
+            .take_while(move |line| line.positions.start >= self.output.first_listed())
+            .filter(move |line| !line.is_by_page(self.cluster, self.output.is_reopened(line.positions.start)))
+            .peekable();
+        let mut entries = self.output.entries().iter().rev().peekable();
+        let mut has_newest = false;
+        let next = move || {
+            let start = lines.peek().map(|line| line.positions.start);
+            let mut listed = match entries.next_if(|entry| Some(entry.position.recorded) > start) {
+                Some(entry) => self.describe_entry(entry),
+                None => self.describe_line(lines.next()?),
+            };
+            listed.is_newest = !has_newest && listed.has_answer();
+            has_newest |= listed.is_newest;
+            Some(listed)
         };
-        shift(&mut self.event);
-        for line in &mut self.lines {
-            shift(&mut line.event);
-            if let LineContent::Answer { said, .. } = &mut line.words {
-                said.change.iter_mut().for_each(shift);
+        std::iter::from_fn(next).take(MAX_LISTED_LINES)
+    }
+
+    /// Returns the commands up to the playhead that have an answer, newest first.
+    pub fn list_answered(self) -> impl Iterator<Item = Listed<'a>> {
+        self.list().filter(|it| it.has_answer() && !it.is_later && !it.is_undone)
+    }
+
+    /// Returns the recorded commands after the playhead, oldest first, as a new branch lists them.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn copy_later_lines(self) -> Vec<(usize, Unrecorded)> {
+        let mut copies = Vec::new();
+        for listed in self.list().filter(|it| it.is_later) {
+            if let Source::Recorded(line) = &listed.source {
+                let author = if listed.is_typed() { Author::Typed } else { listed.author() };
+                let statement = listed.statement().cloned();
+                let copy = Unrecorded {
+                    author,
+                    text: listed.text(),
+                    statement,
+                    is_for_page: false,
+                    reply: CommandReply::None,
+                };
+                copies.push((line.positions.start, copy));
             }
+        }
+        copies.reverse();
+        copies
+    }
+
+    fn describe_line(self, line: RecordedLine<'a>) -> Listed<'a> {
+        let start = line.positions.start;
+        Listed {
+            key: ItemKey::Recorded(start),
+            at: line.first().at,
+            is_later: start >= self.playhead.executed,
+            is_undone: false,
+            is_reopened: self.output.is_reopened(start),
+            is_newest: false,
+            source: Source::Recorded(line),
+        }
+    }
+
+    fn describe_entry(self, entry: &'a Entry) -> Listed<'a> {
+        Listed {
+            key: ItemKey::Printed(entry.id),
+            at: entry.position.at,
+            is_later: !entry.is_undone && entry.is_after(self.playhead),
+            is_undone: entry.is_undone,
+            is_reopened: entry.is_reopened,
+            is_newest: false,
+            source: match &entry.content {
+                EntryContent::Command(command) => Source::Unrecorded(command),
+                EntryContent::Output(line) => Source::Output(line),
+            },
+        }
+    }
+}
+
+impl<'a> Listed<'a> {
+    pub fn author(&self) -> Author {
+        match &self.source {
+            Source::Recorded(line) => line.first().line.author,
+            Source::Unrecorded(command) => command.author,
+            Source::Output(_) => Author::Page,
+        }
+    }
+
+    /// Returns whether it is shown as typed, as the lines of a script are while it runs.
+    pub fn is_typed(&self) -> bool {
+        self.author() == Author::Typed || self.author() == Author::Script && !self.is_reopened
+    }
+
+    /// Returns the command's statement; `None` unless it has exactly one.
+    pub fn statement(&self) -> Option<&'a Statement> {
+        match &self.source {
+            Source::Recorded(line) => line.statements().next().filter(|_| line.statements().nth(1).is_none()),
+            Source::Unrecorded(command) => command.statement.as_ref(),
+            Source::Output(_) => None,
+        }
+    }
+
+    /// Returns the command's text; `None` if that is how its statement is printed.
+    pub fn text(&self) -> Option<String> {
+        match &self.source {
+            Source::Recorded(line) => {
+                spelling::choose(line.first().line.text.as_deref(), &Vec::from_iter(line.statements()))
+            }
+            Source::Unrecorded(command) => command.text.clone(),
+            Source::Output(_) => None,
+        }
+    }
+
+    pub fn has_answer(&self) -> bool {
+        match &self.source {
+            Source::Recorded(line) => !matches!(line.first().statement, Statement::Note(_)),
+            Source::Unrecorded(command) => command.reply != CommandReply::None,
+            Source::Output(_) => false,
         }
     }
 }

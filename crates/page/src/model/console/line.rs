@@ -1,60 +1,86 @@
-//! A line of the console's transcript, kept consistent with the playhead.
-//!
-//! After seeking back, later statements are marked as not yet run, and answers show their status at that
-//! time.
+//! What the console prints beside the recording: help, remarks, and the commands that have left no statement.
 
 use std::fmt;
 use std::rc::Rc;
 
-use crate::base::clock;
-use crate::model::console::ConsoleState;
-use crate::model::console::answer::RequestStatus;
+use crate::model::last_statement::last_event_id;
 use crate::raft::Time;
-use crate::recording::Frame;
+use crate::recording::{Author, Player};
 use crate::sim::event::EventId;
-use crate::sim::statement::ClientId;
-use crate::words::language::phrase;
+use crate::sim::statement::Statement;
 
-/// A transcript line and its position in the run.
+/// Something that the console has printed, and its place in the run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Line {
-    pub at: Time,
-    /// The latest event after the line was run.
-    pub event: EventId,
-    /// Whether the line is after the playhead.
-    pub later: bool,
-    /// Whether the line was undone by a change earlier in the run.
-    pub undone: bool,
-    pub words: LineContent,
+pub struct Entry {
+    /// A number that no other entry of the branch has. A newer entry has a higher one.
+    pub id: usize,
+    pub position: Position,
+    /// Whether a change earlier in the run has undone it.
+    pub is_undone: bool,
+    /// Whether it was printed before the run was last opened as a story.
+    pub is_reopened: bool,
+    pub content: EntryContent,
 }
 
-/// The content of a transcript line.
+/// Where the playhead was when something was printed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Position {
+    pub at: Time,
+    /// The latest event, which orders the entry among elections at the same time.
+    pub event: EventId,
+    /// The number of statements up to the playhead.
+    pub executed: usize,
+    /// The number of all statements, including later ones. The entry is listed below them.
+    pub recorded: usize,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum EntryContent {
+    Command(Rc<Unrecorded>),
+    Output(LineContent),
+}
+
+/// A line that is no part of a command's answer.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LineContent {
-    /// A typed statement, with the position of its error if it has one.
-    Typed {
-        text: String,
-        fault: Option<ErrorSpan>,
-    },
-    /// A typed page command, which does not affect the run.
-    Asked(String),
-    /// A statement issued by a button or gesture.
-    Clicked(String),
-    /// The status of a client's request. `whose` is `None` for a change of members, and once its run has been
-    /// closed.
-    Answer {
-        /// The request's client and sequence number.
-        whose: Option<(ClientId, u64)>,
-        /// The answer or progress to display.
-        said: RequestStatus,
-    },
-    /// The reason why a statement was refused.
+    /// The reason why something was refused.
     Refused(String),
-    /// An error message, for example about invalid syntax.
+    /// An error message, for example about a paste.
     Error(String),
     Help(String),
     /// An informational message.
     Remark(String),
+}
+
+/// A command that has no statement in the branch's recording.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Unrecorded {
+    pub author: Author,
+    /// The text as it was entered; `None` if that is how `statement` is printed.
+    pub text: Option<String>,
+    /// `None` unless the command is a single statement.
+    pub statement: Option<Statement>,
+    /// Whether it is a command to the page, such as `go` or `status`.
+    pub is_for_page: bool,
+    pub reply: CommandReply,
+}
+
+/// What became of an [`Unrecorded`] command.
+#[derive(Clone, Debug, PartialEq)]
+pub enum CommandReply {
+    /// It needs no answer, as `run 1s` doesn't, or it is only in the branch that was left.
+    None,
+    Done,
+    Remark(String),
+    /// The rows of a table, with the headings first, and the same as text.
+    Table(Vec<Vec<String>>, String),
+    Refused(String),
+    /// Some of its statements have run, and one was refused for this reason.
+    PartlyRefused(String),
+    /// It can't be read. A syntax error has a position.
+    Mistake(Option<ErrorSpan>, String),
+    /// It has gone to real servers. Their answer is `None` until it arrives.
+    Sent(Option<String>),
 }
 
 /// The position of an error in a typed line, in characters.
@@ -65,69 +91,51 @@ pub struct ErrorSpan {
     pub length: usize,
 }
 
-impl Line {
-    /// Returns whether the line comes after the given time or event. Lines with no effect on the run never
-    /// do.
-    pub fn is_after(&self, now: Time, event: EventId) -> bool {
-        let did_nothing = matches!(
-            self.words,
-            LineContent::Asked(_) | LineContent::Error(_) | LineContent::Typed { fault: Some(_), .. }
-        );
-        !did_nothing && (self.at > now || self.event > event)
+impl Position {
+    /// Returns the position of a playhead that shows the time `at`.
+    pub fn of(player: &Player, at: Time) -> Position {
+        let executed = player.executed_statement_count();
+        Position { at, event: last_event_id(player), executed, recorded: player.recording().acts.len() }
     }
 }
 
-impl fmt::Display for Line {
+impl Unrecorded {
+    /// Creates a command that is no statement.
+    pub fn of_text(author: Author, text: &str, reply: CommandReply) -> Unrecorded {
+        Unrecorded { author, text: Some(text.into()), statement: None, is_for_page: false, reply }
+    }
+
+    /// Creates a typed command to the page.
+    pub fn for_page(text: &str, reply: CommandReply) -> Unrecorded {
+        Unrecorded { is_for_page: true, ..Unrecorded::of_text(Author::Typed, text, reply) }
+    }
+}
+
+impl Entry {
+    /// Returns whether the entry comes after the playhead. A command that says nothing about the run never does.
+    pub fn is_after(&self, playhead: Position) -> bool {
+        let is_about_run = match &self.content {
+            EntryContent::Command(command) => match command.reply {
+                CommandReply::Mistake(..) => false,
+                CommandReply::Remark(_) | CommandReply::Table(..) => true,
+                CommandReply::None
+                | CommandReply::Done
+                | CommandReply::Refused(_)
+                | CommandReply::PartlyRefused(_)
+                | CommandReply::Sent(_) => !command.is_for_page,
+            },
+            EntryContent::Output(line) => !matches!(line, LineContent::Error(_)),
+        };
+        is_about_run && (self.position.at > playhead.at || self.position.executed > playhead.executed)
+    }
+}
+
+impl fmt::Display for LineContent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let undone = if self.undone { "# undone: " } else { "" };
-        write!(f, "{undone}")?;
-        match &self.words {
-            LineContent::Typed { text, fault: None } | LineContent::Asked(text) => f.write_str(text),
-            LineContent::Typed { text, fault: Some(ErrorSpan { column, length }) } => {
-                write!(f, "{text}\n{}{}", " ".repeat(column - 1), "^".repeat((*length).max(1)))
-            }
-            LineContent::Clicked(text) => {
-                write!(f, "{} {text}", phrase!("reply.at", time = clock::milliseconds(self.at)))
-            }
-            LineContent::Answer { said, .. } => write!(f, "{}  {}", said.answer, said.more),
-            LineContent::Help(text) => f.write_str(text),
-            LineContent::Refused(text) | LineContent::Error(text) | LineContent::Remark(text) => {
-                f.write_str(text)
-            }
-        }
-    }
-}
-
-/// Updates the transcript for the playhead's position. Leaves the `Rc` untouched if nothing has changed.
-pub fn sync(console: &mut Rc<ConsoleState>, frame: &Frame, now: Time) {
-    let event = frame.event.as_ref().map_or(EventId(0), |event| event.id);
-    let updates: Vec<(usize, bool, Option<RequestStatus>)> = console
-        .lines
-        .iter()
-        .enumerate()
-        .filter_map(|(index, line)| {
-            let later = !line.undone && line.is_after(now, event);
-            let said = match &line.words {
-                LineContent::Answer { whose: Some((client, sequence)), said } if !line.undone && !later => {
-                    said.changed_status(&frame.cluster, *client, *sequence)
-                }
-                LineContent::Answer { whose: None, said } if !line.undone && !later => {
-                    said.changed_outcome(&frame.cluster)
-                }
-                _ => None,
-            };
-            (later != line.later || said.is_some()).then_some((index, later, said))
-        })
-        .collect();
-    if updates.is_empty() && console.event == event {
-        return;
-    }
-    let console = Rc::make_mut(console);
-    console.event = event;
-    for (index, later, new) in updates {
-        console.lines[index].later = later;
-        if let (LineContent::Answer { said, .. }, Some(new)) = (&mut console.lines[index].words, new) {
-            *said = new;
-        }
+        let (LineContent::Refused(text)
+        | LineContent::Error(text)
+        | LineContent::Help(text)
+        | LineContent::Remark(text)) = self;
+        f.write_str(text)
     }
 }

@@ -29,7 +29,7 @@ impl UndoStep {
             latest: model.run.latest,
             origin: model.run.player.origin(),
             playhead_after: None,
-            console: model.run.console.clone(),
+            console: model.run.output.clone(),
             queue: model.run.stage.queue.clone(),
             run_name: model.runs.name.clone(),
             text_hash: model.runs.seen.get(),
@@ -201,10 +201,8 @@ pub fn load_state(model: &mut Model, state: &UndoStep) {
         model.run.tracking = Tracking::Off;
         live.highlight.take_if(|_| state.run.setup != model.run.player.recording().setup);
     }
-    let input = (model.run.console.input.clone(), model.run.console.history.clone());
-    model.run.console = state.console.clone();
+    model.run.output = state.console.clone();
     model.run.stage.queue = state.queue.clone();
-    (Rc::make_mut(&mut model.run.console).input, Rc::make_mut(&mut model.run.console).history) = input;
     if let Err(refused) = model.run.player.switch_recording((*state.run).clone()) {
         return model.run.print(LineContent::Remark(refused.to_string()));
     }

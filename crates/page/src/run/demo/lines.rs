@@ -10,7 +10,7 @@ use crate::model::demo::{Backdrop, CaptionId};
 use crate::model::last_statement::last_event_id;
 use crate::raft::log::Payload;
 use crate::raft::{Micros, Time};
-use crate::recording::{Moment, Player, Recording, Timed};
+use crate::recording::{CommandLine, Moment, Player, Recording, Timed};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Setup, Statement};
 use crate::store::{decode_command, fnv};
@@ -25,9 +25,15 @@ pub struct Line {
     /// The number of events at that time that come after the previous line and before this one.
     pub events_before: u32,
     pub statement: Statement,
+    pub entered: CommandLine,
 }
 
 impl Line {
+    /// Creates a line that nobody has entered as a command.
+    pub fn new(at: Time, events_before: u32, statement: Statement) -> Line {
+        Line { at, events_before, statement, entered: CommandLine::default() }
+    }
+
     /// Makes this line come later.
     pub fn postpone(&mut self, span: Micros) {
         self.at = self.at + span;
@@ -50,9 +56,8 @@ impl Take {
     /// Plays a recording. Returns `None` if it has too many events.
     pub fn of_recording(recording: &Recording) -> Option<Take> {
         let mut take = Take::of_lines(&recording.setup, &[])?;
-        for Timed { at, nth, statement, .. } in recording.acts.iter() {
-            let events_before = nth.saturating_sub(take.count_events_at(*at));
-            take.play(Line { at: *at, events_before, statement: statement.clone() })?;
+        for act in recording.acts.iter() {
+            take.play_recorded(act)?;
         }
         Some(take)
     }
@@ -80,6 +85,12 @@ impl Take {
         Recording { setup: self.player.recording().setup.clone(), acts: self.acts.iter().cloned().collect() }
     }
 
+    /// Like [`Take::play`], for a statement of a recording that has had the same events so far.
+    pub fn play_recorded(&mut self, Timed { at, nth, statement, line }: &Timed) -> Option<()> {
+        let events_before = nth.saturating_sub(self.count_events_at(*at));
+        self.play(Line { at: *at, events_before, statement: statement.clone(), entered: line.clone() })
+    }
+
     /// Plays up to a line, and runs it. A line that the cluster refuses is kept. Returns `None` after too many events.
     pub fn play(&mut self, mut line: Line) -> Option<()> {
         self.advance_to(&line)?;
@@ -97,12 +108,13 @@ impl Take {
             let earlier = self.captions.values().filter(|((other, _), _)| *other == hash).count();
             self.captions.insert(position, ((hash, earlier), find_backdrop(self.cluster())));
         }
-        self.acts.push(Timed::new(at, nth, line.statement.clone()));
+        self.acts.push(Timed { at, nth, statement: line.statement.clone(), line: line.entered.clone() });
         self.lines.push(line);
         Some(())
     }
 
-    fn advance_to(&mut self, line: &Line) -> Option<()> {
+    /// Plays up to the place of a line. Returns `None` after too many events.
+    pub fn advance_to(&mut self, line: &Line) -> Option<()> {
         let nth = self.count_events_at(line.at) + line.events_before;
         while self.player.next_at().is_some_and(|next| next < line.at) && self.player.step() {
             if last_event_id(&self.player).0 > MAX_EDITED_EVENTS {
@@ -127,6 +139,7 @@ pub fn remove(lines: &mut Vec<Line>, position: usize) {
     let removed = lines.remove(position);
     if let Some(next) = lines.get_mut(position).filter(|next| next.at == removed.at) {
         next.events_before += removed.events_before;
+        next.entered.continues &= removed.entered.continues;
     }
 }
 

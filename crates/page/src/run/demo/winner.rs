@@ -21,7 +21,7 @@ pub fn restore(take: &Take, position: usize, winner: ServerId) -> Option<Vec<Lin
         for head_start in HEAD_STARTS {
             let at = Time(election.0.saturating_sub(Micros::millis(head_start).0));
             let mut lines = take.lines.clone();
-            let timeout = Line { at, events_before: 0, statement: Statement::Timeout(winner.into()) };
+            let timeout = Line::new(at, 0, Statement::Timeout(winner.into()));
             lines.insert(lines[..position].partition_point(|line| line.at <= at), timeout);
             if Take::of_lines(setup, &lines[..=position + 1])?.cluster().leader() == Some(winner) {
                 return Some(lines);

@@ -74,7 +74,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         }),
         has_only_auto_write: model.run.guide.has_only_auto_write,
         waiting: queue::write_waiting(&model.run.stage),
-        typed: model.run.console.input.clone(),
+        typed: model.field.input.clone(),
         script: model.run.script.as_deref().map(write_script),
         step: lesson::bookmark::write(model),
         puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.lesson.at.step)),
@@ -298,7 +298,10 @@ fn return_to_real_past(model: &mut Model) {
 }
 
 fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
-    Rc::make_mut(&mut model.run.console).input.clone_from(&bookmark.typed);
+    // The visitor may have typed while the place was loading.
+    if model.field.input.is_empty() {
+        Rc::make_mut(&mut model.field).type_in(bookmark.typed.clone());
+    }
     if let Some(view) = &bookmark.view {
         restore_view(model, view);
     }

@@ -15,6 +15,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     let Model {
         // These belong to the visitor.
         locks,
+        input_history,
         drafts,
         search,
         article,
@@ -30,6 +31,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         runs,
         run,
         // These belong to the activity.
+        field: _,
         palette: _,
         sharing: _,
         notice: _,
@@ -63,7 +65,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     to.lecture.titles = lecture.titles.clone();
     to.pending = pending.clone();
     to.runs.kept = take(&mut runs.kept);
-    Rc::make_mut(&mut to.run.console).history.clone_from(&run.console.history);
+    to.input_history = input_history.clone();
     to.run.guide.tried.scenarios = take(&mut run.guide.tried.scenarios);
     to.run.playback.still = run.playback.still;
     // The views are drawn again when this number changes, so it must never repeat.

@@ -13,7 +13,7 @@ fn unfinished_texts_are_kept() {
     tab.send(ToolAction::EditLogs);
     tab.send(LogEditorAction::Type("S1: 1 2\nS2: 1".into()));
     tab.change_language();
-    assert_eq!(tab.model.run.console.input, "SET half");
+    assert_eq!(tab.model.field.input, "SET half");
     assert_eq!(tab.model.run.stage.log_editor.unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
 }
 

@@ -19,7 +19,7 @@ use crate::tools::runs::file_kind::FileKind;
 const SPECIMEN: &str = include_str!("../../../../../tests/specimens/backup-1.txt");
 
 pub(super) fn type_line(tab: &mut Tab, line: &str) {
-    command::run_command_line(&mut tab.model, line);
+    run_command_line(&mut tab.model, line);
     tab.send(Input::ReducedMotion(false));
 }
 

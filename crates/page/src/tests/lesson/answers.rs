@@ -84,7 +84,7 @@ fn manual_deliveries_animate_in_turn_and_finish_before_the_next_line() {
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "settle");
     enter_line(&mut model, "expect all log=1*3,4,4,5,5,6*3,8");
-    assert!(model.run.console.latest_error().is_none(), "{:?}", console_lines(&model));
+    assert!(list_errors(&model, 0).is_empty(), "{:?}", console_lines(&model));
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn requests_are_answered_after_taking_over_a_run() {
         assert!(model.run.frame.cluster.clients.values().all(|client| client.open.is_none()));
         assert_eq!(model.run.segment, None);
     }
-    assert!(console_lines(&model).iter().any(|line| line == "\"1\""), "{:?}", console_lines(&model));
+    assert_eq!(super::super::stage::replies(&model)[0], "GET x → 1");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::model::input::Input;
 use crate::model::msg::Msg;
 use crate::model::reply::Reply;
 use crate::page_fixture;
-use crate::tools::console::command::run_command_line;
+use crate::page_fixture::run_command_line;
 
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {

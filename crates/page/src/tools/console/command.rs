@@ -3,20 +3,19 @@
 pub mod page_commands;
 mod status;
 
-use std::rc::Rc;
-
 use crate::activities::lesson;
 use crate::base::clock;
-use crate::commands::{self, Manner};
+use crate::commands::{self, EnteredLine, Manner, queue};
+use crate::first_screen::guide;
 use crate::model::Model;
 use crate::model::action::{Action, ToolAction};
-use crate::model::console::issued::CommandDetails;
-use crate::model::console::line::{ErrorSpan, LineContent};
+use crate::model::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::model::layout::Tool;
 use crate::model::lesson::requests;
-use crate::model::stage::Mistake;
+use crate::model::screen::Screen;
+use crate::model::stage::{Help, Mistake, Stage};
 use crate::raft::{Micros, Time};
-use crate::recording::{Moment, Player};
+use crate::recording::{Author, Moment};
 use crate::run::{assignment, branches, starting_logs};
 use crate::run::{autosave, saved_run};
 use crate::script::Error;
@@ -26,86 +25,206 @@ use crate::script::parse::parse_lines;
 use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
-use crate::tools::console::mistakes;
+use crate::tools::console::{mistakes, pasting};
 use crate::tools::find::palette;
 use crate::words::language::phrase;
+use std::rc::Rc;
 
 use crate::model::last_statement::LastStatement;
 use crate::model::last_statement::MAX_STATEMENT_EVENTS;
 
-/// Runs a line exactly as it is written, or prints its error. Returns whether it succeeded.
-pub fn run_command_line(model: &mut Model, text: &str) -> bool {
-    let text = without_slash(text);
-    if let Some(succeeded) = page_commands::run(model, text) {
-        return succeeded;
+/// Where a line of text comes from, which decides how it is run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Entrance {
+    pub author: Author,
+    pub manner: Manner,
+    /// Whether help and mistakes are printed in the transcript, instead of under the field.
+    pub is_terminal: bool,
+}
+
+/// Why a line hasn't succeeded.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Failure {
+    /// It wasn't run, and nothing has shown that yet.
+    Mistake(Box<Mistake>),
+    /// The transcript has shown this reason.
+    Reported(String),
+}
+
+impl Entrance {
+    /// Returns the entrance of lines that run exactly as they are written, and print their errors.
+    pub fn exact(author: Author) -> Entrance {
+        Entrance { author, manner: Manner::Exact, is_terminal: true }
     }
-    match parse(&model.run.player.checked().cluster, text) {
-        Ok(lines) => lines.is_empty() || run_parsed(model, text, lines),
-        Err(error) => {
-            let number = model.run.console.total_lines();
-            let fault = ErrorSpan { column: error.column, length: error.length };
-            print_line(model, LineContent::Typed { text: text.into(), fault: Some(fault) });
-            report_mistake(model, text, error);
-            Rc::make_mut(&mut model.run.console).record_command(number, None);
-            false
+}
+
+impl From<Mistake> for Failure {
+    fn from(mistake: Mistake) -> Failure {
+        Failure::Mistake(Box::new(mistake))
+    }
+}
+
+impl From<Failure> for Mistake {
+    fn from(failure: Failure) -> Mistake {
+        match failure {
+            Failure::Mistake(mistake) => *mistake,
+            Failure::Reported(reason) => Mistake::new(None, reason),
         }
     }
 }
 
-/// Runs the lines that `text` stands for, and returns whether they succeeded.
-fn run_parsed(model: &mut Model, text: &str, mut lines: Vec<Line>) -> bool {
-    // The commands that run before this line's statement also come before it in the transcript.
-    if let [Line::At { time, line: Some(_), .. }] = lines[..]
-        && !model.run.stage.is_idle()
-    {
-        commands::release_until(model, time);
-        model.run.sync();
+/// Runs a line of text. `spelling` is the line as it was entered, before a prompt or `redis-cli` was dropped from it.
+///
+/// # Errors
+///
+/// If the line can't be read, is refused, or states an expectation that doesn't hold.
+pub fn run_line(model: &mut Model, text: &str, spelling: &str, entrance: Entrance) -> Result<(), Failure> {
+    let text = without_slash(text);
+    let spelling = without_slash(spelling);
+    match page_commands::run(model, text, spelling, entrance) {
+        Some(result) => result.map_err(Failure::Reported)?,
+        None => run_script_line(model, text, spelling, entrance)?,
     }
-    let number = model.run.console.total_lines();
-    print_line(model, LineContent::Typed { text: text.into(), fault: None });
-    let executed_before = model.run.player.executed_statement_count();
+    // The next line of a paste must find the queue as it would after a message of its own.
+    commands::release_due(model);
+    Ok(())
+}
+
+/// Runs a line of the script language.
+fn run_script_line(model: &mut Model, text: &str, spelling: &str, entrance: Entrance) -> Result<(), Failure> {
+    let cluster = &model.run.frame.cluster;
+    let parsed = match entrance.manner {
+        Manner::Managed => pasting::parse_after_queue(model, text),
+        Manner::Exact => parse(&model.run.player.checked().cluster, text),
+    };
+    let lines = match parsed {
+        Ok(lines) => lines,
+        Err(error) if entrance.is_terminal => {
+            return Err(Failure::Reported(report_mistake(model, text, error)));
+        }
+        Err(error) => return Err(mistakes::of_syntax(cluster, text, &error).into()),
+    };
+    if !entrance.is_terminal {
+        if let [Line::Help(topic)] = &lines[..] {
+            return open_help(&mut model.run.stage, &mut model.screen, topic.as_deref());
+        }
+        if let Some(mistake) = mistakes::of_restart(cluster, text) {
+            model.run.last_statement.refused = Some(mistake.reason.clone());
+            return Err(mistake.into());
+        }
+    }
+    let statements = list_statements(&lines).unwrap_or_default();
+    let type_mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
+    if entrance.is_terminal || entrance.manner == Manner::Exact || !commands::takes_turns(&statements) {
+        let result = run_parsed(model, text, spelling, lines, entrance);
+        for remark in type_mistake.and_then(describe_correction).into_iter().chain(script::hint(text)) {
+            print_line(model, LineContent::Remark(remark));
+        }
+        return result.map_err(Failure::Reported);
+    }
+    // A request that is under way may still change the type of a key.
+    if let Some(mistake) = type_mistake.filter(|_| !queue::has_open_request(&model.run.stage, cluster)) {
+        return Err(mistake.into());
+    }
+    let result = run_parsed(model, text, spelling, lines, entrance);
+    guide::resume(&mut model.run, &mut model.screen);
+    result.map_err(Failure::Reported)
+}
+
+/// Returns the statements of parsed lines; `None` if one of the lines is no statement.
+pub fn list_statements(lines: &[Line]) -> Option<Vec<Statement>> {
+    lines
+        .iter()
+        .map(|line| if let Line::Act(statement) = line { Some(statement.clone()) } else { None })
+        .collect()
+}
+
+fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) -> Result<(), Failure> {
+    screen.open_tool(Tool::Commands);
+    stage.help = Some(match topic {
+        None => Help::Overview,
+        Some(topic) if page_commands::is_page_topic(topic) => Help::Topic(page_commands::describe_page()),
+        Some(topic) => Help::Topic(script::help(Some(topic)).map_err(|reason| Mistake::new(None, reason))?),
+    });
+    Ok(())
+}
+
+/// What a line without a statement has done.
+enum Done {
+    /// It needs no answer, because the clock shows the result.
+    TimePassed,
+    /// The run in which it was entered is gone.
+    NewRun,
+    Held,
+    Help(String),
+}
+
+/// Runs the lines that `text` stands for.
+fn run_parsed(
+    model: &mut Model,
+    text: &str,
+    spelling: &str,
+    mut lines: Vec<Line>,
+    Entrance { author, manner, .. }: Entrance,
+) -> Result<(), String> {
     for line in &mut lines {
         requests::fit_typed(&model.lesson, &model.run.player.checked().cluster, text, line);
-        let mistake =
-            if let Line::Act(it) = line { mistakes::of_type(&model.run.frame.cluster, it) } else { None };
-        execute(model, line.clone());
-        if let Some(correction) = mistake.and_then(describe_correction) {
-            print_line(model, LineContent::Remark(correction));
-        }
     }
-    script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
-    let succeeded = model.run.console.has_succeeded(number);
-    // A line that only lets time pass needs no answer, because the clock shows the result.
-    let passes_time = matches!(
-        lines[..],
-        [Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { line: None, .. }]
-    );
-    if !(passes_time && succeeded) {
-        let has_executed = model.run.player.executed_statement_count() > executed_before;
-        let is_partly_done = !succeeded && lines.len() > 1 && has_executed;
-        let details = CommandDetails { is_partly_done, ..CommandDetails::default() };
-        Rc::make_mut(&mut model.run.console).record_with_details(
-            number,
-            find_only_statement(&lines),
-            details,
-        );
+    if lines.iter().all(|line| matches!(line, Line::Act(_))) {
+        return run_command(model, text, spelling, lines, author, manner);
     }
-    succeeded
+    // A statement that stands at a certain time doesn't wait for its turn.
+    if lines.len() == 1 {
+        return run_command(model, text, spelling, lines, author, Manner::Exact);
+    }
+    let mut result = Ok(());
+    for line in lines {
+        let text = line.to_string();
+        result = result.and(run_command(model, &text, &text, vec![line], author, Manner::Exact));
+    }
+    result
 }
 
-/// Returns the statement of a line; `None` unless it has exactly one.
-fn find_only_statement(lines: &[Line]) -> Option<Statement> {
-    match lines {
-        [Line::Act(statement)] => Some(statement.clone()),
-        [Line::At { line: Some(line), .. }] => find_only_statement(std::slice::from_ref(line)),
-        _ => None,
+/// Runs what *Commands* lists as one command: any number of statements, or one other line.
+fn run_command(
+    model: &mut Model,
+    text: &str,
+    spelling: &str,
+    lines: Vec<Line>,
+    author: Author,
+    manner: Manner,
+) -> Result<(), String> {
+    let slot = model.run.find_end_of_output();
+    let mut statements = Vec::new();
+    let mut done = None;
+    for line in lines {
+        done = Some(perform(model, line, &mut statements));
     }
+    let Some(done) = done else { return Ok(()) };
+    if !statements.is_empty() {
+        let mut line = EnteredLine::of_text(statements, author, text);
+        line.text = line.text.map(|_| spelling.into());
+        return commands::execute(model, line, manner).map(drop);
+    }
+    let reply = match &done {
+        Ok(Done::NewRun) => return Ok(()),
+        Ok(Done::TimePassed) => CommandReply::None,
+        Ok(Done::Held) => CommandReply::Remark(phrase!("console.holds").to_string()),
+        Ok(Done::Help(_)) => CommandReply::Done,
+        Err(why) => CommandReply::Refused(why.clone()),
+    };
+    model.run.output_mut().add_command(slot, Unrecorded::of_text(author, text, reply));
+    if let Done::Help(help) = done? {
+        print_line(model, LineContent::Help(help));
+    }
+    Ok(())
 }
 
-/// Prints the line that the user probably meant. If there is no such line, prints the parser's error message. For an
-/// unknown command, also names the palette item that best matches the text.
+/// Prints the line that the user probably meant, or else the parser's error message, and returns it. For an unknown command,
+/// also names the palette item that best matches the text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn report_mistake(model: &mut Model, text: &str, error: Error) {
+fn report_mistake(model: &mut Model, text: &str, error: Error) -> String {
+    let fault = ErrorSpan { column: error.column, length: error.length };
     let correction =
         describe_correction(mistakes::of_syntax(&model.run.player.checked().cluster, text, &error));
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
@@ -114,10 +233,12 @@ fn report_mistake(model: &mut Model, text: &str, error: Error) {
     if model.screen.tool() != Some(Tool::Commands) {
         model.run.caption.refuse(model.run.now, &message);
     }
-    print_line(model, LineContent::Error(message));
+    let reply = CommandReply::Mistake(Some(fault), message.clone());
+    model.run.list_command(Unrecorded::of_text(Author::Typed, text, reply));
     if let Some(name) = similar {
         print_line(model, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
     }
+    message
 }
 
 /// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
@@ -146,7 +267,8 @@ pub(super) fn expects_refusal(text: &str) -> bool {
     parse_lines(text).is_ok_and(|lines| lines.first().is_some_and(Line::expects_refusal))
 }
 
-fn execute(model: &mut Model, line: Line) {
+/// Does what a line says, except that its statement is only added to `statements`.
+fn perform(model: &mut Model, line: Line, statements: &mut Vec<Statement>) -> Result<Done, String> {
     lesson::consequence::finish_delivery(&mut model.run);
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         model.run.last_statement = LastStatement {
@@ -155,46 +277,48 @@ fn execute(model: &mut Model, line: Line) {
         };
     }
     match line {
-        Line::Act(statement) => commands::submit(model, statement, Manner::Scripted),
+        Line::Act(statement) => statements.push(statement),
         Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if model.is_live() => {
-            print_line(model, LineContent::Refused(phrase!("console.real_time").text().into()))
+            return Err(phrase!("console.real_time").to_string());
         }
         Line::Run(span) => go_to(model, model.run.goal.unwrap_or(model.run.now) + span),
         Line::RunUntil { condition, within } => {
-            run_until(model, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))
+            run_until(model, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))?
         }
         Line::Step(events) => step(model, events),
         Line::At { time, .. } if time < model.run.now => {
-            let back = clock::seconds(time);
-            print_line(model, LineContent::Refused(phrase!("console.past", time = back).to_string()));
+            return Err(phrase!("console.past", time = clock::seconds(time)).to_string());
         }
         Line::At { time, line, .. } => {
             go_to(model, time);
             match line {
-                Some(_) if model.run.goal.is_some() => {
-                    let far = phrase!("console.far").text();
-                    print_line(model, LineContent::Refused(far.into()));
-                }
-                line => line.into_iter().for_each(|line| execute(model, *line)),
+                Some(_) if model.run.goal.is_some() => return Err(phrase!("console.far").to_string()),
+                Some(line) => return perform(model, *line, statements),
+                None => {}
             }
         }
-        Line::Cluster(servers) => drop(start_new_run(model, resized_setup(model, servers))),
-        Line::Seed(seed) => drop(start_new_run(model, Setup { seed, ..setup_for_new_run(model) })),
-        Line::Case(_) => drop(start_new_run(model, setup_for_new_run(model))),
-        Line::Given(given) => set_initial_state(model, given),
-        Line::Saved(_) => print_line(model, LineContent::Refused(phrase!("console.real_run").text().into())),
+        Line::Cluster(servers) => return start_new_run(model, resized_setup(model, servers)),
+        Line::Seed(seed) => return start_new_run(model, Setup { seed, ..setup_for_new_run(model) }),
+        Line::Case(_) => return start_new_run(model, setup_for_new_run(model)),
+        Line::Given(given) => return set_initial_state(model, given),
+        Line::Saved(_) => return Err(phrase!("console.real_run").to_string()),
         Line::Expect(condition) => {
-            print_line(model, expect(&model.run.last_statement, &model.run.player, &condition))
+            let found = model.run.last_statement.check(&model.run.player, &condition);
+            return found
+                .map(|()| Done::Held)
+                .map_err(|found| phrase!("console.fails", found = found).to_string());
         }
-        Line::Help(topic) => print_line(model, help(topic.as_deref())),
+        Line::Help(topic) => return help(topic.as_deref()).map(Done::Help),
     }
+    Ok(Done::TimePassed)
 }
 
-pub(super) fn print_line(model: &mut Model, words: LineContent) {
-    Rc::make_mut(&mut model.run.console).append(model.run.now, words);
+pub(super) fn print_line(model: &mut Model, line: LineContent) {
+    model.run.print(line);
 }
 
-fn go_to(model: &mut Model, time: Time) {
+/// Lets time pass until this moment, and runs the waiting commands on the way.
+pub fn go_to(model: &mut Model, time: Time) {
     commands::release_until(model, time);
     model.run.seek_towards(Moment::end_of(time));
     model.run.caption.allow_replacement();
@@ -211,7 +335,7 @@ fn step(model: &mut Model, events: u64) {
     model.run.sync();
 }
 
-fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
+fn run_until(model: &mut Model, condition: &Condition, within: Micros) -> Result<(), String> {
     let end = model.run.now + within;
     let mut left = MAX_STATEMENT_EVENTS;
     let mut found = model.run.last_statement.check(&model.run.player, condition);
@@ -223,43 +347,34 @@ fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
     }
     model.run.caption.allow_replacement();
     model.run.sync();
-    if let Err(found) = found {
-        print_line(model, LineContent::Refused(phrase!("console.late", found = found).to_string()));
-    }
-}
-
-fn expect(heard: &LastStatement, player: &Player, condition: &Condition) -> LineContent {
-    match heard.check(player, condition) {
-        Ok(()) => LineContent::Remark(phrase!("console.holds").text().into()),
-        Err(found) => LineContent::Refused(phrase!("console.fails", found = found).to_string()),
-    }
+    found.map_err(|found| phrase!("console.late", found = found).to_string())
 }
 
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
 /// is open, the other servers start with the logs that they have now.
-fn set_initial_state(model: &mut Model, given: Given) {
+fn set_initial_state(model: &mut Model, given: Given) -> Result<Done, String> {
     if assignment::forbids(model, &Action::Tool(ToolAction::EditLogs)) {
-        return;
+        return Ok(Done::NewRun);
     }
     let present = starting_logs::read(&model.run.frame.cluster);
     let given = starting_logs::with_known_commands(given, &present);
     if model.run.now > Time(0) && model.lesson.link.is_none() && model.run.script.is_none() {
         let setup = starting_logs::setup(model, &present, Some(given));
-        let refusal = starting_logs::start(model, setup, &present.table.down).err();
-        return refusal.into_iter().for_each(|why| print_line(model, LineContent::Refused(why)));
+        return starting_logs::start(model, setup, &present.table.down).map(|_| Done::NewRun);
     }
     // The lines of a set-up arrive one at a time, so add this server's state to the states that earlier lines gave.
     let mut setup = setup_for_new_run(model);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
-    let earlier: Vec<Statement> =
-        model.run.player.recording().acts.iter().map(|act| act.statement.clone()).collect();
+    let earlier = model.run.player.recording().acts.clone();
     let is_at_beginning = model.run.latest == Time(0) && !model.run.player.recording().is_real();
-    if start_new_run(model, setup) && is_at_beginning {
+    start_new_run(model, setup)?;
+    if is_at_beginning {
         // Apply the earlier statements again, and skip any that the new initial state refuses.
-        earlier.into_iter().for_each(|statement| drop(model.run.player.act(statement)));
+        earlier.iter().for_each(|act| _ = model.run.player.act_as(act.statement.clone(), act.line.clone()));
         model.run.sync();
     }
+    Ok(Done::NewRun)
 }
 
 /// Returns the set-up of a run with another number of servers. The initial states that were given to servers are dropped
@@ -278,8 +393,8 @@ fn setup_for_new_run(model: &Model) -> Setup {
     if run.is_real() { Setup { servers: run.setup.servers, ..Setup::default() } } else { run.setup.clone() }
 }
 
-/// Replaces the run with a new one, keeping the console and the layout. Returns false if the set-up is refused.
-fn start_new_run(model: &mut Model, setup: Setup) -> bool {
+/// Replaces the run with a new one, keeping the layout.
+fn start_new_run(model: &mut Model, setup: Setup) -> Result<Done, String> {
     let was_real = model.run.player.recording().is_real();
     // At time 0, the lines of one set-up are still arriving.
     let is_worth_keeping = model.run.latest > Time(0)
@@ -288,10 +403,7 @@ fn start_new_run(model: &mut Model, setup: Setup) -> bool {
         && autosave::needs_saving(model);
     let earlier_run = is_worth_keeping.then(|| saved_run::write(model));
     let dropped = model.run.stage.queue.describe_dropping();
-    if let Err(refused) = branches::replace_run(model, |model| model.begin(setup)) {
-        print_line(model, LineContent::Refused(refused.to_string()));
-        return false;
-    }
+    branches::replace_run(model, |model| model.begin(setup)).map_err(|refused| refused.to_string())?;
     dropped.into_iter().for_each(|text| print_line(model, LineContent::Remark(text)));
     if let Some(text) = &earlier_run {
         autosave::save_closed_run(model, text);
@@ -301,19 +413,14 @@ fn start_new_run(model: &mut Model, setup: Setup) -> bool {
         model.runs.seen = Rc::default();
         model.runs.name = model.runs.new_name();
     }
-    true
+    Ok(Done::NewRun)
 }
 
-fn help(topic: Option<&str>) -> LineContent {
-    match script::help(topic.filter(|topic| !page_commands::is_page_topic(topic))) {
-        Ok(_) if topic.is_some_and(page_commands::is_page_topic) => {
-            LineContent::Help(page_commands::describe_page())
-        }
-        Ok(text) if topic.is_none() => {
-            LineContent::Help(format!("{text}\n\n{}", page_commands::describe_page()))
-        }
-        Ok(text) => LineContent::Help(text),
-        Err(text) => LineContent::Refused(text),
+fn help(topic: Option<&str>) -> Result<String, String> {
+    match topic {
+        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::describe_page()),
+        Some(topic) => script::help(Some(topic)),
+        None => Ok(format!("{}\n\n{}", script::help(None)?, page_commands::describe_page())),
     }
 }
 

@@ -1,12 +1,13 @@
 //! Runs what was typed or pasted into the command line. A text of which a line is wrong changes nothing.
 
+mod checkpoint;
 mod plan;
 
 use std::rc::Rc;
 
 use crate::commands::queue;
 use crate::model::Model;
-use crate::model::console::line::LineContent;
+use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::model::msg::Effect;
 use crate::model::stage::{Mistake, PlannedLine, RunnableLines};
 use crate::run::branches::undo;
@@ -15,8 +16,9 @@ use crate::script::Line;
 use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
 use crate::store::text::cut;
-use crate::tools::console::command::{self, expects_refusal, page_commands, print_line};
+use crate::tools::console::command::{self, Entrance, Failure, expects_refusal, page_commands, print_line};
 use crate::tools::console::mistakes;
+use crate::tools::console::pasting::checkpoint::Checkpoint;
 use crate::tools::console::pasting::plan::Plan;
 use crate::words::join_sentences;
 use crate::words::language::{Slot, phrase};
@@ -24,43 +26,42 @@ use crate::words::language::{Slot, phrase};
 /// The number of characters of a line that a message repeats.
 const MAX_LINE_LETTERS: usize = 32;
 
-/// Runs one line, and returns whether it succeeded. If it didn't, the stage's mistake or else the transcript says why.
-type LineRunner = fn(&mut Model, &str) -> bool;
-
-/// Runs a text from the command line, each of its lines with `run_line`. If the text is refused, it stays on the command
-/// line.
+/// Runs a text from the command line. If the text is refused, it stays there.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn run(model: &mut Model, text: &str, run_line: LineRunner) {
+pub fn run(model: &mut Model, text: &str, entrance: Entrance) {
     let text = text.trim_end();
-    model.run.stage.mistake = None;
-    Rc::make_mut(&mut model.run.console).take_input();
+    (model.run.stage.help, model.run.stage.mistake) = (None, None);
+    Rc::make_mut(&mut model.field).take_input();
     let paste = paste::read_all(command::without_slash(text));
     let answers = paste.answers;
     let is_one_line = paste.lines.len() + paste.problems.len() <= 1 && !text.contains('\n');
     if is_one_line && paste.problems.is_empty() && !paste.lines.iter().any(plan::is_greeting) {
-        run_line(model, paste.lines.first().map_or("", |line| &line.text));
+        let line = paste.lines.first().map_or("", |line| &line.text);
+        let spelling = if text.contains(';') { line } else { text };
+        if let Err(Failure::Mistake(mistake)) = command::run_line(model, line, spelling, entrance) {
+            keep(model, text.into(), *mistake);
+        }
         return;
     }
     let plan = Plan::of(model, text, paste);
     match &plan.problems[..] {
-        [] => run_lines(model, text, &plan.lines, answers, run_line),
+        [] => run_lines(model, text, &plan.lines, answers, entrance),
         [problem] if is_one_line => keep(model, text.into(), problem.clone().into()),
         _ => refuse_plan(model, text, plan),
     }
 }
 
 /// Runs the lines that the stage's mistake offers in place of the text on the command line.
-pub fn run_rest(model: &mut Model, run_line: LineRunner) {
+pub fn run_rest(model: &mut Model, entrance: Entrance) {
     let Some((_, rest)) = model.run.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
     // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
-    let text = model.run.console.input.clone();
-    Rc::make_mut(&mut model.run.console).take_input();
+    let text = model.field.input.clone();
+    Rc::make_mut(&mut model.field).take_input();
     model.effects.extend([Effect::FillLine, Effect::SaveInputHistory]);
-    run_lines(model, &text, &rest.lines, 0, run_line);
+    run_lines(model, &text, &rest.lines, 0, entrance);
     // After a refusal, the whole text is back on the command line. After a failed `expect`, a part of it is.
-    if let Some(first) = rest.kept_from.filter(|_| model.run.console.input != text) {
-        let kept =
-            Vec::from_iter(model.run.console.input.lines().chain(text.lines().skip(first - 1))).join("\n");
+    if let Some(first) = rest.kept_from.filter(|_| model.field.input != text) {
+        let kept = Vec::from_iter(model.field.input.lines().chain(text.lines().skip(first - 1))).join("\n");
         let remark = || Mistake::new(None, phrase!("paste.kept", n = first).to_string());
         let mistake = model.run.stage.mistake.take().unwrap_or_else(remark);
         keep(model, kept, mistake);
@@ -166,7 +167,7 @@ fn describe_problems(text: &str, problems: &[Problem]) -> String {
 
 /// Puts a text back on the command line, and shows the mistake under it.
 fn keep(model: &mut Model, text: String, mistake: Mistake) {
-    Rc::make_mut(&mut model.run.console).type_in(text);
+    Rc::make_mut(&mut model.field).type_in(text);
     model.run.stage.mistake = Some(mistake);
     model.effects.push(Effect::FillLine);
 }
@@ -174,8 +175,8 @@ fn keep(model: &mut Model, text: String, mistake: Mistake) {
 /// Runs lines that parse. If a line names an unknown server or client, or the cluster refuses a statement, everything is
 /// taken back. If another line fails, such as an `expect`, the run stays where it failed, and that line and the rest go
 /// back on the command line. `answers` is the number of lines that were skipped as a transcript's answers.
-fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usize, run_line: LineRunner) {
-    let before = model.clone();
+fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usize, entrance: Entrance) {
+    let checkpoint = Checkpoint::of(model);
     // A paste is one undo step, unless its own `undo` needs a step for each line.
     let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
     let mut last_ids = Vec::new();
@@ -184,29 +185,32 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
             undo::end_step(model);
         }
         let first_id = model.run.stage.queue.next_id();
-        Rc::make_mut(&mut model.run.console).add_to_history(&line.text);
+        model.input_history.add(&line.text);
         if let Some(note) = &line.note {
-            print_note(model, &line.text, note);
+            model.run.list_command(Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())));
             continue;
         }
         let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));
-        let unknown_name = find_unknown_name(model, &line.text);
-        if unknown_name.is_none()
-            && (run_line(model, &line.text) || is_expected && model.run.last_statement.refused.is_some())
-        {
-            // After another branch or run was opened, the ids begin again.
-            let next_id = model.run.stage.queue.next_id();
-            last_ids.truncate(last_ids.partition_point(|id| *id < next_id));
-            last_ids.extend((first_id..next_id).next_back());
-            continue;
-        }
-        let mistake = unknown_name.or_else(|| model.run.stage.mistake.take());
-        if mistake.is_none() && !is_statement(&line.text) {
-            return stop(model, &lines[index..], text.lines().count());
-        }
-        let refusal = || Mistake::new(None, model.run.console.latest_error().unwrap_or_default().into());
-        let Mistake { offer, reason, .. } = mistake.unwrap_or_else(refusal);
-        take_back(model, before);
+        let result = match find_unknown_name(model, &line.text) {
+            Some(mistake) => Err(mistake.into()),
+            None => command::run_line(model, &line.text, &line.text, entrance).or_else(|failure| {
+                if is_expected && model.run.last_statement.refused.is_some() { Ok(()) } else { Err(failure) }
+            }),
+        };
+        let Mistake { offer, reason, .. } = match result {
+            Ok(()) => {
+                // After another branch or run was opened, the ids begin again.
+                let next_id = model.run.stage.queue.next_id();
+                last_ids.truncate(last_ids.partition_point(|id| *id < next_id));
+                last_ids.extend((first_id..next_id).next_back());
+                continue;
+            }
+            Err(Failure::Reported(cause)) if !is_statement(&line.text) => {
+                return stop(model, &lines[index..], text.lines().count(), &cause);
+            }
+            Err(failure) => failure.into(),
+        };
+        checkpoint.restore(model);
         let offers = Vec::from_iter(offer);
         return refuse(model, text, Problem { number: line.number, reason, offers, ..Problem::default() });
     }
@@ -218,37 +222,21 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
     }
 }
 
-/// Prints a line that isn't run, with the page's own answer.
-fn print_note(model: &mut Model, text: &str, note: &str) {
-    let number = model.run.console.total_lines();
-    print_line(model, LineContent::Asked(text.into()));
-    print_line(model, LineContent::Remark(note.into()));
-    Rc::make_mut(&mut model.run.console).record_command(number, None);
-}
-
 fn is_statement(text: &str) -> bool {
     let lines = parse_lines(command::without_slash(text)).unwrap_or_default();
     lines.iter().any(|line| matches!(line, Line::Act(_) | Line::At { line: Some(_), .. }))
 }
 
-/// Returns to the model from before a paste. The paste's side effects go with it, because none has run yet.
-fn take_back(model: &mut Model, before: Model) {
-    *model = before;
-    // Copies of the model share this log, so it has the steps that were taken back.
-    model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
-}
-
 /// Reports that the first of the lines that are `left` has failed, in a text of `all` lines.
-fn stop(model: &mut Model, left: &[PlannedLine], all: usize) {
+fn stop(model: &mut Model, left: &[PlannedLine], all: usize, cause: &str) {
     let rest = match left.len() - 1 {
         0 => phrase!("console.stopped.last"),
         1 => phrase!("console.stopped.one"),
         more => phrase!("console.stopped.more", n = more),
     };
-    let cause = model.run.console.latest_error().unwrap_or_default().to_owned();
     let place = phrase!("console.stopped", n = left[0].number, all = all, line = &left[0].text, rest = rest)
         .to_string();
     print_line(model, LineContent::Error(place.clone()));
     let texts: Vec<&str> = left.iter().map(|line| line.text.as_str()).collect();
-    keep(model, texts.join("\n"), Mistake::new(None, join_sentences([place, cause])));
+    keep(model, texts.join("\n"), Mistake::new(None, join_sentences([place, cause.into()])));
 }

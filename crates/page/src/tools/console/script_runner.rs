@@ -121,7 +121,6 @@ pub fn open_story_at_end(model: &mut Model) {
 /// Replaces the run with the script's cluster, and runs the script line by line.
 pub fn open_case(model: &mut Model, script: ScriptRunner) -> Result<(), String> {
     model.begin(script.setup.clone()).map_err(|refused| refused.to_string())?;
-    Rc::make_mut(&mut model.run.console).clear();
     model.run.playback.pause(Pause::Waiting);
     // A script that only sets the cluster up has no lines to step through.
     if !script.lines.is_empty() || script.cases.is_some() || script.failed.is_some() {

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::model::event_list::found::EventMatches;
 use crate::model::event_list::kind::note_of;
 
-use crate::commands::statements::apply_from_ui;
+use crate::commands;
 use crate::model::Model;
 use crate::model::explain::ExplainAction;
 use crate::model::layout::Tool;
@@ -57,7 +57,7 @@ fn pause_and_add(model: &mut Model, text: &str) {
         }
         notes::delete(model, event);
     }
-    apply_from_ui(model, Statement::Note(text.into()));
+    commands::press(model, [Statement::Note(text.into())]);
 }
 
 /// Updates the event list for the current time, if its panel is open.

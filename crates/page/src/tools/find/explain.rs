@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::selection::Selection;
-use crate::commands::statements;
+use crate::commands;
 use crate::model::Model;
 use crate::model::console::line::LineContent;
 use crate::model::layout::Tool;
@@ -125,7 +125,7 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
     if model.run.player.recording().is_real() {
         model.run.player.seek_event(EventId(event.0.saturating_sub(1)));
         model.run.sync();
-        return statements::apply_from_ui(model, Statement::Break(vec![rule]));
+        return commands::press(model, [Statement::Break(vec![rule])]);
     }
     let latest = model.run.latest;
     if !autosave::branch_off(model, &phrase!("why.without.name", rule = name_rule(rule)).to_string()) {
@@ -135,17 +135,17 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
     model.end_story();
     branches::push_step(model);
     model.run.player.seek_event(EventId(event.0.saturating_sub(1)));
-    if let Err(refused) = model.run.player.insert_statement(Statement::Break(vec![rule])) {
-        model.run.caption.refuse(model.run.now, &refused.to_string());
+    let position = model.run.player.executed_statement_count();
+    match model.run.player.insert_statement(Statement::Break(vec![rule])) {
+        Ok(()) => model.run.output_mut().shift_after(position, 1),
+        Err(refused) => model.run.caption.refuse(model.run.now, &refused.to_string()),
     }
     (model.run.selection, model.run.explanation) = (None, None);
     model.run.caption = Default::default();
     model.run.sync();
     model.run.latest = latest.max(model.run.now);
-    let console = Rc::make_mut(&mut model.run.console);
-    console.undo_after(model.run.now);
     let remark =
         phrase!("open.without", name = &model.runs.name, rule = Slot::rule_names(&[rule])).to_string();
-    console.append(model.run.now, LineContent::Remark(remark));
+    model.run.print(LineContent::Remark(remark));
     model.effects.push(Effect::SaveRun);
 }

@@ -1,20 +1,18 @@
-//! Lists the transcript's items: the console's lines, the elections and expiries between them, and the commands that still wait.
-
-use std::collections::BTreeSet;
+//! Lists the transcript's items: the branch's lines, the elections and expiries between them, and the commands that still wait.
 
 use crate::facts::{self, Expiry};
 use crate::first_screen::stage::answers;
 use crate::model::Model;
-use crate::model::console::issued::IssuedCommand;
-use crate::model::console::line::{Line, LineContent};
+use crate::model::console::issued::{Listed, Source};
 use crate::model::last_statement::last_event_id;
 use crate::model::place::SeekTarget;
-use crate::model::transcript::{Answer, Content, Item, ItemKey};
+use crate::model::queue::Waiting;
+use crate::model::transcript::{Content, Item, ItemKey};
 use crate::raft::{ServerId, Time};
+use crate::recording::Author;
 use crate::recording::timeline::Timeline;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
-use crate::store::shown;
 use crate::story::effects;
 use crate::time::notes;
 use crate::words::language::{Phrase, phrase};
@@ -27,37 +25,38 @@ type Position = (Time, EventId);
 
 /// Returns all items, oldest first.
 pub(super) fn list(model: &Model) -> Vec<Item> {
-    let talk = &model.run.console;
     let playhead = (model.run.now, last_event_id(&model.run.player));
     let is_story = notes::are_told(model);
-    let hidden = list_hidden_lines(model);
+    // A story's later commands would give its end away.
+    let lines = Vec::from_iter(model.run.listing().list().filter(|it| !(it.is_later && is_story)));
     let mut items = Vec::new();
     let mut reached: Option<Position> = None;
-    for (number, line) in (talk.gone..).zip(&talk.lines).filter(|(number, _)| !hidden.contains(number)) {
-        let item = find_command(model, ItemKey::Line(number)).or_else(|| of_plain_line(number, line));
-        // A story's later commands would give its end away.
-        let Some(item) = item.filter(|item| !(item.is_later && is_story)) else { continue };
+    for line in lines.iter().rev() {
+        let item = of_line(model, line);
         if !item.is_undone {
-            let position = playhead.min((line.at, line.event));
-            items.extend(
-                reached.into_iter().flat_map(|from| describe_interval(model, from, position, number)),
-            );
+            let event = item.event.unwrap_or_else(|| find_event_before(model, line));
+            let position = playhead.min((line.at, event));
+            items.extend(reached.into_iter().flat_map(|from| describe_interval(model, from, position)));
             reached = reached.max(Some(position));
         }
         items.push(item);
     }
-    items.extend(
-        reached.into_iter().flat_map(|from| describe_interval(model, from, playhead, talk.total_lines())),
-    );
+    items.extend(reached.into_iter().flat_map(|from| describe_interval(model, from, playhead)));
     items.extend(list_waiting(model));
     items
+}
+
+/// Returns the latest event before a line that has no event of its own.
+fn find_event_before(model: &Model, line: &Listed) -> EventId {
+    let entries = model.run.output.entries();
+    let entry = entries.iter().find(|entry| ItemKey::Printed(entry.id) == line.key);
+    entry.map_or(EventId(0), |entry| entry.position.event)
 }
 
 /// Returns the items of the waiting commands. The count of a paste's lines comes after them all.
 fn list_waiting(model: &Model) -> Vec<Item> {
     let queue = &model.run.stage.queue;
-    let listed = queue.commands().take(MAX_WAITING_ITEMS);
-    let mut items: Vec<Item> = listed.filter_map(|it| find_command(model, ItemKey::Waiting(it.id))).collect();
+    let mut items = Vec::from_iter(queue.commands().take(MAX_WAITING_ITEMS).map(|it| of_waiting(model, it)));
     let unlisted = queue.len() - items.len();
     if unlisted > 0 {
         let sentence = phrase!("console.waiting", n = unlisted).to_string();
@@ -70,30 +69,15 @@ fn list_waiting(model: &Model) -> Vec<Item> {
     items
 }
 
-/// Returns the numbers of the lines that get no item: those of earlier runs, answers, and the page's own statements.
-fn list_hidden_lines(model: &Model) -> BTreeSet<usize> {
-    let talk = &model.run.console;
-    let mut hidden = BTreeSet::from_iter(talk.gone..talk.first_line_of_run);
-    let commands: Vec<_> =
-        (talk.gone..talk.total_lines()).filter_map(|line| talk.find_command(line)).collect();
-    for (nth, command) in commands.iter().enumerate() {
-        hidden.extend(answers::find_answer_line(command));
-        hidden.extend(
-            answers::is_by_page(&model.run.frame.cluster, command, &commands[..nth])
-                .then_some(command.number),
-        );
-    }
-    hidden
-}
-
-/// Returns the item of a command that has an answer; `None` if the key names anything else.
-pub(super) fn find_command(model: &Model, key: ItemKey) -> Option<Item> {
+/// Returns the item of a command that waits, or is among `lines`; `None` if the key names anything else.
+pub(super) fn describe_again<'a>(
+    model: &Model,
+    key: ItemKey,
+    lines: &mut impl Iterator<Item = Listed<'a>>,
+) -> Option<Item> {
     match key {
-        ItemKey::Line(number) => Some(of_command(model, &model.run.console.find_command(number)?)),
-        ItemKey::Waiting(id) => {
-            let answer = answers::of_waiting(model, model.run.stage.queue.get(id)?);
-            Some(new_item(key, Content::Command(Box::new(answer))))
-        }
+        ItemKey::Recorded(_) | ItemKey::Printed(_) => Some(of_line(model, &lines.find(|it| it.key == key)?)),
+        ItemKey::Waiting(id) => Some(of_waiting(model, model.run.stage.queue.get(id)?)),
         ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
     }
 }
@@ -102,49 +86,38 @@ fn new_item(key: ItemKey, content: Content) -> Item {
     Item { key, content, moment: None, event: None, is_later: false, is_undone: false }
 }
 
-fn of_command(model: &Model, command: &IssuedCommand) -> Item {
-    let line = command.line;
-    let mut answer = answers::of_command(model, command);
-    if !answer.is_typed && (!answer.has_failed || answer.server.is_some()) {
-        answer.press = command.statement.and_then(describe_press).map(|it| it.to_string());
-    }
-    // The sentence of a press already says that it was done.
-    if answer.press.is_some()
-        && answer.server.is_none()
-        && answer.detail.is_empty()
-        && command.replies.is_empty()
-    {
-        answer.result.clear();
-    }
-    let has_event = command.statement.is_some() && line.event > EventId(0);
-    let moment = if has_event { SeekTarget::Event(line.event) } else { SeekTarget::Moment(line.at) };
+fn of_waiting(model: &Model, waiting: &Waiting) -> Item {
+    new_item(ItemKey::Waiting(waiting.id), Content::Command(Box::new(answers::of_waiting(model, waiting))))
+}
+
+fn of_line(model: &Model, line: &Listed) -> Item {
+    let (content, event) = match &line.source {
+        Source::Output(output) => (Content::Output((*output).clone()), None),
+        Source::Unrecorded(_) => (describe_command(model, line), None),
+        Source::Recorded(recorded) => {
+            (describe_command(model, line), answers::find_event(&model.run.player, recorded.last()))
+        }
+    };
+    let moment = event.map_or(SeekTarget::Moment(line.at), SeekTarget::Event);
     Item {
-        moment: (!command.is_undone()).then_some(moment),
-        event: (!matches!(line.words, LineContent::Asked(_))).then_some(line.event),
-        is_later: command.is_later(),
-        is_undone: command.is_undone(),
-        ..new_item(ItemKey::Line(command.number), Content::Command(Box::new(answer)))
+        moment: (!line.is_undone && matches!(content, Content::Command(_))).then_some(moment),
+        event,
+        is_later: line.is_later,
+        is_undone: line.is_undone,
+        ..new_item(line.key, content)
     }
 }
 
-/// Returns the item of a line that has no answer, such as `run 1s`; `None` if the line isn't shown.
-fn of_plain_line(number: usize, line: &Line) -> Option<Item> {
-    let typed = answers::find_typed_text(line);
-    let content = match typed {
-        Some(text) => Content::Command(Box::new(Answer {
-            command: shown::line(text),
-            is_typed: true,
-            ..Answer::default()
-        })),
-        None if matches!(line.words, LineContent::Clicked(_) | LineContent::Answer { .. }) => return None,
-        None => Content::Output(Box::new(line.clone())),
-    };
-    Some(Item {
-        moment: (typed.is_some() && !line.undone).then_some(SeekTarget::Moment(line.at)),
-        is_later: line.later,
-        is_undone: line.undone,
-        ..new_item(ItemKey::Line(number), content)
-    })
+fn describe_command(model: &Model, command: &Listed) -> Content {
+    let mut answer = answers::of_command(model, command);
+    if command.author() == Author::Pressed && (!answer.has_failed || answer.server.is_some()) {
+        answer.press = command.statement().and_then(describe_press).map(|it| it.to_string());
+    }
+    // The sentence of a press already says that it was done.
+    if answer.press.is_some() && answer.server.is_none() && answer.detail.is_empty() {
+        answer.result.clear();
+    }
+    Content::Command(Box::new(answer))
 }
 
 /// Says what a press did; `None` for a request, which is shown like a typed one.
@@ -175,10 +148,9 @@ pub(super) fn count_elections(model: &Model) -> usize {
 }
 
 /// Returns the items for what happened by itself after `from` and up to `to`, in the order of their events.
-fn describe_interval(model: &Model, from: Position, to: Position, next_line: usize) -> Vec<Item> {
-    let elections = describe_elections(model.run.player.timeline(), from, to, next_line);
-    let mut items =
-        Vec::from_iter(elections.into_iter().chain(describe_expiries(model, from, to, next_line)));
+fn describe_interval(model: &Model, from: Position, to: Position) -> Vec<Item> {
+    let elections = describe_elections(model.run.player.timeline(), from, to);
+    let mut items = Vec::from_iter(elections.into_iter().chain(describe_expiries(model, from, to)));
     items.sort_by_key(
         |item| if let Some(SeekTarget::Event(event)) = item.moment { Some(event) } else { None },
     );
@@ -186,17 +158,17 @@ fn describe_interval(model: &Model, from: Position, to: Position, next_line: usi
 }
 
 /// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
-fn describe_expiries(model: &Model, from: Position, to: Position, next_line: usize) -> Option<Item> {
+fn describe_expiries(model: &Model, from: Position, to: Position) -> Option<Item> {
     let later =
         facts::recent_expiries(&model.run.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
     let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
     let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
     let sentence = effects::describe_expiries(&expiries).to_string();
-    Some(Item { moment, ..new_item(ItemKey::Expiries(next_line), Content::Sentence(sentence)) })
+    Some(Item { moment, ..new_item(ItemKey::Expiries(from.1), Content::Sentence(sentence)) })
 }
 
 /// Returns one item for all elections that were won after `from` and up to `to`; `None` if none was.
-fn describe_elections(timeline: &Timeline, from: Position, to: Position, next_line: usize) -> Option<Item> {
+fn describe_elections(timeline: &Timeline, from: Position, to: Position) -> Option<Item> {
     let mut count = 0;
     let mut latest = None;
     for (id, lane) in &timeline.lanes {
@@ -212,6 +184,6 @@ fn describe_elections(timeline: &Timeline, from: Position, to: Position, next_li
         1 => phrase!("console.elected", s = leader, term = term),
         _ => phrase!("console.elected.often", n = count, s = leader, term = term),
     };
-    let item = new_item(ItemKey::Elections(next_line), Content::Sentence(sentence.to_string()));
+    let item = new_item(ItemKey::Elections(from.1), Content::Sentence(sentence.to_string()));
     Some(Item { moment: Some(SeekTarget::Event(event)), ..item })
 }

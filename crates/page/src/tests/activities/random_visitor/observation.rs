@@ -10,17 +10,20 @@ use crate::activities::{lesson, story};
 use crate::lesson::{Challenge, Means};
 use crate::model::Model;
 use crate::model::activity::Activity as PageActivity;
-use crate::model::console::ConsoleState;
-use crate::model::console::line::LineContent;
+use crate::model::console::issued::{Listing, Source};
+use crate::model::console::line::{CommandReply, LineContent};
+use crate::model::console::output::Output;
 use crate::model::layout::Host;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::place::SolutionState;
 use crate::model::live::Tracking;
 use crate::model::queue::Queue;
+use crate::model::transcript::ItemKey;
 use crate::raft::Time;
 use crate::recording::link::locks::Locks;
 use crate::recording::{Frame, Moment, Player, Recording};
 use crate::sim::statement::Statement;
+use crate::tests::find_reply;
 use crate::words::language::phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -155,15 +158,16 @@ impl Status {
 
     fn list(model: &Model) -> Vec<Status> {
         let mut all = Vec::new();
-        for (line, number) in model.run.console.lines.iter().zip(model.run.console.gone..) {
-            match &line.words {
-                LineContent::Refused(text) | LineContent::Error(text) => {
-                    // Trouble with the storage looks like a refusal, but the command has run.
-                    let is_refusal = model.runs.trouble.as_ref() != Some(text);
-                    all.push(Status::new(Spot::Line(number), text, is_refusal))
-                }
-                LineContent::Remark(text) => all.push(Status::new(Spot::Line(number), text, false)),
-                _ => {}
+        for listed in Vec::from_iter(model.run.listing().list()).iter().rev() {
+            if let (ItemKey::Printed(id), Some((text, is_error))) = (listed.key, find_reply(&listed.source))
+                && !matches!(listed.source, Source::Output(LineContent::Help(_)))
+            {
+                // Trouble with the storage looks like a refusal, but the command has run.
+                all.push(Status::new(
+                    Spot::Line(id),
+                    text,
+                    is_error && model.runs.trouble.as_ref() != Some(text),
+                ));
             }
         }
         all.extend(model.notice.iter().map(|notice| Status::new(Spot::Notice, &notice.text, false)));
@@ -189,18 +193,16 @@ pub struct Branch {
 }
 
 impl Branch {
-    fn new(recording: &Recording, queue: &Queue, console: &ConsoleState) -> Branch {
+    fn new(model: &Model, recording: &Recording, queue: &Queue, output: &Output) -> Branch {
         let mut transcript = Vec::new();
-        for (line, number) in console.lines.iter().zip(console.gone..) {
-            let text = match &line.words {
-                LineContent::Typed { text, fault: None } => text,
-                LineContent::Clicked(text) if console.find_command(number).is_some() => text,
-                _ => continue,
-            };
-            if !line.undone && number >= console.first_line_of_run {
-                transcript.push(text.clone());
-            }
+        for listed in (Listing { recording, output, ..model.run.listing() }).list().filter(|it| !it.is_undone)
+        {
+            let is_about_page = matches!(listed.source, Source::Unrecorded(it) if it.is_for_page || matches!(it.reply, CommandReply::Mistake(..)));
+            transcript.extend(
+                listed.text().or(listed.statement().map(Statement::to_string)).filter(|_| !is_about_page),
+            );
         }
+        transcript.reverse();
         Branch { recording: recording.clone(), queue: queue.statements().cloned().collect(), transcript }
     }
 
@@ -227,11 +229,16 @@ impl Run {
     fn of(model: &Model) -> Run {
         let mut other_branches = BTreeMap::new();
         for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
-            other_branches.insert(branch.id, Branch::new(&branch.run, &branch.queue, &branch.console));
+            other_branches.insert(branch.id, Branch::new(model, &branch.run, &branch.queue, &branch.console));
         }
         let outbox = model.live.as_ref().map(|live| live.outbox.clone()).unwrap_or_default();
         Run {
-            branch: Branch::new(model.run.player.recording(), &model.run.stage.queue, &model.run.console),
+            branch: Branch::new(
+                model,
+                model.run.player.recording(),
+                &model.run.stage.queue,
+                &model.run.output,
+            ),
             branch_id: model.run.branches.open,
             other_branches,
             sent: outbox.sent.into_iter().chain(outbox.queue).collect(),
@@ -325,7 +332,7 @@ impl Observation {
             is_playing: model.run.playback.playing,
             is_between_stops: story::is_under_way(model) || lesson::show::is_under_way(model),
             job: Job::of(model),
-            field: model.run.console.input.clone(),
+            field: model.field.input.clone(),
             runs_lines_exactly: model.screen.runs_lines_exactly,
             statuses: Status::list(model),
             is_covered: layout.sheet.is_some() || model.is_blank,

@@ -1,13 +1,12 @@
 //! Console commands that control the page, such as `go` and `undo`. They are not part of the script language
 //! and are not recorded.
 
-use std::rc::Rc;
-
 use crate::base::selection::Selection;
-use crate::commands::statements;
+use crate::commands::{self, EnteredLine};
 use crate::model::Model;
 use crate::model::branches::BranchAction;
-use crate::model::console::line::LineContent;
+use crate::model::console::line::{CommandReply, Unrecorded};
+use crate::model::console::spelling::read_isolated_server;
 use crate::model::explain::ExplainAction;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
@@ -19,53 +18,45 @@ use crate::run::rewiring;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
 use crate::time::places::{self, Destination};
-use crate::tools::console::command::{print_line, status};
+use crate::tools::console::command::{Entrance, status};
 use crate::tools::find::explain;
 use crate::tools::find::highlight;
 use crate::tools::screen;
 use crate::words::language::phrase;
 
-/// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
-pub fn run(model: &mut Model, text: &str) -> Option<bool> {
-    if status::is_question(text) {
-        status::answer(model, text);
-        return Some(true);
-    }
-    let succeeded = execute(model, text)?;
-    // The line is looked for only now, because `undo` replaces the transcript.
-    let console = Rc::make_mut(&mut model.run.console);
-    if let Some(index) = console.lines.iter().rposition(|line| matches!(line.words, LineContent::Asked(_))) {
-        console.record_command(console.gone + index, None);
-    }
-    Some(succeeded)
-}
-
-fn execute(model: &mut Model, text: &str) -> Option<bool> {
+/// Runs a page command. Returns `None` if the line is no page command, and otherwise why it has failed, if it has.
+pub fn run(model: &mut Model, text: &str, spelling: &str, entrance: Entrance) -> Option<Result<(), String>> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
     let is_playing = model.run.playback.playing;
+    let mut reply = CommandReply::Done;
     match (word.to_ascii_lowercase().as_str(), rest) {
+        _ if status::is_question(text) => reply = status::answer(model),
         ("clear", "") => {
-            Rc::make_mut(&mut model.run.console).clear();
-            return Some(true);
+            model.run.clear_transcript();
+            return Some(Ok(()));
         }
-        ("go", target) => return Some(run_go(&mut model.run, text, target)),
-        ("why", subject) => return Some(run_why(model, text, subject)),
-        ("isolate", server) => return isolate(model, text, server),
+        ("go", target) => reply = run_go(&mut model.run, target),
+        ("why", subject) => reply = run_why(model, subject),
+        ("isolate", name) => {
+            let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
+            let statements = rewiring::split_off(&model.run.frame.cluster, &[id]);
+            if !statements.is_empty() {
+                let line = EnteredLine::of_text(statements, entrance.author, text);
+                return Some(commands::execute(model, line, entrance.manner).map(drop));
+            }
+        }
         ("undo", "") => branches::change(model, BranchAction::Undo),
         ("redo", "") => branches::change(model, BranchAction::Redo),
         ("play", "") if is_playing => {}
         ("pause" | "stop", "") if !is_playing => model.run.playback.pause(Pause::Chosen),
         ("play" | "pause" | "stop", "") => model.run.play_or_pause(),
         ("?", "") => screen::open_dialog(model, Dialog::Keys),
-        ("exit" | "quit", "") => {
-            print_line(model, LineContent::Asked(text.into()));
-            print_line(model, LineContent::Remark(phrase!("help.quit").to_string()));
-            return Some(true);
-        }
+        ("exit" | "quit", "") => reply = CommandReply::Remark(phrase!("help.quit").to_string()),
         _ => return None,
     }
-    print_line(model, LineContent::Asked(text.into()));
-    Some(true)
+    let result = if let CommandReply::Mistake(_, why) = &reply { Err(why.clone()) } else { Ok(()) };
+    model.run.list_command(Unrecorded::for_page(spelling, reply));
+    Some(result)
 }
 
 /// Checks the form of a page command without running it. Returns its usage as the error, or `None` if the line is not a
@@ -76,7 +67,7 @@ pub fn check(text: &str) -> Option<Result<(), &'static str>> {
         ("go", place) => {
             Some(places::parse_destination(place).map(drop).ok_or_else(|| phrase!("help.go").text()))
         }
-        ("isolate", server) => server.strip_prefix(['S', 's'])?.parse::<u16>().is_ok().then_some(Ok(())),
+        ("isolate", _) => read_isolated_server(text).map(|_| Ok(())),
         ("why", _) | ("clear" | "undo" | "redo" | "play" | "pause" | "stop" | "?" | "exit" | "quit", "") => {
             Some(Ok(()))
         }
@@ -84,32 +75,22 @@ pub fn check(text: &str) -> Option<Result<(), &'static str>> {
     }
 }
 
-/// Runs `isolate S1` and prints the statements that it stands for.
-fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
-    let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
-    print_line(model, LineContent::Asked(text.into()));
-    for statement in rewiring::split_off(&model.run.frame.cluster, &[id]) {
-        statements::apply_from_ui(model, statement);
-    }
-    Some(true)
-}
-
-/// Runs `why`, whose answer opens outside the console. Returns whether the subject was found.
-fn run_why(model: &mut Model, text: &str, name: &str) -> bool {
-    print_line(model, LineContent::Asked(text.into()));
+/// Runs `why`, whose answer opens outside the console.
+fn run_why(model: &mut Model, name: &str) -> CommandReply {
     if name.is_empty() {
         explain::update(model, ExplainAction::Told);
-        return true;
+        return CommandReply::Done;
     }
     let subject =
         name.split_whitespace().find_map(|word| parse_selection(model, word)).and_then(explain::subject);
     subject.into_iter().for_each(|subject| explain::update(model, ExplainAction::Of(subject)));
     let is_answered =
         subject.is_some() && model.run.explanation.as_ref().map(|asked| asked.why.subject) == subject;
-    if !is_answered {
-        print_line(model, LineContent::Error(phrase!("help.why").to_string()));
+    if is_answered {
+        CommandReply::Done
+    } else {
+        CommandReply::Mistake(None, phrase!("help.why").to_string())
     }
-    is_answered
 }
 
 /// Parses a name such as `S1`, `c1` or `m17`.
@@ -119,21 +100,16 @@ fn parse_selection(model: &Model, word: &str) -> Option<Selection> {
     highlight::parse_attribute(model, attribute, &name)
 }
 
-fn run_go(run: &mut Run, text: &str, place: &str) -> bool {
-    let target = places::parse_destination(place);
-    match target {
+fn run_go(run: &mut Run, place: &str) -> CommandReply {
+    match places::parse_destination(place) {
         Some(Destination::To(place)) => run.go_to(place),
         Some(Destination::Step(direction)) => run.step(direction),
         Some(Destination::TurningPoint(direction)) => run.go_to_turning_point(direction),
         Some(Destination::Start) => run.go_to_start(),
         Some(Destination::Latest) => run.go_to_latest(),
-        None => {}
+        None => return CommandReply::Mistake(None, phrase!("help.go").to_string()),
     }
-    run.print(LineContent::Asked(text.into()));
-    if target.is_none() {
-        run.print(LineContent::Error(phrase!("help.go").to_string()));
-    }
-    target.is_some()
+    CommandReply::Done
 }
 
 /// Returns the usage hint of the page command that `line` starts with.

@@ -1,14 +1,10 @@
 //! Answers `status`, and etcdctl's `member list` and `endpoint status`, with a table of the members.
 
-use std::rc::Rc;
-
 use crate::facts::{self, log_of};
 use crate::model::Model;
-use crate::model::console::issued::CommandDetails;
-use crate::model::console::line::LineContent;
+use crate::model::console::line::CommandReply;
 use crate::model::layout::Section;
 use crate::sim::cluster::Cluster;
-use crate::tools::console::command::print_line;
 use crate::words;
 use crate::words::language::phrase;
 
@@ -22,21 +18,16 @@ pub(super) fn is_question(text: &str) -> bool {
     !text.contains(';') && matches!(words[..], ["status"] | ["member", "list"] | ["endpoint", "status"])
 }
 
-/// Prints the question and its answer, and opens the transcript, because the field has no room for a table.
+/// Returns the answer, and opens the transcript, because the field has no room for a table.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn answer(model: &mut Model, text: &str) {
-    let number = model.run.console.total_lines();
-    let mut details =
-        CommandDetails { typed: model.run.stage.submitted.clone(), ..CommandDetails::default() };
-    print_line(model, LineContent::Asked(text.into()));
+pub(super) fn answer(model: &mut Model) -> CommandReply {
     if model.lesson.is_asking() {
-        print_line(model, LineContent::Remark(phrase!("inside.all.hidden").to_string()));
-    } else {
-        details.table = list_rows(&model.run.player.checked().cluster);
-        print_line(model, LineContent::Remark(read_aloud(&details.table)));
-        model.screen.open_section(Section::Transcript);
+        return CommandReply::Remark(phrase!("inside.all.hidden").to_string());
     }
-    Rc::make_mut(&mut model.run.console).record_with_details(number, None, details);
+    model.screen.open_section(Section::Transcript);
+    let rows = list_rows(&model.run.player.checked().cluster);
+    let text = read_aloud(&rows);
+    CommandReply::Table(rows, text)
 }
 
 /// Returns the headings, and a row for each member.

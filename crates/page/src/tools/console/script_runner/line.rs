@@ -5,16 +5,17 @@
 
 use std::rc::Rc;
 
-use crate::commands::{self, Manner};
+use crate::commands::{self, EnteredLine, Manner};
 use crate::model::Model;
-use crate::model::console::line::LineContent;
+use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::model::script_runner::{ScriptPosition, ScriptProgress, ScriptRunner};
+use crate::model::stage::Mistake;
 use crate::model::time::playback::Pause;
-use crate::recording::{Moment, Player, Timed};
+use crate::recording::{Author, Moment, Player, Timed};
 use crate::script::session::LineProgress;
 use crate::script::{self, Error, Line, LineResult, Session};
-use crate::tools::console::command::{self, expects_refusal, print_line};
+use crate::tools::console::command::{self, Entrance, expects_refusal, print_line};
 use crate::tools::console::script_runner::MAX_EVENTS_PER_FRAME;
 use crate::words::language::phrase;
 
@@ -42,8 +43,8 @@ pub(super) fn run_next(model: &mut Model) -> bool {
         // No file has such a line, but a program may give the runner anything that can be typed.
         Ok(_) | Err(_) => {
             Rc::make_mut(&mut model.run.script_progress).position = None;
-            let has_failed = !command::run_command_line(model, text);
-            has_failed.then(|| model.run.console.latest_error().unwrap_or_default().to_string())
+            let result = command::run_line(model, text, text, Entrance::exact(Author::Script));
+            result.err().map(|failure| Mistake::from(failure).reason)
         }
     };
     model.run.script.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
@@ -161,23 +162,23 @@ fn go_to(model: &mut Model, moment: Moment) {
     model.run.sync();
 }
 
-/// Prints a line with its result, and adds its statement to the recording.
+/// Adds a line's statement to the recording, or else lists the line with its result.
 fn print_and_record(model: &mut Model, text: &str, result: LineResult, act: Option<Timed>) {
-    let number = model.run.console.total_lines();
-    print_line(model, LineContent::Typed { text: text.into(), fault: None });
-    let statement = act.map(|act| act.statement);
-    let has_answer = statement.is_some() || result != LineResult::Done;
-    statement.iter().for_each(|it| commands::submit(model, it.clone(), Manner::Scripted));
-    match result {
-        LineResult::Done => {}
-        LineResult::Held => print_line(model, LineContent::Remark(phrase!("console.holds").to_string())),
-        LineResult::Refused(why) => print_line(model, LineContent::Refused(why.to_string())),
+    let reply = match result {
+        LineResult::Done => CommandReply::None,
+        LineResult::Held => CommandReply::Remark(phrase!("console.holds").to_string()),
+        LineResult::Refused(why) => CommandReply::Refused(why.to_string()),
         LineResult::Failed(found) => {
-            print_line(model, LineContent::Refused(phrase!("console.fails", found = found).to_string()))
+            CommandReply::Refused(phrase!("console.fails", found = found).to_string())
         }
+    };
+    if let Some(act) = &act {
+        let line = EnteredLine::of_text(vec![act.statement.clone()], Author::Script, text);
+        // The caller finds a refusal in `last_statement`.
+        _ = commands::execute(model, line, Manner::Exact);
+    }
+    if act.is_none() || reply != CommandReply::None {
+        model.run.list_command(Unrecorded::of_text(Author::Script, text, reply));
     }
     script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
-    if has_answer {
-        Rc::make_mut(&mut model.run.console).record_command(number, statement);
-    }
 }
