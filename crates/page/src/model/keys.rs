@@ -108,7 +108,7 @@ pub const ACTIONS: &[NamedAction] = &[
     action(Time, phrase!("message.redo"), &["Mod+Shift+z", "Mod+y"], Action::Branch(BranchAction::Redo)),
     action(Time, phrase!("message.branches_of"), &[], Action::Show(Dialog::Branches)),
     action(Time, phrase!("message.share_run"), &[], Action::Share(ShareAction::Show)),
-    action(Screen, phrase!("message.show_settings"), &[], Action::Share(ShareAction::Assign)),
+    action(Time, phrase!("message.assignment_link"), &[], Action::Share(ShareAction::Assign)),
     action(
         Time,
         phrase!("message.zoom_into"),
