@@ -167,6 +167,21 @@ fn go_to_item_starts_a_query() {
 }
 
 #[test]
+fn the_caption_names_a_preset_and_counts_other_long_lists_of_settings() {
+    let (mut model, _) = with_a_leader();
+    run_first_match(&mut model, "preset flaky");
+    assert_eq!(
+        model.run.caption.told.text,
+        "From now on, the cluster has the settings of the preset “Flaky”."
+    );
+    let almost_flaky = crate::script::presets::PRESETS[3].set.replace("loss=10%", "loss=11%");
+    run_command_line(&mut model, &almost_flaky);
+    assert_eq!(model.run.caption.told.text, "From now on, 8 settings have new values.");
+    run_command_line(&mut model, "set prevote=on loss=1%");
+    assert_eq!(model.run.caption.told.text, "From now on prevote=on and loss=1%.");
+}
+
+#[test]
 fn lessons_situations_sizes_presets_and_branches_are_found() {
     let (mut model, leader) = with_a_leader();
     open(&mut model, "");
