@@ -232,7 +232,7 @@ pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
         Effect::Import => run_files::choose_and_open(send.clone()),
         Effect::SaveAs => run_files::save_as(model, send.clone()),
         Effect::Export => {
-            files::download_text(&format!("{}.raft", model.runs.name), &saved_run::write(model))
+            files::download_text(&format!("{}.raft", model.runs.name), &saved_run::write(&model.run))
         }
         Effect::ExportHistory => run_files::export_history(model),
         Effect::Order(statement) => live::send_statement(statement, send.clone()),

@@ -2,6 +2,7 @@
 
 use raftarium_sim::recording::Player;
 use raftarium_sim::recording::link::Link;
+use raftarium_sim::recording::saved::SavedBranch;
 
 /// A link to a run with five servers, a lossy network, one command and one crash.
 pub const LINK: &str = "#run=AVd42jM0NQABhdJiBa7knNLiktQiBVOu4tTUFAVDrsQSBSMDEwMTk9JifUOF4tQShZz84mJbU1UUGSOFYNcQhQqIelOE-uzMnByFYKgpIGBYWswFALEiHcw";
@@ -11,7 +12,7 @@ pub const EXPECTED: &str = "39bf9564cd3bcd87";
 
 /// Returns the digest of the moment at which [`LINK`] opens.
 pub fn digest() -> String {
-    let (Link { recording, now, .. }, _) = Link::decode(LINK).expect("it was made here");
+    let SavedBranch { recording, now, .. } = Link::decode(LINK).expect("it was made here").run.open;
     let mut player = Player::open(recording).expect("five servers");
     player.go_to(now);
     player.digest().to_string()

@@ -37,10 +37,10 @@ fn runs_and_links_keep_their_digests_when_they_are_shared_again() {
         for input in [&old, &shared] {
             assert!(run_quietly(&["digest", "--at", end, "-"], input).starts_with(digest), "{name}");
         }
-        let (link, origin) = Link::decode(&shared).expect("a link");
-        assert!(origin.is_current(), "{name}");
-        let mut player = Player::open(link.recording).expect("a run");
-        player.run_to(link.end);
+        let link = Link::decode(&shared).expect("a link");
+        assert!(link.run.open.origin.is_current(), "{name}");
+        let mut player = Player::open(link.run.open.recording).expect("a run");
+        player.run_to(link.run.open.end);
         assert_eq!(player.timeline().refused, None, "{name}");
         count += 1;
     }

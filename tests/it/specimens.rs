@@ -79,14 +79,14 @@ fn play(name: &str, recording: Recording, end: Time) {
 
 /// Describes a link's options in the format of its specimen file.
 fn describe_link_options(link: &Link) -> String {
-    let Link { now, options, view, .. } = link;
+    let Link { run, options, view, .. } = link;
     let flags = [
         ("playing", options.playing),
         ("embedded", options.embedded),
         ("presenting", options.presenting),
         ("without the console", options.without_console),
     ];
-    let mut words = vec![now.to_string()];
+    let mut words = vec![run.open.now.to_string()];
     words.extend(flags.into_iter().filter(|(_, on)| *on).map(|(word, _)| word.to_owned()));
     words.extend((!options.locks.is_empty()).then(|| format!("locked {}", options.locks.print())));
     words.extend(view.seen.map(|(from, span)| format!("seen {from}+{span}")));
@@ -104,12 +104,15 @@ fn links_open() {
         let mut lines = text.lines();
         let fragment = lines.next().and_then(|line| line.strip_prefix("# Link ")).expect("a link");
         let opens = lines.next().and_then(|line| line.strip_prefix("# Opens at ")).expect("how it opens");
-        let (link, _) = Link::decode(fragment).unwrap_or_else(|why| panic!("{name}: {why}"));
+        let link = Link::decode(fragment).unwrap_or_else(|why| panic!("{name}: {why}"));
         assert!(fragment.starts_with(MARK));
         assert_eq!(describe_link_options(&link), opens, "{name}");
         let recorded = read_stored(&text);
-        assert!((&link.recording, link.end) == (&recorded.0, recorded.1), "{name}: it holds another run");
-        play(&name, link.recording, link.end);
+        assert!(
+            (&link.run.open.recording, link.run.open.end) == (&recorded.0, recorded.1),
+            "{name}: it holds another run"
+        );
+        play(&name, link.run.open.recording, link.run.open.end);
     }
 }
 

@@ -26,6 +26,7 @@ mod scripted;
 mod wait_condition;
 
 pub mod link;
+pub mod saved;
 
 use crate::raft::Time;
 use crate::raft::chunked_vec::ChunkedVec;
@@ -82,10 +83,16 @@ impl Recording {
 
     /// Returns a script that replays the recording up to `end`.
     pub fn to_script(&self, end: Time) -> String {
-        let acts = self.acts.iter().filter(|act| act.at <= end).map(timed_line);
-        let lines = setup_lines(&self.setup).into_iter().chain(acts);
-        let last = Line::At { time: end, nth: None, line: None };
-        lines.chain([last]).map(|line| format!("{line}\n")).collect()
+        self.write_script(end, |_| String::new())
+    }
+
+    /// Works like [`to_script`](Recording::to_script), and ends each statement's line with what `comment` returns.
+    fn write_script(&self, end: Time, comment: fn(&Timed) -> String) -> String {
+        let mut script: String = setup_lines(&self.setup).iter().map(|line| format!("{line}\n")).collect();
+        for act in self.acts.iter().filter(|act| act.at <= end) {
+            script += &format!("{}{}\n", timed_line(act), comment(act));
+        }
+        script + &format!("{}\n", Line::At { time: end, nth: None, line: None })
     }
 }
 

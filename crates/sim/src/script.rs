@@ -67,5 +67,6 @@ pub use readings::parse_typed;
 pub use run::run;
 pub use session::{LineRefusal, LineResult, Session};
 pub use synonyms::{hint, synonyms};
+pub(crate) use text::list_comment_words;
 pub use usage::usage;
 pub use {parse::options::are_options_of_set, synonyms::spell_restart};

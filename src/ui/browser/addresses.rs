@@ -73,7 +73,7 @@ fn is_known(route: &Route, index: &Index) -> bool {
         Target::Lecture(parcel) => parcel.is_ok(),
         Target::Script { text, .. } => Script::parse(text).is_ok(),
         Target::Run(run) => {
-            run.as_ref().is_ok_and(|run| run.origin.core_version <= Origin::current().core_version)
+            run.as_ref().is_ok_and(|link| link.run.open.origin.core_version <= Origin::current().core_version)
         }
     };
     knows_target && route.unknown_lock.is_none()
@@ -100,7 +100,8 @@ mod tests {
             |id: &str| IndexEntry { id: id.into(), steps: vec!["old".into()], ..IndexEntry::default() };
         let index = Index { lessons: vec![entry("a")], challenges: vec![entry("b")] };
         let run = RunLink::default().encode();
-        let later = Origin { core_version: Origin::current().core_version + 1, ..Origin::current() };
+        let mut later = RunLink::default();
+        later.run.open.origin.core_version += 1;
         for (known, new) in [
             ("", "#quiz=1"),
             ("#lessons&locks=hints", "#lessons-2"),
@@ -118,7 +119,7 @@ mod tests {
             ("#script=run%201s", "#script=teleport%20S1"),
             ("#logs=1,2/1", "#own-lesson=AgAA"),
             (&run, "#run=DwAA"),
-            (&run, &RunLink::default().encode_with(&later)),
+            (&run, &later.encode()),
         ] {
             assert!(is_known(&Route::parse(known), &index), "{known}");
             assert!(!is_known(&Route::parse(new), &index), "{new}");

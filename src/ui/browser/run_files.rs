@@ -26,7 +26,7 @@ pub(crate) fn choose_and_open(send: Callback<Msg>) {
 
 /// Saves the open run to a file that the user chooses.
 pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
-    let (name, text) = (files::file_name(&format!("{}.raft", model.runs.name)), saved_run::write(model));
+    let (name, text) = (files::file_name(&format!("{}.raft", model.runs.name)), saved_run::write(&model.run));
     spawn_local(async move {
         let message = match picker::save(&name, text).await {
             Ok(true) => phrase!("open.file_saved", name = &*name).to_string(),

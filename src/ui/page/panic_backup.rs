@@ -9,21 +9,22 @@ use std::rc::Rc;
 
 use web_sys::{Document, Element};
 
-use crate::raft::Time;
-use crate::recording::{Moment, Recording};
+use crate::recording::Recording;
+use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::ui::browser::files;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::branches::Branches;
+use crate::ui::state::model::queue::Queue;
 use crate::ui::state::run::saved_run;
 
 /// The last known state of the run.
 #[derive(Clone, Debug, Default)]
 struct Backup {
     name: String,
-    recording: Recording,
+    /// The open branch, whose waiting commands are in `queue`.
+    open: SavedBranch,
+    queue: Queue,
     branches: Branches,
-    end: Time,
-    now: Moment,
     speed: usize,
 }
 
@@ -46,11 +47,14 @@ pub fn install_hook() {
 /// Updates the backup from the model.
 pub fn refresh(model: &Model) {
     BACKUP.with_borrow_mut(|last| {
-        (last.end, last.now, last.speed) = (model.run.latest, model.run.moment(), model.run.playback.stop);
+        last.open.end = model.run.latest;
+        last.open.now = model.run.moment();
+        last.speed = model.run.playback.stop;
+        last.queue.clone_from(&model.run.stage.queue);
         let recording = model.run.player.recording();
-        if last.name != model.runs.name || !is_same(&last.recording, recording) {
+        if last.name != model.runs.name || !is_same(&last.open.recording, recording) {
             last.name.clone_from(&model.runs.name);
-            last.recording.clone_from(recording);
+            last.open.recording.clone_from(recording);
         }
         if last.branches.open != model.run.branches.open
             || !Rc::ptr_eq(&last.branches.all, &model.run.branches.all)
@@ -69,8 +73,10 @@ fn is_same(one: &Recording, other: &Recording) -> bool {
 /// Returns the name and text of the backed-up run.
 pub fn last_run() -> (String, String) {
     BACKUP.with_borrow(|last| {
-        let text = saved_run::serialize(&last.recording, &last.branches, last.end, last.now, last.speed);
-        (last.name.clone(), text)
+        let open = SavedBranch { waiting: saved_run::capture_queue(&last.queue), ..last.open.clone() };
+        let branches = saved_run::capture_branches(&last.branches);
+        let run = SavedRun { branches, speed: Some(last.speed), ..open.into() };
+        (last.name.clone(), run.to_file())
     })
 }
 
@@ -120,7 +126,10 @@ mod tests {
             let script =
                 |text: &str| text.lines().filter(|line| !line.starts_with("# Core ")).collect::<String>();
             let (name, text) = last_run();
-            assert_eq!((name, script(&text)), (model.runs.name.clone(), script(&saved_run::write(model))));
+            assert_eq!(
+                (name, script(&text)),
+                (model.runs.name.clone(), script(&saved_run::write(&model.run)))
+            );
         };
         kept(&model);
         for msg in [
@@ -137,7 +146,7 @@ mod tests {
         kept(&model);
         let (_, text) = last_run();
         assert_eq!(
-            saved_run::read(&text).expect("it can be opened").recording,
+            saved_run::read(&text).expect("it can be opened").open.recording,
             *model.run.player.recording()
         );
     }

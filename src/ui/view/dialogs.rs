@@ -7,7 +7,6 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
-use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, PageAction};
@@ -122,12 +121,9 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
         Sheet::Share => {
             let has_own_link = model.lesson.link.is_some() || model.unmodified_scenario().is_some();
             let exports = share::exports(dialog == Dialog::Picture, send);
-            let waiting = queue::describe_unrecorded(&model.run.stage)
-                .filter(|_| !model.sharing.of_lesson)
-                .map(|text| html! { <div class="share"><p><b>{ text }</b></p></div> });
             (
                 phrase!("top.share"),
-                html! { <>{ for waiting }{ share::view_with_story(&model.sharing, has_own_link, share::story::view(model), send) }{ exports }</> },
+                html! { <>{ share::view_with_story(&model.sharing, has_own_link, share::story::view(model), send) }{ exports }</> },
             )
         }
     };

@@ -46,8 +46,13 @@ fn Share(props: &Props) -> Html {
     let page = &crate::ui::browser::shared_url();
     let address = format!("{page}{}", sharing.fragment);
     let is_parcel = sharing.fragment.starts_with(parcel::MARK);
-    let save =
-        if is_parcel { Action::Share(ShareAction::SaveLesson) } else { Action::Runs(RunsAction::Export) };
+    let save = if is_parcel {
+        Action::Share(ShareAction::SaveLesson)
+    } else if sharing.leaves_branches_out() {
+        Action::Share(ShareAction::SaveOpenBranch)
+    } else {
+        Action::Runs(RunsAction::Export)
+    };
     let file = send_on_click(save, send);
     if let Some(why) = sharing.refusal.filter(|_| sharing.of_lesson) {
         return html! { <div class="share"><p>{ with_gap(why) }{ phrase!("share.hand_out").text() }</p></div> };
@@ -56,6 +61,7 @@ fn Share(props: &Props) -> Html {
         return html! {
             <div class="share">
                 <p>{ with_gap(why) }{ phrase!("share.open_file").text() }</p>
+                { branch_choice(sharing, send) }
                 <div class="row"><button class="btn primary" onclick={file}>{ phrase!("share.save_file").text() }</button></div>
                 { story.clone() }
             </div>
@@ -79,6 +85,7 @@ fn Share(props: &Props) -> Html {
     html! {
         <div class="share">
             <p>{ description(sharing) }{ " " }{ modified_tag() }</p>
+            { branch_choice(sharing, send) }
             <input id="share-address" type="text" aria-label={phrase!("share.link").text()} readonly=true value={address} />
             if long {
                 <p>{ phrase!("share.too_long", n = MAX_LINK_LENGTH / 1_000).to_string() }</p>
@@ -153,12 +160,22 @@ fn ElementSnippet(ElementProps { text }: &ElementProps) -> Html {
     }
 }
 
-fn description(sharing: &Sharing) -> &'static str {
+fn description(sharing: &Sharing) -> String {
     match sharing.of_lesson {
-        true if sharing.fragment.starts_with(parcel::MARK) => phrase!("share.anyone_who").text(),
-        true => phrase!("share.link_opens").text(),
-        false => phrase!("share.anyone_who_opens").text(),
+        true if sharing.fragment.starts_with(parcel::MARK) => phrase!("share.anyone_who").to_string(),
+        true => phrase!("share.link_opens").to_string(),
+        false => sharing.describe_run(),
     }
+}
+
+/// Renders the checkbox for the other branches, if the run has any.
+fn branch_choice(sharing: &Sharing, send: &Callback<Msg>) -> Html {
+    if sharing.other_branches == 0 {
+        return Html::default();
+    }
+    let choice =
+        (LinkOption::Branches, phrase!("share.with_branches").text(), !sharing.leaves_branches_out());
+    html! { <div>{ switch(choice, send) }</div> }
 }
 
 /// Renders the digest, with which users can check that two machines show the same state.

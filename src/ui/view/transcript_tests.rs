@@ -104,7 +104,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("play", span) => play(model, parse_span(span)),
         ("back", span) => _ = update(model, SeekAction::ToTime(Time(model.run.now.0 - parse_span(span).0))),
         ("reload", _) => {
-            let left_open = Some(("Run".into(), saved_run::write(model)));
+            let left_open = Some(("Run".into(), saved_run::write(&model.run)));
             *model = page_fixture::in_new_tab(StartupInput {
                 left_open,
                 returns: true,

@@ -8,7 +8,6 @@ use super::answers::{Answer, Question, name_entries};
 use super::past::{FlawKind, Past, find_flaw};
 use super::table::{Log, Table, majority, may_vote, servers_where};
 use crate::words::language::phrase;
-use serde::{Deserialize, Serialize};
 
 /// The most entries in a generated log, and the fewest different logs and terms in a generated table.
 const MAX_LENGTH: usize = 7;
@@ -29,7 +28,7 @@ pub struct Puzzle {
 }
 
 /// A possible answer to a question.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Guess {
     Happens(bool),
     /// The servers that can be elected, in ascending order.

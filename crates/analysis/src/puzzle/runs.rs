@@ -9,10 +9,9 @@ use super::past::{Flaw, FlawKind, Past};
 use super::table::{Log, Reign, Table, group_by, highest_term, last_term, majority, name};
 use crate::script::{self, Script, run::NoObserver};
 use crate::words::language::{Phrase, phrase};
-use serde::{Deserialize, Serialize};
 
 /// A run that shows an answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Run {
     /// The history from empty logs, or the attempt that fails.
     Past,

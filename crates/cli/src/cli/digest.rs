@@ -9,6 +9,7 @@ use super::file::{self, Input};
 use super::output::Output;
 use crate::raft::Time;
 use crate::recording::link::Link;
+use crate::recording::saved::SavedBranch;
 use crate::recording::{Moment, Origin, Player};
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
@@ -47,8 +48,8 @@ pub fn digest(arguments: &Digest) -> ExitCode {
 fn digest_file(path: &Path, case: Option<&str>, at: Option<u64>) -> Result<String, String> {
     let (recording, end, now, origin) = match file::read_input(path, MAX_SCRIPT_BYTES)? {
         Input::Link(link) => {
-            let (link, origin) = Link::decode(&link).map_err(|why| why.to_string())?;
-            let Link { recording, end, now, .. } = link;
+            let link = Link::decode(&link).map_err(|why| why.to_string())?;
+            let SavedBranch { recording, end, now, origin, .. } = link.run.open;
             (recording, end, now, origin)
         }
         Input::Script(text) => {

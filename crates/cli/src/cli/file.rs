@@ -7,6 +7,7 @@ pub(super) use raftarium_renderer::text_file::{decode, read_beyond, read_bytes, 
 use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::{Link, has_link, is_link};
+use crate::recording::saved::{LoadError, SavedBranch, SavedRun};
 use crate::recording::{Origin, Player, Recording};
 use crate::script::Script;
 use crate::script::error::escaped;
@@ -70,11 +71,11 @@ pub fn read_script(path: &Path, max_bytes: usize) -> Result<String, String> {
 }
 
 fn script_of_link(link: &str) -> Result<String, String> {
-    let (link, origin) = Link::decode(link).map_err(|why| why.to_string())?;
-    if let Some(text) = replay_warning(&link.recording, link.end, &origin) {
+    let run = Link::decode(link).map_err(|why| why.to_string())?.run;
+    if let Some(text) = replay_warning(&run.open.recording, run.open.end, &run.open.origin) {
         eprintln!("{text}");
     }
-    Ok(format!("{}{}", origin.comment(), link.recording.to_script(link.end)))
+    Ok(run.to_file())
 }
 
 /// Keeps only the case of a script that `--case` names.
@@ -106,6 +107,24 @@ pub(crate) fn record_case(text: &str, case: Option<&str>) -> Result<(Recording, 
             Recording::of_script(&choose_case(script, case)?)
         }
         Ok(_) | Err(_) => Recording::of_text(text),
+    }
+}
+
+/// Works like [`record_case`], and keeps the branches, lines and waiting commands of a saved run.
+///
+/// # Errors
+/// If [`record_case`] fails, or the run has a part that this version can't read.
+pub(crate) fn record_run(text: &str, case: Option<&str>) -> Result<SavedRun, String> {
+    let (recording, end) = record_case(text, case)?;
+    match SavedRun::parse(text) {
+        Ok(run) => Ok(run),
+        Err(LoadError::Newer(part)) => {
+            Err(format!("was probably saved by a newer version: {}", escaped(&part)))
+        }
+        Err(LoadError::NoText | LoadError::CutShort | LoadError::Unread(_)) => {
+            let origin = Origin::of_script(text).unwrap_or_else(Origin::current);
+            Ok(SavedBranch::new(recording, end, origin).into())
+        }
     }
 }
 

@@ -3,15 +3,15 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 
 use super::file;
 use super::output::Output;
 use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::locks::{Lock, Locks};
-use crate::recording::link::{MAX_LINK_LENGTH, Options, View};
-use crate::recording::{Moment, Origin, link};
+use crate::recording::link::{MAX_LINK_LENGTH, Options};
+use crate::recording::{Moment, link};
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 
@@ -45,6 +45,16 @@ pub struct Link {
     /// Make the link an assignment by locking these controls (comma-separated).
     #[arg(long, value_name = "LOCK", value_delimiter = ',', value_parser = Lock::ALL.map(Lock::name))]
     lock: Vec<String>,
+    /// Which branches of a saved run the link holds. Default: all, but with --lock only the open one.
+    #[arg(long, value_name = "WHICH")]
+    branches: Option<Branches>,
+}
+
+/// The values of `--branches`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Branches {
+    All,
+    Open,
 }
 
 /// Prints the link, or an error.
@@ -66,17 +76,26 @@ pub fn link(arguments: &Link) -> ExitCode {
         Ok(text) => text,
         Err(why) => return fail(&name, &why),
     };
-    let (recording, end) = match file::record_case(&text, arguments.case.as_deref()) {
-        Ok(recorded) => recorded,
+    let mut run = match file::record_run(&text, arguments.case.as_deref()) {
+        Ok(run) => run,
         Err(why) => return fail(&name, &why),
     };
+    // Another branch of an assignment may well be its solution.
+    if arguments.branches.is_none() && !locks.is_empty() && run.count_other_branches() > 0 {
+        eprintln!("{name}: an assignment has only the open branch; `--branches all` adds the others");
+        run.branches.clear();
+    } else if arguments.branches == Some(Branches::Open) {
+        run.branches.clear();
+    }
     let Link { playing, embedded, presenting, without_console, .. } = *arguments;
     let options = Options { playing, embedded, presenting, without_console, locks };
-    let chosen = arguments.at.map(|at| Moment::end_of(Time(at))).or_else(|| recording.first_note());
-    let now = chosen.unwrap_or(Moment::end_of(end)).within(end);
-    let foreign = Origin::of_script(&text).filter(|origin| !origin.is_current());
-    let origin = foreign.unwrap_or_else(|| file::compute_origin(&recording, end));
-    let fragment = link::Link { recording, end, now, options, view: View::default() }.encode_with(&origin);
+    let open = &mut run.open;
+    let chosen = arguments.at.map(|at| Moment::end_of(Time(at))).or_else(|| open.recording.first_note());
+    open.now = chosen.unwrap_or(Moment::end_of(open.end)).within(open.end);
+    if open.origin.is_current() {
+        open.origin = file::compute_origin(&open.recording, open.end);
+    }
+    let fragment = link::Link { run, options, ..link::Link::default() }.encode();
     if let Err(why) = link::check_size(&fragment) {
         return fail(&name, why);
     }

@@ -17,7 +17,7 @@ use super::{file, lesson};
 use crate::lesson::course::{Course, Files};
 use crate::lesson::parcel;
 use crate::recording::Moment;
-use crate::recording::link::{Link, MAX_LINK_LENGTH, Options, View};
+use crate::recording::link::{Link, MAX_LINK_LENGTH, Options};
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use site::Content;
@@ -186,9 +186,22 @@ fn encode_fragment(path: &Path, case: Option<&str>) -> Result<String, String> {
     if let Some(files) = text.lines().next().and_then(parcel::decode) {
         return files.and_then(|files| parcel::encode(&files)).map_err(|why| failed(why.into()));
     }
-    let (recording, end) = file::record_case(&text, case).map_err(failed)?;
+    let mut run = file::record_run(&text, case).map_err(failed)?;
+    run.open.now = Moment::default();
     let options = Options { playing: true, ..Options::default() };
-    let link = Link { recording, end, now: Moment::default(), options, view: View::default() }.encode();
+    let mut whole = Link { run, options, ..Link::default() };
+    let mut link = whole.encode();
+    if link.len() > MAX_LINK_LENGTH && whole.run.count_other_branches() > 0 {
+        eprintln!(
+            "{}",
+            failed(
+                "an address has no room for the other branches; to see them, drop the file on the page"
+                    .into()
+            )
+        );
+        whole.run.branches.clear();
+        link = whole.encode();
+    }
     match link.len() {
         0..=MAX_LINK_LENGTH => Ok(link),
         _ => Err(failed(
@@ -276,9 +289,9 @@ mod tests {
     fn a_run_is_encoded_in_the_url() {
         let script = tempfile::NamedTempFile::new().unwrap();
         fs::write(&script, "timeout S1\nrun 1s").unwrap();
-        let (link, _) = Link::decode(&encode_fragment(script.path(), None).unwrap()).unwrap();
-        assert_eq!((link.now, link.options.playing), (Moment::default(), true));
-        assert!(link.recording.to_script(link.end).contains("timeout S1"));
+        let link = Link::decode(&encode_fragment(script.path(), None).unwrap()).unwrap();
+        assert_eq!((link.run.open.now, link.options.playing), (Moment::default(), true));
+        assert!(link.run.open.recording.to_script(link.run.open.end).contains("timeout S1"));
         assert!(
             encode_fragment(Path::new("no-such.raft"), None)
                 .unwrap_err()

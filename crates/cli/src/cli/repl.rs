@@ -23,6 +23,7 @@ use super::output::Output;
 use super::{Repl, trace};
 use crate::check::CheckedCluster;
 use crate::recording::Timed;
+use crate::recording::saved::SavedRun;
 use crate::script::line::{Claim, Condition, DEFAULT_TIME_LIMIT, Line, Reply};
 use crate::script::{
     Completion, Error, KnownNames, LineResult, Session, complete, help, hint, parse_typed, usage,
@@ -213,6 +214,8 @@ struct Prompt {
     session: Session,
     /// The statements executed so far, for `save` and `link`.
     statements: Vec<Timed>,
+    /// The run that `open` has read, whose branches, lines and waiting commands `save` and `link` keep; else an empty run.
+    opened: SavedRun,
     saver: saving::Saver,
     trace: bool,
     output: Output,
@@ -257,6 +260,7 @@ impl Prompt {
         Prompt {
             session,
             statements: Vec::new(),
+            opened: SavedRun::default(),
             saver: saving::Saver::new(arguments),
             trace: arguments.trace,
             output: Output::new(),
@@ -304,6 +308,7 @@ impl Prompt {
     fn reset(&mut self, servers: u16) {
         self.session = Session::default();
         self.session.setup.servers = servers;
+        self.opened = SavedRun::default();
         (self.statements, self.reported_violations) = (Vec::new(), 0);
     }
 

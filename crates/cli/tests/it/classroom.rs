@@ -14,7 +14,7 @@ fn print_link(arguments: &[&str], input: &str) -> String {
 fn a_link_opens_at_the_first_note_unless_told_otherwise() {
     let noted = "run 1s\nnote \"one\"\nrun 1s\nnote \"two\"\nrun 1s";
     let opens_at =
-        |arguments: &[&str], script| Link::decode(&print_link(arguments, script)).unwrap().0.now.at.0;
+        |arguments: &[&str], script| Link::decode(&print_link(arguments, script)).unwrap().run.open.now.at.0;
     assert_eq!(opens_at(&["-"], noted), 1_000_000);
     assert_eq!(opens_at(&["-", "--at", "5"], noted), 5);
     assert_eq!(opens_at(&["-"], "run 3s"), 3_000_000);

@@ -86,7 +86,7 @@ fn a_run_of_another_version_plays_with_a_warning() {
     assert_eq!(text(&output.stdout), export_as("jsonl", RUN));
     // A link made from it keeps that version.
     let link = text(&raftarium(&["link", "-"], &run).stdout).trim().to_owned();
-    assert_eq!(Link::decode(&link).map(|(_, origin)| origin.core_version), Ok(CORE + 1));
+    assert_eq!(Link::decode(&link).map(|link| link.run.open.origin.core_version), Ok(CORE + 1));
     let again = text(&raftarium(&["link", &link], "").stdout).trim().to_owned();
     assert_eq!(again, link);
 }

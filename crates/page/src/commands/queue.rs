@@ -14,8 +14,6 @@ use crate::model::queue::{Waiting, WaitingId};
 use crate::model::stage::Stage;
 use crate::raft::server::Server;
 use crate::raft::{ServerId, Time};
-use crate::recording::CommandLine;
-use crate::script::{self, Line};
 use crate::sim::client::Client;
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Body;
@@ -195,7 +193,7 @@ pub fn other_target(stage: &Stage, cluster: &Cluster) -> Option<ServerId> {
 }
 
 /// Says that the waiting commands aren't in the recording yet; `None` if no command waits.
-pub fn describe_unrecorded(stage: &Stage) -> Option<String> {
+fn describe_unrecorded(stage: &Stage) -> Option<String> {
     (!stage.queue.is_empty()).then(|| phrase!("result.unrecorded", n = stage.queue.len()).to_string())
 }
 
@@ -210,27 +208,10 @@ pub fn withdraw_warning(stage: &Stage, notice: &mut Option<Notice>) {
     notice.take_if(|notice| Some(&notice.text) == warning.as_ref());
 }
 
-/// Returns the waiting commands as lines for [`restore_waiting`], oldest first.
-pub fn write_waiting(stage: &Stage) -> Vec<String> {
-    stage.queue.statements().map(Statement::to_string).collect()
-}
-
-/// Lets the commands of [`write_waiting`] wait again, after their run has been reopened. Ignores damaged lines.
-pub fn restore_waiting(stage: &mut Stage, lines: &[String]) {
-    let end = stage.reopened_at.unwrap_or_default();
-    let read = |line: &String| match script::parse_line(line) {
-        Ok(Some(Line::Act(statement))) if is_request(&statement) || is_change(&statement) => Some(statement),
-        _ => None,
-    };
-    lines
-        .iter()
-        .filter_map(read)
-        .for_each(|statement| stage.queue.push(statement, CommandLine::default(), end));
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::recording::CommandLine;
 
     #[test]
     fn only_the_warning_about_waiting_commands_is_withdrawn() {

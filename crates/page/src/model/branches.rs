@@ -118,32 +118,6 @@ pub fn unique_name<'a>(all: impl Iterator<Item = &'a Branch> + Clone, wanted: &s
     super::runs::free_name(wanted, wanted, |name| all.clone().any(|branch| branch.name == name))
 }
 
-impl Branch {
-    /// Creates a branch from its saved fields.
-    pub fn read(
-        id: u32,
-        name: String,
-        left: Option<(u32, Time)>,
-        run: Recording,
-        now: Moment,
-        latest: Time,
-    ) -> Branch {
-        let (run, origin) = (Rc::new(run), Origin::current());
-        Branch {
-            id,
-            name,
-            left,
-            run,
-            now,
-            latest,
-            origin,
-            console: Rc::default(),
-            queue: Queue::default(),
-            is_what_if: false,
-        }
-    }
-}
-
 pub fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
     let UndoStep { run, now, latest, origin, console: talk, queue, .. } = state.clone();
     Branch { id, name, left, run, now, latest, origin, console: talk, queue, is_what_if: false }

@@ -5,11 +5,7 @@ use std::collections::BTreeMap;
 use crate::model::runs::{TextHash, hash_text};
 use crate::raft::{ServerId, Term};
 use crate::recording::Recording;
-
-/// What the comment with a marked caption begins with, in a saved run.
-pub const MARK_COMMENT: &str = "# Caption to check: ";
-/// What the comment with [`Demo::no_ending_after`] begins with.
-pub const NO_ENDING_COMMENT: &str = "# No stop after: ";
+use crate::recording::saved::{MARK_COMMENT, NO_ENDING_COMMENT};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Demo {
@@ -122,15 +118,12 @@ impl Demo {
         comments
     }
 
-    /// Reads those comments in a saved run, whose open branch was read as `run`. Ignores damaged ones.
-    pub fn read(saved_run: &str, run: &Recording) -> Demo {
-        let comments = saved_run.lines().filter_map(|line| line.strip_prefix(MARK_COMMENT));
-        let stored = saved_run.lines().find_map(|line| line.strip_prefix(NO_ENDING_COMMENT)?.parse().ok());
-        // The hash is that of the line as it was stored. Converting an old run may have changed that line.
-        let last_line = saved_run.lines().rev().find_map(|line| line.strip_prefix("at ")?.split_once(' '));
-        let is_last = stored.is_some() && stored == last_line.map(|(_, statement)| hash_text(statement));
-        let no_ending_after = if is_last { hash_last_line(run) } else { stored };
-        Demo { backdrops: comments.filter_map(read_backdrop).collect(), no_ending_after, ..Demo::default() }
+    /// Reads those comments. Ignores damaged ones.
+    pub fn read(comments: &str) -> Demo {
+        let marks = comments.lines().filter_map(|line| line.strip_prefix(MARK_COMMENT));
+        let no_ending_after =
+            comments.lines().find_map(|line| line.strip_prefix(NO_ENDING_COMMENT)?.parse().ok());
+        Demo { backdrops: marks.filter_map(read_backdrop).collect(), no_ending_after, ..Demo::default() }
     }
 }
 

@@ -64,6 +64,12 @@ impl Queue {
         self.commands.iter().map(|waiting| &waiting.statement)
     }
 
+    /// Returns the waiting statements as a script has them, oldest first.
+    #[cfg(test)]
+    pub fn print(&self) -> Vec<String> {
+        self.statements().map(Statement::to_string).collect()
+    }
+
     pub fn get(&self, id: WaitingId) -> Option<&Waiting> {
         self.commands.get(self.position_of(id)?)
     }

@@ -3,6 +3,7 @@
 use crate::recording::link::locks::Lock;
 use crate::recording::link::{MAX_LINK_LENGTH, Options};
 use crate::recording::{Digest, Moment};
+use crate::words::join_sentences;
 use crate::words::language::phrase;
 
 /// The link being shared and its options.
@@ -26,6 +27,12 @@ pub struct Sharing {
     pub said: String,
     /// Whether the dialog was opened to make an assignment.
     pub is_assignment: bool,
+    /// The number of the run's branches besides the open one; 0 unless the link is to a run.
+    pub other_branches: usize,
+    /// Whether the link is to hold those branches; `None` until the visitor has chosen.
+    pub wants_branches: Option<bool>,
+    /// The number of waiting commands that the link holds.
+    pub waiting_commands: usize,
 }
 
 /// A user action in the Share dialog.
@@ -51,6 +58,8 @@ pub enum ShareAction {
     Lock(Lock),
     /// Downloads the link to a lesson of one's own as a file.
     SaveLesson,
+    /// Downloads the run without its other branches.
+    SaveOpenBranch,
 }
 
 /// An option of a shared link.
@@ -66,6 +75,8 @@ pub enum LinkOption {
     Present,
     /// Without the console.
     Bare,
+    /// With the run's other branches.
+    Branches,
 }
 
 impl Sharing {
@@ -74,7 +85,26 @@ impl Sharing {
         self.fragment.len() > MAX_LINK_LENGTH
     }
 
-    /// Returns each option with its label and whether it is on.
+    /// Returns whether the run has branches that the link lacks. Unless the visitor chooses, an assignment lacks them,
+    /// because one may be its solution.
+    pub fn leaves_branches_out(&self) -> bool {
+        self.other_branches > 0 && !self.wants_branches.unwrap_or(self.options.locks.is_empty())
+    }
+
+    /// Says what the link to a run holds.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn describe_run(&self) -> String {
+        let run = match self.other_branches {
+            0 => phrase!("share.anyone_who_opens"),
+            _ if self.leaves_branches_out() => phrase!("share.open_branch"),
+            others => phrase!("share.all_branches", n = others + 1),
+        };
+        let waiting =
+            (self.waiting_commands > 0).then(|| phrase!("share.waiting", n = self.waiting_commands));
+        join_sentences([run].into_iter().chain(waiting).map(|sentence| sentence.to_string()))
+    }
+
+    /// Returns each option for how the link opens, with its label and whether it is on.
     pub fn choices(&self) -> [(LinkOption, &'static str, bool); 5] {
         let Options { playing, embedded, presenting, without_console, .. } = self.options;
         [
@@ -93,6 +123,10 @@ impl Sharing {
             LinkOption::Embed => &mut self.options.embedded,
             LinkOption::Present => &mut self.options.presenting,
             LinkOption::Bare => &mut self.options.without_console,
+            LinkOption::Branches => {
+                let is_on = !self.leaves_branches_out();
+                self.wants_branches.insert(is_on)
+            }
         };
         *on = !*on;
     }

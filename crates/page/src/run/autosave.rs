@@ -9,7 +9,7 @@ use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::runs::{Runs, RunsAction, SavedRunInfo, show_name};
 use crate::model::storage::Request;
-use crate::recording::Recording;
+use crate::recording::{Recording, saved};
 use crate::run::saved_run;
 use crate::words::language::phrase;
 
@@ -105,7 +105,7 @@ pub fn branch_off(model: &mut Model, how: &str) -> bool {
         return false;
     }
     let name = model.runs.name.clone();
-    save_closed_run(model, &saved_run::write(model));
+    save_closed_run(model, &saved_run::write(&model.run));
     model.runs.seen = Rc::default();
     model.runs.name = model.runs.unique_name(&format!("{name} {how}"));
     true
@@ -126,11 +126,7 @@ pub fn save_closed_run(model: &mut Model, text: &str) {
     pending.texts.insert(name.clone(), text.into());
     // The browser reports the new list only later, and the next run must not take this name meanwhile.
     runs.kept.retain(|kept| kept.name != name);
-    runs.kept.push(SavedRunInfo {
-        name: name.clone(),
-        size: text.len(),
-        modified: saved_run::is_modified(text),
-    });
+    runs.kept.push(SavedRunInfo { name: name.clone(), size: text.len(), modified: saved::is_modified(text) });
     runs.kept.sort();
     effects.push(Effect::SaveClosedRun { name, text: text.into() });
 }

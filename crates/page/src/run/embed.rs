@@ -84,9 +84,9 @@ pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> Strin
 /// Clears the embedded option in a run's link. Other fragments are returned unchanged.
 pub fn without_embed_option(fragment: &str) -> String {
     match Link::decode(fragment) {
-        Ok((mut link, origin)) if fragment.starts_with(MARK) && link.options.embedded => {
+        Ok(mut link) if fragment.starts_with(MARK) && link.options.embedded => {
             link.options.embedded = false;
-            link.encode_with(&origin)
+            link.encode()
         }
         _ => fragment.into(),
     }

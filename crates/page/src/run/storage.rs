@@ -2,7 +2,7 @@
 //!
 //! | key | value |
 //! |---|---|
-//! | `run.NAME` | A [saved run](super::saved_run) |
+//! | `run.NAME` | A [saved run](crate::recording::saved) |
 //! | `playlist` | The lecture, with one [`Item`] on each line |
 //! | `lecture-place` | Where the latest lecture was left: the minutes of its plan, or an empty line, and then an [`Item`] |
 //! | `progress` | The text of a progress file |
@@ -27,7 +27,8 @@ use crate::model::lecture::{Cursor, NamedRun};
 use crate::model::lesson::progress::Progress;
 use crate::model::runs::{SavedRunInfo, TextHash, free_name, hash_text};
 use crate::model::storage::{Backup, Pending, UnsavedRun};
-use crate::run::saved_run::{self, branches, hash_content};
+use crate::recording::saved::{self, find_open_branch};
+use crate::run::saved_run::{self, hash_content};
 
 const RUN_PREFIX: &str = "run.";
 const LECTURE_KEY: &str = "playlist";
@@ -66,7 +67,7 @@ fn describe_runs(runs: &BTreeMap<String, String>) -> Vec<SavedRunInfo> {
         .map(|(name, text)| SavedRunInfo {
             name: name.clone(),
             size: text.len(),
-            modified: saved_run::is_modified(text),
+            modified: saved::is_modified(text),
         })
         .collect()
 }
@@ -143,10 +144,10 @@ impl SavedWork<'_> {
 
     /// Saves where an otherwise unchanged run was left, unless another tab has played the same branch further.
     fn save_playhead(&self, name: &str, text: &str, known: &str) {
-        let is_other_branch = branches::find_open(text) != branches::find_open(known);
+        let is_other_branch = find_open_branch(text) != find_open_branch(known);
         if let Some(run) = self.pending.borrow_mut().runs.get_mut(name) {
             run.text = text.into();
-        } else if is_other_branch || saved_run::read_end(text) >= saved_run::read_end(known) {
+        } else if is_other_branch || saved::read_end(text) >= saved::read_end(known) {
             // If this fails, the run merely opens at an earlier moment.
             self.storage.set(&run_key(name), text);
         }

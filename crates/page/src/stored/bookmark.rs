@@ -43,7 +43,8 @@ pub struct Bookmark {
     pub playhead: Option<PlayheadBookmark>,
     /// Whether the run's only statement is the write that the page has made by itself.
     pub has_only_auto_write: bool,
-    /// The commands that wait for their turn.
+    /// The commands that waited for their turn, in a bookmark of an earlier release. Now the run has them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub waiting: Vec<String>,
     /// The unfinished text in the command field.
     pub typed: String,

@@ -13,6 +13,7 @@ mod rehearsal;
 mod saving;
 mod tab;
 mod two_tabs;
+mod whole_runs;
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -194,7 +195,7 @@ fn describe(model: &Model) -> String {
         address::derive(model),
         statements(model),
         model.run.player.time_and_event_count(),
-        crate::commands::queue::write_waiting(&model.run.stage),
+        model.run.stage.queue.print(),
         model.run.playback.slowdown(),
         model.run.playback.playing,
     )

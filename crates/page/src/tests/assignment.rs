@@ -11,12 +11,8 @@ use crate::recording::link::locks::Locks;
 fn model_with_locks(locks: &str) -> Model {
     let (model, _) = with_a_leader();
     let options = crate::recording::link::Options { locks: Locks::read(locks), ..Default::default() };
-    let link = Link {
-        recording: model.run.player.recording().clone(),
-        end: model.run.latest,
-        options,
-        ..Link::default()
-    };
+    let mut link = Link { run: saved_run::capture(&model.run), options, ..Link::default() };
+    link.run.open.now = Default::default();
     page_fixture::at_address(&link.encode())
 }
 

@@ -117,8 +117,8 @@ fn branch_names_are_unique() {
     assert_eq!(names(&model)[1].1, "Main 2");
     fork(&mut model, BranchAction::Name(1, "Main".into()));
     assert_eq!(names(&model)[1].1, "Main 2", "it is no other's");
-    let text = saved_run::write(&model).replace(": Main 2\n", ": Main\n");
-    let read = saved_run::read(&text).unwrap().branches;
+    let text = saved_run::write(&model.run).replace(": Main 2\n", ": Main\n");
+    let read = saved_run::restore_branches(&saved_run::read(&text).unwrap());
     assert_eq!(read.all.iter().map(|branch| branch.name.as_str()).collect::<Vec<_>>(), ["Main", "Main 2"]);
 }
 
@@ -179,8 +179,8 @@ fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
         [(0, "pause S1"), (1, "pause S2"), (1, "pause S3"), (1, "pause S4")],
         "the one that left last takes its place"
     );
-    let kept = saved_run::read(&saved_run::write(&model)).unwrap();
-    assert_eq!(kept.branches.tree().len(), 4, "and a file of it is read so");
+    let kept = saved_run::read(&saved_run::write(&model.run)).unwrap();
+    assert_eq!(saved_run::restore_branches(&kept).tree().len(), 4, "and a file of it is read so");
     fork(&mut model, BranchAction::Undo);
     assert_eq!(tree(&model)[0], (0, "Main"));
 }
@@ -212,9 +212,9 @@ fn replacing_the_run_can_be_undone() {
 #[test]
 fn branches_are_kept_with_the_run() {
     let (mut model, leader) = model_with_two_branches();
-    let text = saved_run::write(&model);
+    let text = saved_run::write(&model.run);
     let read = saved_run::read(&text).unwrap();
-    assert_eq!((&read.recording, read.branches.open), (model.run.player.recording(), 1));
+    assert_eq!((&read.open.recording, read.open_id()), (model.run.player.recording(), 1));
     let remembered =
         StartupInput { left_open: Some(("Mine".into(), text.clone())), ..StartupInput::default() };
     let mut again = page_fixture::in_new_tab(remembered);
@@ -223,9 +223,9 @@ fn branches_are_kept_with_the_run() {
     update(&mut again, SeekAction::Latest);
     assert!(is_down(&again, leader));
     let altered = text.replace("# Branch 0, left at ", "# Branch 0, lost at ");
-    assert!(matches!(saved_run::read(&altered), Err(saved_run::LoadError::Newer(_))));
+    assert!(matches!(saved_run::read(&altered), Err(crate::recording::saved::LoadError::Newer(_))));
     fork(&mut model, BranchAction::Open(0));
-    assert_eq!(saved_run::read(&saved_run::write(&model)).unwrap().branches.open, 0);
+    assert_eq!(saved_run::read(&saved_run::write(&model.run)).unwrap().open_id(), 0);
 }
 
 #[test]
@@ -275,8 +275,8 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     assert_eq!(other.run.caption.told, model.run.caption.told);
     assert!(other.screen.folded && !other.run.playback.playing);
     update(&mut model, ShareAction::Switch(LinkOption::Here));
-    let (link, _) = Link::decode(&model.sharing.fragment).unwrap();
-    assert_eq!((link.now.at, link.options.without_console), (model.run.latest, true));
+    let link = Link::decode(&model.sharing.fragment).unwrap();
+    assert_eq!((link.run.open.now.at, link.options.without_console), (model.run.latest, true));
 }
 
 #[test]
@@ -298,7 +298,7 @@ fn reloading_a_link_keeps_later_changes() {
     update(&mut model, ShareAction::Switch(LinkOption::Bare));
     let fragment = model.sharing.fragment.clone();
     run_command_line(&mut model, "SET x 1");
-    let left_open = Some(("Shared run".into(), saved_run::write(&model)));
+    let left_open = Some(("Shared run".into(), saved_run::write(&model.run)));
     let again = page_fixture::in_new_tab(StartupInput {
         fragment,
         left_open,
@@ -312,12 +312,12 @@ fn reloading_a_link_keeps_later_changes() {
 #[test]
 fn invalid_link_shows_an_error_and_keeps_the_run() {
     let (mut model, _) = model_with_two_branches();
-    let before = saved_run::write(&model);
+    let before = saved_run::write(&model.run);
     for fragment in ["#run=AnYg", "#run=AQ", "#run=%%%"] {
         update(&mut model, Msg::linked(fragment.into()));
         let text = model.notice.as_ref().map(|notice| notice.text.starts_with("This "));
         assert_eq!(text, Some(true), "{fragment}");
-        assert_eq!(saved_run::write(&model), before);
+        assert_eq!(saved_run::write(&model.run), before);
     }
     model.notice = None;
     update(&mut model, Msg::linked("#play".into()));
@@ -328,8 +328,12 @@ fn invalid_link_shows_an_error_and_keeps_the_run() {
 fn very_long_run_opens_without_blocking() {
     let recording = Recording { setup: Setup { servers: 2, ..Setup::default() }, ..Recording::default() };
     let end = Time(1_000_000_000_000);
-    let fragment =
-        Link { recording, end, now: crate::recording::Moment::end_of(end), ..Link::default() }.encode();
+    let fragment = Link {
+        run: crate::recording::saved::SavedBranch::new(recording, end, crate::recording::Origin::current())
+            .into(),
+        ..Link::default()
+    }
+    .encode();
     let mut model = page_fixture::at_address(&fragment);
     assert_eq!((model.run.latest, model.run.goal), (end, Some(end)));
     let reached = model.run.player.now();

@@ -6,7 +6,6 @@ use proptest::sample::select;
 
 use super::stage::enter;
 use super::*;
-use crate::commands::queue;
 use crate::first_screen::guide;
 use crate::first_screen::stage::answers;
 use crate::model::action::{Action, Command, SeekAction, UserAction};
@@ -84,7 +83,7 @@ fn acts(model: &Model) -> Vec<Timed> {
 fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) {
     (
         acts(model),
-        queue::write_waiting(&model.run.stage),
+        model.run.stage.queue.print(),
         model.run.now,
         model.run.playback.playing,
         answers::latest(model),
@@ -208,13 +207,10 @@ fn waiting_commands_go_on_after_a_reload() {
     let mut model = three_servers(false);
     let lines = ["SET x \"a\\nb c\"", "GET x", "SET y 2 @S2", "add S4", "remove leader"];
     paste(&mut model, &lines);
-    let mut stored = queue::write_waiting(&model.run.stage);
-    assert_eq!(stored.len(), lines.len());
-    stored.extend(["SET x \"".into(), "kill S1".into(), "run 1s".into(), String::new()]);
-    let left_open = Some(("Run".into(), saved_run::write(&model)));
+    assert_eq!(model.run.stage.queue.len(), lines.len());
+    let left_open = Some(("Run".into(), saved_run::write(&model.run)));
     let mut reloaded =
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
-    queue::restore_waiting(&mut reloaded.run.stage, &stored);
     assert!(reloaded.run.stage.queue.statements().eq(model.run.stage.queue.statements()));
     enter(&mut model, "run 1s");
     enter(&mut reloaded, "run 1s");

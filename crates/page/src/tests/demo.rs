@@ -35,7 +35,7 @@ fn open(text: String) -> Model {
 fn record(script: &[&str]) -> Model {
     let mut model = new_model();
     script.iter().for_each(|line| _ = run_command_line(&mut model, line));
-    open(saved_run::write(&model))
+    open(saved_run::write(&model.run))
 }
 
 fn send(model: &mut Model, msg: DemoAction) {
@@ -118,7 +118,7 @@ fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed()
     assert!(mark(&model, 3).contains(&format!("Before: {leader}. Now: S")), "{}", mark(&model, 3));
 
     send(&mut model, DemoAction::Confirm(3));
-    let reopened = open(saved_run::write(&model));
+    let reopened = open(saved_run::write(&model.run));
     assert_eq!(list(&reopened)[3..], ["two", "kill S4", "start S4", "three!"]);
     assert_eq!(list(&reopened), list(&model));
 }
@@ -130,7 +130,7 @@ fn a_mark_says_that_the_term_has_changed_though_the_leader_has_not() {
     let timeout = list(&model).len() - 2;
     assert_eq!(write(&mut model, action_at(timeout), "timeout S3; run 100ms"), "");
     assert_eq!(mark(&model, timeout + 2), "The term here is now 2, and was 1 before.");
-    assert_eq!(mark(&open(saved_run::write(&model)), timeout + 2), mark(&model, timeout + 2));
+    assert_eq!(mark(&open(saved_run::write(&model.run)), timeout + 2), mark(&model, timeout + 2));
 
     send(&mut model, DemoAction::Confirm(timeout + 2));
     send(&mut model, DemoAction::Delete(timeout + 1));
@@ -176,7 +176,7 @@ fn the_stop_at_the_runs_end_can_be_deleted() {
     let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "note \"two\""]);
     assert!(has_ending(&model));
     send(&mut model, DemoAction::DeleteEnding);
-    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model))));
+    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model.run))));
     update(&mut model, BranchAction::Undo);
     assert!(has_ending(&model));
     update(&mut model, BranchAction::Redo);
@@ -191,7 +191,7 @@ fn an_edit_in_the_middle_adds_no_stop_at_the_end() {
     let mut model = record(&["run 400ms", "note \"one\"", "run 100ms", "note \"two\""]);
     assert!(!has_ending(&model));
     assert_eq!(write(&mut model, action_at(1), "kill leader"), "");
-    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model))));
+    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model.run))));
 }
 
 #[test]

@@ -267,7 +267,7 @@ impl Visitor {
 
     fn change_run(&mut self, model: &Model) -> Option<Msg> {
         let name = self.type_text(LINES);
-        let saved = saved_run::write(model);
+        let saved = saved_run::write(&model.run);
         let plan = Plan {
             servers: self.pick([1, 3, 9])?,
             clients: self.pick([0, 2])?,
@@ -334,6 +334,7 @@ impl Visitor {
             ShareAction::Assign,
             ShareAction::Lock(lock),
             ShareAction::SaveLesson,
+            ShareAction::SaveOpenBranch,
         ];
         let link = Msg::linked(self.type_text(&[&model.sharing.fragment]));
         self.pick(own.map(Msg::from).into_iter().chain([link]))

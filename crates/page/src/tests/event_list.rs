@@ -144,7 +144,7 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     assert_eq!(model.run.latest, latest);
     assert_eq!((description(&model), crate::words::state(&model.run.frame.cluster)), end);
 
-    let text = saved_run::write(&model);
+    let text = saved_run::write(&model.run);
     assert!(text.contains("note \"watch \\\"this\\\"\""), "{text}");
     let mut again = new_model();
     update(&mut again, runs_change(text));
@@ -155,7 +155,7 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     let event = again.run.event_list.rows[0].event;
     update(&mut again, EventListAction::Forget(event));
     assert!(texts(&again).is_empty());
-    assert!(!saved_run::write(&again).contains("note "), "{}", saved_run::write(&again));
+    assert!(!saved_run::write(&again.run).contains("note "), "{}", saved_run::write(&again.run));
     update(&mut again, SeekAction::Latest);
     assert_eq!(description(&again), end.0);
 }
@@ -195,7 +195,7 @@ fn adding_and_deleting_a_note_can_be_undone() {
     let mut model = with_event_list();
     let middle = Time(model.run.latest.0 / 2);
     update(&mut model, SeekAction::ToTime(middle));
-    let noted = |model: &Model| saved_run::write(model).contains("note \"here\"");
+    let noted = |model: &Model| saved_run::write(&model.run).contains("note \"here\"");
     update(&mut model, EventListAction::Note("here".into()));
     assert!(noted(&model));
     let event = model.run.frame.event.as_ref().unwrap().id;

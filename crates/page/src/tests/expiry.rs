@@ -87,7 +87,7 @@ fn an_expiry_is_replayed_from_a_saved_run_and_after_undo() {
     enter_all(&mut model, &["run 1s", "GET lock", "run 100ms", "kill S3", "undo", "go 100 ms", "run 2s"]);
     assert_eq!(list_proposals(&model), [deadline]);
     assert!(model.run.frame.violations.is_empty());
-    let reopened = open_file(saved_run::write(&model));
+    let reopened = open_file(saved_run::write(&model.run));
     assert_eq!((reopened.run.player.digest(), count_holders(&reopened)), (model.run.player.digest(), 0));
 }
 
@@ -97,7 +97,7 @@ fn a_key_expires_in_a_script_unless_the_script_forbids_it() {
         let model =
             open_file(format!("cluster 3\n{setting}\ntimeout S1\nrun 1s\nSET lock me TTL 100ms\nrun 1s"));
         assert_eq!(count_holders(&model), holders, "{setting}");
-        assert_eq!(count_holders(&open_file(saved_run::write(&model))), holders, "{setting}");
+        assert_eq!(count_holders(&open_file(saved_run::write(&model.run))), holders, "{setting}");
     }
 }
 

@@ -115,7 +115,7 @@ fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
         run_command_line(&mut model, line);
     }
     let (acts, latest) = (model.run.player.recording().acts.len(), model.run.latest);
-    let text = saved_run::write(&model);
+    let text = saved_run::write(&model.run);
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     ask(&mut model, ExplainAction::Selected);
     let elected = model.run.explanation.as_ref().unwrap().why.event.unwrap();

@@ -49,7 +49,8 @@ fn a_link_and_a_file_offer_the_runs_with_their_names_in_their_order() {
 #[test]
 fn a_playlist_of_the_first_format_opens() {
     let runs = decode(include_str!("../../../../tests/specimens/playlist-1.txt")).unwrap().unwrap().runs;
-    let read = |run: &NamedRun| (run.name.clone(), saved_run::read(&run.text).unwrap().recording.acts.len());
+    let read =
+        |run: &NamedRun| (run.name.clone(), saved_run::read(&run.text).unwrap().open.recording.acts.len());
     assert_eq!(runs.iter().map(read).collect::<Vec<_>>(), [("Élection".into(), 1), ("A write".into(), 2)]);
 }
 

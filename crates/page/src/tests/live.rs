@@ -461,7 +461,8 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
 fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulation() {
     let mut page = LiveFixture::new();
     page.send(ShareAction::Show);
-    for msg in [file(&saved_run::write(&page.model)).into(), Msg::linked(page.model.sharing.fragment.clone())]
+    for msg in
+        [file(&saved_run::write(&page.model.run)).into(), Msg::linked(page.model.sharing.fragment.clone())]
     {
         let mut model = new_model();
         update(&mut model, msg);

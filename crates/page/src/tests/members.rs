@@ -169,7 +169,7 @@ fn a_change_keeps_its_answer_in_a_long_run_that_is_opened_again() {
     for line in ["add S4", "set heartbeat=5ms", "run 9s", "run 9s"] {
         super::stage::enter(&mut model, line);
     }
-    let reopened = super::script_runner::opened(&saved_run::write(&model));
+    let reopened = super::script_runner::opened(&saved_run::write(&model.run));
     assert!(reopened.run.player.kept_events()[0].at > Time(1_000_000));
     assert_eq!(super::stage::replies(&reopened)[1], "add S4 → Joined, with a vote.");
 }

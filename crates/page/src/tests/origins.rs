@@ -32,7 +32,7 @@ fn sample_run(last: &str) -> Model {
 #[test]
 fn difference_is_reported_once_with_a_link_to_the_original_release() {
     let (theirs, ours) = (sample_run("kill S2"), sample_run("kill S3"));
-    let mut model = open(as_other_version(&saved_run::write(&ours), theirs.run.player.origin().trail));
+    let mut model = open(as_other_version(&saved_run::write(&ours.run), theirs.run.player.origin().trail));
     let notice = model.notice.clone().unwrap();
     assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
     assert!(console_lines(&model).contains(&notice.text));
@@ -46,19 +46,23 @@ fn difference_is_reported_once_with_a_link_to_the_original_release() {
     update(&mut model, SeekAction::Start);
     assert_eq!(model.notice, None, "it is said once");
 
-    let text = saved_run::write(&model);
+    let text = saved_run::write(&model.run);
     assert!(
         text.contains(&format!("\n# Core {} ", CORE + 1)),
         "as it is, it is still a run of that version: {text}"
     );
     run_command_line(&mut model, "SET y 1");
-    assert!(saved_run::write(&model).contains(&format!("\n# Core {CORE} ")), "{}", saved_run::write(&model));
+    assert!(
+        saved_run::write(&model.run).contains(&format!("\n# Core {CORE} ")),
+        "{}",
+        saved_run::write(&model.run)
+    );
 }
 
 #[test]
 fn run_that_plays_the_same_opens_without_a_notice() {
     let ours = sample_run("kill S3");
-    let text = as_other_version(&saved_run::write(&ours), ours.run.player.origin().trail);
+    let text = as_other_version(&saved_run::write(&ours.run), ours.run.player.origin().trail);
     assert_eq!(open(text).notice, None);
 }
 
@@ -68,12 +72,12 @@ fn each_branch_keeps_its_origin() {
     let before = Time(model.run.now.0 - 1_200_000);
     update(&mut model, SeekAction::ToTime(before));
     run_command_line(&mut model, "SET y 1");
-    let text = saved_run::write(&model);
+    let text = saved_run::write(&model.run);
     assert_eq!(text.matches("# Core ").count(), 2, "{text}");
     let other = text.replacen(&format!("#| # Core {CORE} "), &format!("#| # Core {} ", CORE + 1), 1);
     let mut again = open(other);
     assert_eq!(again.notice, None);
-    assert!(saved_run::write(&again).contains(&format!("#| # Core {} ", CORE + 1)));
+    assert!(saved_run::write(&again.run).contains(&format!("#| # Core {} ", CORE + 1)));
     let left = again.run.branches.all.iter().find(|branch| branch.id != again.run.branches.open).unwrap().id;
     update(&mut again, BranchAction::Open(left));
     assert!(again.run.player.is_foreign());

@@ -22,13 +22,16 @@ fn saved_run_info(name: &str) -> SavedRunInfo {
 #[test]
 fn saved_run_stays_marked_as_modified_after_the_rule_is_restored() {
     let (mut model, text) = model_and_saved_text();
-    assert!(!saved_run::is_modified(&text));
+    assert!(!crate::recording::saved::is_modified(&text));
     run_command_line(&mut model, "break persist-vote");
     run_command_line(&mut model, "mend persist-vote");
-    let text = saved_run::write(&model);
-    assert!(saved_run::is_modified(&text), "{text}");
+    let text = saved_run::write(&model.run);
+    assert!(crate::recording::saved::is_modified(&text), "{text}");
     assert!(text.contains("# Modified Raft without persist-vote\n"));
-    assert_eq!(saved_run::read(&text).map(|kept| kept.recording), Ok(model.run.player.recording().clone()));
+    assert_eq!(
+        saved_run::read(&text).map(|kept| kept.open.recording),
+        Ok(model.run.player.recording().clone())
+    );
 }
 
 /// Builds a changed run and its saved text.
@@ -40,7 +43,7 @@ fn model_and_saved_text() -> (Model, String) {
     update(&mut model, TimeAction::Speed(4));
     let before = Time(model.run.now.0 - 40_000);
     update(&mut model, SeekAction::ToTime(before));
-    let text = saved_run::write(&model);
+    let text = saved_run::write(&model.run);
     (model, text)
 }
 
@@ -74,12 +77,12 @@ fn run_is_saved_after_its_first_change() {
 #[test]
 fn unreadable_file_is_reported_and_changes_nothing() {
     let (mut model, text) = model_and_saved_text();
-    let before = saved_run::write(&model);
+    let before = saved_run::write(&model.run);
     let cut: Vec<&str> = (60..text.len()).map(|length| &text[..length]).collect();
     for bad in ["PK\u{3}\u{4}\0\0", "hello", "{\"a\": 1}", "cluster 99\n"].into_iter().chain(cut) {
         change(&mut model, OpenAction::Text { name: "theirs".into(), text: Ok(bad.into()) });
         assert!(model.runs.said.starts_with("theirs cannot be opened: "), "{bad:?}: {}", model.runs.said);
-        assert_eq!(saved_run::write(&model), before, "{bad:?}");
+        assert_eq!(saved_run::write(&model.run), before, "{bad:?}");
     }
     change(&mut model, OpenAction::Text { name: "big".into(), text: Err("it is larger than 16 MB".into()) });
     assert_eq!(model.runs.said, "big cannot be opened: it is larger than 16 MB. Your run is unchanged.");
@@ -90,7 +93,7 @@ fn altered_recording_opens_with_a_warning() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Say(Statement::Kill(leader)));
     update(&mut model, Command::Say(Statement::Start(leader)));
-    let text = saved_run::write(&model);
+    let text = saved_run::write(&model.run);
     for (altered, refused) in [(text.clone(), false), (text.replace("kill S", "pause S"), true)] {
         let mut model = new_model();
         change(&mut model, OpenAction::Text { name: "theirs".into(), text: Ok(altered) });
@@ -134,7 +137,7 @@ fn unsaved_run_cannot_be_closed() {
     let (mut model, text) = model_and_saved_text();
     model.report_saving(Some("It does not fit."));
     assert_eq!(model.run.caption.told.text, "Refused: It does not fit.");
-    let before = saved_run::write(&model);
+    let before = saved_run::write(&model.run);
     for leaving in [
         OpenAction::New,
         OpenAction::Text { name: "a".into(), text: Ok(text) },
@@ -142,7 +145,7 @@ fn unsaved_run_cannot_be_closed() {
     ] {
         change(&mut model, leaving);
         assert!(model.runs.said.contains("is not saved. Export"), "{}", model.runs.said);
-        assert_eq!(saved_run::write(&model), before);
+        assert_eq!(saved_run::write(&model.run), before);
     }
     // Deleting another run retries the save at once.
     model.effects.clear();

@@ -73,7 +73,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     let mut reopened = new_model();
     // The story was written in another language than the one in which it is read.
     let spanish = "Aquí habría intervenido la regla: ";
-    let text = Ok(saved_run::write(&model).replace("Here is the mistake: ", spanish));
+    let text = Ok(saved_run::write(&model.run).replace("Here is the mistake: ", spanish));
     assert!(text.as_ref().is_ok_and(|text: &String| text.contains(spanish)));
     update(&mut reopened, OpenAction::Text { name: "Demo".into(), text });
     for model in [&mut model, &mut reopened] {

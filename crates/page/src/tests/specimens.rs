@@ -72,12 +72,12 @@ fn links_open_in_the_page() {
     for name in ["page-membership", "page-sessions-switched", "page-assignment", "page-modified-raft"] {
         let text = specimen(&format!("links/{name}.raft"));
         let fragment = text.lines().next().unwrap().trim_start_matches("# Link ").to_owned();
-        let (link, _) = Link::decode(&fragment).unwrap();
+        let link = Link::decode(&fragment).unwrap();
         let model = page_fixture::at_address(&fragment);
-        assert_eq!(*model.run.player.recording(), link.recording, "{name}");
+        assert_eq!(*model.run.player.recording(), link.run.open.recording, "{name}");
         assert_eq!(
             (model.run.now, model.run.latest, model.locks),
-            (link.now.at, link.end, link.options.locks)
+            (link.run.open.now.at, link.run.open.end, link.options.locks)
         );
     }
 }

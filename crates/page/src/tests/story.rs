@@ -45,7 +45,7 @@ pub(super) fn demo() -> String {
     for line in ["run 1s", "note \"one\"", "SET x 1", "run 1s", "note \"two\"", "kill S1"] {
         run_command_line(&mut model, line);
     }
-    saved_run::write(&model)
+    saved_run::write(&model.run)
 }
 
 fn open_demo() -> Action {
@@ -227,8 +227,10 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
     update(&mut model, Command::Run("kill S1\nSET y 2".into()));
     assert!(model.layout().narrator.is_none() && !model.run.stage.queue.is_empty());
     model.runs.kept.push(SavedRunInfo { name: model.runs.name.clone(), size: 1, modified: false });
-    let reopen =
-        Action::Open(OpenAction::Text { name: model.runs.name.clone(), text: Ok(saved_run::write(&model)) });
+    let reopen = Action::Open(OpenAction::Text {
+        name: model.runs.name.clone(),
+        text: Ok(saved_run::write(&model.run)),
+    });
     for way_back in [
         heading::of(&model).unwrap().stops.leave.msg.unwrap(),
         BACK,

@@ -109,7 +109,7 @@ fn equal_requests_keep_their_own_answers_also_after_a_reload() {
     paste(&mut model, &["c1: INCR n"; 40]);
     enter_all(&mut model, &["", "kill S2"]);
     assert_eq!(replies(&model), ["kill S2 → Done.", "c1: INCR n → Result: 40. Saved."]);
-    let left_open = Some(("Run".into(), saved_run::write(&model)));
+    let left_open = Some(("Run".into(), saved_run::write(&model.run)));
     let mut reloaded =
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
     update(&mut reloaded, Msg::Frame(0.0));

@@ -62,7 +62,7 @@ fn page_commands_are_never_undone() {
 fn opened_run_marks_only_lines_after_the_playhead() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["SET x 1", "run 300ms", "pause S4", "pause S5", "run 100ms"]);
-    let opened = OpenAction::Text { name: "theirs".into(), text: Ok(saved_run::write(&model)) };
+    let opened = OpenAction::Text { name: "theirs".into(), text: Ok(saved_run::write(&model.run)) };
     let mut model = new_model();
     update(&mut model, opened);
     update(&mut model, SeekAction::Step(Direction::Back));

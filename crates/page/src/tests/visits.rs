@@ -62,7 +62,7 @@ fn recover(model: &mut Model) {
             return;
         }
     }
-    panic!("{:?} after\n{}", answers::latest(model), saved_run::write(model));
+    panic!("{:?} after\n{}", answers::latest(model), saved_run::write(&model.run));
 }
 
 /// Returns whether the latest write or the latest join has failed. Each failure must be shown, with an offer.

@@ -8,7 +8,6 @@ use proptest::prelude::*;
 use super::commands::{paste, paused_cluster};
 use super::stage::enter;
 use super::*;
-use crate::commands::queue::write_waiting;
 use crate::first_screen::stage::{answers, skip};
 use crate::model::action::{Action, Command, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::branches::BranchAction;
@@ -131,11 +130,11 @@ fn cancel_and_send_now_act_on_the_command_beside_them() {
     let mut sent = super::commands::copy(&model);
     let [cancel, _] = find_buttons(&model, 0);
     update(&mut model, cancel);
-    assert_eq!(write_waiting(&model.run.stage), ["SET door shut", "SET door open"]);
+    assert_eq!(model.run.stage.queue.print(), ["SET door shut", "SET door open"]);
     let [_, send_now] = find_buttons(&sent, 2);
     update(&mut sent, SeekAction::ToTime(Time(30_000)));
     update(&mut sent, send_now);
-    assert_eq!(write_waiting(&sent.run.stage), ["SET door open", "SET door shut"]);
+    assert_eq!(sent.run.stage.queue.print(), ["SET door open", "SET door shut"]);
     assert!(sent.run.branches.all.is_empty());
 }
 
@@ -162,14 +161,14 @@ fn a_paste_counts_its_waiting_lines_and_is_summed_up_after_the_last() {
 }
 
 #[test]
-fn a_reopened_run_says_which_commands_were_never_sent() {
-    let mut model = paused_cluster(5, true);
-    paste(&mut model, &["SET k1 v", "SET k2 v", "SET k3 v"]);
+fn a_run_of_an_earlier_release_says_which_commands_were_never_sent() {
+    let text = saved_run::write(&paused_cluster(5, true).run);
+    let text = text.replacen('\n', "\n# Not sent: branch 0, 2 from SET k2 v\n", 1);
     let mut reopened = new_model();
-    update(&mut reopened, OpenAction::Text { name: "run".into(), text: Ok(saved_run::write(&model)) });
+    update(&mut reopened, OpenAction::Text { name: "run".into(), text: Ok(text) });
     let text = &reopened.notice.as_ref().unwrap().text;
     assert!(text.starts_with("2 commands were still waiting") && text.contains("`SET k2 v`"), "{text}");
-    assert!(!saved_run::write(&reopened).contains("Not sent"));
+    assert!(!saved_run::write(&reopened.run).contains("Not sent"));
 }
 
 #[test]

@@ -6,7 +6,8 @@ use crate::model::console::line::LineContent;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
-use crate::recording::link::{Link, Options, View};
+use crate::recording::link::Link;
+use crate::recording::saved::SavedBranch;
 use crate::words::language::phrase;
 
 /// The last release with each earlier version of the core. A deployment keeps it in the folder `v/NAME/`.
@@ -33,9 +34,10 @@ fn find_release(run: &Run, effects: &mut Vec<Effect>) {
     let origin = run.player.origin();
     let Some((_, name)) = RELEASES.iter().find(|(core, _)| *core == origin.core_version) else { return };
     let recording = run.player.recording().clone();
-    let now = run.moment();
-    let link = Link { recording, end: run.latest, now, options: Options::default(), view: View::default() };
-    effects.push(Effect::FindRelease { name, fragment: link.encode_with(&origin) });
+    // That release reads no links with branches.
+    let open = SavedBranch { now: run.moment(), ..SavedBranch::new(recording, run.latest, origin) };
+    effects
+        .push(Effect::FindRelease { name, fragment: Link { run: open.into(), ..Link::default() }.encode() });
 }
 
 /// Adds a button to the warning that opens the run at `address`.

@@ -11,7 +11,6 @@ use crate::model::lecture::Parcel;
 use crate::model::lesson::link::{Link, read_homework};
 use crate::model::parameters::{Parameters, trim_to_word};
 use crate::model::plan;
-use crate::recording::Origin;
 use crate::recording::link::locks::Locks;
 use crate::recording::link::{Link as RunLink, LinkError, has_link};
 use crate::tools::lecture;
@@ -66,15 +65,7 @@ pub enum Target {
         text: String,
         slowdown: Option<u64>,
     },
-    Run(Result<Box<SharedRun>, LinkError>),
-}
-
-/// The contents of `#run=…`.
-#[derive(Debug, PartialEq)]
-pub struct SharedRun {
-    pub link: RunLink,
-    pub origin: Origin,
-    pub name: Option<String>,
+    Run(Result<Box<RunLink>, LinkError>),
 }
 
 impl Route {
@@ -91,7 +82,7 @@ impl Route {
         let parameters = Parameters::parse(text);
         let target = parse_named(text, &parameters).unwrap_or_else(|| find_link(text, &parameters));
         let (locks, unknown_lock) = match &target {
-            Target::Run(Ok(run)) => (run.link.options.locks, RunLink::decode_unknown_lock(text)),
+            Target::Run(Ok(run)) => (run.options.locks, RunLink::decode_unknown_lock(text)),
             _ => parameters.locks(),
         };
         Route { target, locks, unknown_lock }
@@ -144,9 +135,7 @@ fn find_link(text: &str, parameters: &Parameters) -> Target {
         return Target::Lecture(parcel);
     }
     if has_link(text) {
-        let add_name =
-            |(link, origin)| Box::new(SharedRun { link, origin, name: RunLink::decode_name(text) });
-        return Target::Run(RunLink::decode(text).map(add_name));
+        return Target::Run(RunLink::decode(text).map(Box::new));
     }
     match Link::among(parameters) {
         Some(link) => Target::Lesson { link, homework: read_homework(parameters) },

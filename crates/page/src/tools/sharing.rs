@@ -18,16 +18,16 @@ use crate::model::screen::Dialog;
 use crate::model::time::playback::{Pause, SPEEDS};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size};
+use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::recording::{Digest, Moment, Origin};
 use crate::run::embed::SIZES;
-use crate::run::saved_run::SavedRun;
-use crate::run::{assignment, loading};
+use crate::run::{assignment, loading, saved_run};
 use crate::sim::event::EventId;
 use crate::time::notes;
 use crate::tools::find::highlight;
 use crate::tools::find::selection::select;
 use crate::tools::lecture::playing;
-use crate::tools::route::{Route, SharedRun, Target};
+use crate::tools::route::{Route, Target};
 use crate::tools::runs::{self, NewPace};
 use crate::tools::scenario;
 use crate::tools::screen;
@@ -64,6 +64,10 @@ pub fn update(model: &mut Model, share: ShareAction) {
         ShareAction::SaveLesson => {
             let name = format!("{}.txt", model.lesson.link.as_ref().map_or("lesson", |link| &link.file));
             model.effects.push(Effect::Download { name, text: model.sharing.fragment.clone() + "\n" });
+        }
+        ShareAction::SaveOpenBranch => {
+            let text = capture_shared_run(model).to_file();
+            model.effects.push(Effect::Download { name: format!("{}.raft", model.runs.name), text });
         }
     }
 }
@@ -104,10 +108,17 @@ fn update_link(model: &mut Model) {
     let lesson = model.practice.as_ref().map(|round| round.fragment_to_share()).or(lesson);
     let lesson = lesson::homework::fragment(&model.lesson).or(lesson);
     let named = lesson.or_else(|| model.unmodified_scenario().map(|scenario| scenario.fragment()));
-    model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
-        Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
-        None => run_fragment(model),
-    };
+    let sharing = &mut model.sharing;
+    if let Some(fragment) = named.filter(|_| sharing.of_lesson) {
+        sharing.fragment = assignment::append_locks(&fragment, sharing.options.locks);
+        sharing.other_branches = 0;
+        sharing.waiting_commands = 0;
+    } else {
+        sharing.other_branches = model.run.branches.all.len().saturating_sub(1);
+        let link = make_link(model);
+        model.sharing.fragment = link.encode();
+        model.sharing.waiting_commands = link.run.count_waiting();
+    }
     model.sharing.refusal = own.map_or_else(|| check_size(&model.sharing.fragment).err(), Result::err);
     model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
     model.sharing.said.clear();
@@ -129,15 +140,24 @@ fn opening_moment(model: &Model) -> Moment {
     model.run.player.recording().first_note().unwrap_or(Moment::end_of(model.run.latest))
 }
 
-fn run_fragment(model: &Model) -> String {
-    let (now, view) = match model.sharing.here {
-        true => (model.run.moment(), capture_view(model)),
-        false => (opening_moment(model), View::default()),
-    };
-    let (recording, options) = (model.run.player.recording().clone(), model.sharing.options);
-    let name = notes::exist(model).then_some(model.runs.name.as_str());
-    Link { recording, end: model.run.latest, now, options, view }
-        .encode_named(&model.run.player.origin(), name)
+/// Returns the run with the branches that the dialog shares.
+fn capture_shared_run(model: &Model) -> SavedRun {
+    let mut run = saved_run::capture(&model.run);
+    if model.sharing.leaves_branches_out() {
+        run.branches.clear();
+    }
+    run
+}
+
+fn make_link(model: &Model) -> Link {
+    let mut run = capture_shared_run(model);
+    let mut view = capture_view(model);
+    if !model.sharing.here {
+        run.open.now = opening_moment(model);
+        view = View::default();
+    }
+    let name = notes::exist(model).then(|| model.runs.name.clone());
+    Link { run, name, options: model.sharing.options, view }
 }
 
 /// Captures the current speed, caption and selection.
@@ -230,8 +250,8 @@ pub fn open_own_lesson(model: &mut Model, files: Files) {
 
 fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     let ScriptLink { recording, end, slowdown, warning } = script;
-    let kept = SavedRun { recording, end, now: Moment::default(), branches: Default::default(), stop: None };
-    open_run(model, kept, Origin::current(), phrase!("share.script").text())?;
+    let open = SavedBranch { now: Moment::default(), ..SavedBranch::new(recording, end, Origin::current()) };
+    open_run(model, &open.into(), phrase!("share.script").text())?;
     // In a script, `remove` does only what it says.
     model.run.stage.reopened_at = None;
     model.run.playback.slow_down_by_at_most(slowdown);
@@ -240,10 +260,8 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     Ok(())
 }
 
-fn open_link(model: &mut Model, SharedRun { link, origin, name }: SharedRun) -> Result<(), String> {
-    let Link { recording, end, now, options, view } = link;
-    let kept = SavedRun { recording, end, now, branches: Default::default(), stop: None };
-    open_run(model, kept, origin, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))?;
+fn open_link(model: &mut Model, Link { run, name, options, view }: Link) -> Result<(), String> {
+    open_run(model, &run, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))?;
     let has_notes = notes::exist(model);
     if has_notes {
         notes::show_as_story(model);
@@ -258,13 +276,13 @@ fn open_link(model: &mut Model, SharedRun { link, origin, name }: SharedRun) -> 
 }
 
 /// Opens the run of a link, paused. On an error, the open run stays.
-fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Result<(), String> {
+fn open_run(model: &mut Model, run: &SavedRun, name: &str) -> Result<(), String> {
     let describe = |why: String| phrase!("share.unplayable", why = why).to_string();
-    run.recording.check_setup().map_err(describe)?;
+    run.open.recording.check_setup().map_err(describe)?;
     if !runs::open_free_play(model, NewPace::Usual) {
         return Err(model.runs.said.clone());
     }
-    loading::open_recording(model, run, origin).map_err(describe)?;
+    loading::open_saved_run(model, run).map_err(describe)?;
     model.runs.name = model.runs.unique_name(name);
     Ok(())
 }
@@ -272,7 +290,7 @@ fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Res
 /// Works like [`reopen_after_reload`], for an address that has been parsed.
 pub fn reopen_route(model: &mut Model, route: Route) {
     let Target::Run(Ok(run)) = &route.target else { return open_route(model, route) };
-    apply_options(model, run.link.options);
+    apply_options(model, run.options);
     assignment::lock(model, route.locks);
 }
 

@@ -1,13 +1,13 @@
-//! Encodes a recording and a moment in it as a URL fragment.
+//! Encodes a [whole run](super::saved) and a moment in it as a URL fragment.
 //!
 //! ```text
 //! link      #run= and base64url (RFC 4648 §5, without padding) of
 //!           version 1 byte; how many bytes follow (LEB128); and a zlib stream (RFC 1950) of
-//! text      a line "TIME us WORD …", and the recording as a script, which begins with its [origin](Origin)
+//! text      a line "TIME us WORD …", and the run as in a file, beginning with its [origin](Origin)
 //! ```
 //!
-//! Version 2 adds the option `locks=…` for assignments. A link uses the oldest version that can express it, so an older
-//! page refuses an assignment instead of opening it unlocked.
+//! Version 2 adds the option `locks=…` for assignments, and version 3 other branches and waiting commands. A link uses the
+//! oldest version that can express it, so an older page refuses it instead of opening it unlocked or in part.
 //!
 //! The payload is a script, so it stays readable as the language grows. zlib's checksum detects changes, and the length
 //! detects truncation. The unpacked size is limited.
@@ -24,21 +24,21 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
-use super::{Moment, Origin, ReadError, Recording};
-use crate::raft::Time;
+use super::saved::{SavedBranch, SavedRun, list_story_comments};
+use super::{Origin, ReadError, Recording};
 use crate::script::conversion::restore_script;
 use crate::script::meanings::Meanings;
 use crate::store::octets::{Reader, Writer};
+use crate::store::shown;
 use crate::words::language::phrase;
 
 pub use opening::{Options, View};
 pub use pasted::{has_link, is_link};
 
 /// The newest version of links.
-pub const VERSION: u8 = 2;
-
-/// The version used for links without locks.
-const VERSION_WITHOUT_LOCKS: u8 = 1;
+pub const VERSION: u8 = 3;
+const VERSION_WITH_LOCKS: u8 = 2;
+const FIRST_VERSION: u8 = 1;
 
 /// The prefix of the fragment.
 pub const MARK: &str = "#run=";
@@ -49,17 +49,19 @@ pub const MAX_LINK_LENGTH: usize = 8_000;
 /// Maximum unpacked size, in bytes.
 const MAX_UNPACKED_BYTES: usize = 1 << 20;
 
+/// The maximum number of branches. A few kilobytes could otherwise unpack to more than the page can list.
+const MAX_BRANCHES: usize = 200;
+
 /// The highest compression level.
 const COMPRESSION_LEVEL: u8 = 10;
 
 /// The contents of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
-    pub recording: Recording,
-    /// The latest moment reached.
-    pub end: Time,
-    /// The moment at which the link opens, at most `end`.
-    pub now: Moment,
+    /// The run, whose open branch has the moment at which the link opens. Of its comments, a link holds only those about
+    /// the story, and its speed is in `view`.
+    pub run: SavedRun,
+    pub name: Option<String>,
     pub options: Options,
     pub view: View,
 }
@@ -82,48 +84,43 @@ pub enum LinkError {
 }
 
 impl Link {
-    /// Encodes the link as a URL fragment, including the `#`. The run's digests are omitted.
+    /// Encodes the link as a URL fragment, including the `#`.
     ///
     /// The result may be longer than [`MAX_LINK_LENGTH`]; the caller decides what to do then.
     pub fn encode(&self) -> String {
-        self.encode_with(&Origin::current())
-    }
-
-    /// Encodes the link as a URL fragment that includes the core version and the run's digests.
-    pub fn encode_with(&self, origin: &Origin) -> String {
-        self.encode_named(origin, None)
-    }
-
-    /// Works like [`encode_with`](Link::encode_with), and also stores the run's name.
-    pub fn encode_named(&self, origin: &Origin, name: Option<&str>) -> String {
-        let mut first = opening::write(self.now, self.options, &self.view);
-        first.extend(name.map(opening::write_name));
+        let SavedBranch { now, origin, .. } = &self.run.open;
+        let mut first = opening::write(*now, self.options, &self.view);
+        first.extend(self.name.as_deref().map(opening::write_name));
         // The default origin need not be written.
-        let comment = if *origin == Origin::default() { String::new() } else { origin.comment() };
-        let mut script = self.recording.to_script(self.end);
+        let core = if *origin == Origin::default() { String::new() } else { origin.comment() };
+        let mut script = self.run.open.write_script();
         if origin.meanings() == Meanings::Old {
             // The page offers to open such a link in the release that made the run.
             script = restore_script(&script);
         }
-        let text = format!("{first}\n{comment}{script}");
-        let mut writer =
-            Writer::new(if self.options.locks.is_empty() { VERSION_WITHOUT_LOCKS } else { VERSION });
+        let story = list_story_comments(&self.run.comments);
+        let text = format!("{first}\n{core}{story}{}{script}", self.run.write_branches());
+        let mut writer = Writer::new(self.find_oldest_version());
         writer.bytes(&compress_to_vec_zlib(text.as_bytes(), COMPRESSION_LEVEL));
         format!("{MARK}{}", URL_SAFE_NO_PAD.encode(&writer.bytes))
     }
 
+    fn find_oldest_version(&self) -> u8 {
+        if self.run.count_other_branches() + self.run.count_waiting() > 0 {
+            VERSION
+        } else if self.options.locks.is_empty() {
+            FIRST_VERSION
+        } else {
+            VERSION_WITH_LOCKS
+        }
+    }
+
     /// Decodes the link in a text, which may wrap or surround it. The part after `#run=` alone is accepted too.
-    /// Also returns which version recorded the run.
     ///
     /// # Errors
     /// If the text holds no valid link.
-    pub fn decode(text: &str) -> Result<(Link, Origin), LinkError> {
+    pub fn decode(text: &str) -> Result<Link, LinkError> {
         read(&Link::unpack(text)?)
-    }
-
-    /// Returns the name of the run in a link; `None` if the link has no name or is invalid.
-    pub fn decode_name(text: &str) -> Option<String> {
-        opening::read_name(Link::unpack(text).ok()?.lines().next()?)
     }
 
     /// Returns a lock in a link that this version doesn't know; `None` if there is none or the link is invalid.
@@ -143,9 +140,9 @@ impl Link {
         })?;
         let packed = match bytes[..] {
             [] => return Err(if is_marked { LinkError::CutShort } else { LinkError::Foreign }),
-            [version @ VERSION_WITHOUT_LOCKS..=VERSION, ..] => compressed_payload(&bytes, version)?,
+            [version @ FIRST_VERSION..=VERSION, ..] => compressed_payload(&bytes, version)?,
             // A much higher version number means that this is not a link at all.
-            [version @ 3..16, ..] => return Err(LinkError::Newer(version)),
+            [version @ 4..16, ..] => return Err(LinkError::Newer(version)),
             _ => return Err(LinkError::Foreign),
         };
         let text =
@@ -174,12 +171,21 @@ fn compressed_payload(bytes: &[u8], version: u8) -> Result<&[u8], LinkError> {
     reader.end().map(|()| packed).map_err(|_| LinkError::Altered)
 }
 
-fn read(text: &str) -> Result<(Link, Origin), LinkError> {
-    let unread = || LinkError::Unread(ReadError::NoScript("its first line is not a time".into()));
-    let (first, script) = text.split_once('\n').ok_or_else(unread)?;
-    let (now, options, view) = opening::read(first).ok_or_else(unread)?;
+fn read(text: &str) -> Result<Link, LinkError> {
+    let unread = |why: String| LinkError::Unread(ReadError::NoScript(why));
+    let no_time = || unread("its first line is not a time".into());
+    let (first, script) = text.split_once('\n').ok_or_else(no_time)?;
+    let (now, options, view) = opening::read(first).ok_or_else(no_time)?;
     let (recording, end, origin) = Recording::from_stored(script).map_err(LinkError::Unread)?;
-    Ok((Link { recording, end, now: now.within(end), options, view }, origin))
+    let open = SavedBranch { now: now.within(end), ..SavedBranch::new(recording, end, origin) };
+    let mut run = SavedRun { comments: list_story_comments(script), ..open.into() };
+    if let Some(comment) = run.read_branches(script) {
+        return Err(unread(format!("`{}` can't be read", shown::line(&comment))));
+    }
+    if run.branches.len() > MAX_BRANCHES {
+        return Err(LinkError::TooLarge);
+    }
+    Ok(Link { run, name: opening::read_name(first), options, view })
 }
 
 impl fmt::Display for LinkError {

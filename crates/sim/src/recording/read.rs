@@ -1,5 +1,6 @@
 //! Parses a recording from its script form.
 
+use super::saved::lines;
 use super::{Origin, Recording, Timed};
 use crate::raft::Time;
 use crate::script::Script;
@@ -53,7 +54,8 @@ impl Recording {
                 Line::At { time, .. } if *time < end => return Err(only_script),
                 Line::At { time, nth: Some(nth), line: Some(inner) } => {
                     let Line::Act(statement) = &**inner else { return Err(only_script) };
-                    recording.acts.push(Timed::new(*time, *nth, statement.clone()));
+                    let line = lines::read(&source.text);
+                    recording.acts.push(Timed { at: *time, nth: *nth, statement: statement.clone(), line });
                     end = *time;
                 }
                 Line::At { time, nth: None, line: None } => end = *time,

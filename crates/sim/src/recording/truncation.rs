@@ -1,21 +1,14 @@
 //! Detects recordings that were truncated by a download, a mail or a chat.
 
 use super::Recording;
-use super::origin::Origin;
-use crate::raft::Time;
 use crate::script::meanings::{CORE_PREFIX, SAVED_FILE_PREFIX};
 
 /// A header comment that declares that the file ends with [`END_MARKER`]. The marker is needed because a truncated
 /// statement can look like a valid last line.
-const END_MARKER_NOTICE: &str = "# Complete if its last line is: # End";
-const END_MARKER: &str = "# End";
+pub(super) const END_MARKER_NOTICE: &str = "# Complete if its last line is: # End";
+pub(super) const END_MARKER: &str = "# End";
 
 impl Recording {
-    /// Returns the script up to `end`, between comments that give its origin and reveal if it is truncated.
-    pub fn to_file(&self, origin: &Origin, end: Time) -> String {
-        format!("{}{END_MARKER_NOTICE}\n{}{END_MARKER}\n", origin.comment(), self.to_script(end))
-    }
-
     /// Returns whether a text is a recording without its last line, which gives the end time: `at 1862ms`.
     pub fn is_cut_short(text: &str) -> bool {
         let begins = |line: &str| line.starts_with(SAVED_FILE_PREFIX) || line.starts_with(CORE_PREFIX);
@@ -39,13 +32,15 @@ impl Recording {
 
 #[cfg(test)]
 mod tests {
-    use super::{Origin, Recording};
+    use super::Recording;
     use crate::raft::Time;
+    use crate::recording::Origin;
+    use crate::recording::saved::{SavedBranch, SavedRun};
 
     #[test]
     fn a_truncated_file_is_detected_and_an_edited_one_is_accepted() {
         let (recording, end) = Recording::from_script("cluster 3\nat 9ms/0 kill S1\nat 9ms\n").unwrap();
-        let text = recording.to_file(&Origin::current(), end);
+        let text = SavedRun::from(SavedBranch::new(recording.clone(), end, Origin::current())).to_file();
         for length in "# Core 1".len()..text.trim_end().len() {
             let cut = &text[..length];
             assert!(Recording::is_cut_short(cut) && Recording::is_cut_short(&format!("{cut}\n")), "{cut}");

@@ -44,6 +44,14 @@ pub(super) fn statement_span(text: &str) -> Span {
     ends.map_or(Span { column: 1, length: 1 }, |(first, last)| first.span.to(last.span))
 }
 
+/// Returns the words of a line's comment, without their quotes; none if it has no comment that begins with `# `.
+pub(crate) fn list_comment_words(line: &str) -> Vec<String> {
+    let Some(span) = line.contains(" # ").then(|| comment(line)).flatten() else { return Vec::new() };
+    let text: String = line.chars().skip(span.column).collect();
+    let words = words(&text).unwrap_or_default();
+    words.iter().map(|word| String::from_utf8_lossy(&word.bytes()).into_owned()).collect()
+}
+
 /// Splits words at each unquoted `;`. Returns at least one part; parts may be empty.
 pub(super) fn split_at_semicolons(words: &[Word]) -> Vec<Vec<Word>> {
     let mut all = vec![Vec::new()];

@@ -6,8 +6,9 @@ use super::word::PromptCommand;
 use super::{Flow, Prompt, status};
 use crate::cli::file;
 use crate::raft::Time;
-use crate::recording::link::{Link, Options, View, check_size};
-use crate::recording::{Moment, Recording};
+use crate::recording::Recording;
+use crate::recording::link::{Link, check_size};
+use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::script::Script;
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
@@ -29,25 +30,24 @@ impl Prompt {
                 Err("a file or a link is expected: `open first.raft`".into())
             }
             PromptCommand::Open { file, case } => self.open(file, *case),
-            PromptCommand::Link(page) => {
-                self.current_recording().and_then(|(recording, end)| link(page, recording, end))
-            }
+            PromptCommand::Link(page) => self.current_run().and_then(|run| link(page, run)),
         };
         let (Ok(text) | Err(text)) = &done;
         self.output.line(text);
         if done.is_ok() { Flow::Continue } else { Flow::Failed }
     }
 
-    fn current_recording(&mut self) -> Result<(Recording, Time), String> {
+    fn current_run(&mut self) -> Result<SavedRun, String> {
         self.ensure_started();
-        Recording::of_session(&self.session, &self.statements)
+        let mut run = self.opened.clone();
+        run.continue_with(add_digests(Recording::of_session(&self.session, &self.statements)?));
+        Ok(run)
     }
 
     fn save(&mut self, name: &str, is_forced: bool) -> Result<String, String> {
-        let (recording, end) = self.current_recording()?;
-        let text = recording.to_file(&file::compute_origin(&recording, end), end);
-        let shown = self.saver.save(name, is_forced, &text)?;
-        Ok(format!("{shown} holds the run up to {}.", format_time(end)))
+        let run = self.current_run()?;
+        let shown = self.saver.save(name, is_forced, &run.to_file())?;
+        Ok(format!("{shown} holds the run up to {}.", format_time(run.open.end)))
     }
 
     /// Plays a recording, or one case of a script, and goes on from its end.
@@ -56,7 +56,8 @@ impl Prompt {
         let text =
             file::read_script(Path::new(name), MAX_SCRIPT_BYTES).map_err(|why| format!("{shown}: {why}"))?;
         Script::parse(&text).map_err(|unreadable| unreadable.explain(name))?;
-        let (recording, end) = file::record_case(&text, case).map_err(|why| format!("{shown}: {why}"))?;
+        let run = file::record_run(&text, case).map_err(|why| format!("{shown}: {why}"))?;
+        let SavedBranch { recording, end, .. } = &run.open;
         self.saver.remember(Path::new(name));
         self.reset(recording.setup.servers);
         self.session.setup = recording.setup.clone();
@@ -65,7 +66,9 @@ impl Prompt {
             let line = Some(Box::new(Line::Act(act.statement.clone())));
             self.replay_line(&Line::At { time: act.at, nth: Some(act.nth), line });
         }
-        self.replay_line(&Line::At { time: end, nth: None, line: None });
+        self.replay_line(&Line::At { time: *end, nth: None, line: None });
+        // A file with the page's header would count as cut short once somebody deletes a statement.
+        self.opened = SavedRun { speed: None, ..run };
         let watched = self.session.watched.as_ref();
         Ok(watched.map_or_else(String::new, |watched| status::describe(&watched.cluster)))
     }
@@ -76,11 +79,14 @@ impl Prompt {
     }
 }
 
-pub(super) fn link(page: &str, recording: Recording, end: Time) -> Result<String, String> {
+/// Returns a recording and its end as a branch that has this version's digests.
+pub(super) fn add_digests((recording, end): (Recording, Time)) -> SavedBranch {
     let origin = file::compute_origin(&recording, end);
-    let link =
-        Link { recording, end, now: Moment::end_of(end), options: Options::default(), view: View::default() };
-    let fragment = link.encode_with(&origin);
+    SavedBranch::new(recording, end, origin)
+}
+
+pub(super) fn link(page: &str, run: SavedRun) -> Result<String, String> {
+    let fragment = Link { run, ..Link::default() }.encode();
     check_size(&fragment)?;
     Ok(format!("{page}{fragment}"))
 }

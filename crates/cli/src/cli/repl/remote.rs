@@ -215,7 +215,7 @@ impl Interpreter for Remote {
             }
             Some(PromptCommand::Link(page)) => {
                 let recorded = self.download().and_then(|script| Recording::of_text(&script));
-                recorded.and_then(|(recording, end)| keep::link(page, recording, end))
+                recorded.and_then(|recorded| keep::link(page, keep::add_digests(recorded).into()))
             }
             None => {
                 let result = self.run_statements(text);

@@ -83,17 +83,17 @@ pub fn restore(model: &mut Model, bookmark: &StepBookmark) {
 pub fn restore_attempt(model: &mut Model, text: &str) {
     let Ok(attempt) = saved_run::read(text) else { return };
     let task = model.run.player.recording();
-    let shared = task.acts.iter().zip(attempt.recording.acts.iter()).take_while(|(a, b)| a == b).count();
+    let shared = task.acts.iter().zip(attempt.open.recording.acts.iter()).take_while(|(a, b)| a == b).count();
     // The lesson may have been edited since, and the actions would then mean something else.
-    let is_same_task = task.setup == attempt.recording.setup && shared == task.acts.len();
-    if !is_same_task || model.run.player.switch_recording(attempt.recording).is_err() {
+    let is_same_task = task.setup == attempt.open.recording.setup && shared == task.acts.len();
+    if !is_same_task || model.run.player.switch_recording(attempt.open.recording.clone()).is_err() {
         return;
     }
     // The goal counts only from the end of the set-up.
     show::finish(model);
     model.run.player.wait_for(Vec::new());
     sync::sync_step(model);
-    model.run.restore(attempt.now, attempt.end);
-    model.run.branches = attempt.branches;
+    model.run.restore(attempt.open.now, attempt.open.end);
+    model.run.branches = saved_run::restore_branches(&attempt);
     model.run.sync();
 }

@@ -434,7 +434,7 @@ fn return_to_step(model: &mut Model) {
     }
     if autosave::needs_saving(model) {
         model.effects.retain(|effect| *effect != Effect::SaveRun);
-        let text = saved_run::write(model);
+        let text = saved_run::write(&model.run);
         autosave::save_closed_run(model, &text);
         model.runs.seen = Rc::default();
     }

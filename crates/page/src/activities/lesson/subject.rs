@@ -13,6 +13,7 @@ use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, Subject};
 use crate::raft::Index;
 use crate::raft::log::{Log, Payload};
+use crate::recording::saved::read_subject;
 use crate::script::Line;
 use crate::script::line::{Claim, ServerField};
 use crate::sim::cluster::Cluster;
@@ -21,8 +22,6 @@ use crate::sim::statement::Statement;
 use crate::store::Command;
 use crate::story::data::{Agreement, Data, Sight};
 use crate::time::notes;
-
-const COMMENT: &str = "# Subject";
 
 /// Returns the subject of what is open.
 pub fn of(model: &Model) -> Subject {
@@ -42,7 +41,7 @@ fn of_story(model: &Model, story: Story) -> Subject {
         Story::Mistake(_) | Story::Solution | Story::Demo => &model.run.branches.unknown_comments,
     };
     let stop = notes::count_passed(&model.run.player, &model.run.guide).max(1);
-    let named = script.lines().filter_map(read_comment).filter(|(first, _)| *first <= stop);
+    let named = script.lines().filter_map(read_subject).filter(|(first, _)| *first <= stop);
     let is_ours = matches!(story, Story::Scenario(_) | Story::Situation(_));
     let names = match named.max_by_key(|(first, _)| *first) {
         Some((_, names)) => names,
@@ -60,17 +59,11 @@ fn of_story(model: &Model, story: Story) -> Subject {
     }
 }
 
-/// Returns the first stop that a comment is about, and its words; `None` for any other line.
-fn read_comment(line: &str) -> Option<(usize, &str)> {
-    let (first, names) = line.trim().strip_prefix(COMMENT)?.split_once(':')?;
-    Some((if first.is_empty() { 0 } else { first.trim().parse().ok()? }, names))
-}
-
 /// Stores with the open run the subjects that its script names.
 pub fn keep_comments(model: &mut Model, script: &str) {
     // A run that the page has saved brings its comments along.
     if model.run.branches.unknown_comments.is_empty() {
-        for line in script.lines().filter(|line| read_comment(line).is_some()) {
+        for line in script.lines().filter(|line| read_subject(line).is_some()) {
             model.run.branches.unknown_comments.extend([line.trim(), "\n"]);
         }
     }

@@ -1,39 +1,45 @@
-//! Notes in a saved run that commands were still waiting, so that the page can say so when the run is opened again.
-//!
-//! The commands themselves aren't saved to run later, because the file would then play differently on the command line.
+//! Reads what earlier releases kept of waiting commands. A tab's bookmark had those of the open branch, and a saved run only
+//! a count for each branch:
 //!
 //! ```text
 //! # Not sent: branch 0, 5 from SET k2 v
 //! ```
 
-use crate::model::Model;
+use crate::recording::CommandLine;
+use crate::recording::saved::{SavedRun, WaitingCommand};
+use crate::script::{Line, parse_line};
 use crate::store::shown;
 use crate::words::language::phrase;
 
 pub(super) const PREFIX: &str = "# Not sent: branch ";
-/// The number of characters of the first waiting command that are kept.
-const MAX_COMMAND_LETTERS: usize = 60;
 
-/// Returns a comment for each branch in which commands wait.
-pub(super) fn write(model: &Model) -> String {
-    let open = model.run.branches.open;
-    let others = model.run.branches.all.iter().filter(|branch| branch.id != open);
-    let mut text = String::new();
-    for (id, queue) in [(open, &model.run.stage.queue)].into_iter().chain(others.map(|it| (it.id, &it.queue)))
-    {
-        if let Some(first) = queue.statements().next() {
-            let first = shown::cut(&first.to_string(), MAX_COMMAND_LETTERS);
-            text += &format!("{PREFIX}{id}, {} from {first}\n", queue.len());
+/// Lets the commands of a bookmark wait in the branch `id`. Ignores damaged lines.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn restore(run: &mut SavedRun, id: u32, lines: &[String]) {
+    if lines.is_empty() {
+        return;
+    }
+    let comments = run.comments.split_inclusive('\n');
+    run.comments = comments.filter(|comment| read(comment).is_none_or(|(branch, ..)| branch != id)).collect();
+    let closed =
+        run.branches.iter_mut().find(|entry| entry.id == id).and_then(|entry| entry.content.as_mut());
+    let branch = closed.unwrap_or(&mut run.open);
+    branch.waiting.clear();
+    for line in lines {
+        if let Ok(Some(Line::Act(statement))) = parse_line(line) {
+            branch.waiting.push(WaitingCommand {
+                statement,
+                line: CommandLine::default(),
+                entered_at: branch.end,
+            });
         }
     }
-    text
 }
 
-/// Says which commands a saved run lacks; `None` if it lacks none. The commands of the branch `restored` don't count.
+/// Says which commands a saved run lacks; `None` if it lacks none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn describe(text: &str, restored: Option<u32>) -> Option<String> {
-    let comments = text.lines().take_while(|line| line.starts_with('#')).filter_map(read);
-    let lacking: Vec<_> = comments.filter(|(id, ..)| Some(*id) != restored).collect();
+pub fn describe(run: &SavedRun) -> Option<String> {
+    let lacking: Vec<_> = run.comments.lines().filter_map(read).collect();
     let count = lacking.iter().fold(0, |sum: usize, (_, count, _)| sum.saturating_add(*count));
     Some(phrase!("open.unsent", n = count, command = shown::line(lacking.first()?.2)).to_string())
 }

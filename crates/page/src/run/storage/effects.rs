@@ -120,7 +120,7 @@ impl<'a> Access<'a> {
     }
 
     fn save_open_run(&mut self) {
-        let text = saved_run::write(self.model);
+        let text = saved_run::write(&self.model.run);
         if let Some(name) = self.find_copy_of_file(&text) {
             self.name = name;
             self.is_reused = true;
@@ -144,7 +144,7 @@ impl<'a> Access<'a> {
     }
 
     fn rename_open_run(&mut self, old: &str) {
-        let text = saved_run::write(self.model);
+        let text = saved_run::write(&self.model.run);
         self.name = self.work.rename_run(old, &self.name, &text, &self.model.runs.seen);
         self.set_open();
         self.work.storage.ask_to_persist();

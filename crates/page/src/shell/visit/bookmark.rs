@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use crate::activities::live::tracking;
 use crate::activities::{lesson, puzzles, story};
-use crate::commands::queue;
 use crate::examples::scenarios::Scenario;
 use crate::first_screen::stage::log_editor;
 use crate::model::Model;
@@ -62,7 +61,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         is_covered: address::count_covers(model) > 0,
         figure_2: figure_2::find_open_row(model.screen.shelf()).map(String::from),
         run_name: model.runs.name.clone(),
-        run: has_run.then(|| saved_run::write(model)),
+        run: has_run.then(|| saved_run::write(&model.run)),
         is_saved: has_run && autosave::needs_saving(model),
         is_claimed: model.visit.is_claimed(&model.runs.name),
         seen: model.runs.seen.get(),
@@ -73,7 +72,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
             latest: model.run.latest,
         }),
         has_only_auto_write: model.run.guide.has_only_auto_write,
-        waiting: queue::write_waiting(&model.run.stage),
+        waiting: Vec::new(),
         typed: model.field.input.clone(),
         script: model.run.script.as_deref().map(write_script),
         step: lesson::bookmark::write(model),
@@ -208,9 +207,12 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
 
 fn open_run(model: &mut Model, bookmark: &Bookmark) {
     let Some(text) = named_run::find_text(model, bookmark) else { return };
-    let restored = bookmark.playhead.as_ref().map(|it| it.branch).filter(|_| !bookmark.waiting.is_empty());
-    if !saved_run::read(&text).is_ok_and(|run| loading::reopen_saved_run(model, run, &text, restored).is_ok())
-    {
+    let has_opened = saved_run::read(&text).is_ok_and(|mut run| {
+        let branch = bookmark.playhead.map_or(run.open_id(), |playhead| playhead.branch);
+        saved_run::unsent::restore(&mut run, branch, &bookmark.waiting);
+        loading::open_saved_run(model, &run).is_ok()
+    });
+    if !has_opened {
         // The stored text is damaged, so the fresh cluster stays.
         model.visit.here.activity = Activity::FreePlay;
         model.runs.name = model.runs.new_name();
@@ -228,7 +230,6 @@ fn open_run(model: &mut Model, bookmark: &Bookmark) {
         notes::show_as_story(model);
     }
     model.run.guide.has_only_auto_write = bookmark.has_only_auto_write;
-    queue::restore_waiting(&mut model.run.stage, &bookmark.waiting);
     model.run.script = bookmark.script.clone().map(|script| {
         let said = script.done.min(script.lines.len());
         let cases = script.cases.filter(|(names, _, open)| *open < names.len());

@@ -157,10 +157,10 @@ fn restore_runs(
 fn read_playhead(text: &str) -> Option<PlayheadBookmark> {
     let run = saved_run::read(text).ok()?;
     Some(PlayheadBookmark {
-        branch: run.branches.open,
-        at: run.now.at,
-        after: run.now.after,
-        latest: run.end,
+        branch: run.open_id(),
+        at: run.open.now.at,
+        after: run.open.now.after,
+        latest: run.open.end,
     })
 }
 

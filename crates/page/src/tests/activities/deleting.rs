@@ -2,7 +2,6 @@
 
 use super::saving::{drop_file, edit_lecture, notice, press_offer, tab_with_a_run, tell, type_line};
 use super::*;
-use crate::commands::queue;
 use crate::model::action::{Action, OpenAction, PageAction, ToolAction};
 use crate::model::branches::BranchAction;
 use crate::model::lecture::LectureAction;
@@ -53,12 +52,12 @@ fn a_deleted_open_run_opens_again_with_its_waiting_commands() {
             enter(&mut tab.model, line);
             tab.send(Msg::Frame(1.0));
         }
-        assert_eq!(queue::write_waiting(&tab.model.run.stage), ["SET x 1"]);
+        assert_eq!(tab.model.run.stage.queue.print(), ["SET x 1"]);
         delete(&mut tab, "Run 1");
         assert!(tab.storage.runs().is_empty());
         tab.send(undo);
         assert_eq!((&*tab.model.runs.name, statements(&tab.model)), ("Run 1", vec!["kill S1".into()]));
-        assert_eq!(queue::write_waiting(&tab.model.run.stage), ["SET x 1"]);
+        assert_eq!(tab.model.run.stage.queue.print(), ["SET x 1"]);
         assert_eq!(Vec::from_iter(tab.storage.runs().into_keys()), ["Run 1"]);
     }
 }

@@ -34,7 +34,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
     let destinations: Vec<_> = list_entrances().into_iter().map(fresh).collect();
     for (first, used) in (0..sized(1, 6)).flat_map(list_used_tabs) {
         let left = describe_fully(&used);
-        let saved = needs_saving(&used.model).then(|| saved_run::write(&used.model));
+        let saved = needs_saving(&used.model).then(|| saved_run::write(&used.model.run));
         for (second, expected, fresh_tab) in destinations.iter().filter(|it| !continues(first, it.0.name)) {
             let pair = format!("from {first} to {}", second.name);
             let mut tab = used.clone();

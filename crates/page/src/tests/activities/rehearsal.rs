@@ -254,7 +254,7 @@ fn a_what_if_is_renamed_and_deleted_from_its_scenario() {
 
 #[test]
 fn a_run_with_an_unreadable_branch_is_refused_and_stays_as_it_is() {
-    let text = saved_run::write(&record(&["run 100ms", "kill S1", "go 50ms", "kill S2"]).model);
+    let text = saved_run::write(&record(&["run 100ms", "kill S1", "go 50ms", "kill S2"]).model.run);
     for (known, unknown) in
         [(" kill S1", " teleport S1"), ("0, left at", "0, parked at"), (", open:", ", shown:")]
     {
@@ -277,7 +277,10 @@ fn an_unknown_comment_stays_and_brings_no_deleted_run_back() {
     let mut editor = other.clone();
     type_line(&mut editor, "kill S2");
     let changed = &editor.storage.runs()["Run 1"];
-    assert!(changed.contains("# Raft modificado") && saved_run::is_modified(changed), "{changed}");
+    assert!(
+        changed.contains("# Raft modificado") && crate::recording::saved::is_modified(changed),
+        "{changed}"
+    );
     tab.send(RunsAction::Delete("Run 1".into()));
     other.reload();
     assert!(stored_names(&tab).is_empty());
@@ -301,7 +304,7 @@ fn a_tab_keeps_the_text_of_a_run_only_if_the_storage_has_refused_it() {
 #[test]
 fn a_stale_copy_in_a_bookmark_of_version_2_opens_and_overwrites_nothing() {
     let mut tab = record(&["kill S1"]);
-    let stale = saved_run::write(&tab.model);
+    let stale = saved_run::write(&tab.model.run);
     tab.send(Command::Try("kill S2".into()));
     tab.reload_with(|text| {
         let mut visit: serde_json::Value = serde_json::from_str(&text).unwrap();

@@ -198,7 +198,7 @@ impl RandomVisit {
         let before = Holdings::of(&self.tabs);
         let tab = &mut self.tabs[nth];
         let open_before = tab.model.runs.name.clone();
-        let tags_before = find_tags(&saved_run::write(&tab.model));
+        let tags_before = find_tags(&saved_run::write(&tab.model.run));
         let had_trouble = tab.model.runs.trouble.is_some();
         let is_asking = lectures::is_asking(&tab.model);
         perform(tab, act.clone());
@@ -209,7 +209,7 @@ impl RandomVisit {
         check_unsaved_work(&before, &after, &act, nth, &self.tabs[nth]);
         self.check_what_if(nth, &act, is_asking, (&before, &after));
         // The name doesn't tell: a run can change its name, and two runs can have the same.
-        let has_left = !tags_before.is_subset(&find_tags(&saved_run::write(&self.tabs[nth].model)));
+        let has_left = !tags_before.is_subset(&find_tags(&saved_run::write(&self.tabs[nth].model.run)));
         if had_trouble && has_left && after.unsaved[nth].get(&open_before) == Some(&tags_before) {
             let notice = self.tabs[nth].model.notice.as_ref();
             assert!(notice.is_some_and(is_about_unsaved_run), "an unsaved run is left silently");
@@ -224,8 +224,8 @@ impl RandomVisit {
         let mut reader = self.tabs[0].clone().open_beside();
         reader.storage.quota.set(None);
         for (name, text) in reader.storage.runs() {
-            let rules = saved_run::read(&text).unwrap().recording.ever_broken();
-            assert_eq!(saved_run::is_modified(&text), rules.are_modified(), "{text}");
+            let rules = saved_run::read(&text).unwrap().open.recording.ever_broken();
+            assert_eq!(crate::recording::saved::is_modified(&text), rules.are_modified(), "{text}");
             reader.send(OpenAction::Saved(name.clone()));
             assert_eq!(
                 reader.model.runs.said,
@@ -233,7 +233,7 @@ impl RandomVisit {
                 "{text}"
             );
             assert!(self.shown.contains(reader.model.run.player.recording()), "{text}");
-            assert_eq!(find_tags(&saved_run::write(&reader.model)), find_tags(&text), "a branch is lost");
+            assert_eq!(find_tags(&saved_run::write(&reader.model.run)), find_tags(&text), "a branch is lost");
             assert_eq!(
                 saved_run::hash_content(&reader.storage.runs()[&name]),
                 saved_run::hash_content(&text),
@@ -312,7 +312,7 @@ fn check_nothing_comes_back(before: &Holdings, after: &Holdings, act: &Act) {
 /// Checks that what a tab has made is stored, or else held by the tab, which then warns before it closes.
 fn check_unsaved_work(before: &Holdings, after: &Holdings, act: &Act, nth: usize, tab: &Tab) {
     let is_held = |tags: &BTreeSet<String>| after.all_runs().any(|it| it.is_superset(tags));
-    let open = find_tags(&saved_run::write(&tab.model));
+    let open = find_tags(&saved_run::write(&tab.model.run));
     if matches!(act, Act::Type(line) if find_tags(line).is_subset(&open)) && !tab.model.lesson.is_staged() {
         assert!(is_held(&open), "the typed line is nowhere");
     }

@@ -230,7 +230,7 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
     send(&mut model, Action::Share(ShareAction::Show));
     assert_eq!(
         model.sharing.digest.unwrap().1.at,
-        RunLink::decode(&model.sharing.fragment).unwrap().0.now.at
+        RunLink::decode(&model.sharing.fragment).unwrap().run.open.now.at
     );
     let mut reader = new_model();
     reader.run.playback.still = true;

@@ -3,7 +3,6 @@
 
 use super::tabs::{caption, reload};
 use super::*;
-use crate::commands::queue;
 use crate::model::action::SeekAction;
 use crate::model::layout::Tool;
 
@@ -11,7 +10,7 @@ use crate::model::layout::Tool;
 fn free_play_reopens_with_its_tool_and_its_waiting_write() {
     let model = reload("commands");
     assert_eq!((model.run.now, model.screen.tool()), (Time(2_758_267), Some(Tool::Commands)));
-    assert_eq!(queue::write_waiting(&model.run.stage), ["SET later 1"]);
+    assert_eq!(model.run.stage.queue.print(), ["SET later 1"]);
     assert!(model.run.playback.is_pause_chosen());
 }
 
@@ -36,10 +35,7 @@ fn a_lecture_reopens_at_its_item_and_its_stop() {
 fn a_tab_reopens_with_all_its_waiting_commands_in_order() {
     let model = reload("waiting");
     assert_eq!(model.run.now, Time(3_810_108));
-    assert_eq!(
-        queue::write_waiting(&model.run.stage),
-        ["SET door open", "SET door shut", "SET door open", "add S6"]
-    );
+    assert_eq!(model.run.stage.queue.print(), ["SET door open", "SET door shut", "SET door open", "add S6"]);
 }
 
 #[test]

@@ -24,7 +24,7 @@ fn find_digest(name: &str) -> String {
 /// Checks each branch of a run, before and after it is saved again.
 fn check_run(name: &str, text: String) {
     let first = open("run.raft", text);
-    let second = open("run.raft", saved_run::write(&first));
+    let second = open("run.raft", saved_run::write(&first.run));
     for mut model in [first, second] {
         update(&mut model, SeekAction::Latest);
         model.run.player.seek(model.run.latest);
@@ -84,7 +84,7 @@ fn a_converted_run_is_a_copy_of_the_old_one_and_keeps_its_deleted_ending() {
     let old = format!("{header}{ending}cluster 3\nseed 1\nat 1s/0 partition S1\nat 2s\n");
     let model = open("old.raft", old.clone());
     assert_eq!(model.run.demo.no_ending_after, Some(hash_text("partition S1 | S2 | S3")));
-    let converted = saved_run::write(&model);
+    let converted = saved_run::write(&model.run);
     assert!(saved_run::is_copy_of(&old, &converted));
     assert!(!saved_run::is_copy_of(&old.replace("S1", "S2"), &converted));
 }
@@ -114,7 +114,7 @@ fn the_runs_of_a_backup_keep_their_digests() {
 
 #[test]
 fn a_tab_reopens_with_its_other_branch() {
-    check_run("stored/Run-2", saved_run::write(&reload("branches")));
+    check_run("stored/Run-2", saved_run::write(&reload("branches").run));
 }
 
 #[test]

@@ -401,7 +401,7 @@ fn start_new_run(model: &mut Model, setup: Setup) -> Result<Done, String> {
         && model.run.script.is_none()
         && autosave::has_own_statements(model)
         && autosave::needs_saving(model);
-    let earlier_run = is_worth_keeping.then(|| saved_run::write(model));
+    let earlier_run = is_worth_keeping.then(|| saved_run::write(&model.run));
     let dropped = model.run.stage.queue.describe_dropping();
     branches::replace_run(model, |model| model.begin(setup)).map_err(|refused| refused.to_string())?;
     dropped.into_iter().for_each(|text| print_line(model, LineContent::Remark(text)));

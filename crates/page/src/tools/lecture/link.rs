@@ -86,7 +86,7 @@ fn read_runs(pairs: &[[String; 2]]) -> Result<Vec<NamedRun>, String> {
         let name: String =
             name.chars().filter(|letter| !letter.is_control()).take(MAX_NAME_LETTERS).collect();
         let name = if name.trim().is_empty() { phrase!("share.shared_run").text() } else { name.trim() };
-        if !saved_run::read(text).is_ok_and(|run| Player::new(run.recording.setup).is_ok()) {
+        if !saved_run::read(text).is_ok_and(|run| Player::new(run.open.recording.setup).is_ok()) {
             return Err(phrase!("playlist.unreadable", name = name).to_string());
         }
         let name = free_name(name, name, |name| runs.iter().any(|run| run.name == name));

@@ -34,7 +34,7 @@ pub(super) fn delete(model: &mut Model, name: String) {
 /// Closes the open run without the changes that couldn't be saved. A version that was stored earlier stays.
 pub(super) fn discard_changes(model: &mut Model) {
     let name = model.runs.name.clone();
-    let text = saved_run::write(model);
+    let text = saved_run::write(&model.run);
     close_without_saving(model, &name);
     let news = phrase!("runs.discarded", name = show_name(&name)).to_string();
     model.notice =

@@ -3,7 +3,7 @@
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::recording::link::is_link;
-use crate::run::saved_run;
+use crate::recording::saved;
 use crate::run::storage::backup;
 use crate::script::parse_line;
 use crate::tools::lecture;
@@ -21,7 +21,7 @@ pub enum FileKind<'a> {
 
 impl FileKind<'_> {
     pub fn parse<'a>(name: &str, text: &'a str) -> FileKind<'a> {
-        if saved_run::has_header(text) {
+        if saved::has_header(text) {
             FileKind::Run
         } else if backup::has_header(text) {
             FileKind::Backup

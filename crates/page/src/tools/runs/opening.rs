@@ -15,10 +15,11 @@ use crate::model::screen::Dialog;
 use crate::model::script_runner::ScriptDraft;
 use crate::model::script_runner::ScriptRunner;
 use crate::recording::ReadError;
+use crate::recording::saved::{LoadError, SavedRun};
 use crate::run::autosave::{may_leave, schedule_save};
 use crate::run::loading;
 use crate::run::notes::open_story;
-use crate::run::saved_run::{self, LoadError, SavedRun};
+use crate::run::saved_run;
 use crate::script::{self, Script};
 use crate::time::notes;
 use crate::tools::console::script_runner;
@@ -202,7 +203,7 @@ enum Content {
 fn read(text: &str) -> Result<Content, String> {
     match saved_run::read(text) {
         Ok(run) => {
-            run.recording.check_setup()?;
+            run.open.recording.check_setup()?;
             Ok(Content::Run(Box::new(run)))
         }
         Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),
@@ -239,7 +240,7 @@ fn describe_unreadable(text: &str) -> String {
 /// Replaces the run with what [`read`] has found in `text`.
 fn open(model: &mut Model, content: Content, text: &str) -> Result<(), String> {
     match content {
-        Content::Run(run) => loading::open_saved_run(model, *run, text)?,
+        Content::Run(run) => loading::open_saved_run(model, &run)?,
         Content::Script(script) => script_runner::open_case(model, *script)?,
     }
     subject::keep_comments(model, text);

@@ -2,7 +2,8 @@ use proptest::prelude::*;
 
 use super::locks::Locks;
 use super::*;
-use crate::recording::Player;
+use crate::raft::Time;
+use crate::recording::{Moment, Player};
 use crate::sim::statement::{Setup, Statement};
 use crate::world::World;
 
@@ -22,8 +23,12 @@ fn random_run(seed: u64, steps: usize) -> Player {
 
 fn link_of(player: &Player) -> Link {
     let view = View { selected: Some("data-server=S2".into()), ..View::default() };
-    let (end, now) = (player.now(), player.moment());
-    Link { recording: player.recording().clone(), end, now, options: Options::default(), view }
+    Link { view, ..link_to(player.recording().clone(), player.now(), player.moment()) }
+}
+
+fn link_to(recording: Recording, end: Time, now: Moment) -> Link {
+    let open = SavedBranch { recording, end, now, ..SavedBranch::default() };
+    Link { run: open.into(), ..Link::default() }
 }
 
 /// Returns all events of a run as text.
@@ -36,13 +41,13 @@ fn a_run_round_trips_through_a_link() {
     for seed in 0..25 {
         let player = random_run(seed, 400);
         let link = link_of(&player);
-        let (again, _) = Link::decode(&format!("https://example.org/?x=1{}", link.encode())).unwrap();
+        let again = Link::decode(&format!("https://example.org/?x=1{}", link.encode())).unwrap();
         assert_eq!(again, link, "seed {seed}");
-        let mut other = Player::open(again.recording).unwrap();
-        other.go_to(link.now);
+        let mut other = Player::open(again.run.open.recording).unwrap();
+        other.go_to(link.run.open.now);
         assert_eq!(events_text(&other), events_text(&player), "seed {seed}");
-        other.run_to(link.end);
-        other.go_to(link.now);
+        other.run_to(link.run.open.end);
+        other.go_to(link.run.open.now);
         assert_eq!(events_text(&other), events_text(&player), "seed {seed}: back again");
     }
 }
@@ -53,12 +58,12 @@ const FIXTURES: [(&str, &str); 2] = include!("fixtures.in");
 #[test]
 fn links_of_the_first_version_open() {
     for (fragment, script) in FIXTURES {
-        let (link, _) = Link::decode(fragment).unwrap();
-        assert_eq!(link.recording.to_script(link.end), script);
-        assert_eq!(link.now, Moment::end_of(Time(1_500_000)));
+        let link = Link::decode(fragment).unwrap();
+        assert_eq!(link.run.open.recording.to_script(link.run.open.end), script);
+        assert_eq!(link.run.open.now, Moment::end_of(Time(1_500_000)));
         assert_eq!(link.view, View::default());
     }
-    assert!(Link::decode(FIXTURES[1].0).unwrap().0.options.playing);
+    assert!(Link::decode(FIXTURES[1].0).unwrap().options.playing);
 }
 
 /// A version 2 assignment, which must keep its locks.
@@ -66,10 +71,10 @@ const ASSIGNMENT: (&str, &str) = include!("assignment.in");
 
 #[test]
 fn version_2_links_open_with_their_locks() {
-    let (link, _) = Link::decode(ASSIGNMENT.0).unwrap();
-    assert_eq!(link.recording.to_script(link.end), ASSIGNMENT.1);
+    let link = Link::decode(ASSIGNMENT.0).unwrap();
+    assert_eq!(link.run.open.recording.to_script(link.run.open.end), ASSIGNMENT.1);
     assert_eq!(link.options.locks.print(), "settings,faults,solutions");
-    assert_eq!(link.encode_with(&Origin::default()), ASSIGNMENT.0);
+    assert_eq!(link.encode(), ASSIGNMENT.0);
 }
 
 #[test]
@@ -84,15 +89,13 @@ fn a_link_without_locks_uses_version_1() {
 fn the_origin_adds_few_characters() {
     for seed in 0..10 {
         let player = random_run(seed, 400);
-        let (link, origin) = (link_of(&player), player.origin());
-        let fragment = link.encode_with(&origin);
-        let without = link.encode_with(&Origin::default());
+        let mut links = [link_of(&player), link_of(&player)];
+        links[0].run.open.origin = player.origin();
+        links[1].run.open.origin = Origin::default();
+        let [fragment, without] = links.each_ref().map(Link::encode);
         assert!(fragment.len() <= without.len() + 64, "{} and {}", fragment.len(), without.len());
-        assert_eq!(Link::decode(&fragment), Ok((link.clone(), origin)));
-        assert_eq!(
-            Link::decode(&without).map(|(link, origin)| (link.end, origin)),
-            Ok((link.end, Origin::default()))
-        );
+        assert_eq!(Link::decode(&fragment).as_ref(), Ok(&links[0]));
+        assert_eq!(Link::decode(&without).map(|link| link.run.open.origin), Ok(Origin::default()));
     }
 }
 
@@ -114,8 +117,8 @@ fn options_round_trip() {
             selected: chosen(2).then(|| "data-event=7".into()),
         };
         let now = Moment { at: Time(7), after: chosen(3).then_some(2) };
-        let link = Link { end: Time(9), now, options, view, ..Link::default() };
-        assert_eq!(Link::decode(&link.encode()), Ok((link, Origin::current())));
+        let link = Link { options, view, ..link_to(Recording::default(), Time(9), now) };
+        assert_eq!(Link::decode(&link.encode()), Ok(link));
     }
 }
 
@@ -137,7 +140,7 @@ fn invalid_links_get_clear_errors() {
         check(text, foreign);
     }
     check("#run=", "This link is cut short: its end is missing.");
-    check("#run=AwAA", "This link is from a newer version: it has format 3, and 2 is known here.");
+    check("#run=BAAA", "This link is from a newer version: it has format 4, and 3 is known here.");
     let packed = |text: &str| {
         let mut writer = Writer::new(VERSION);
         writer.bytes(&compress_to_vec_zlib(text.as_bytes(), 6));
@@ -149,6 +152,10 @@ fn invalid_links_get_clear_errors() {
         "This link holds no recording: line 1: unknown statement frob; `help` lists them all.",
     );
     check(&packed("5 us \nrun 1s\n"), "This link holds no recording: line 1 is not allowed in one.");
+    check(
+        &packed("5 us \n# Branch 0, lost: Main\nat 5us\n"),
+        "This link holds no recording: `Branch 0, lost: Main` can't be read.",
+    );
     check(&packed(&"x".repeat(MAX_UNPACKED_BYTES + 1)), "The run in this link is too large.");
     let bomb = packed(&"x".repeat(50 << 20));
     assert!(bomb.len() < 100_000, "{}", bomb.len());
@@ -215,7 +222,7 @@ fn a_script_that_mentions_a_link_is_not_a_link() {
 
 fn sample_link() -> String {
     let recording = Recording { setup: Setup { servers: 5, ..Setup::default() }, ..Recording::default() };
-    Link { recording, end: Time(5_000_000), now: Moment::end_of(Time(3)), ..Link::default() }.encode()
+    link_to(recording, Time(5_000_000), Moment::end_of(Time(3))).encode()
 }
 
 proptest! {
@@ -242,8 +249,7 @@ fn a_link_that_could_not_be_opened_is_not_offered() {
     let check = |writes: usize| {
         let lines = (1..=writes).map(|n| format!("at {n}s/0 SET x {}\n", "y".repeat(4000)));
         let (recording, end) = Recording::from_script(&lines.collect::<String>()).unwrap();
-        let (now, options, view) = Default::default();
-        super::check_size(&Link { recording, end, now, options, view }.encode())
+        super::check_size(&link_to(recording, end, Moment::default()).encode())
     };
     assert_eq!(check(250), Ok(()));
     assert!(check(270).unwrap_err().contains("as a file"));

@@ -237,8 +237,7 @@ fn a_lecture_from_a_spanish_page_goes_on_in_an_english_one() {
     visit.steps = 1_000;
     for text in runs.values() {
         let run = saved_run::read(text).unwrap();
-        visit.shown.extend(run.branches.all.iter().map(|branch| (*branch.run).clone()));
-        visit.shown.push(run.recording);
+        visit.shown.extend(run.list_branches().map(|(_, branch)| branch.recording.clone()));
     }
     visit.check_saved_runs_open();
     visit.give_lectures(20);
