@@ -53,6 +53,7 @@ use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::screen::{Preferences, Screen, Theme};
 use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::shell::typing::WordTracker;
@@ -175,7 +176,7 @@ fn matches_media(query: &str) -> bool {
 }
 
 /// Runs a side effect that the model requested.
-pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
+pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
     use Effect::{Download, Export, ExportHistory, SaveAs, SavePicture};
     // A browser blocks such a download without a word.
     if matches!(effect, Download { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
@@ -246,9 +247,20 @@ pub fn run(effect: Effect, model: &Model, send: &Callback<Msg>) {
     }
 }
 
+/// Saves the open run and what the tab keeps over a reload, because the page closes or is hidden.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn save_before_closing(model: &Model, send: &Callback<Msg>) {
+    if !needs_saving(model) {
+        return presentation::save_tab_memory(model);
+    }
+    let (saved, replies) = effects::save_by_copy(&Local, model);
+    presentation::save_tab_memory(&saved);
+    send_all(replies, send);
+}
+
 /// Runs what the model has requested of the storage.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn run_storage_requests(model: &Model, send: &Callback<Msg>) {
+pub(crate) fn run_storage_requests(model: &mut Model, send: &Callback<Msg>) {
     send_all(effects::run_requests(&Local, model), send);
 }
 

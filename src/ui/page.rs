@@ -53,7 +53,6 @@ use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::run::Run;
-use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
 use crate::ui::state::time::inside;
 use crate::ui::state::time::ring_frame::RingFrame;
@@ -335,11 +334,11 @@ impl Component for App {
                 },
                 Effect::LeaveLine if self.model.field.input.is_empty() && browser::has_typed_text() => {}
                 Effect::LeaveLine => self.focus.leave_text_input(),
-                effect => browser::run(effect, &self.model, &self.send),
+                effect => browser::run(effect, &mut self.model, &self.send),
             }
         }
-        if !self.model.pending.borrow().requests.is_empty() {
-            browser::run_storage_requests(&self.model, &self.send);
+        if !self.model.pending.requests.is_empty() {
+            browser::run_storage_requests(&mut self.model, &self.send);
         }
         self.motion.move_to(self.display_time());
         self.focus.restore();
@@ -350,10 +349,7 @@ impl App {
     /// Saves the run as the page closes. It does so directly, because a queued message might never be
     /// handled.
     fn leave(&self) {
-        if needs_saving(&self.model) {
-            browser::run(Effect::SaveRun, &self.model, &self.send);
-        }
-        presentation::save_tab_memory(&self.model);
+        browser::save_before_closing(&self.model, &self.send);
         self.notes_sender.iter().for_each(NotesSender::leave);
     }
 

@@ -56,7 +56,6 @@ pub mod time;
 pub mod transcript;
 pub mod visit;
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::model::article::Article;
@@ -110,7 +109,7 @@ pub struct Model {
     pub visit: Visit,
     pub lecture: Lecture,
     /// What has yet to reach the storage. Copies of the model share it.
-    pub pending: Rc<RefCell<Pending>>,
+    pub pending: Pending,
     /// Whether a clicker's key has blanked the presenter view.
     pub is_blank: bool,
     pub article: Article,

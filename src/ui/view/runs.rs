@@ -18,7 +18,7 @@ use crate::words::language::{Phrase, phrase};
 pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
     let runs = &model.runs;
     let mut rows: Vec<Html> = runs.kept.iter().map(|run| saved_run_row(run, model, send)).collect();
-    let pending = model.pending.borrow();
+    let pending = &model.pending;
     let deleted = pending.deleted.last();
     if let Some(deleted) = deleted {
         let position = runs.kept.partition_point(|run| run.name < deleted.name);
@@ -106,7 +106,7 @@ fn saved_run_row(
             if *modified { <span class="modified modified-run-tag">{ phrase!("runs.modified_raft").text() }</span> }
             if is_listed { <small>{ phrase!("runs.listed").text() }</small> }
             <small>{ format!("{} kB", size / 1_000 + 1) }</small>
-            if model.pending.borrow().runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
+            if model.pending.runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
             <button class="btn" disabled={is_open} aria-label={format!("{label} {}", show_name(name))} onclick={open}>{ label }</button>
         </>
     };

@@ -1,8 +1,5 @@
 //! The state and messages of saved runs.
 
-use std::cell::Cell;
-use std::rc::Rc;
-
 use crate::export::Form;
 use crate::store::fnv;
 use crate::words::language::phrase;
@@ -40,7 +37,7 @@ pub struct Runs {
     pub said: String,
     /// Hash of the open run as this tab last read or wrote it, used to detect changes by another tab. It is `None`
     /// if the run was never saved.
-    pub seen: Rc<Cell<Option<TextHash>>>,
+    pub seen: Option<TextHash>,
 }
 
 /// Hashes a text with FNV-1a.

@@ -1,14 +1,15 @@
 //! What a tab still has to write to the browser's storage, and what the storage reports.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use crate::model::activity::PlaceId;
 use crate::model::lecture::item::{Item, LectureEdit};
 use crate::model::lecture::{Cursor, NamedRun};
 use crate::model::runs::{SavedRunInfo, TextHash};
 
-/// A tab's side of the storage, above all the work that isn't stored yet. All places of a visit share it, so no move can drop it.
-#[derive(Clone, Debug, Default)]
+/// A tab's side of the storage, above all the work that isn't stored yet. It belongs to the visitor, so no move drops it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pending {
     /// What the page carries out after its next render. These aren't side effects, because `Effect` can't grow.
     pub requests: Vec<Request>,
@@ -16,7 +17,7 @@ pub struct Pending {
     pub closing: Vec<(String, Option<TextHash>)>,
     /// The text of each saved run, as the tab last listed or closed it. A place that was left finds its run here.
     /// Nothing is ever stored from here.
-    pub texts: BTreeMap<String, String>,
+    pub texts: Rc<BTreeMap<String, String>>,
     /// The name of the file that was just read, without `.raft`; `None` once a new run has been saved since.
     pub opened_file: Option<String>,
     /// The runs that the storage has refused, by name.
@@ -35,7 +36,13 @@ pub struct Pending {
     pub has_code: bool,
 }
 
-#[derive(Clone, Debug)]
+impl Pending {
+    pub fn texts_mut(&mut self) -> &mut BTreeMap<String, String> {
+        Rc::make_mut(&mut self.texts)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnsavedRun {
     pub text: String,
     /// The content hash of the stored run that `text` may replace; `None` if the run was never stored.
@@ -43,7 +50,7 @@ pub struct UnsavedRun {
 }
 
 /// A run that the visitor has deleted, or its unsaved version that they have discarded.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeletedRun {
     pub name: String,
     pub text: String,
@@ -100,6 +107,8 @@ pub enum StorageReport {
     Moved(String),
     /// The runs of a received lecture are stored under these names.
     LectureSaved { names: Vec<String>, presents: bool },
+    /// A copy of the model has saved the open run, because the page seemed to close. This is what the copy knows since.
+    SavedByCopy { pending: Box<Pending>, seen: Option<TextHash> },
     /// The run with this name was left, and is now either saved or pending.
     Closed(String),
     /// The file that was opened is the same as the saved run with this name, so the open run is now that run.

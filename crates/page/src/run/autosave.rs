@@ -1,7 +1,5 @@
 //! Saves the open run automatically and prevents closing it unsaved.
 
-use std::rc::Rc;
-
 use crate::model::Model;
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Activity;
@@ -31,7 +29,7 @@ pub fn schedule_save(model: &mut Model) {
 /// Protects the open run from Undo if the lecture has it.
 pub fn claim_if_listed(model: &mut Model) {
     let Runs { name, seen, .. } = &model.runs;
-    if seen.get().is_some() && model.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
+    if seen.is_some() && model.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
         model.visit.claim_run(name);
     }
 }
@@ -62,7 +60,7 @@ pub fn needs_saving(model: &Model) -> bool {
 
 fn is_touched(model: &Model) -> bool {
     // A run that was saved once is saved again when its last statement is taken back.
-    (has_changes(model) || model.runs.seen.get().is_some()) && !is_disposable(model) && is_storable(model)
+    (has_changes(model) || model.runs.seen.is_some()) && !is_disposable(model) && is_storable(model)
 }
 
 /// Returns whether the run differs from that of the opening screen.
@@ -106,7 +104,7 @@ pub fn branch_off(model: &mut Model, how: &str) -> bool {
     }
     let name = model.runs.name.clone();
     save_closed_run(model, &saved_run::write(&model.run));
-    model.runs.seen = Rc::default();
+    model.runs.seen = None;
     model.runs.name = model.runs.unique_name(&format!("{name} {how}"));
     true
 }
@@ -118,12 +116,11 @@ pub fn save_closed_run(model: &mut Model, text: &str) {
     let is_renaming = |effect: &Effect| matches!(effect, Effect::RenameRun(_));
     if effects.iter().any(is_renaming) {
         effects.retain(|effect| !is_renaming(effect));
-        runs.seen.set(None);
+        runs.seen = None;
     }
     let name = runs.name.clone();
-    let mut pending = pending.borrow_mut();
-    pending.closing.push((name.clone(), runs.seen.get()));
-    pending.texts.insert(name.clone(), text.into());
+    pending.closing.push((name.clone(), runs.seen));
+    pending.texts_mut().insert(name.clone(), text.into());
     // The browser reports the new list only later, and the next run must not take this name meanwhile.
     runs.kept.retain(|kept| kept.name != name);
     runs.kept.push(SavedRunInfo { name: name.clone(), size: text.len(), modified: saved::is_modified(text) });
@@ -133,7 +130,7 @@ pub fn save_closed_run(model: &mut Model, text: &str) {
 
 /// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
 pub fn warn_if_unsaved(model: &Model, name: &str) -> Option<Notice> {
-    model.pending.borrow().runs.get(name)?;
+    model.pending.runs.get(name)?;
     let text = phrase!("storage.left_unsaved", name = show_name(name)).to_string();
     let save = Action::Runs(RunsAction::SaveBackup);
     Some(Notice::new(text, phrase!("backup.save").text(), save))
@@ -153,7 +150,7 @@ pub fn announce_set_aside(name: &str) -> Notice {
 /// Gives a fresh cluster another name if it has none, or if a saved run has taken its name meanwhile.
 pub fn give_up_taken_name(model: &mut Model) {
     let runs = &model.runs;
-    let is_fresh = model.activity().is_own() && runs.seen.get().is_none() && !has_changes(model);
+    let is_fresh = model.activity().is_own() && runs.seen.is_none() && !has_changes(model);
     if is_fresh && (runs.name.is_empty() || runs.has(&runs.name)) {
         let name = runs.new_name();
         model.run.branches.renamed(&model.runs.name, &name);
@@ -164,13 +161,13 @@ pub fn give_up_taken_name(model: &mut Model) {
 impl Model {
     /// Asks the page to do something with the storage after its next render.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn request_storage(&self, request: Request) {
-        self.pending.borrow_mut().requests.push(request);
+    pub fn request_storage(&mut self, request: Request) {
+        self.pending.requests.push(request);
     }
 
     /// Returns whether closing the page would lose a run, a change to the lecture or a result code.
     pub fn has_unsaved_work(&self) -> bool {
-        let pending = self.pending.borrow();
+        let pending = &self.pending;
         let has_code = pending.has_code && !self.screen.embedded;
         self.runs.trouble.is_some() || !pending.runs.is_empty() || pending.has_refused_edits || has_code
     }
@@ -178,7 +175,7 @@ impl Model {
     /// Returns the name of the most important thing that isn't saved, given that [`Model::has_unsaved_work`] holds.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn name_unsaved_work(&self) -> String {
-        let pending = self.pending.borrow();
+        let pending = &self.pending;
         match pending.runs.keys().next() {
             _ if self.runs.trouble.is_some() => self.runs.name.clone(),
             Some(name) => name.clone(),

@@ -19,7 +19,6 @@ pub mod backup;
 mod deleted;
 pub mod effects;
 
-use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::lecture::item::{Item, LectureEdit};
@@ -83,6 +82,15 @@ pub fn load_run(storage: &dyn Storage, name: &str) -> Option<String> {
     storage.get(&run_key(name)).filter(|text| !text.is_empty())
 }
 
+/// Returns the version of a run that the storage has refused, or else the stored one.
+pub fn load_latest(
+    storage: &dyn Storage,
+    unsaved: &BTreeMap<String, UnsavedRun>,
+    name: &str,
+) -> Option<String> {
+    unsaved.get(name).map(|run| run.text.clone()).or_else(|| load_run(storage, name))
+}
+
 /// Returns the stored progress; empty if there is none.
 pub fn load_progress(storage: &dyn Storage) -> String {
     storage.get(PROGRESS_KEY).unwrap_or_default()
@@ -98,20 +106,19 @@ pub fn is_seen(seen: Option<TextHash>, text: &str) -> bool {
 }
 
 /// The visitor's work as one tab sees it: what is stored, overlaid with what the tab couldn't store.
-pub struct SavedWork<'a> {
-    pub storage: &'a dyn Storage,
-    pub pending: &'a RefCell<Pending>,
+struct SavedWork<'a> {
+    storage: &'a dyn Storage,
+    pending: &'a mut Pending,
 }
 
 impl SavedWork<'_> {
-    pub fn load_run(&self, name: &str) -> Option<String> {
-        let unsaved = self.pending.borrow().runs.get(name).map(|run| run.text.clone());
-        unsaved.or_else(|| load_run(self.storage, name))
+    fn load_run(&self, name: &str) -> Option<String> {
+        load_latest(self.storage, &self.pending.runs, name)
     }
 
     fn load_all_runs(&self) -> BTreeMap<String, String> {
         let mut runs = load_runs(self.storage);
-        for (name, run) in &self.pending.borrow().runs {
+        for (name, run) in &self.pending.runs {
             runs.insert(name.clone(), run.text.clone());
         }
         runs
@@ -122,9 +129,9 @@ impl SavedWork<'_> {
     }
 
     /// Saves a run that was made from the version `seen`, and returns the name under which it is kept.
-    fn save_run(&self, name: &str, text: &str, seen: &Cell<Option<TextHash>>) -> String {
+    fn save_run(&mut self, name: &str, text: &str, seen: &mut Option<TextHash>) -> String {
         let content = hash_content(text);
-        let before = seen.replace(Some(content));
+        let before = seen.replace(content);
         match self.load_run(name) {
             Some(known) if hash_content(&known) == content => {
                 self.save_playhead(name, text, &known);
@@ -135,7 +142,7 @@ impl SavedWork<'_> {
                 self.write_run(&self.find_free_name(name), UnsavedRun { text: text.into(), replaces: None })
             }
             Some(_) | None => {
-                let earlier = self.pending.borrow_mut().runs.remove(name);
+                let earlier = self.pending.runs.remove(name);
                 let replaces = earlier.map_or(before, |run| run.replaces);
                 self.write_run(name, UnsavedRun { text: text.into(), replaces })
             }
@@ -143,9 +150,9 @@ impl SavedWork<'_> {
     }
 
     /// Saves where an otherwise unchanged run was left, unless another tab has played the same branch further.
-    fn save_playhead(&self, name: &str, text: &str, known: &str) {
+    fn save_playhead(&mut self, name: &str, text: &str, known: &str) {
         let is_other_branch = find_open_branch(text) != find_open_branch(known);
-        if let Some(run) = self.pending.borrow_mut().runs.get_mut(name) {
+        if let Some(run) = self.pending.runs.get_mut(name) {
             run.text = text.into();
         } else if is_other_branch || saved::read_end(text) >= saved::read_end(known) {
             // If this fails, the run merely opens at an earlier moment.
@@ -154,7 +161,7 @@ impl SavedWork<'_> {
     }
 
     /// Stores a run or leaves it pending, and returns its name. That is a new one if another tab has taken `name`.
-    fn write_run(&self, name: &str, run: UnsavedRun) -> String {
+    fn write_run(&mut self, name: &str, run: UnsavedRun) -> String {
         let is_taken = load_run(self.storage, name).is_some_and(|stored| {
             !is_seen(run.replaces, &stored) && hash_content(&stored) != hash_content(&run.text)
         });
@@ -162,21 +169,21 @@ impl SavedWork<'_> {
             return self.write_run(&self.find_free_name(name), UnsavedRun { replaces: None, ..run });
         }
         if !self.storage.set(&run_key(name), &run.text) {
-            self.pending.borrow_mut().runs.insert(name.into(), run);
+            self.pending.runs.insert(name.into(), run);
         }
         name.into()
     }
 
     /// Saves a run under a new name, and returns the name that it got. The old copy is deleted, unless another tab has
     /// changed it or the new copy doesn't fit.
-    fn rename_run(&self, old: &str, new: &str, text: &str, seen: &Cell<Option<TextHash>>) -> String {
+    fn rename_run(&mut self, old: &str, new: &str, text: &str, seen: &mut Option<TextHash>) -> String {
         let mut before = seen.take();
         let is_own = self.load_run(old).is_some_and(|known| is_seen(before, &known));
-        if is_own && let Some(unsaved) = self.pending.borrow_mut().runs.remove(old) {
+        if is_own && let Some(unsaved) = self.pending.runs.remove(old) {
             before = unsaved.replaces;
         }
         let name = self.save_run(new, text, seen);
-        let is_stored = !self.pending.borrow().runs.contains_key(&name);
+        let is_stored = !self.pending.runs.contains_key(&name);
         if is_stored && load_run(self.storage, old).is_some_and(|stored| is_seen(before, &stored)) {
             self.storage.remove(&run_key(old));
         }
@@ -190,8 +197,8 @@ impl SavedWork<'_> {
         name
     }
 
-    fn delete_run(&self, name: &str) {
-        self.pending.borrow_mut().runs.remove(name);
+    fn delete_run(&mut self, name: &str) {
+        self.pending.runs.remove(name);
         self.storage.remove(&run_key(name));
         // A "what if" may take the name, and must not open by itself then.
         if self.storage.get(OPEN_RUN_KEY).as_deref() == Some(name) {
@@ -200,12 +207,12 @@ impl SavedWork<'_> {
         self.edit_lecture(LectureEdit::RemoveRun(name.into()));
     }
 
-    fn withdraw_run(&self, name: &str, seen: TextHash) {
+    fn withdraw_run(&mut self, name: &str, seen: TextHash) {
         // Another tab may have listed the run a moment ago.
         if self.load_lecture().iter().any(|item| item.run_name() == Some(name)) {
             return;
         }
-        let unsaved = self.pending.borrow_mut().runs.remove(name);
+        let unsaved = self.pending.runs.remove(name);
         let seen = unsaved.map_or(Some(seen), |run| run.replaces);
         if load_run(self.storage, name).is_none_or(|stored| is_seen(seen, &stored)) {
             self.delete_run(name);
@@ -246,7 +253,7 @@ impl SavedWork<'_> {
     fn load_lecture(&self) -> Vec<Item> {
         let stored = self.storage.get(LECTURE_KEY).unwrap_or_default();
         let mut items = stored.lines().map(|line| Item::from(line.to_owned())).collect();
-        self.pending.borrow().edits.iter().for_each(|edit| edit.apply(&mut items));
+        self.pending.edits.iter().for_each(|edit| edit.apply(&mut items));
         items
     }
 
@@ -256,30 +263,30 @@ impl SavedWork<'_> {
         let stored = self.storage.get(LECTURE_PLACE_KEY).unwrap_or_default();
         match stored.split_once('\n') {
             Some((minutes, item)) => Some(Cursor::new(minutes.parse().ok(), Item::from(item.to_owned()))),
-            None => self.pending.borrow().lecture_place.clone(),
+            None => self.pending.lecture_place.clone(),
         }
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn save_lecture_place(&self, place: Cursor) {
+    fn save_lecture_place(&mut self, place: Cursor) {
         // If the storage is full, the old place must not hide the new one.
         self.storage.remove(LECTURE_PLACE_KEY);
         let minutes = place.plan.map(|minutes| minutes.to_string()).unwrap_or_default();
         self.storage.set(LECTURE_PLACE_KEY, &format!("{minutes}\n{}", String::from(place.item.clone())));
-        self.pending.borrow_mut().lecture_place = Some(place);
+        self.pending.lecture_place = Some(place);
     }
 
-    fn edit_lecture(&self, edit: LectureEdit) {
-        self.pending.borrow_mut().edits.push(edit);
+    fn edit_lecture(&mut self, edit: LectureEdit) {
+        self.pending.edits.push(edit);
         self.write_lecture();
     }
 
-    fn write_lecture(&self) {
+    fn write_lecture(&mut self) {
         let stored = self.storage.get(LECTURE_KEY).unwrap_or_default();
         let lines: Vec<String> = self.load_lecture().into_iter().map(String::from).collect();
         let text = lines.join("\n");
         let is_stored = text == stored || self.storage.set(LECTURE_KEY, &text);
-        let mut pending = self.pending.borrow_mut();
+        let pending = &mut self.pending;
         pending.has_refused_edits = !is_stored;
         if is_stored {
             pending.edits.clear();
@@ -291,14 +298,14 @@ impl SavedWork<'_> {
 
     fn load_progress(&self) -> Progress {
         let mut progress = Progress::read(&load_progress(self.storage));
-        if let Some(unsaved) = &self.pending.borrow().progress {
+        if let Some(unsaved) = &self.pending.progress {
             progress.merge_later(unsaved);
         }
         progress
     }
 
     /// Merges a tab's progress into the stored one. Saved runs are never deleted to make room for it.
-    fn save_progress(&self, text: &str) {
+    fn save_progress(&mut self, text: &str) {
         let stored = Progress::read(&load_progress(self.storage));
         let mut all = self.load_progress();
         all.merge_later(text);
@@ -308,25 +315,25 @@ impl SavedWork<'_> {
         if has_new_code {
             self.storage.ask_to_persist();
         }
-        let mut pending = self.pending.borrow_mut();
+        let pending = &mut self.pending;
         pending.has_code = has_new_code && !is_saved;
         pending.progress = (!is_saved).then_some(text);
     }
 
     /// Tries again to store what is pending. Returns the old and the new name of each run that had to give up its name.
-    fn retry(&self) -> Vec<(String, String)> {
-        let progress = self.pending.borrow().progress.clone();
+    fn retry(&mut self) -> Vec<(String, String)> {
+        let progress = self.pending.progress.clone();
         progress.iter().for_each(|text| self.save_progress(text));
         let mut moved = Vec::new();
-        let names: Vec<String> = self.pending.borrow().runs.keys().cloned().collect();
+        let names: Vec<String> = self.pending.runs.keys().cloned().collect();
         for old in names {
-            let Some(run) = self.pending.borrow_mut().runs.remove(&old) else { continue };
+            let Some(run) = self.pending.runs.remove(&old) else { continue };
             let new = self.write_run(&old, run);
             if new != old {
                 moved.push((old, new));
             }
         }
-        if !self.pending.borrow().edits.is_empty() {
+        if !self.pending.edits.is_empty() {
             self.write_lecture();
         }
         moved
@@ -344,7 +351,7 @@ impl SavedWork<'_> {
 
     /// Adds what a backup has and the storage lacks, and returns the number of new runs. If those don't fit, changes
     /// nothing and returns `None`.
-    fn merge_backup(&self, backup: &Backup) -> Option<usize> {
+    fn merge_backup(&mut self, backup: &Backup) -> Option<usize> {
         let (names, added) = self.add_runs(&backup.runs)?;
         let new_names: BTreeMap<_, _> = backup.runs.iter().map(|run| &run.name).zip(&names).collect();
         let mut items: Vec<Item> = backup.playlist.iter().cloned().map(Item::from).collect();

@@ -210,7 +210,7 @@ fn open(model: &mut Model, action: OpenAction) {
         }
         OpenAction::Text { name, text } => opening::on_text_loaded(model, &name, text),
         OpenAction::File { name, text } => {
-            model.pending.borrow_mut().opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
+            model.pending.opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
             opening::on_text_loaded(model, &model.runs.unique_name(&name), text);
         }
     }

@@ -107,7 +107,7 @@ impl Model {
             effects: Vec::new(),
             visit: Visit::default(),
             lecture: Lecture::default(),
-            pending: Rc::default(),
+            pending: Default::default(),
             is_blank: false,
             article: Article::default(),
             puzzles: None,

@@ -102,8 +102,12 @@ fn undo_shortcut(model: &mut Model, before: Model) {
     let is_saved_by_mistake = needs_saving(&after)
         && !model.runs.has(&after.runs.name)
         && !(needs_saving(model) && autosave::has_changes(model));
+    // What the storage has done meanwhile can't be rolled back.
+    model.pending = std::mem::take(&mut after.pending);
     if is_saved_by_mistake {
-        model.runs.seen.set(None);
+        model.runs.seen = None;
+    } else if (after.visit.place(), &after.runs.name) == (model.visit.place(), &model.runs.name) {
+        model.runs.seen = after.runs.seen;
     }
     if let Some(mut live) = after.live.take() {
         orders::take_back_shortcut(&mut live, model.live.take(), &model.run);

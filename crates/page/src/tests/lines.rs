@@ -113,7 +113,7 @@ fn every_branch_of_a_reopened_run_lists_its_commands() {
     enter_all(&mut model, &["run 10ms", "SET city London", ""]);
     update(&mut model, SeekAction::ToTime(before));
     enter_all(&mut model, &["SET city Paris", ""]);
-    let mut model = reopen(saved_run::write(&model));
+    let mut model = reopen(saved_run::write(&model.run));
     update(&mut model, BranchAction::Open(0));
     update(&mut model, SeekAction::Latest);
     let mut writes = items(&model);

@@ -76,7 +76,7 @@ pub fn update(model: &mut Model, msg: LectureAction) {
 /// Changes the list that is shown, and the one that the storage reports from now on.
 fn edit(model: &mut Model, edit: LectureEdit) {
     edit.apply(&mut model.lecture.items);
-    model.pending.borrow_mut().edits.push(edit);
+    model.pending.edits.push(edit);
     model.request_storage(Request::Refresh);
 }
 
@@ -117,7 +117,7 @@ fn undo_removal(model: &mut Model) {
     let is_gone = |(_, item): &mut (usize, Item)| item.run_name().is_some_and(|name| !model.runs.has(name));
     // The item of a deleted run comes back with that run.
     for (position, item) in removed.extract_if(.., is_gone) {
-        let deleted = &mut model.pending.borrow_mut().deleted;
+        let deleted = &mut model.pending.deleted;
         if let Some(run) = deleted.iter_mut().rfind(|run| item.run_name() == Some(&run.name)) {
             run.items.insert(run.items.partition_point(|(other, _)| *other < position), (position, item));
         }

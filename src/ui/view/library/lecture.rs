@@ -14,7 +14,7 @@ use crate::ui::state::model::lecture::LectureAction;
 use crate::ui::state::model::lecture::item::{Item, Subject};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::runs::show_name;
-use crate::ui::state::run::storage::SavedWork;
+use crate::ui::state::run::storage::load_latest;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::{items, link, playing};
 use crate::ui::view::button::{button, send_on_click};
@@ -26,11 +26,11 @@ pub(super) fn view(title: Phrase, model: &Model, send: &Callback<Msg>) -> Html {
     let carry = |carry: fn(Result<String, String>, &Callback<Msg>)| {
         let items = lecture.items.clone();
         let send = send.clone();
-        let pending = model.pending.clone();
+        let unsaved = model.pending.runs.clone();
         let has_paper_words = model.screen.wants_paper_words;
         move |_: MouseEvent| {
-            let work = SavedWork { storage: &Local, pending: &pending };
-            carry(link::encode(&work, &items, has_paper_words), &send)
+            let load_run = |name: &str| load_latest(&Local, &unsaved, name);
+            carry(link::encode(&load_run, &items, has_paper_words), &send)
         }
     };
     let ticked = lecture.ticked.iter().filter(|item| item.find_in(&lecture.items).is_some()).count();

@@ -140,6 +140,6 @@ pub fn adopt_run(model: &mut Model) {
     model.run.segment = None;
     model.run.player.wait_for(Vec::new());
     model.runs.name = model.runs.unique_name(&adopted_run_name(&model.lesson));
-    model.runs.seen.set(None);
+    model.runs.seen = None;
     autosave::schedule_save(model);
 }

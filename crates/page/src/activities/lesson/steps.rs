@@ -355,7 +355,7 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     model.load_run(player);
     model.notice = replaced_what_if.or(report);
     model.run.playback.end_fast_forward();
-    model.runs.seen.set(None);
+    model.runs.seen = None;
     show::play_to(&mut model.run.player, staged.begin);
     let (slowed, events) =
         (model.run.playback.slowdown(), show::preview_events(&model.run.player, staged.end));
@@ -436,7 +436,7 @@ fn return_to_step(model: &mut Model) {
         model.effects.retain(|effect| *effect != Effect::SaveRun);
         let text = saved_run::write(&model.run);
         autosave::save_closed_run(model, &text);
-        model.runs.seen = Rc::default();
+        model.runs.seen = None;
     }
     let at = &mut state_mut(model).at;
     let stop = at.left_at.take();

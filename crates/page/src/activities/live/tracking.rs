@@ -193,7 +193,7 @@ fn show_loaded(model: &mut Model, player: Player) {
         (model.notice, model.run.selection, model.run.guide.tried) = (kept.0, kept.1, kept.2);
     } else {
         model.runs.name = model.runs.unique_name(phrase!("live.run_name").text());
-        model.runs.seen.set(None);
+        model.runs.seen = None;
     }
     if is_same_run {
         (model.run.branches, model.run.output) = (branches, before.console);

@@ -32,7 +32,7 @@ impl UndoStep {
             console: model.run.output.clone(),
             queue: model.run.stage.queue.clone(),
             run_name: model.runs.name.clone(),
-            text_hash: model.runs.seen.get(),
+            text_hash: model.runs.seen,
             no_ending_after: model.run.demo.no_ending_after,
             is_step: model.lesson.is_staged() || model.run.branches.is_step_again,
         }
@@ -142,7 +142,7 @@ fn list_captions(run: &Recording) -> impl Iterator<Item = &str> {
 }
 
 pub fn undo(model: &mut Model) {
-    let deletion = model.pending.borrow().deleted.last().map(|run| run.undo_position);
+    let deletion = model.pending.deleted.last().map(|run| run.undo_position);
     if deletion == Some(find_position(model)) {
         return model.request_storage(Request::RestoreRun);
     }
@@ -184,7 +184,7 @@ fn restore(model: &mut Model, state: UndoStep) {
     // A step's "what if" keeps its name, by which it is deleted now, and saved again after Redo.
     if state.run_name != model.runs.name && !model.run.branches.is_step_again {
         model.runs.name.clone_from(&state.run_name);
-        model.runs.seen.set(state.text_hash);
+        model.runs.seen = state.text_hash;
         (model.run.script, model.run.run_comparison) = (None, None);
     }
     (model.run.branches.all, model.run.branches.open) = (state.branches.clone(), state.open);

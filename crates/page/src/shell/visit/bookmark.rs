@@ -64,7 +64,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         run: has_run.then(|| saved_run::write(&model.run)),
         is_saved: has_run && autosave::needs_saving(model),
         is_claimed: model.visit.is_claimed(&model.runs.name),
-        seen: model.runs.seen.get(),
+        seen: model.runs.seen,
         playhead: Some(PlayheadBookmark {
             branch: model.run.branches.open,
             at,
@@ -219,7 +219,7 @@ fn open_run(model: &mut Model, bookmark: &Bookmark) {
         return;
     }
     model.runs.name.clone_from(&bookmark.run_name);
-    model.runs.seen.set(bookmark.seen);
+    model.runs.seen = bookmark.seen;
     if bookmark.is_claimed {
         model.visit.claim_run(&bookmark.run_name);
     }

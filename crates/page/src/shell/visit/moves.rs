@@ -1,6 +1,5 @@
 //! Changes the activity: sets the open place aside, and opens a fresh place or one that was left.
 
-use std::cell::Cell;
 use std::mem::discriminant;
 use std::rc::Rc;
 
@@ -138,7 +137,7 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
     match snapshot.model.filter(|kept| is_unchanged && kept.runs.name == bookmark.run_name) {
         Some(kept) => {
             exchange(model, left, Rc::unwrap_or_clone(kept));
-            model.runs.seen = Rc::new(Cell::new(bookmark.seen));
+            model.runs.seen = bookmark.seen;
             // The file that the lesson was waiting for may have arrived meanwhile, and was then ignored.
             if let Some(file) = steps::pending_file(&model.lesson).filter(|_| model.lesson.trouble.is_none())
             {
@@ -205,6 +204,7 @@ fn copy(model: &mut Model) -> Rc<Model> {
     model.live = live;
     copy.visit = Visit { here: copy.visit.here, ..Visit::default() };
     copy.effects.clear();
+    copy.pending = Default::default();
     Rc::new(copy)
 }
 

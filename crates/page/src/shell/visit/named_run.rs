@@ -18,7 +18,7 @@ pub(super) fn take_text(bookmark: &mut Bookmark) -> Option<String> {
 /// Returns the text of the run that a bookmark has or names; `None` if there is no such run.
 pub(super) fn find_text(model: &Model, bookmark: &Bookmark) -> Option<String> {
     match bookmark.is_saved {
-        true => model.pending.borrow().texts.get(&bookmark.run_name).cloned(),
+        true => model.pending.texts.get(&bookmark.run_name).cloned(),
         false => bookmark.run.clone(),
     }
 }
@@ -26,7 +26,7 @@ pub(super) fn find_text(model: &Model, bookmark: &Bookmark) -> Option<String> {
 /// Returns the bookmark that opens a place now. That is the same `Rc` unless the place's saved run has changed.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn catch_up(model: &Model, bookmark: Rc<Bookmark>) -> Rc<Bookmark> {
-    let pending = model.pending.borrow();
+    let pending = &model.pending;
     let text = pending.texts.get(&bookmark.run_name);
     if !bookmark.is_saved || text.is_some_and(|text| is_seen(bookmark.seen, text)) {
         return bookmark;

@@ -44,7 +44,7 @@ pub fn write(model: &Model) -> Option<String> {
     }
     let mut room = MAX_STORED_BYTES;
     let mut unsaved = Vec::new();
-    for (name, run) in &model.pending.borrow().runs {
+    for (name, run) in &model.pending.runs {
         if let Some(rest) = room.checked_sub(run.text.len()) {
             room = rest;
             unsaved.push((name.clone(), run.clone().into()));
@@ -126,15 +126,15 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
 
 /// Gives the tab the runs that its places name. The copies that an earlier version kept in the places become such runs.
 fn restore_runs(
-    model: &Model,
+    model: &mut Model,
     stored: &BTreeMap<String, String>,
     unsaved: Vec<(String, StoredUnsavedRun)>,
     places: &mut [Bookmark],
 ) {
-    let mut pending = model.pending.borrow_mut();
-    pending.texts = stored.clone();
+    let pending = &mut model.pending;
+    pending.texts = Rc::new(stored.clone());
     for (name, run) in unsaved {
-        pending.texts.insert(name.clone(), run.text.clone());
+        pending.texts_mut().insert(name.clone(), run.text.clone());
         pending.runs.insert(name, run.into());
     }
     let mut names = BTreeSet::new();
@@ -149,7 +149,7 @@ fn restore_runs(
                     .runs
                     .insert(place.run_name.clone(), UnsavedRun { text: text.clone(), replaces: None });
             }
-            pending.texts.insert(place.run_name.clone(), text);
+            pending.texts_mut().insert(place.run_name.clone(), text);
         }
     }
 }

@@ -63,7 +63,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     to.lecture.removals = take(&mut lecture.removals);
     to.lecture.is_requested = lecture.is_requested;
     to.lecture.titles = lecture.titles.clone();
-    to.pending = pending.clone();
+    to.pending = take(pending);
     to.runs.kept = take(&mut runs.kept);
     to.input_history = input_history.clone();
     to.run.guide.tried.scenarios = take(&mut run.guide.tried.scenarios);

@@ -17,7 +17,7 @@ use crate::model::lecture::item::Item;
 use crate::model::lesson::link::Link;
 use crate::model::plan;
 use crate::model::runs::RunsAction;
-use crate::run::storage::{SavedWork, Storage};
+use crate::run::storage::{Storage, load_latest};
 use crate::tests::decide::link_to_story;
 use crate::tools::lecture::{items, link, playing};
 
@@ -38,8 +38,8 @@ fn present_specimen() -> Tab {
 }
 
 pub(super) fn make_link(tab: &Tab) -> String {
-    let work = SavedWork { storage: &*tab.storage, pending: &tab.model.pending };
-    link::encode(&work, &tab.model.lecture.items, tab.model.screen.wants_paper_words).unwrap()
+    let load_run = |name: &str| load_latest(&*tab.storage, &tab.model.pending.runs, name);
+    link::encode(&load_run, &tab.model.lecture.items, tab.model.screen.wants_paper_words).unwrap()
 }
 
 pub(super) fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(&Tab) -> bool) {

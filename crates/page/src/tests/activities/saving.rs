@@ -310,3 +310,15 @@ fn leaving_an_unsaved_what_if_for_another_step_gives_a_warning() {
     tab.click_link("#lesson=02-leader-election");
     assert!(notice(&tab).contains("couldn't store “Leader election, step 3”"), "{}", notice(&tab));
 }
+
+#[test]
+fn a_page_that_stays_after_its_last_save_goes_on_with_the_same_run() {
+    let mut tab = tab_with_a_run();
+    run_command_line(&mut tab.model, "kill S2");
+    tab.model.effects.clear();
+    let (_, replies) = crate::run::storage::effects::save_by_copy(&*tab.storage, &tab.model);
+    assert!(tab.storage.runs()["Run 1"].contains("kill S2"));
+    replies.into_iter().for_each(|reply| tab.send(reply));
+    type_line(&mut tab, "kill S3");
+    assert_eq!(stored_names(&tab), ["Run 1"]);
+}

@@ -43,9 +43,7 @@ pub(super) struct Tab {
 impl Clone for Tab {
     fn clone(&self) -> Tab {
         let mut model = self.model.clone();
-        // Copies of a model share these three.
-        model.pending = Rc::new((*self.model.pending).clone());
-        model.runs.seen = std::cell::Cell::new(self.model.runs.seen.get()).into();
+        // Copies of a model share this log.
         model.run.operation_log = Default::default();
         model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
         Tab {
@@ -126,7 +124,7 @@ impl Tab {
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
         if needs_saving(&self.model) {
             // A page that is closing handles no replies.
-            effects::run_effect(&*self.storage, &self.model, &Effect::SaveRun);
+            self.model = effects::save_by_copy(&*self.storage, &self.model).0;
         }
         let entry = self.history[self.position].1;
         let text = reload::write(&self.model).map(change);
@@ -192,9 +190,9 @@ impl Tab {
         let errands = std::mem::take(&mut self.model.effects);
         let mut replies = Vec::new();
         for effect in &errands {
-            replies.extend(effects::run_effect(&*self.storage, &self.model, effect));
+            replies.extend(effects::run_effect(&*self.storage, &mut self.model, effect));
         }
-        replies.extend(effects::run_requests(&*self.storage, &self.model));
+        replies.extend(effects::run_requests(&*self.storage, &mut self.model));
         replies.into_iter().for_each(|reply| self.send(reply));
         errands.into_iter().for_each(|effect| self.run_effect(effect));
         // In the page, the view of a round fetches the bank.

@@ -104,14 +104,14 @@ impl Holdings {
     fn of(tabs: &[Tab; 2]) -> Holdings {
         let storage = &tabs[0].storage;
         let unsaved = |tab: &Tab| -> Tagged {
-            let pending = tab.model.pending.borrow();
+            let pending = &tab.model.pending;
             pending.runs.iter().map(|(name, run)| (name.clone(), find_tags(&run.text))).collect()
         };
         Holdings {
             stored: storage.runs().into_iter().map(|(name, text)| (name, find_tags(&text))).collect(),
             unsaved: tabs.each_ref().map(unsaved),
             playlist: storage.get("playlist").unwrap_or_default().lines().map(String::from).collect(),
-            has_unsaved_edits: tabs.iter().any(|tab| !tab.model.pending.borrow().edits.is_empty()),
+            has_unsaved_edits: tabs.iter().any(|tab| !tab.model.pending.edits.is_empty()),
             progress: storage.get("progress").unwrap_or_default(),
             last_open: storage.get("open"),
         }

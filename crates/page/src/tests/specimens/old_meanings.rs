@@ -104,7 +104,7 @@ fn the_runs_of_a_backup_keep_their_digests() {
     let mut model = new_model();
     let text = Ok(specimen("1884b4c1/backup.txt"));
     update(&mut model, OpenAction::Text { name: "a.txt".into(), text });
-    let Some(Request::MergeBackup(backup)) = model.pending.borrow_mut().requests.pop() else { panic!() };
+    let Some(Request::MergeBackup(backup)) = model.pending.requests.pop() else { panic!() };
     assert_eq!((backup.playlist.len(), backup.runs.len()), (3, 2));
     assert!(backup.progress.contains("solved elect-s3 1 "));
     for run in backup.runs {

@@ -410,7 +410,7 @@ fn start_new_run(model: &mut Model, setup: Setup) -> Result<Done, String> {
         model.notice = (!model.screen.embedded).then(|| autosave::announce_set_aside(&model.runs.name));
     }
     if was_real || earlier_run.is_some() {
-        model.runs.seen = Rc::default();
+        model.runs.seen = None;
         model.runs.name = model.runs.new_name();
     }
     Ok(Done::NewRun)

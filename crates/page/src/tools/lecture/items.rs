@@ -84,7 +84,7 @@ pub fn find_shown(model: &Model) -> Option<Item> {
     let item = match both.other {
         // Only a saved run keeps its branches.
         OtherRun::Branch(_) | OtherRun::Branches(..) => {
-            let is_saved = autosave::needs_saving(model) || model.runs.seen.get().is_some();
+            let is_saved = autosave::needs_saving(model) || model.runs.seen.is_some();
             is_saved.then(|| Item::of_run(&model.runs.name))?
         }
         // The item would open another run than the one that is compared here.

@@ -10,7 +10,6 @@ use crate::model::runs::free_name;
 use crate::recording::Player;
 use crate::recording::link::packed::{Format, PackError};
 use crate::run::saved_run;
-use crate::run::storage::SavedWork;
 use crate::stored::lecture::StoredLecture;
 use crate::words::language::phrase;
 
@@ -25,12 +24,16 @@ const MAX_ITEMS: usize = 500;
 const MAX_NAME_LETTERS: usize = 60;
 
 /// Returns the fragment that holds these items and their runs, or says why there can be none.
-pub fn encode(work: &SavedWork, items: &[Item], paper_words: Option<bool>) -> Result<String, String> {
+pub fn encode(
+    load_run: &dyn Fn(&str) -> Option<String>,
+    items: &[Item],
+    paper_words: Option<bool>,
+) -> Result<String, String> {
     let names: BTreeSet<&str> = items.iter().filter_map(Item::run_name).collect();
     check_counts(items.len(), names.len())?;
     let mut runs = Vec::new();
     for name in names {
-        let text = work.load_run(name).ok_or_else(|| phrase!("playlist.missing", name = name).to_string())?;
+        let text = load_run(name).ok_or_else(|| phrase!("playlist.missing", name = name).to_string())?;
         runs.push([name.into(), text]);
     }
     let items = items.iter().cloned().map(String::from).collect();

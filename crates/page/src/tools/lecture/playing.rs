@@ -53,7 +53,7 @@ pub(super) fn present(model: &mut Model, position: usize) {
 /// Returns the item at which the latest lecture was left, with its position and the number of all items. Returns `None` if
 /// no lecture has got beyond its first item, or the item was removed.
 pub fn find_latest(model: &Model) -> Option<(Cursor, usize, usize)> {
-    let cursor = model.pending.borrow().lecture_place.clone()?;
+    let cursor = model.pending.lecture_place.clone()?;
     let list = cursor.plan.map_or_else(|| model.lecture.items.clone(), plan::list_items);
     let position = cursor.item.find_in(&list)?;
     Some((cursor, position, list.len()))

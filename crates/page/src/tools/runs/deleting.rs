@@ -41,7 +41,7 @@ pub(super) fn discard_changes(model: &mut Model) {
         Some(Notice::new(news, phrase!("branches.undo").text(), Action::Runs(RunsAction::UndoDeletion)));
     let undo_position = find_position(model);
     model.request_storage(Request::Refresh);
-    let mut pending = model.pending.borrow_mut();
+    let pending = &mut model.pending;
     pending.runs.remove(&name);
     pending.deleted.push(DeletedRun { name, text, items: Vec::new(), was_open: true, undo_position });
 }
@@ -70,10 +70,10 @@ fn close_without_saving(model: &mut Model, name: &str) {
         model
             .effects
             .retain(|effect| !matches!(effect, Effect::SaveClosedRun { name: saved, .. } if *saved == name));
-        model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
+        model.pending.closing.retain(|(closed, _)| *closed != name);
         model.screen.dialog = dialog;
     }
-    model.pending.borrow_mut().texts.remove(name);
+    model.pending.texts_mut().remove(name);
     model.run.branches.undo_stack.retain(|step| step.run_name != name);
     model.run.branches.redo_stack.retain(|step| step.run_name != name);
 }

@@ -37,7 +37,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
     match read(&text).and_then(|content| open(model, content, &text)) {
         Ok(()) => {
             model.runs.name = name;
-            model.runs.seen.set(Some(saved_run::hash_content(&text)));
+            model.runs.seen = Some(saved_run::hash_content(&text));
             notes::open_at_first(model);
         }
         Err(why) => {
@@ -174,7 +174,7 @@ fn open_text(
         return Ok(());
     }
     open(model, content, text)?;
-    model.runs.seen.set(is_saved.then(|| saved_run::hash_content(text)));
+    model.runs.seen = is_saved.then(|| saved_run::hash_content(text));
     if is_saved {
         model.runs.name = name.into();
     } else {

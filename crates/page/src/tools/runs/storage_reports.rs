@@ -46,6 +46,10 @@ pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
             model.runs.said = status;
         }
         StorageReport::LectureSaved { names, presents } => lecture::keep_received(model, &names, presents),
+        StorageReport::SavedByCopy { pending, seen } => {
+            model.pending = *pending;
+            model.runs.seen = seen;
+        }
         StorageReport::Closed(name) => model.notice = announce_closed(model, &name).or(model.notice.take()),
         // An outdated run is no loss, so the warning about an unsaved run stays.
         StorageReport::Outdated(_) if model.notice.as_ref().is_some_and(autosave::is_about_unsaved_run) => {}
@@ -96,7 +100,7 @@ fn adopt_progress(learning: &mut Rc<LessonState>, stored: &str) {
 
 /// Says why the open run isn't saved; `None` if it is, or needn't be.
 fn describe_trouble(model: &Model, is_available: bool) -> Option<String> {
-    let pending = model.pending.borrow();
+    let pending = &model.pending;
     let run = pending.runs.get(&model.runs.name).filter(|_| autosave::needs_saving(model))?;
     let name = show_name(&model.runs.name);
     let size = run.text.len() / 1_000 + 1;
@@ -111,8 +115,7 @@ fn describe_trouble(model: &Model, is_available: bool) -> Option<String> {
 /// Warns that a run was left unsaved, or says where it went if another run has taken its place.
 fn announce_closed(model: &Model, name: &str) -> Option<Notice> {
     // An earlier place can have another run of the same name, if that run was deleted meanwhile.
-    let is_other_run =
-        model.pending.borrow().runs.get(name).is_some_and(|run| !is_seen(model.runs.seen.get(), &run.text));
+    let is_other_run = model.pending.runs.get(name).is_some_and(|run| !is_seen(model.runs.seen, &run.text));
     if name == model.runs.name && !is_other_run {
         return None;
     }
