@@ -20,4 +20,5 @@ mod outputs;
 #[path = "../../../../tests/common/program.rs"]
 mod program;
 mod puzzles;
+mod whole_runs;
 mod your_own_raft;

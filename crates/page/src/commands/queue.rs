@@ -35,7 +35,7 @@ pub(super) enum Due {
 
 /// Returns what is due next; `None` if nothing is. A server to switch off is returned only once.
 pub(super) fn find_due(stage: &mut Stage, cluster: &Cluster) -> Option<Due> {
-    if let Some(end) = stage.reopened_at.take() {
+    if let Some(end) = stage.queue.reopened_at.take() {
         continue_removals(stage, cluster, end);
     }
     if let Some(server) = take_removed(&mut stage.queue.leaving, cluster)

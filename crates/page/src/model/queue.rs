@@ -44,6 +44,9 @@ pub struct Queue {
     next_id: WaitingId,
     /// The servers to switch off once their removal is saved.
     pub leaving: Vec<ServerId>,
+    /// The end of a branch that was opened from storage or a link; `None` once it plays on from there. `leaving` isn't
+    /// stored, so it is then found from the removals that were under way.
+    pub reopened_at: Option<Time>,
 }
 
 impl Queue {

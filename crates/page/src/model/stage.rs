@@ -16,9 +16,6 @@ pub struct Stage {
     pub queue: Queue,
     /// When each request that names its client was entered, by client and sequence number.
     pub named_requests: BTreeMap<(ClientId, u64), Time>,
-    /// The end of a run that was opened from storage or a link; `None` once it plays on from there. A recording doesn't
-    /// store which servers to switch off, so those are then found from the removals that were under way.
-    pub reopened_at: Option<Time>,
     /// Whether the field asks for a name, which then needs no quotes.
     pub asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.
@@ -55,7 +52,7 @@ pub enum SkipTarget {
 impl Stage {
     /// Returns whether the stage has nothing left to run.
     pub fn is_idle(&self) -> bool {
-        self.queue.is_empty() && self.queue.leaving.is_empty() && self.reopened_at.is_none()
+        self.queue.is_empty() && self.queue.leaving.is_empty() && self.queue.reopened_at.is_none()
     }
 
     /// Returns the servers that wait to be added, in order.

@@ -64,7 +64,9 @@ fn list_leaving(model: &Model, before: &UndoStep) -> Vec<ServerId> {
     let is_under_way = |id: ServerId| facts::latest_removal(cluster, id).is_some_and(|it| it.state.is_open());
     let is_switched_off = |id: ServerId| {
         let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= model.run.now);
-        before.queue.leaving.contains(&id) || later.any(|act| act.statement == Statement::Kill(id))
+        before.queue.reopened_at.is_some()
+            || before.queue.leaving.contains(&id)
+            || later.any(|act| act.statement == Statement::Kill(id))
     };
     cluster.machines.keys().copied().filter(|id| is_under_way(*id) && is_switched_off(*id)).collect()
 }

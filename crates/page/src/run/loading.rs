@@ -23,7 +23,6 @@ pub fn open_saved_run(model: &mut Model, saved: &SavedRun) -> Result<(), String>
     saved.speed.into_iter().for_each(|stop| model.run.playback.choose_speed(stop));
     model.run.restore(*now, *end);
     model.run.sync();
-    model.run.stage.reopened_at = Some(*end);
     model.run.stage.queue = saved_run::restore_queue(&saved.open);
     model.run.branches = saved_run::restore_branches(saved);
     let talk = phrase!("open.continues", n = model.run.player.recording().acts.len()).to_string();

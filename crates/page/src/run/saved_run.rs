@@ -89,6 +89,7 @@ pub fn restore_branches(run: &SavedRun) -> Branches {
 
 pub fn restore_queue(branch: &SavedBranch) -> Queue {
     let mut queue = Queue::default();
+    queue.reopened_at = Some(branch.end);
     for WaitingCommand { statement, line, entered_at } in branch.waiting.iter().cloned() {
         queue.push(statement, line, entered_at);
     }

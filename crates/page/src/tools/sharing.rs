@@ -253,7 +253,7 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     let open = SavedBranch { now: Moment::default(), ..SavedBranch::new(recording, end, Origin::current()) };
     open_run(model, &open.into(), phrase!("share.script").text())?;
     // In a script, `remove` does only what it says.
-    model.run.stage.reopened_at = None;
+    model.run.stage.queue.reopened_at = None;
     model.run.playback.slow_down_by_at_most(slowdown);
     model.run.playback.play();
     warning.into_iter().for_each(|why| show_error(&mut model.runs, &mut model.notice, why));

@@ -45,7 +45,7 @@ fn make_random_run(seed: u64) -> Tab {
     let mut rng = Pcg32::new(seed, 0);
     let mut pick = |count: usize| rng.next_u32() as usize % count;
     let mut tab = open_paused();
-    enter(&mut tab, LINES[0]);
+    enter(&mut tab, "set x 1");
     for _ in 0..12 {
         match pick(8) {
             0 | 1 => tab.send(SeekAction::ToTime(Time(tab.model.run.latest.0 / 8 * pick(8) as u64))),
@@ -179,4 +179,18 @@ fn a_file_may_have_any_statement_wait() {
         assert_eq!(tab.model.run.branches.all.len(), 2, "{statement}");
         assert!(!statements(&tab.model).iter().any(|line| line.starts_with("SET x 2")), "{statement}");
     }
+}
+
+#[test]
+fn a_server_whose_removal_was_under_way_in_another_branch_is_switched_off_there() {
+    let mut tab = open_paused();
+    enter(&mut tab, "run 400ms");
+    enter(&mut tab, "remove S4");
+    tab.send(SeekAction::ToTime(Time(500_000)));
+    enter(&mut tab, "kill S2");
+    tab.reload();
+    tab.send(BranchAction::Open(0));
+    tab.send(SeekAction::Latest);
+    enter(&mut tab, "run 1s");
+    assert_eq!(statements(&tab.model).last().unwrap(), "kill S4");
 }

@@ -28,7 +28,6 @@ use crate::sim::statement::{Given, Setup, Statement};
 use crate::tools::console::{mistakes, pasting};
 use crate::tools::find::palette;
 use crate::words::language::phrase;
-use std::rc::Rc;
 
 use crate::model::last_statement::LastStatement;
 use crate::model::last_statement::MAX_STATEMENT_EVENTS;

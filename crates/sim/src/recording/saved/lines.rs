@@ -9,7 +9,6 @@
 use crate::raft::Micros;
 use crate::recording::{Author, CommandLine, Timed};
 use crate::script::list_comment_words;
-use crate::sim::statement::Statement;
 use crate::store::duration;
 use crate::store::text::quoted;
 
@@ -24,9 +23,9 @@ fn name_author(author: Author) -> &'static str {
     }
 }
 
-/// Returns whether a statement's line is worth a comment. Nobody reads the line of a caption or of a real server's event.
+/// Returns whether a statement's line is worth a comment.
 pub(super) fn is_stored(act: &Timed) -> bool {
-    act.line != CommandLine::default() && !matches!(act.statement, Statement::Note(_) | Statement::Real(_))
+    act.line != CommandLine::default()
 }
 
 /// Returns what follows a recorded statement in its line of the script.

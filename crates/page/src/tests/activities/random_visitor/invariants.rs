@@ -6,6 +6,7 @@ mod branches;
 mod commands;
 mod places;
 mod replies;
+mod storing;
 mod time;
 
 use super::observation::{Observation, Place, Refuser, Run, Spot, Status};
@@ -19,7 +20,7 @@ pub use time::check_sentences;
 type Check = fn(&Change) -> Result<(), Violation>;
 
 /// The checks, each with the number of its invariant. docs/extending.md lists the invariants.
-pub const CHECKS: [(u8, Check); 18] = [
+pub const CHECKS: [(u8, Check); 20] = [
     (2, commands::check_offer),
     (3, commands::check_refusal),
     (4, commands::check_accepted_command),
@@ -38,6 +39,8 @@ pub const CHECKS: [(u8, Check); 18] = [
     (13, places::check_back),
     (13, places::check_reload),
     (13, places::check_own_run),
+    (13, storing::check_reload),
+    (13, storing::check_link),
 ];
 
 pub struct Violation {

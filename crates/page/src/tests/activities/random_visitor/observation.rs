@@ -21,7 +21,7 @@ use crate::model::queue::Queue;
 use crate::model::transcript::ItemKey;
 use crate::raft::Time;
 use crate::recording::link::locks::Locks;
-use crate::recording::{Frame, Moment, Player, Recording};
+use crate::recording::{CommandLine, Frame, Moment, Player, Recording};
 use crate::sim::statement::Statement;
 use crate::tests::find_reply;
 use crate::words::language::phrase;
@@ -190,20 +190,34 @@ pub struct Branch {
     pub queue: Vec<Statement>,
     /// The commands that *Commands* lists.
     pub transcript: Vec<String>,
+    /// The part of `transcript` that has left statements in the recording.
+    pub recorded_commands: Vec<String>,
+    /// Who made each waiting command, how it was spelt, and when.
+    pub waiting_lines: Vec<(CommandLine, Time)>,
 }
 
 impl Branch {
     fn new(model: &Model, recording: &Recording, queue: &Queue, output: &Output) -> Branch {
         let mut transcript = Vec::new();
+        let mut recorded_commands = Vec::new();
         for listed in (Listing { recording, output, ..model.run.listing() }).list().filter(|it| !it.is_undone)
         {
             let is_about_page = matches!(listed.source, Source::Unrecorded(it) if it.is_for_page || matches!(it.reply, CommandReply::Mistake(..)));
-            transcript.extend(
-                listed.text().or(listed.statement().map(Statement::to_string)).filter(|_| !is_about_page),
-            );
+            let text = listed.text().or(listed.statement().map(Statement::to_string));
+            recorded_commands
+                .extend(text.clone().filter(|_| !matches!(listed.source, Source::Unrecorded(_))));
+            transcript.extend(text.filter(|_| !is_about_page));
         }
         transcript.reverse();
-        Branch { recording: recording.clone(), queue: queue.statements().cloned().collect(), transcript }
+        recorded_commands.reverse();
+        let waiting_lines = queue.commands().map(|it| (it.line.clone(), it.entered_at)).collect();
+        Branch {
+            recording: recording.clone(),
+            queue: queue.statements().cloned().collect(),
+            transcript,
+            recorded_commands,
+            waiting_lines,
+        }
     }
 
     pub fn recorded(&self) -> Vec<Statement> {

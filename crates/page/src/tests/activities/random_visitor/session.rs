@@ -15,6 +15,7 @@ use crate::model::msg::Msg;
 use crate::model::palette::PaletteAction;
 use crate::model::palette::items::Item;
 use crate::model::screen::Dialog;
+use crate::model::sharing::ShareAction;
 
 /// The real microseconds between two frames.
 const FRAME_MICROS: f64 = 100_000.0;
@@ -115,6 +116,16 @@ impl Session {
         };
         self.replies.take_requests(&mut self.tab);
         Some(intent)
+    }
+
+    /// Opens the link that *Share* makes of the run, with all its branches, in another browser. Returns `None` if *Share*
+    /// makes no such link.
+    pub fn open_shared_run(&self) -> Option<Session> {
+        let mut tab = self.tab.clone();
+        tab.send(ShareAction::Show);
+        let sharing = &tab.model.sharing;
+        let is_offered = tab.model.screen.dialog == Some(Dialog::Share) && sharing.refusal.is_none();
+        (is_offered && !sharing.of_lesson).then(|| Session::open(&sharing.fragment, false))
     }
 
     /// Delivers the course's files and the cases, until the page asks for no more.

@@ -43,7 +43,7 @@ pub fn check_fixed_run(change: &Change) -> Result<(), Violation> {
 }
 
 /// Returns whether a place must come back exactly as it is. A job, a playing step or a gesture may end meanwhile, and real servers go on.
-fn is_restorable(page: &Observation) -> bool {
+pub(super) fn is_restorable(page: &Observation) -> bool {
     let is_moving = page.job.is_some() || page.is_between_stops || page.is_grouping;
     let is_elsewhere = matches!(page.activity, Activity::Loading | Activity::Live) || page.lacks_cases;
     !is_moving && !is_elsewhere && !page.is_covered && page.surface != Surface::Embed
