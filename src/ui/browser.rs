@@ -52,6 +52,7 @@ use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::screen::{Preferences, Screen, Theme};
+use crate::ui::state::model::tickets;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
@@ -175,17 +176,21 @@ fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
+/// Returns the callback for the replies to an effect, which adds their ticket.
+pub(crate) fn reply_to(effect: &Effect, model: &Model, send: &Callback<Msg>) -> Callback<Reply> {
+    let ticket = tickets::issue(model, effect);
+    send.reform(move |reply| Msg::Reply(ticket, reply))
+}
+
 /// Runs a side effect that the model requested.
 pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
     use Effect::{Download, Export, ExportHistory, SaveAs, SavePicture};
+    let reply = reply_to(&effect, model, send);
     // A browser blocks such a download without a word.
     if matches!(effect, Download { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
         && window().origin() == "null"
     {
-        send.emit(Msg::Reply(
-            Ticket::Page,
-            Reply::Failed("If no file arrives, this frame's sandbox lacks allow-downloads.".into()),
-        ));
+        reply.emit(Reply::Failed("If no file arrives, this frame's sandbox lacks allow-downloads.".into()));
     }
     match effect {
         Effect::FillLine => {
@@ -211,7 +216,7 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
         Effect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
         Effect::SaveInputHistory => save_setting(INPUT_HISTORY_KEY, &model.input_history.lines.join("\n")),
         Effect::Download { name, text } => files::download_text(&name, &text),
-        Effect::SavePicture(view, format) => files::save_picture(model, view, format, send),
+        Effect::SavePicture(view, format) => files::save_picture(model, view, format, &reply),
         Effect::SaveRun
         | Effect::RenameRun(_)
         | Effect::SaveClosedRun { .. }
@@ -229,14 +234,14 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
             drop(closed);
         }
         Effect::Learn(chore) => lessons::run(chore, send),
-        Effect::FindRelease { name, fragment } => releases::find(name, fragment, send.clone()),
-        Effect::Import => run_files::choose_and_open(send.clone()),
+        Effect::FindRelease { name, fragment } => releases::find(name, fragment, reply),
+        Effect::Import => run_files::choose_and_open(tickets::issue(model, &effect), send.clone()),
         Effect::SaveAs => run_files::save_as(model, send.clone()),
         Effect::Export => {
             files::download_text(&format!("{}.raft", model.runs.name), &saved_run::write(&model.run))
         }
         Effect::ExportHistory => run_files::export_history(model),
-        Effect::Order(statement) => live::send_statement(statement, send.clone()),
+        Effect::Order(statement) => live::send_statement(statement, reply),
         // `App` runs these itself, because it owns the workers and connections.
         Effect::Search(_)
         | Effect::EndSearch
@@ -453,7 +458,7 @@ fn listen_for_dropped_files(send: &Callback<Msg>) -> [EventListener; 2] {
         let files =
             event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer).and_then(|data| data.files());
         if let Some(file) = files.and_then(|files| files.item(0)) {
-            run_files::import(file, send.clone());
+            run_files::import(file, Ticket::Page, send.clone());
         }
     };
     [on_window("dragover", |event| event.prevent_default()), on_window("drop", dropped)]

@@ -50,8 +50,9 @@ use crate::ui::state::model::action::{Action, Command, UserAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::live::Tracking;
 use crate::ui::state::model::msg::{Effect, Msg};
+use crate::ui::state::model::policy::Policy;
 use crate::ui::state::model::presenter::PresenterMsg;
-use crate::ui::state::model::reply::{Reply, Ticket};
+use crate::ui::state::model::reply::Reply;
 use crate::ui::state::model::run::Run;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
 use crate::ui::state::time::inside;
@@ -298,6 +299,7 @@ impl Component for App {
         let words = if has_paper_words() { "paper" } else { "everyday" };
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
+            <ContextProvider<Policy> context={self.model.policy()}>
             // Components keep their texts until their properties change, so other words need new components.
             <><div key={words} {class} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
                 { definitions() }
@@ -306,6 +308,7 @@ impl Component for App {
                     { self.outer_regions.time.clone() }
                     { self.outer_regions.dialog.clone() }
                 </div></>
+            </ContextProvider<Policy>>
             </ContextProvider<Motion>>
         }
     }
@@ -313,16 +316,17 @@ impl Component for App {
     fn rendered(&mut self, _ctx: &Context<App>, _first_render: bool) {
         self.is_rendering = false;
         for effect in std::mem::take(&mut self.model.effects) {
+            let reply = browser::reply_to(&effect, &self.model, &self.send);
             match effect {
                 Effect::Search(order) => {
-                    let report = self.send.reform(|message| Msg::Reply(Ticket::Page, Reply::Search(message)));
+                    let report = reply.reform(Reply::Search);
                     self.worker_handle = WorkerHandle::start(order, &report);
                     if self.worker_handle.is_none() {
                         report.emit(None);
                     }
                 }
                 Effect::Connect { after_millis } => {
-                    self.subscription = Some(Subscription::start(after_millis, &self.send))
+                    self.subscription = Some(Subscription::start(after_millis, &reply))
                 }
                 Effect::EndSearch => self.worker_handle = None,
                 Effect::Judge(texts) => {
@@ -330,7 +334,7 @@ impl Component for App {
                 }
                 Effect::OpenNotes => match NotesSender::start(&self.send) {
                     Ok(notes_sender) => self.notes_sender = Some(notes_sender),
-                    Err(why) => self.send.emit(Msg::Reply(Ticket::Page, Reply::Failed(why))),
+                    Err(why) => reply.emit(Reply::Failed(why)),
                 },
                 Effect::LeaveLine if self.model.field.input.is_empty() && browser::has_typed_text() => {}
                 Effect::LeaveLine => self.focus.leave_text_input(),

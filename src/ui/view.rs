@@ -4,6 +4,7 @@
 //! History, a space-time diagram that `crate::diagram` lays out.
 
 pub(crate) mod about;
+pub(crate) mod action_button;
 pub(crate) mod action_buttons;
 pub(crate) mod aligned_logs;
 pub(crate) mod backup;
@@ -41,7 +42,6 @@ pub mod message_log;
 pub mod new_run;
 pub mod notes;
 pub mod notice;
-pub(crate) mod open_task;
 pub mod overview;
 pub mod palette;
 pub mod preferences;

@@ -33,7 +33,7 @@ const UNBATCHED_COMMANDS: usize = 100;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Manner {
     /// The page chooses the client and the leader, lets a statement wait for its turn, and switches a removed server
-    /// off. Where [`can_manage`] is false, this is the same as `Exact`.
+    /// off. Where `Policy::takes_turns` is false, this is the same as `Exact`.
     Managed,
     /// At once, and as it is written.
     Exact,
@@ -90,7 +90,7 @@ pub fn takes_turns(statements: &[Statement]) -> bool {
 ///
 /// Why a statement was refused. *Commands* then lists the refusal.
 pub fn execute(model: &mut Model, line: EnteredLine, manner: Manner) -> Result<Outcome, String> {
-    let manner = if can_manage(model) { manner } else { Manner::Exact };
+    let manner = if model.policy().takes_turns() { manner } else { Manner::Exact };
     if manner == Manner::Exact || line.names_client || !takes_turns(&line.statements) {
         return run_now(model, line, manner, Micros(0));
     }
@@ -110,12 +110,6 @@ pub fn press(model: &mut Model, statements: impl IntoIterator<Item = Statement>)
         // The caption and *Commands* have shown a refusal.
         _ = execute(model, EnteredLine::of_text(vec![statement], Author::Pressed, &text), Manner::Managed);
     }
-}
-
-/// Returns false in a lesson, which counts every statement as an action, and for real servers, which choose the client
-/// and find the leader themselves.
-pub fn can_manage(model: &Model) -> bool {
-    model.lesson.link.is_none() && !model.run.player.checked().cluster.is_replay()
 }
 
 /// Runs a line of one statement if it is due, and otherwise queues it.

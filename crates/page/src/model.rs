@@ -36,6 +36,7 @@ pub mod parameters;
 pub mod picture;
 pub mod place;
 pub mod plan;
+pub mod policy;
 pub mod presenter;
 pub mod press;
 pub mod puzzles;
@@ -52,6 +53,7 @@ pub mod sharing;
 pub mod stage;
 pub mod stops;
 pub mod storage;
+pub mod tickets;
 pub mod time;
 pub mod transcript;
 pub mod visit;
@@ -161,10 +163,4 @@ pub struct StartupInput {
     pub panes: Panes,
 }
 
-impl Model {
-    /// Returns whether the visitor decides how the run goes on, and no lesson, article or script does.
-    pub fn is_visitors_run(&self) -> bool {
-        let has_lines_left = self.run.script.as_ref().is_some_and(|script| script.next().is_some());
-        self.lesson.link.is_none() && !self.screen.embedded && !has_lines_left
-    }
-}
+impl Model {}

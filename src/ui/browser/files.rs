@@ -11,9 +11,8 @@ use yew::Callback;
 use crate::ui::browser::canvas::{self, Canvas};
 use crate::ui::browser::{document, fetching, picture as page};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::picture::{Format, View};
-use crate::ui::state::model::reply::{Reply, Ticket};
+use crate::ui::state::model::reply::Reply;
 use crate::ui::state::shell::film;
 use crate::ui::state::tools::history;
 use crate::ui::state::tools::picture::{self, Title, palette, slide};
@@ -86,10 +85,9 @@ fn download(name: &str, url: &str) {
 }
 
 /// Downloads a view as a picture, or sends [`Reply::PictureFailed`] with the reason.
-pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Msg>) {
+pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Reply>) {
     if format == Format::Png && canvas::is_scrambled() {
-        return send
-            .emit(Msg::Reply(Ticket::Page, Reply::PictureFailed(phrase!("picture.noise").to_string())));
+        return send.emit(Reply::PictureFailed(phrase!("picture.noise").to_string()));
     }
     let is_history = matches!(view, View::History | picture::WHOLE_HISTORY);
     let palette = if is_history { &palette::PAPER } else { palette::for_theme(model.screen.is_dark()) };
@@ -107,7 +105,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
     };
     let drawing = match drawing {
         Ok(drawing) => drawing,
-        Err(why) => return send.emit(Msg::Reply(Ticket::Page, Reply::PictureFailed(why))),
+        Err(why) => return send.emit(Reply::PictureFailed(why)),
     };
     let title = Title::of(model, run_link(model));
     let name = format!("{} {}", model.runs.name, view.word());
@@ -118,10 +116,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
             Format::Svg => download_text(&format!("{name}.svg"), &file),
             Format::Png => match render_png(&file).await {
                 Ok(url) => download(&format!("{name}.png"), &url),
-                Err(_) => send.emit(Msg::Reply(
-                    Ticket::Page,
-                    Reply::PictureFailed(phrase!("picture.no_png").to_string()),
-                )),
+                Err(_) => send.emit(Reply::PictureFailed(phrase!("picture.no_png").to_string())),
             },
         }
     });

@@ -13,8 +13,7 @@ use yew::Callback;
 use crate::sim::statement::Statement;
 use crate::ui::browser::window;
 use crate::ui::state::model::live::{LiveReport, OrderReply};
-use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::reply::{Reply, Ticket};
+use crate::ui::state::model::reply::Reply;
 
 const RECORDING_URL: &str = "../run?follow";
 const STATEMENT_URL: &str = "../do";
@@ -34,9 +33,8 @@ type Slot = RefCell<Option<Stream>>;
 
 impl Subscription {
     #[inline(never)]
-    pub fn start(after_millis: u32, send: &Callback<Msg>) -> Subscription {
-        let (stream, send) =
-            (Rc::new(Slot::default()), send.reform(|it| Msg::Reply(Ticket::Page, Reply::Live(it))));
+    pub fn start(after_millis: u32, send: &Callback<Reply>) -> Subscription {
+        let (stream, send) = (Rc::new(Slot::default()), send.reform(Reply::Live));
         let slot = stream.clone();
         let open = move || match Stream::of_socket(&send, Rc::downgrade(&slot)) {
             Some(stream) => drop(slot.replace(Some(stream))),
@@ -128,7 +126,7 @@ async fn handle_failure(send: Callback<LiveReport>, fallback: Weak<Slot>) {
 
 /// Sends a statement to the cluster, once, and reports its answer.
 #[inline(never)]
-pub fn send_statement(statement: Statement, send: Callback<Msg>) {
+pub fn send_statement(statement: Statement, send: Callback<Reply>) {
     spawn_local(async move {
         let reply = match request("POST", STATEMENT_URL, Some(&statement.to_string())).await {
             Ok((STATUS_OK, answer)) => OrderReply::Done(answer),
@@ -136,7 +134,7 @@ pub fn send_statement(statement: Statement, send: Callback<Msg>) {
             Ok((_, why)) => OrderReply::Failed(why),
             Err(_) => OrderReply::Failed("no answer; it may or may not have been done".into()),
         };
-        send.emit(Msg::Reply(Ticket::Page, Reply::Live(LiveReport::Answered(statement, reply))));
+        send.emit(Reply::Live(LiveReport::Answered(statement, reply)));
     });
 }
 

@@ -6,16 +6,14 @@ use yew::Callback;
 
 use crate::ui::browser::document;
 use crate::ui::browser::fetching::fetch_text;
-use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::reply::{Reply, Ticket};
+use crate::ui::state::model::reply::Reply;
 
 /// Sends the URL that opens `fragment` in the release `name`, if that release is deployed.
-pub fn find(name: &'static str, fragment: String, send: Callback<Msg>) {
+pub fn find(name: &'static str, fragment: String, send: Callback<Reply>) {
     spawn_local(async move {
         for folder in candidate_urls(name) {
             if is_release(&folder).await {
-                return send
-                    .emit(Msg::Reply(Ticket::Page, Reply::ReleaseFound(format!("{folder}{fragment}"))));
+                return send.emit(Reply::ReleaseFound(format!("{folder}{fragment}")));
             }
         }
     });

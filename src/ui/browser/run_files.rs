@@ -7,19 +7,20 @@ use yew::Callback;
 use crate::export::history;
 use crate::ui::browser::{fetching, files, message_log, picker};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::action::OpenAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::run::saved_run;
 use crate::words::language::phrase;
 
 /// Asks the user for a file and opens it.
-pub(crate) fn choose_and_open(send: Callback<Msg>) {
+pub(crate) fn choose_and_open(ticket: Ticket, send: Callback<Msg>) {
     spawn_local(async move {
         match picker::open().await {
-            Ok(file) => file.into_iter().for_each(|file| import(file, send.clone())),
-            Err(why) => send
-                .emit(OpenAction::Text { name: phrase!("open.the_file").to_string(), text: Err(why) }.into()),
+            Ok(file) => file.into_iter().for_each(|file| import(file, ticket, send.clone())),
+            Err(why) => send.emit(Msg::Reply(
+                ticket,
+                Reply::File { name: phrase!("open.the_file").to_string(), text: Err(why) },
+            )),
         }
     });
 }
@@ -45,7 +46,7 @@ pub(crate) fn export_history(model: &Model) {
 }
 
 /// Reads a file and opens it as a run, or as the message log of another Raft.
-pub fn import(file: File, send: Callback<Msg>) {
+pub fn import(file: File, ticket: Ticket, send: Callback<Msg>) {
     let name = file.name();
     message_log::close();
     spawn_local(async move {
@@ -53,6 +54,6 @@ pub fn import(file: File, send: Callback<Msg>) {
             return message_log::open(name, &file, &send).await;
         }
         let text = fetching::read(&file).await;
-        send.emit(Msg::Reply(Ticket::Page, Reply::File { name, text }));
+        send.emit(Msg::Reply(ticket, Reply::File { name, text }));
     });
 }

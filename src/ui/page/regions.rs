@@ -23,7 +23,6 @@ use crate::ui::view::action_buttons::{self, ActionButtons, Seat};
 use crate::ui::view::caption::Caption;
 use crate::ui::view::header::is_modified;
 use crate::ui::view::logs::{self, LogsForPurpose};
-use crate::ui::view::open_task::OpenTask;
 use crate::ui::view::ring::{FreePlay, Ring};
 use crate::ui::view::stage::{data, field, mark_pointed_key, menu};
 use crate::ui::view::{self, notice};
@@ -196,9 +195,7 @@ impl App {
                 { regions.story.action_buttons.clone() }
                 { regions.story.guide.clone() }
                 { regions.logs.clone() }
-                <ContextProvider<OpenTask> context={OpenTask::of(&self.model)}>
-                    <div class="sidebar">{ regions.data.clone() }{ regions.tool.clone() }{ regions.command.clone() }</div>
-                </ContextProvider<OpenTask>>
+                <div class="sidebar">{ regions.data.clone() }{ regions.tool.clone() }{ regions.command.clone() }</div>
             </main>
         }
     }

@@ -16,11 +16,12 @@ use crate::sim::cluster::Cluster;
 use crate::story::sides::sides;
 use crate::story::{self, Action as Button, Offer, Step};
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::first_screen::stage::{self, network};
+use crate::ui::state::first_screen::stage::{self};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, PageAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
 use crate::words::with_gap;
@@ -50,7 +51,7 @@ pub(crate) struct Seat {
 
 impl Seat {
     pub fn of(model: &Model) -> Option<Seat> {
-        network::is_offered(model).then(|| Seat {
+        model.policy().offers_setup().then(|| Seat {
             waiting: model.run.stage.waiting_servers().collect(),
             is_full: stage::next_server(model).is_none(),
         })
@@ -116,10 +117,10 @@ fn size_buttons(Seat { waiting, is_full }: &Seat, send: &Callback<Msg>) -> Html 
     };
     html! {
         <>
-            <button class="seat" aria-label={phrase!("seat.add").text()} onclick={send_on_click(add, send)}>
+            <ActionButton class="seat" label={phrase!("seat.add").text()} msg={add} send={send.clone()}>
                 if let Some(next) = waiting.first() { <b>{ next.to_string() }</b>{ " " } }
                 <span>{ label.to_string() }</span>
-            </button>
+            </ActionButton>
             { button("network-control", phrase!("network.title").text(), Action::Tool(ToolAction::Open(Tool::Settings)), send) }
         </>
     }

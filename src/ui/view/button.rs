@@ -7,7 +7,7 @@ use crate::ui::state::model::action::{Action, Command, PageAction};
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list::ListedAction;
-use crate::ui::view::open_task::use_open_task;
+use crate::ui::view::action_button::{ActionButton, use_policy};
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
 
@@ -18,7 +18,7 @@ pub(crate) fn send_on_click(msg: Action, send: &Callback<Msg>) -> Callback<Mouse
 
 /// Draws a button with a text.
 pub(crate) fn button(class: &'static str, text: &str, msg: Action, send: &Callback<Msg>) -> Html {
-    html! { <button {class} onclick={send_on_click(msg, send)}>{ text }</button> }
+    html! { <ActionButton {class} {msg} send={send.clone()}>{ text }</ActionButton> }
 }
 
 /// Draws a button that shows only an icon. Its tooltip has its name and its shortcut.
@@ -30,7 +30,7 @@ pub(crate) fn icon_button(
     send: &Callback<Msg>,
 ) -> Html {
     let title = tooltip(name, &msg);
-    html! { <button {class} aria-label={name} {title} onclick={send_on_click(msg, send)}>{ icon }</button> }
+    html! { <ActionButton {class} label={name} {title} {msg} send={send.clone()}>{ icon }</ActionButton> }
 }
 
 /// Draws a button for each action of a server, a link or a message.
@@ -46,9 +46,9 @@ struct ListedProps {
 
 #[component]
 fn ListedButtons(ListedProps { actions, run }: &ListedProps) -> Html {
-    let task = use_open_task();
+    let policy = use_policy();
     let button = |ListedAction { label, hint, statements, key, is_enabled, .. }| {
-        let is_enabled = is_enabled && statements.iter().all(|statement| task.allows(statement));
+        let is_enabled = is_enabled && policy.allows_all(&statements);
         let title = match key.filter(|_| hint.is_empty()) {
             Some(key) => tooltip(&label, &Action::Command(Command::Do(key))),
             None => hint.into(),

@@ -18,7 +18,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::operation_log::{self, OperationEvent, SharedOperationLog};
 use crate::ui::state::model::reads::Comparison;
 use crate::ui::state::model::runs::RunsAction;
-use crate::ui::view::open_task::StatementButton;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::reads::ReadComparison;
 use crate::words::language::phrase;
 
@@ -61,7 +61,7 @@ pub fn Clients(props: &Props) -> Html {
         <div class="panel">
             <p>{ if idle { phrase!("clients.none").text() } else { "" } }</p>
             <div>{ for cluster.clients.values().map(client) }</div>
-            <p><StatementButton class="btn" msg={ask} send={props.send.clone()}>{ phrase!("clients.another", another = another).to_string() }</StatementButton>{ " " }
+            <p><ActionButton class="btn" msg={ask} send={props.send.clone()}>{ phrase!("clients.another", another = another).to_string() }</ActionButton>{ " " }
             <button class="btn" disabled={idle} title={phrase!("clients.export.hint").text()} onclick={export}>{ phrase!("clients.export").text() }</button></p>
             <ReadComparison comparison={props.comparison.clone()} moment={props.moment.clone()} send={props.send.clone()} />
         </div>
@@ -158,7 +158,7 @@ pub fn inspector_view(
     let field =
         |(name, value): (&'static str, String)| html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> };
     let button = |label: &'static str, line: String| {
-        html! { <StatementButton class="btn" msg={Action::Command(Command::Try(line))} send={send.clone()}>{ label }</StatementButton> }
+        html! { <ActionButton class="btn" msg={Action::Command(Command::Try(line))} send={send.clone()}>{ label }</ActionButton> }
     };
     let id = client.id;
     let steps = client.latest().map_or(&[][..], |call| trails.of((id, call.sequence)));

@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 use crate::store::shown;
 use crate::ui::draw::auto_scroll::{scroll_into_view, use_auto_scroll};
-use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, FieldAction};
 use crate::ui::state::model::console::line::{ErrorSpan, LineContent};
@@ -122,7 +121,7 @@ pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
             <summary>{ phrase!("console.options").text() }</summary>
             <div>
                 { toolbar(model, send) }
-                if network::is_offered(model) {
+                if model.policy().offers_setup() {
                     <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
                 }
                 <p class="for-keyboards">{ phrase!("line.tab_completes").text() }</p>

@@ -7,7 +7,6 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
-use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::input::Input;
@@ -16,6 +15,7 @@ use crate::ui::state::model::layout::{Sheet, Shelf};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::run::actions;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
@@ -111,7 +111,8 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
                 dialog,
                 model.screen.look,
                 model.screen.present.then_some(model.screen.text_size),
-                network::is_offered(model),
+                model.policy().offers_setup(),
+                actions::add_server(model),
                 send,
             ),
         ),

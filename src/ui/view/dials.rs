@@ -15,10 +15,10 @@ use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::dials::choices::{CHOICES, SettingSelect};
 use crate::ui::view::dials::concerns::Concerns;
 use crate::ui::view::dials::slider::{SLIDERS, Slider};
-use crate::ui::view::open_task::StatementButton;
 use crate::words::language::phrase;
 
 /// Draws the panel. The drop-down lists come first if they have one of the settings that a task has `wanted`.
@@ -52,10 +52,10 @@ fn preset_button(settings: &[Setting], preset: &'static presets::Preset, send: &
     let set = preset.settings();
     let chosen = set.iter().all(|setting| settings.contains(setting));
     html! {
-        <StatementButton key={preset.set} class={classes!("btn", chosen.then_some("primary"))} is_pressed={chosen} title={preset.describe()}
+        <ActionButton key={preset.set} class={classes!("btn", chosen.then_some("primary"))} is_pressed={chosen} title={preset.describe()}
             msg={Action::Command(Command::Say(Statement::Set(set)))} send={send.clone()}>
             { preset.name() }
-        </StatementButton>
+        </ActionButton>
     }
 }
 

@@ -16,8 +16,8 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::model::action::{Action, Command, RingAction};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::{ActionButton, use_policy};
 use crate::ui::view::faults::link::LinkEditor;
-use crate::ui::view::open_task::{StatementButton, use_open_task};
 use crate::words;
 use crate::words::language::phrase;
 
@@ -32,10 +32,13 @@ pub struct Props {
 pub fn Faults(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let ids: Vec<ServerId> = seated_servers(cluster).collect();
-    let task = use_open_task();
-    let may_split = task.allows(&Statement::Partition(vec![ids.clone()]));
-    let may_cut =
-        task.allows(&Statement::Cut(Ends { from: ServerId(1).into(), to: ServerId(2).into(), both: false }));
+    let policy = use_policy();
+    let may_split = policy.allows_statement(&Statement::Partition(vec![ids.clone()]));
+    let may_cut = policy.allows_statement(&Statement::Cut(Ends {
+        from: ServerId(1).into(),
+        to: ServerId(2).into(),
+        both: false,
+    }));
     let help = if may_cut { phrase!("links.matrix.help") } else { phrase!("links.matrix.key") };
     html! {
         <div class="panel faults">
@@ -48,7 +51,7 @@ pub fn Faults(props: &Props) -> Html {
                 <tbody>{ for ids.iter().map(|from| matrix_row(props, cluster, *from, &ids)) }</tbody>
             </table>
             <p class="row">
-                <StatementButton class="btn" msg={Action::Command(Command::Say(Statement::Heal(None)))} send={props.send.clone()}>{ phrase!("message.heal_everything").text() }</StatementButton>
+                <ActionButton class="btn" msg={Action::Command(Command::Say(Statement::Heal(None)))} send={props.send.clone()}>{ phrase!("message.heal_everything").text() }</ActionButton>
                 <button class="btn" disabled={!may_split} onclick={props.send.reform(|_| RingAction::StartGrouping.into())}>{ phrase!("links.split").text() }</button>
             </p>
             <h3>{ phrase!("links.one").text() }</h3>
@@ -92,10 +95,10 @@ fn matrix_cell(props: &Props, cluster: &Cluster, from: ServerId, to: ServerId) -
     let word = if own { phrase!("links.has_own", word = word).to_string() } else { word.to_string() };
     html! {
         <td {key}>
-            <StatementButton class={classes!(own.then_some("own"))} is_pressed={cut} label={phrase!("links.cell", from = from, to = to, word = &word).to_string()}
+            <ActionButton class={classes!(own.then_some("own"))} is_pressed={cut} label={phrase!("links.cell", from = from, to = to, word = &word).to_string()}
                 title={format!("{from} → {to}, {word}")} msg={Action::Command(Command::Say(statement))} send={props.send.clone()}>
                 { mark }
-            </StatementButton>
+            </ActionButton>
         </td>
     }
 }

@@ -21,6 +21,7 @@ use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::read::parse;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::button;
 use crate::ui::view::decide::skills;
 use crate::ui::view::puzzles::use_stylesheet;
@@ -210,7 +211,7 @@ fn draw_links(figure: &Figure2, row: &'static Row, Props { mastery, has_lessons,
             if !row.topics.is_empty() {
                 <a href={Source::Rule(row).fragment()} onclick={follow(PracticeAction::StartRule(row.id).into())}>{ phrase!("figure_2.cases").text() }</a>
             }
-            if let Some(run) = run { <button onclick={follow(run)}>{ phrase!("figure_2.without").text() }</button> }
+            if let Some(run) = run { <ActionButton msg={run} send={send.clone()}>{ phrase!("figure_2.without").text() }</ActionButton> }
             if !row.topics.is_empty() { { skills::status(row.topics, mastery) } }
         </div>
     }

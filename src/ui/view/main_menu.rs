@@ -5,7 +5,7 @@ mod languages;
 use yew::prelude::*;
 
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::model::action::{Action, Command, OpenAction, PageAction, ToolAction, UserAction};
+use crate::ui::state::model::action::{Action, OpenAction, PageAction, ToolAction};
 use crate::ui::state::model::event_list::EventListAction;
 use crate::ui::state::model::layout::{Shelf, Tool};
 use crate::ui::state::model::msg::Msg;
@@ -13,7 +13,8 @@ use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::screen::{Dialog, Preferences};
 use crate::ui::state::model::sharing::ShareAction;
-use crate::ui::view::button::{button, send_on_click, words_switch};
+use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::button::{button, words_switch};
 use crate::ui::view::{about, preferences, tool};
 use crate::words::language::{Phrase, phrase};
 
@@ -23,29 +24,35 @@ struct Entry {
     id: &'static str,
     name: &'static str,
     description: &'static str,
-    /// The messages that a press sends, in order.
-    messages: Vec<Action>,
+    action: Action,
 }
 
 impl Entry {
     fn new(id: &'static str, name: Phrase, description: Phrase, msg: Action) -> Entry {
-        Entry { id, name: name.text(), description: description.text(), messages: vec![msg] }
+        Entry { id, name: name.text(), description: description.text(), action: msg }
     }
 
     fn of_tool(tool: Tool) -> Entry {
         let name = if tool == Tool::Settings { phrase!("network.title").text() } else { tool::name(tool) };
-        let messages = vec![Action::Tool(ToolAction::Open(tool))];
-        Entry { id: tool.id(), name, description: describe_tool(tool).text(), messages }
+        let action = Action::Tool(ToolAction::Open(tool));
+        Entry { id: tool.id(), name, description: describe_tool(tool).text(), action }
     }
 
     fn view(self, icon: Option<OutlineIcon>, send: &Callback<Msg>) -> Html {
-        let Entry { id, name, description, messages } = self;
+        let Entry { id, name, description, action } = self;
+        // The History isn't a tool, so opening it wouldn't close the menu.
+        let closes_menu = action == ToolAction::Toggle(Pane::History).into();
         let send = send.clone();
-        let onclick = move |_| messages.iter().for_each(|msg| send.emit(msg.clone().into()));
+        let send = Callback::from(move |msg| {
+            if closes_menu {
+                send.emit(PageAction::CloseDialog.into());
+            }
+            send.emit(msg);
+        });
         html! {
-            <button class="described" data-opens={id} {onclick}>
+            <ActionButton class="described" opens={id} msg={action} {send}>
                 { for icon.map(OutlineIcon::view) }<span><b>{ name }</b>{ " " }<small>{ description }</small></span>
-            </button>
+            </ActionButton>
         }
     }
 }
@@ -57,6 +64,7 @@ pub(crate) fn view(
     look: Preferences,
     text_size: Option<TextSize>,
     can_edit_logs: bool,
+    add_server: Action,
     send: &Callback<Msg>,
 ) -> Html {
     let lectures = Entry::new(
@@ -76,7 +84,7 @@ pub(crate) fn view(
             </div>
             <details class="more-tools">
                 <summary>{ phrase!("main_menu.more").text() }</summary>
-                <>{ for list_further_entries(can_edit_logs).into_iter().map(|entry| entry.view(None, send)) }</>
+                <>{ for list_further_entries(can_edit_logs, add_server).into_iter().map(|entry| entry.view(None, send)) }</>
             </details>
             <details open={dialog == Dialog::Look}>
                 <summary autofocus={dialog == Dialog::Look}>{ phrase!("top.appearance_shortcuts").text() }</summary>
@@ -96,8 +104,8 @@ pub(crate) fn view(
 }
 
 fn verbs(send: &Callback<Msg>) -> Html {
-    let verb = |id: &'static str, name: Phrase, msg| {
-        html! { <button class="btn" data-opens={id} onclick={send_on_click(msg, send)}>{ name.text() }</button> }
+    let verb = |id: &'static str, name: Phrase, msg: Action| {
+        html! { <ActionButton class="btn" opens={id} {msg} send={send.clone()}>{ name.text() }</ActionButton> }
     };
     html! {
         <div class="verbs">
@@ -129,14 +137,9 @@ fn list_places() -> [(OutlineIcon, Entry); 5] {
 }
 
 /// Returns the entries under *More tools*. They include every tool that isn't one of the five places.
-fn list_further_entries(can_edit_logs: bool) -> Vec<Entry> {
-    let mut history = Entry::new(
-        "history",
-        phrase!("dock.history"),
-        phrase!("main_menu.history"),
-        Action::Page(PageAction::CloseDialog),
-    );
-    history.messages.push(Action::Tool(ToolAction::Toggle(Pane::History)));
+fn list_further_entries(can_edit_logs: bool, add_server: Action) -> Vec<Entry> {
+    let history = ToolAction::Toggle(Pane::History).into();
+    let history = Entry::new("history", phrase!("dock.history"), phrase!("main_menu.history"), history);
     let mut entries = vec![history];
     let places = list_places();
     for tool in Tool::ALL {
@@ -146,12 +149,7 @@ fn list_further_entries(can_edit_logs: bool) -> Vec<Entry> {
         }
     }
     entries.extend([
-        Entry::new(
-            "add",
-            phrase!("seat.add"),
-            phrase!("main_menu.add"),
-            Action::Command(Command::Do(UserAction::AddServer)),
-        ),
+        Entry::new("add", phrase!("seat.add"), phrase!("main_menu.add"), add_server),
         Entry::new(
             "caption",
             phrase!("captions.add"),

@@ -5,9 +5,10 @@ use yew::prelude::*;
 
 use crate::script::presets::PRESETS;
 use crate::sim::setup::MAX_SERVERS;
-use crate::ui::state::model::action::OpenAction;
+use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::plan::Plan;
+use crate::ui::view::action_button::ActionButton;
 use crate::words::language::phrase;
 
 const CLIENT_COUNTS: [u16; 5] = [0, 1, 2, 3, 5];
@@ -29,12 +30,7 @@ pub fn NewRun(props: &Props) -> Html {
             plan.set(next);
         })
     };
-    let begin = {
-        let script = plan.script();
-        props.send.reform(move |_: MouseEvent| {
-            OpenAction::Begin { name: None, script: script.clone(), play: true }.into()
-        })
-    };
+    let begin = Action::Open(OpenAction::Begin { name: None, script: plan.script(), play: true });
     let numbers = |all: &[u16]| all.iter().map(|n| (u64::from(*n), n.to_string())).collect::<Vec<_>>();
     let presets: Vec<_> = PRESETS.iter().enumerate().map(|(n, preset)| (n as u64, preset.name())).collect();
     html! {
@@ -43,7 +39,7 @@ pub fn NewRun(props: &Props) -> Html {
             { choice_field(phrase!("new_run.automatic_clients").text(), &numbers(&CLIENT_COUNTS), plan.clients.into(), on_change(|plan, n| plan.clients = n as u16)) }
             { choice_field(phrase!("new_run.network_disks").text(), &presets, plan.preset as u64, on_change(|plan, n| plan.preset = n as usize)) }
             { number_field(phrase!("new_run.random_seed").text(), plan.seed, u32::MAX.into(), on_change(|plan, n| plan.seed = n)) }
-            <div class="row"><button class="btn primary" onclick={begin}>{ phrase!("new_run.begin", n = u32::from(plan.servers)).to_string() }</button></div>
+            <div class="row"><ActionButton class="btn primary" msg={begin} send={props.send.clone()}>{ phrase!("new_run.begin", n = u32::from(plan.servers)).to_string() }</ActionButton></div>
             </div>
     }
 }

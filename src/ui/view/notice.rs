@@ -6,6 +6,7 @@ use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::script_runner::ScriptRunner;
+use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::script_runner;
 use crate::words::language::phrase;
@@ -16,9 +17,7 @@ pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callb
         if let Action::Page(PageAction::Visit(address)) = msg {
             return html! { <a class="btn" href={address.clone()} target="_blank" rel="noopener">{ word }</a> };
         }
-        let msg = msg.clone();
-        let send = send.reform(move |_: MouseEvent| msg.clone().into());
-        html! { <button class="btn" onclick={send}>{ word }</button> }
+        button("btn", word, msg.clone(), send)
     };
     let close = send.reform(|_: MouseEvent| PageAction::Dismiss.into());
     html! {

@@ -13,9 +13,10 @@ use crate::sim::statement::Statement;
 use crate::ui::base::paper_rules;
 use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::policy::Policy;
 use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::model::search::{SearchAction, SearchState};
-use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
+use crate::ui::view::action_button::{ActionButton, use_policy};
 use crate::words;
 use crate::words::language::{Language, TableText, name_rule, phrase};
 use crate::words::name_citation;
@@ -49,7 +50,7 @@ impl PartialEq for Props {
 /// The Rules panel.
 #[component]
 pub fn Rules(props: &Props) -> Html {
-    let task = &use_open_task();
+    let policy = &use_policy();
     let shown: Vec<&RuleInfo> = rule_order::list_all()
         .map(Rule::info)
         .filter(|info| matches_filter(info, &props.searching.filter))
@@ -60,9 +61,9 @@ pub fn Rules(props: &Props) -> Html {
         <div class="rules-tab">
             { filter_field(props, shown.len()) }
             <div class="panel rules">
-                { summary(props, task) }
-                { section(props, task, phrase!("rules.first").text(), &taught) }
-                { for list_groups().iter().enumerate().map(|(index, (title, _))| group(props, task, index, title, &others)) }
+                { summary(props, policy) }
+                { section(props, policy, phrase!("rules.first").text(), &taught) }
+                { for list_groups().iter().enumerate().map(|(index, (title, _))| group(props, policy, index, title, &others)) }
             </div>
             { finder::view(&props.searching, &props.send) }
         </div>
@@ -104,23 +105,23 @@ fn filter_field(props: &Props, shown: usize) -> Html {
 }
 
 /// Lists the rules that are off, with a button to switch them on.
-fn summary(props: &Props, task: &OpenTask) -> Html {
+fn summary(props: &Props, policy: &Policy) -> Html {
     let broken: Vec<Rule> = props.rules.broken().collect();
     if broken.is_empty() {
-        return html! { if !task.has_limits() { <p class="off">{ phrase!("rules.all_on").text() }</p> } };
+        return html! { if !policy.has_task_limits() { <p class="off">{ phrase!("rules.all_on").text() }</p> } };
     }
     let names = broken.iter().copied().map(name_rule).collect::<Vec<_>>().join(", ");
     html! {
         <p class="off modified">
             { phrase!("rules.off", names = names).to_string() }{ " " }
-            <StatementButton class="try" msg={Action::Command(Command::Say(Statement::Mend(broken)))} send={props.send.clone()}>{ phrase!("rules.mend").text() }</StatementButton>
+            <ActionButton class="try" msg={Action::Command(Command::Say(Statement::Mend(broken)))} send={props.send.clone()}>{ phrase!("rules.mend").text() }</ActionButton>
         </p>
     }
 }
 
 fn group(
     props: &Props,
-    task: &OpenTask,
+    policy: &Policy,
     index: usize,
     title: &'static str,
     shown: &[&'static RuleInfo],
@@ -128,22 +129,22 @@ fn group(
     let first = list_groups()[index].1;
     let next = list_groups().get(index + 1).map(|(_, rule)| *rule);
     let belongs = |info: &&RuleInfo| info.rule >= first && next.is_none_or(|next| info.rule < next);
-    section(props, task, title, &Vec::from_iter(shown.iter().copied().filter(belongs)))
+    section(props, policy, title, &Vec::from_iter(shown.iter().copied().filter(belongs)))
 }
 
-fn section(props: &Props, task: &OpenTask, title: &'static str, rules: &[&'static RuleInfo]) -> Html {
-    let rows: Vec<Html> = rules.iter().map(|info| rule_row(props, task, info)).collect();
+fn section(props: &Props, policy: &Policy, title: &'static str, rules: &[&'static RuleInfo]) -> Html {
+    let rows: Vec<Html> = rules.iter().map(|info| rule_row(props, policy, info)).collect();
     if rows.is_empty() {
         return html! { <div key={title}></div> };
     }
     html! { <section key={title} aria-label={title}><h3>{ title }</h3><ul>{ for rows }</ul></section> }
 }
 
-fn rule_row(props: &Props, task: &OpenTask, info: &'static RuleInfo) -> Html {
+fn rule_row(props: &Props, policy: &Policy, info: &'static RuleInfo) -> Html {
     let id = format!("rule-{}", info.id);
     html! {
         <li key={info.id} class={classes!((!props.rules.keep(info.rule)).then_some("broken"))}>
-            { switch(props, task, info, id.clone()) }
+            { switch(props, policy, info, id.clone()) }
             <div>
                 <label for={id}><b>{ paper_rules::name_in_list(info.rule) }</b>{ sentence(TableText::Rule(info.rule).text()) }</label>
                 <small>{ format!("{} · {} · ", source(info), describe_purpose(info)) }<code>{ info.id }</code></small>
@@ -154,10 +155,10 @@ fn rule_row(props: &Props, task: &OpenTask, info: &'static RuleInfo) -> Html {
     }
 }
 
-fn switch(props: &Props, task: &OpenTask, info: &RuleInfo, id: String) -> Html {
+fn switch(props: &Props, policy: &Policy, info: &RuleInfo, id: String) -> Html {
     let (rule, on) = (info.rule, props.rules.keep(info.rule));
     let statement = if on { Statement::Break(vec![rule]) } else { Statement::Mend(vec![rule]) };
-    let disabled = info.breaks.is_none() || !task.allows(&statement);
+    let disabled = info.breaks.is_none() || !policy.allows_statement(&statement);
     let toggle = props.send.reform(move |event: Event| {
         // The change may be refused, and nothing is drawn again then.
         event.target_unchecked_into::<HtmlInputElement>().set_checked(on);
@@ -171,9 +172,9 @@ fn search_button(props: &Props, rule: Rule) -> Html {
     if protected_invariant(rule).is_none() {
         return html! { <></> };
     }
-    let begin = props.send.reform(move |_: MouseEvent| SearchAction::Begin(rule).into());
+    let begin = Action::Search(SearchAction::Begin(rule));
     html! {
-        <button class="try" aria-label={format!("{}: {}", phrase!("rules.find").text(), name_rule(rule))} onclick={begin}>{ phrase!("rules.find").text() }</button>
+        <ActionButton class="try" label={format!("{}: {}", phrase!("rules.find").text(), name_rule(rule))} msg={begin} send={props.send.clone()}>{ phrase!("rules.find").text() }</ActionButton>
     }
 }
 

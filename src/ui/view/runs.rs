@@ -8,10 +8,13 @@ use yew::prelude::*;
 use crate::ui::browser::run_files::import;
 use crate::ui::browser::{document, picker, read_key};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::action::OpenAction;
+use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::reply::Ticket;
 use crate::ui::state::model::runs::{Runs, RunsAction, SavedRunInfo, show_name};
 use crate::ui::state::model::storage::DeletedRun;
+use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::button::button;
 use crate::words::language::{Phrase, phrase};
 
 /// Renders the list of runs. It marks those that the storage has refused, and those that the lecture has.
@@ -26,7 +29,6 @@ pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
     }
     // The deleted run's row says the same, so only a screen reader needs this.
     let is_repeated = deleted.is_some_and(|run| describe_deletion(run, runs) == runs.said);
-    let change = |change: RunsAction| send.reform(move |_: MouseEvent| change.clone().into());
 
     let rename = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
@@ -41,9 +43,9 @@ pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
             <ul>{ for rows }</ul>
             <div class="row">
                 { import_button(send) }
-                <button class="btn" onclick={change(RunsAction::Export)}>{ phrase!("runs.export_raft").text() }</button>
+                { button("btn", phrase!("runs.export_raft").text(), RunsAction::Export.into(), send) }
                 if picker::is_supported() {
-                    <button class="btn" onclick={change(RunsAction::SaveAs)}>{ phrase!("runs.save").text() }</button>
+                    { button("btn", phrase!("runs.save").text(), RunsAction::SaveAs.into(), send) }
                 }
             </div>
             <p role="status"><span class={is_repeated.then_some("out-of-sight")}>{ &runs.said }</span></p>
@@ -67,7 +69,7 @@ pub(super) fn import_button(send: &Callback<Msg>) -> Html {
     let picked = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = field.files().and_then(|files| files.item(0)) {
-            import(file, send.clone());
+            import(file, Ticket::Page, send.clone());
         }
         field.set_value("");
     });
@@ -93,10 +95,7 @@ fn saved_run_row(
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
-    let open = send.reform({
-        let name = name.clone();
-        move |_: MouseEvent| OpenAction::Saved(name.clone()).into()
-    });
+    let open = Action::Open(OpenAction::Saved(name.clone()));
     let is_open = *name == model.runs.name;
     let is_listed = model.lecture.items.iter().any(|item| item.run_name() == Some(name));
     let label = if is_open { phrase!("runs.open_now").text() } else { phrase!("runs.open").text() };
@@ -107,7 +106,7 @@ fn saved_run_row(
             if is_listed { <small>{ phrase!("runs.listed").text() }</small> }
             <small>{ format!("{} kB", size / 1_000 + 1) }</small>
             if model.pending.runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
-            <button class="btn" disabled={is_open} aria-label={format!("{label} {}", show_name(name))} onclick={open}>{ label }</button>
+            <ActionButton class="btn" is_enabled={!is_open} label={format!("{label} {}", show_name(name))} msg={open} send={send.clone()}>{ label }</ActionButton>
         </>
     };
     let labels = [phrase!("runs.delete"), phrase!("runs.delete.named", name = show_name(name))];

@@ -8,7 +8,7 @@ use crate::ui::state::first_screen::stops::{describe_scenario, open_situation};
 use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::scenario::is_figure_8;
-use crate::ui::view::button::send_on_click;
+use crate::ui::view::action_button::ActionButton;
 use crate::words::language::{phrase, scenario_text};
 
 /// A server in a picture: its centre, its hue, and whether it wears a crown.
@@ -38,9 +38,9 @@ const PICTURES: [(&str, &[Disc]); SCENARIOS.len()] = [
 pub(crate) fn all(send: &Callback<Msg>) -> Html {
     let situation = |example: &Example| {
         html! {
-            <button class="scenario-card" onclick={send_on_click(open_situation(example), send)}>
+            <ActionButton class="scenario-card" msg={open_situation(example)} send={send.clone()}>
                 <span><b>{ example.title() }</b><small>{ example.text() }</small></span>
-            </button>
+            </ActionButton>
         }
     };
     html! {
@@ -56,13 +56,13 @@ pub(crate) fn all(send: &Callback<Msg>) -> Html {
 fn cards(send: &Callback<Msg>) -> Html {
     let card = |(scenario, (lines, discs)): (&'static Scenario, (&'static str, &[Disc]))| {
         html! {
-            <button class="scenario-card" onclick={send_on_click(Action::Open(OpenAction::Scenario(scenario.id)), send)}>
+            <ActionButton class="scenario-card" msg={Action::Open(OpenAction::Scenario(scenario.id))} send={send.clone()}>
                 <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
                 <span>
                     <b>{ scenario_text(scenario.title) }</b><small>{ describe_scenario(scenario) }</small>
                     if FIGURE_8_ENDINGS.contains(scenario) { <small>{ phrase!("scenarios.endings").text() }</small> }
                 </span>
-            </button>
+            </ActionButton>
         }
     };
     html! { <div class="scenario-cards">{ for SCENARIOS.iter().zip(PICTURES).map(card) }</div> }

@@ -15,7 +15,6 @@ use crate::ui::base::moment::Moment;
 use crate::ui::browser::document;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
-use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::{Picture, Section, Tool};
@@ -24,7 +23,6 @@ use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{self, sentence};
 use crate::ui::view::figures::Figures;
-use crate::ui::view::open_task::OpenTask;
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
 use crate::ui::view::{branches, diagram, health, legend, why};
@@ -60,10 +58,10 @@ pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Ca
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
             if !model.shows_puzzles() {
-                <Head {tool} picture={model.layout().picture} can_edit_logs={network::is_offered(model)} send={send.clone()} />
+                <Head {tool} picture={model.layout().picture} can_edit_logs={model.policy().offers_setup()} send={send.clone()} />
             }
             if tool == Tool::Commands && !model.locks.has(Lock::Console) { { console::options(model, send) } }
-            if offers_statements && OpenTask::of(model).has_limits() { <p class="locked">{ phrase!("task.limits").text() }</p> }
+            if offers_statements && model.policy().has_task_limits() { <p class="locked">{ phrase!("task.limits").text() }</p> }
             <><div {key} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, explanations, send) }</div></>
         </section>
     }

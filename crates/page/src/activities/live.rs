@@ -12,12 +12,9 @@ pub mod tracking;
 
 use crate::activities::lesson::preview;
 use crate::model::Model;
-use crate::model::action::{Action, SeekAction, TimeAction};
 use crate::model::activity::{Activity, Move};
-use crate::model::branches::BranchAction;
 use crate::model::console::line::LineContent;
 use crate::model::live::{Connection, Live, LiveAction, LiveReport, Tracking};
-use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::recording::Feed;
@@ -40,8 +37,7 @@ pub fn open(model: &mut Model) {
         return;
     }
     if model.live.is_none() {
-        model.live = Some(Box::default());
-        model.effects.push(Effect::Connect { after_millis: 0 });
+        model.effects.push(model.live.insert(Box::default()).connect(0));
     }
     tracking::start(model);
 }
@@ -69,7 +65,7 @@ pub fn update(model: &mut Model, msg: LiveReport) -> Option<Vec<Statement>> {
         LiveReport::Disconnected { is_busy } => {
             let busy = Connection::Waiting(phrase!("live.too_many").text().into());
             live.connection = if is_busy { busy } else { Connection::Lost };
-            model.effects.push(Effect::Connect { after_millis: RECONNECT_MILLIS });
+            model.effects.push(live.connect(RECONNECT_MILLIS));
         }
         LiveReport::Answered(statement, reply) => {
             return orders::on_reply(run, live, is_live, statement, reply);
@@ -90,22 +86,14 @@ pub fn press(model: &mut Model, action: LiveAction) -> Option<EventId> {
     None
 }
 
-/// Handles the messages that mean something else with a real cluster. Returns false for the others.
+/// Goes to the cluster's present, if the open run is the cluster's own. Returns whether it is.
 #[inline(never)]
-pub fn intercept(model: &mut Model, msg: &Action) -> bool {
-    let has_ordered = model.live.as_ref().is_some_and(|live| !live.answer.is_empty());
-    let wants_present = matches!(msg, Action::Seek(SeekAction::Latest))
-        || matches!(msg, Action::Time(TimeAction::PlayOrPause))
-            && !model.run.playback.playing
-            && was_at_present(model);
-    if wants_present && tracking::shows_real_run(model) {
+pub fn go_to_present(model: &mut Model) -> bool {
+    let is_real = tracking::shows_real_run(model);
+    if is_real {
         tracking::start(model);
-    } else if matches!(msg, Action::Branch(BranchAction::Undo)) && has_ordered && model.is_live() {
-        warn(&mut model.run, &mut model.notice, phrase!("live.what_real_servers_did").text().into());
-    } else {
-        return false;
     }
-    true
+    is_real
 }
 
 /// Returns whether the playhead is where a pause of the live view has left it.
@@ -113,12 +101,10 @@ fn was_at_present(model: &Model) -> bool {
     model.run.now == model.run.latest && model.run.playback.slowdown() == 1
 }
 
-/// Goes to the cluster's present if a dialog that has paused the live view is closed.
+/// Goes on with the live view after a pause, unless the playhead has moved meanwhile. Returns whether it does.
 #[inline(never)]
-pub fn catch_up(model: &mut Model) {
-    if was_at_present(model) && tracking::shows_real_run(model) {
-        tracking::start(model);
-    }
+pub fn catch_up(model: &mut Model) -> bool {
+    was_at_present(model) && go_to_present(model)
 }
 
 /// Replaces a suggestion that would leave the real servers for a simulation.

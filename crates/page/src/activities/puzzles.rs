@@ -8,12 +8,10 @@ use crate::base::direction::Direction;
 use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::html::escape_text;
 use crate::model::Model;
-use crate::model::action::{Action, Command, SeekAction, TimeAction, ToolAction};
 use crate::model::activity::{Activity, Move};
 use crate::model::notice::Notice;
 use crate::model::parameters::trim_to_word;
 use crate::model::puzzles::{Disclosure, Mode, PuzzleAction, Puzzles};
-use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
@@ -252,43 +250,6 @@ fn watch(model: &mut Model, run: Run) {
         model.puzzles = Some(Rc::new(watched));
         Rc::make_mut(&mut model.lesson).lesson = Some(Rc::new(lesson));
         steps::open_step(model, 1);
-    }
-}
-
-/// Sees each message while a table or a case is shown, and returns whether it is dealt with. Neither has a run, so shortcuts
-/// about time do nothing, and a message that needs a cluster returns to the visitor's own run first.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn intercept(model: &mut Model, msg: &Action) -> bool {
-    match msg {
-        Action::Show(Dialog::NewRun | Dialog::Branches | Dialog::Health)
-        | Action::Tool(ToolAction::Explain)
-        | Action::Tool(ToolAction::Toggle(_))
-        | Action::Command(Command::Say(_))
-        | Action::Command(Command::Do(_))
-        | Action::Command(Command::Remedy(_))
-        | Action::Tool(ToolAction::EditLogs)
-        | Action::Tool(ToolAction::Open(_))
-        | Action::Tool(ToolAction::OpenSection(_))
-        | Action::Command(Command::Try(_)) => {
-            model.go(Move::Home);
-            model.screen.close_library();
-            false
-        }
-        Action::Lesson(LessonAction::Next) => {
-            advance(model);
-            true
-        }
-        Action::Lesson(LessonAction::Back) => {
-            go_back(model);
-            true
-        }
-        Action::Time(TimeAction::PlayOrPause)
-        | Action::Seek(SeekAction::Step(_))
-        | Action::Seek(SeekAction::GoToTurningPoint(_))
-        | Action::Seek(SeekAction::Start)
-        | Action::Seek(SeekAction::Latest)
-        | Action::Branch(_) => true,
-        _ => false,
     }
 }
 

@@ -3,7 +3,6 @@
 //! In the simulator all links of a new server work, so it would join the sides. Scripts rely on that. The page therefore
 //! records further statements, right after the one that brings the server.
 
-use crate::commands::statements::are_allowed;
 use crate::facts::Connection;
 use crate::model::Model;
 use crate::raft::ServerId;
@@ -56,7 +55,7 @@ impl Newcomers {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn place(self, model: &mut Model) {
         let statements = rewiring::join_side(&model.run.player.checked().cluster, &self.servers, &self.side);
-        if !are_allowed(model, &statements) {
+        if !model.policy().allows_all(&statements) {
             return;
         }
         for statement in statements {

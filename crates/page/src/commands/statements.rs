@@ -12,6 +12,7 @@ use crate::model::branches::BranchAction;
 use crate::model::console::line::LineContent;
 use crate::model::layout::Tool;
 use crate::model::notice::Notice;
+use crate::model::policy::{Delivery, Refusal};
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::screen::Screen;
@@ -20,7 +21,7 @@ use crate::recording::{Author, CommandLine};
 use crate::run::apply::{self, Fork, RunChange, refuse};
 use crate::run::autosave;
 use crate::run::demo;
-use crate::run::{actions, assignment, branches};
+use crate::run::{actions, branches};
 use crate::sim::statement::{Party, Statement};
 use crate::time::inside;
 use crate::time::notes;
@@ -41,15 +42,12 @@ pub fn perform(model: &mut Model, action: UserAction) {
 /// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.
 pub(super) fn apply(model: &mut Model, statement: Statement, line: CommandLine) -> Result<Outcome, String> {
     let interrupted = lesson::consequence::find_end_of_effect(&model.run);
-    let allowed = assignment::allows(model, &statement);
-    if let Err(why) = allowed.and_then(|()| lesson::sync::before_action(model, &statement)) {
+    let resolved = model.policy().resolve_statement(&statement).map_err(Refusal::into_reason);
+    if let Err(why) = resolved.clone().and_then(|_| lesson::sync::before_action(model, &statement)) {
         return Err(refuse(&mut model.run, why));
     }
-    let is_live = model.is_live();
-    if let Some(taken) =
-        model.live.as_mut().and_then(|live| orders::take(live, &model.run, is_live, &statement))
-    {
-        taken.map_err(|why| refuse(&mut model.run, why.into()))?;
+    if let (Some(live), Ok(Delivery::ToRealServers)) = (&mut model.live, resolved) {
+        orders::send(live, statement);
         model.notice = None;
         return Ok(Outcome::Sent);
     }
@@ -72,17 +70,10 @@ pub fn simulate_instead(model: &mut Model, statement: Statement) {
     }
 }
 
-/// Returns whether the assignment's locks and the lesson allow all of these statements.
-pub fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
-    statements
-        .iter()
-        .all(|it| assignment::allows(model, it).and_then(|()| lesson::sync::check_allowed(model, it)).is_ok())
-}
-
 /// Applies a statement to the simulated run, and brings the other features up to date.
 fn simulate(model: &mut Model, statement: Statement, line: CommandLine) -> Result<(), String> {
     let was_told = notes::are_told(model) || notes::is_item_without_captions(model);
-    let is_own_caption = matches!(statement, Statement::Note(_)) && demo::is_own(model);
+    let is_own_caption = matches!(statement, Statement::Note(_)) && model.policy().allows_editing();
     let captioned_what_if = is_own_caption.then(|| notes::find_story(model)).flatten();
     let RunChange { before, fork } = match apply::simulate(model, &statement, line) {
         Ok(change) => change,
@@ -128,7 +119,7 @@ pub(super) fn enqueue(
     statement: &Statement,
     line: CommandLine,
 ) -> Result<Outcome, String> {
-    if let Err(why) = assignment::allows(model, statement) {
+    if let Err(why) = model.policy().resolve_statement(statement).map_err(Refusal::into_reason) {
         return Err(refuse(&mut model.run, why));
     }
     let was_told = notes::are_told(model) || notes::is_item_without_captions(model);
@@ -149,7 +140,7 @@ fn offer_to_break_rule(model: &Model, statement: Statement) -> Option<Notice> {
     let rule = model.run.player.checked().cluster.find_refusing_rule(&statement);
     let rule = rule.filter(|rule| rule.info().breaks.is_some())?;
     let statements = vec![Statement::Break(vec![rule]), statement];
-    if !are_allowed(model, &statements) || model.run.runs_script() || model.screen.embedded {
+    if !model.policy().allows_all(&statements) || model.run.runs_script() || model.screen.embedded {
         return None;
     }
     let text = phrase!("notice.refused_by_rule", rule = name_rule(rule)).to_string();

@@ -40,12 +40,12 @@ pub struct Row {
 
 /// Returns whether *Edit* is offered.
 pub fn can_open(model: &Model) -> bool {
-    demo::is_own(model) && notes::exist(model)
+    model.policy().allows_editing() && notes::exist(model)
 }
 
 /// Returns whether the list of stops is the list of a demo's lines.
 pub fn is_offered(model: &Model) -> bool {
-    demo::is_own(model) && notes::are_told(model) && demo::is_short(&model.run.player)
+    model.policy().allows_editing() && notes::are_told(model) && demo::is_short(&model.run.player)
 }
 
 /// Returns whether the open demo came from a link, and isn't among the saved runs yet.
@@ -54,7 +54,7 @@ pub fn can_keep(model: &Model) -> bool {
     !is_kept
         && !model.effects.contains(&Effect::SaveRun)
         && model.runs.trouble.is_none()
-        && demo::is_own(model)
+        && model.policy().allows_editing()
         && notes::are_told(model)
 }
 
@@ -63,7 +63,7 @@ pub fn can_keep(model: &Model) -> bool {
 pub fn offer_to_keep_what_if(model: &Model) -> Option<Control<Action>> {
     notes::find_what_if(model)?;
     let keep = Control::new(phrase!("demo.keep_what_if").text(), Action::Events(EventListAction::Write));
-    (demo::is_own(model) && model.comparison_shown().is_none()).then_some(keep)
+    (model.policy().allows_editing() && model.comparison_shown().is_none()).then_some(keep)
 }
 
 /// Returns the position of each stop that plays a marked line, from 0.

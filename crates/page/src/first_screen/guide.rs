@@ -8,7 +8,6 @@ pub mod short_answer;
 use std::rc::Rc;
 
 use crate::activities::lesson::slide;
-use crate::activities::lesson::sync::refuses_any;
 use crate::activities::live;
 use crate::commands;
 use crate::commands::keep_watching;
@@ -52,7 +51,7 @@ pub fn adapt_offer(model: &Model, offer: Offer) -> Offer {
         &model.lesson,
         story::redirect_write(&model.run.frame.cluster, offer, model.run.stage.target),
     );
-    if refuses_any(model, &offer.statements) {
+    if !model.policy().allows_all(&offer.statements) {
         offer.statements.clear();
     }
     offer

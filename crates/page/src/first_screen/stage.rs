@@ -67,7 +67,7 @@ pub fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
 
 /// Returns whether the stage shows the user's own run, outside lessons, scenarios and embeds.
 pub fn is_free_play(model: &Model) -> bool {
-    network::is_offered(model) && model.unmodified_scenario().is_none()
+    model.policy().offers_setup() && model.unmodified_scenario().is_none()
 }
 
 /// Returns whether the page shows the past of the user's own run, and so offers the way back to now.
@@ -89,7 +89,8 @@ pub fn way_on(model: &Model) -> Option<(&'static str, Action)> {
     } else {
         let lacks_timers = !cluster.settings.timers && needs_timers(cluster);
         let start = Action::Command(Command::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]));
-        (lacks_timers && !learning.is_staged()).then(|| (phrase!("stage.start_timers").text(), start))
+        (lacks_timers && !learning.is_staged() && model.policy().allows(&start))
+            .then(|| (phrase!("stage.start_timers").text(), start))
     }
 }
 
@@ -148,7 +149,7 @@ pub fn press_button(model: &mut Model, action: Button) {
     model.run.guide.pressed_at = Some(model.run.now);
     model.run.stage.target.take_if(|_| action == Button::Split);
     // The leader may change while a write waits. In a split, the button has chosen a side.
-    let keeps_server = !commands::can_manage(model) || Scene::of(&model.run.frame.cluster).is_split();
+    let keeps_server = !model.policy().takes_turns() || Scene::of(&model.run.frame.cluster).is_split();
     for mut statement in guide::adapt_offer(model, story::offer(&model.run.frame.cluster, action)).statements
     {
         if let Statement::Ask { operation, .. } = &mut statement {

@@ -24,7 +24,6 @@ use crate::model::segment::is_note;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::raft::rules::Rule;
 use crate::recording::link::locks::{Lock, Locks};
-use crate::run::demo;
 use crate::sim::statement::Statement;
 use crate::time::notes;
 use crate::tools::scenario::is_figure_8;
@@ -159,7 +158,7 @@ fn add_own_run(stops: &mut Stops<Action>, model: &Model) {
     if model.screen.embedded || editor::is_offered(model) {
         return;
     }
-    if demo::is_own(model) {
+    if model.policy().allows_editing() {
         stops.summary = with_gap(&stops.summary) + &editor::describe_limits();
     }
     if let Some(note) =

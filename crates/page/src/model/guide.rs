@@ -1,5 +1,6 @@
 //! The state of the guide for new visitors.
 
+use crate::model::reply::Ticket;
 use crate::model::time::stop_search::WaitingPress;
 use crate::raft::Time;
 use crate::sim::event::EventId;
@@ -23,9 +24,8 @@ pub struct Guide {
     /// Whether the visitor has just captioned the end of their run, or has gone there to work on it. Their next action
     /// then extends the demo, and is no "what if".
     pub extends_demo: bool,
-    /// Whether the running search was started in this activity, and not in a task. Only then does its result open by
-    /// itself.
-    pub awaits_search: bool,
+    /// The search whose result may replace this run; `None` if a result must wait in the tool *Rules*.
+    pub awaited_search: Option<Ticket>,
     /// The last stop of a run that goes on after its last caption, as it was found for `ending_edition` of the run.
     pub ending: Option<Position>,
     pub ending_edition: Option<u32>,

@@ -28,7 +28,6 @@ use crate::model::lesson::place::{AnswerState, StepState};
 use crate::model::lesson::progress::{Practice, Progress};
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
-use crate::words::language::phrase;
 
 /// The loaded parts of the course, the open lesson and the learner's progress.
 #[derive(Clone, Debug, Default)]
@@ -218,17 +217,13 @@ impl LessonState {
         })
     }
 
-    /// Checks that the open task or challenge allows a statement. The task's own limits end once its goal is reached.
-    pub fn check_allowed(&self, statement: &Statement) -> Result<(), String> {
-        let task = self.unsolved_task();
-        let is_allowed =
-            self.sheet.as_ref().is_none_or(|sheet| sheet.challenge.check_allowed(statement).is_ok())
-                && task.is_none_or(|task| task.means.check_allowed(statement).is_ok());
-        // The refusal quotes no statement, because the learner may have pressed a button, or typed `crash` for `kill`.
-        if is_allowed { Ok(()) } else { Err(phrase!("task.forbidden").to_string()) }
+    /// Returns whether the open task or challenge allows a statement. The task's own limits end once its goal is reached.
+    pub(super) fn allows(&self, statement: &Statement) -> bool {
+        self.sheet.as_ref().is_none_or(|sheet| sheet.challenge.check_allowed(statement).is_ok())
+            && self.unsolved_task().is_none_or(|task| task.means.check_allowed(statement).is_ok())
     }
 
-    /// Returns whether [`Self::check_allowed`] refuses any statement. Every challenge forbids some.
+    /// Returns whether [`Self::allows`] refuses any statement. Every challenge forbids some.
     pub fn has_limits(&self) -> bool {
         self.sheet.is_some() || self.unsolved_task().is_some_and(|task| task.means != Means::default())
     }

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use crate::model::msg::Effect;
 use crate::raft::Time;
 use crate::recording::{Feed, Player};
 use crate::sim::event::EventId;
@@ -48,6 +49,8 @@ pub enum OrderReply {
 #[derive(Clone, Debug, Default)]
 pub struct Live {
     pub connection: Connection,
+    /// The number of connections that were asked for so far.
+    pub connections: u32,
     /// Microseconds of watching since the cluster last sent something.
     pub silence: f64,
     /// `None` until the first recording arrives.
@@ -62,6 +65,14 @@ pub struct Live {
     pub replays_highlight: bool,
     /// A difference between the replay and the servers that waits to be shown until the run is loaded.
     pub early_difference: Option<String>,
+}
+
+impl Live {
+    /// Returns the effect that replaces the connection. What the earlier one still reports is dropped.
+    pub fn connect(&mut self, after_millis: u32) -> Effect {
+        self.connections += 1;
+        Effect::Connect { after_millis }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

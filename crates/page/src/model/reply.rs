@@ -1,16 +1,23 @@
 //! The answers to what the page has asked of the storage, the server, workers, real servers and the browser.
 
+use crate::model::activity::PlaceId;
 use crate::model::live::LiveReport;
 use crate::model::screen::LanguageChoice;
 use crate::model::search::worker::WorkerReport;
 use crate::model::storage::StorageReport;
 use crate::puzzle::Solution;
 
-/// Says who has asked for a reply.
+/// Says who has asked for a reply. A reply is dropped if nobody holds its ticket any more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ticket {
     /// The page as a whole, which takes the reply wherever the visitor is.
     Page,
+    /// A place, for as long as it is open.
+    Place(PlaceId),
+    /// The search with this number, until another one begins.
+    Search(u64),
+    /// The connection to real servers with this number, until another one replaces it.
+    Connection(u32),
 }
 
 /// An answer that may come late, or never. Each `Err` says why the request failed.

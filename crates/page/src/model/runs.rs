@@ -74,6 +74,11 @@ pub enum RunsAction {
     ExportTrace(Form),
     /// Downloads the clients' history.
     ExportHistory,
+    /// Adds what a backup or a file of progress holds. Unlike other files, it opens no run.
+    MergeBackup {
+        name: String,
+        text: String,
+    },
     /// Replaces the text of a script with wrong lines, or with `None` closes it.
     EditDraft(Option<String>),
     /// Brings back the text of a script that was closed.

@@ -2,7 +2,8 @@
 
 use crate::base::selection::Selection;
 use crate::model::Model;
-use crate::model::action::{SelectableKind, UserAction};
+use crate::model::action::{Action, Command, SelectableKind, UserAction};
+use crate::model::policy::Policy;
 use crate::run::action_list;
 use crate::run::set_button::NextSetCommand;
 use crate::sim::statement::{Ends, Party, Statement};
@@ -15,10 +16,7 @@ pub fn statements(model: &Model, action: UserAction) -> Result<Vec<Statement>, &
         // In the past, a heal that changes nothing would still create a branch.
         UserAction::Heal if !cluster.network.any_cut() => return Err(phrase!("keys.no_cut").text()),
         UserAction::Heal => return Ok(vec![Statement::Heal(None)]),
-        UserAction::AddServer => {
-            let server = model.run.stage.unused_server(cluster);
-            return Ok(vec![Statement::Add { server, learner: false, at: None }]);
-        }
+        UserAction::AddServer => return Ok(vec![add_next_server(model)]),
         UserAction::SetX => return Ok(vec![NextSetCommand::of(model).statement()]),
         UserAction::CutOrCopy => phrase!("keys.no_link"),
         UserAction::Hold | UserAction::Delay | UserAction::Deliver | UserAction::Drop => {
@@ -37,6 +35,25 @@ pub fn statements(model: &Model, action: UserAction) -> Result<Vec<Statement>, &
     // Return the statements even if the action is disabled: when they are refused, the refusal tells the user why.
     let mut listed = model.run.selection.into_iter().flat_map(|it| action_list::of_selection(cluster, it));
     listed.find(|it| it.key == Some(action)).map(|it| it.statements).ok_or(missing.text())
+}
+
+/// Returns the action of *Add a server*.
+pub fn add_server(model: &Model) -> Action {
+    Command::Say(add_next_server(model)).into()
+}
+
+fn add_next_server(model: &Model) -> Statement {
+    let server = model.run.stage.unused_server(&model.run.frame.cluster);
+    Statement::Add { server, learner: false, at: None }
+}
+
+/// Returns whether an action is allowed, also if it stands for statements that only the cluster and the selection reveal.
+pub fn is_offered(model: &Model, policy: &Policy, action: &Action) -> bool {
+    let implied = match action {
+        Action::Command(Command::Do(action)) => statements(model, *action).unwrap_or_default(),
+        _ => Vec::new(),
+    };
+    policy.allows(action) && policy.allows_all(&implied)
 }
 
 /// Returns the link or message after the selected one, wrapping around.

@@ -1,15 +1,11 @@
-//! Assignments: links that lock features such as settings or hints. The page announces the locks and enforces
-//! them.
+//! Assignments: links that lock features such as settings or hints. The page announces the locks, and `Policy`
+//! enforces them.
 
 use crate::model::Model;
-use crate::model::action::{Action, Command, OpenAction, ToolAction};
-use crate::model::layout::Tool;
-use crate::model::lesson::LessonAction;
-use crate::model::log_editor::LogEditorAction;
+use crate::model::action::Action;
 use crate::model::notice::Notice;
+use crate::model::policy::Refusal;
 use crate::recording::link::locks::{Lock, Locks};
-use crate::run::storage::backup;
-use crate::sim::statement::Statement;
 use crate::store::text::cut;
 use crate::words::language::{Slot, phrase};
 use crate::words::with_gap;
@@ -51,65 +47,15 @@ pub fn show_locks(model: &mut Model) {
     model.notice = (!locks.is_empty()).then_some(Notice { text, offer: None });
 }
 
-/// Checks that no lock forbids a statement.
-///
-/// # Errors
-///
-/// A message that names the lock.
-pub fn allows(model: &Model, statement: &Statement) -> Result<(), String> {
-    model.locks.lock_forbidding(statement).map_or(Ok(()), |lock| Err(refusal(lock)))
+/// Returns whether an action is allowed, and shows why if it isn't. It is for a link, which opens its target by itself.
+pub fn admits(model: &mut Model, action: &Action) -> bool {
+    model.policy().resolve(action).map_err(|refusal| show_refusal(&mut model.notice, refusal)).is_ok()
 }
 
-/// Returns whether a lock forbids `msg`, and shows a notice if so.
-pub fn forbids(model: &mut Model, msg: &Action) -> bool {
-    let lock = lock_against(model, msg);
-    if let Some(lock) = lock {
-        model.notice = Some(Notice { text: refusal(lock), offer: None });
+pub fn show_refusal(notice: &mut Option<Notice>, refusal: Refusal) {
+    if let Some(text) = refusal.describe() {
+        *notice = Some(Notice { text, offer: None });
     }
-    lock.is_some()
-}
-
-/// Returns the assignment's lock that forbids `msg`; `None` if `msg` is allowed.
-pub fn lock_against(model: &Model, msg: &Action) -> Option<Lock> {
-    // A puzzle's table isn't the run, until a run starts from it.
-    if model.shows_puzzles() && matches!(msg, Action::LogEditor(edit) if *edit != LogEditorAction::Start) {
-        return None;
-    }
-    let changes_logs = matches!(
-        msg,
-        Action::Tool(ToolAction::EditLogs)
-            | Action::Tool(ToolAction::Open(Tool::Editor))
-            | Action::LogEditor(_)
-    );
-    forbidding_lock(msg)
-        .into_iter()
-        .chain(changes_logs.then_some(Lock::Faults))
-        .find(|lock| model.locks.has(*lock))
-}
-
-/// Returns the lock that would forbid a message.
-fn forbidding_lock(msg: &Action) -> Option<Lock> {
-    match msg {
-        Action::Open(OpenAction::Text { text: Ok(text), .. } | OpenAction::File { text: Ok(text), .. })
-            if backup::has_header(text) =>
-        {
-            None
-        }
-        Action::Open(OpenAction::RunWithout(..)) => None,
-        Action::Open(_)
-        | Action::Tool(ToolAction::EditLogs | ToolAction::Open(Tool::Editor))
-        | Action::LogEditor(_) => Some(Lock::Settings),
-        Action::Lesson(LessonAction::Hint) => Some(Lock::Hints),
-        Action::Lesson(LessonAction::Solution) => Some(Lock::Solutions),
-        Action::Command(Command::Enter | Command::Paste(_) | Command::Hear(_))
-        | Action::Command(Command::Try(_)) => Some(Lock::Console),
-        Action::Command(Command::Submit) => Some(Lock::Console),
-        _ => None,
-    }
-}
-
-pub fn refusal(lock: Lock) -> String {
-    phrase!("message.locked_by", why = lock.sentence()).to_string()
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, Slot, phrase};
 
 use crate::model::compare_runs::{CompareAction, RunComparison};
-pub use crate::run::compare_runs::clock::intercept;
+pub use crate::run::compare_runs::clock::steer;
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
 

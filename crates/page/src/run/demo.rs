@@ -26,15 +26,6 @@ use crate::words::language::phrase;
 /// The list would be of no use with more lines.
 pub const MAX_EDITED_LINES: usize = 200;
 
-/// Returns whether the run is the visitor's own, and theirs to change.
-pub fn is_own(model: &Model) -> bool {
-    model.activity().is_own()
-        && !model.is_run_of_figure_2()
-        && !model.screen.embedded
-        && model.locks.is_empty()
-        && !model.run.player.recording().is_real()
-}
-
 /// Returns whether the run is short enough to be edited.
 pub fn is_short(player: &Player) -> bool {
     let acts = &player.recording().acts;

@@ -1,11 +1,20 @@
 //! The way of an action: it is admitted or refused, ends what is in its way, and goes to its handler.
 
-use crate::activities::{live, puzzles};
+use std::rc::Rc;
+
+use crate::base::direction::Direction;
 use crate::first_screen::stage;
 use crate::model::Model;
-use crate::model::action::{Action, HistoryAction, PageAction, SeekAction, TimeAction};
+use crate::model::action::{Action, HistoryAction, OpenAction, PageAction, SeekAction, TimeAction};
+use crate::model::activity::Move;
 use crate::model::inside::InsideAction;
+use crate::model::lesson::LessonAction;
+use crate::model::msg::Effect;
 use crate::model::panes::Pane;
+use crate::model::policy::{Delivery, Refusal};
+use crate::model::runs::RunsAction;
+use crate::recording::link::locks::Lock;
+use crate::run::storage::backup;
 use crate::run::{assignment, compare_runs};
 use crate::shell::dispatch::dispatch;
 use crate::shell::update::finish;
@@ -14,7 +23,8 @@ use crate::tools::history;
 
 /// Carries out an action, unless it is refused.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn act(model: &mut Model, mut action: Action) {
+pub(super) fn act(model: &mut Model, action: Action) {
+    let action = interpret(model, action);
     // The class must see a picture before anything changes it.
     let ends_blank = matches!(
         action,
@@ -27,24 +37,30 @@ pub(super) fn act(model: &mut Model, mut action: Action) {
         model.is_blank = false;
         return;
     }
-    // A presenter's press passes a comparison, because it may also start the timers, or open another item.
-    let is_clicker = (model.lecture.is_on() || model.screen.present) && matches!(action, Action::GoToStop(_));
-    if model.comparison_shown().is_some()
-        && !is_clicker
-        && compare_runs::intercept(&mut model.run.run_comparison, &model.run.playback, &action)
-    {
-        return;
-    }
-    // A forbidden action must neither leave an activity nor stop a script.
-    if assignment::forbids(model, &action) {
-        return;
-    }
-    // In a round, the arrows act as a clicker.
-    if let (Action::Seek(SeekAction::Step(direction)), Some(_)) = (&action, &model.practice) {
-        action = Action::GoToStop(*direction);
-    }
-    if model.shows_puzzles() && puzzles::intercept(model, &action) {
-        return finish(model, None);
+    let has_run = model.policy().has_run();
+    let resolved = model.policy().resolve(&action);
+    match resolved {
+        Ok(Delivery::Now | Delivery::InTurn | Delivery::ToRealServers) => {}
+        Ok(Delivery::ToComparison) => {
+            if let Some(both) = &mut model.run.run_comparison {
+                compare_runs::steer(Rc::make_mut(both), &model.run.playback, &action);
+            }
+            return;
+        }
+        Ok(Delivery::AfterGoingHome) => {
+            model.go(Move::Home);
+            model.screen.close_library();
+            return act(model, action);
+        }
+        // Each statement is resolved again when it is run, so that *Commands* lists the refusal under its line.
+        Err(refusal)
+            if has_run && matches!(action, Action::Command(_)) && refusal != Refusal::Lock(Lock::Console) => {
+        }
+        Err(refusal) => {
+            // The view has emptied the field at Enter.
+            model.effects.extend(matches!(action, Action::Command(_)).then_some(Effect::FillLine));
+            return assignment::show_refusal(&mut model.notice, refusal);
+        }
     }
     let time_use = TimeUse::of(&action);
     // For *Pause*, stopping a script or a skip is all.
@@ -52,10 +68,22 @@ pub(super) fn act(model: &mut Model, mut action: Action) {
         return;
     }
     prepare(model, &action, time_use);
-    if !(model.live.is_some() && live::intercept(model, &action)) {
-        dispatch(model, action);
-    }
+    dispatch(model, action);
     finish(model, None);
+}
+
+/// Replaces an action that means something else here, or with this content.
+fn interpret(model: &Model, action: Action) -> Action {
+    match action {
+        // In a round, the arrows act as a clicker.
+        Action::Seek(SeekAction::Step(direction)) if model.practice.is_some() => Action::GoToStop(direction),
+        Action::Lesson(LessonAction::Next) if model.shows_puzzles() => Action::GoToStop(Direction::Onward),
+        Action::Lesson(LessonAction::Back) if model.shows_puzzles() => Action::GoToStop(Direction::Back),
+        Action::Open(
+            OpenAction::Text { name, text: Ok(text) } | OpenAction::File { name, text: Ok(text) },
+        ) if backup::has_header(&text) => RunsAction::MergeBackup { name, text }.into(),
+        other => other,
+    }
 }
 
 /// What an action does with the run's time.

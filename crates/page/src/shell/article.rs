@@ -9,10 +9,11 @@ use crate::activities::story;
 use crate::base::direction::Direction;
 use crate::commands;
 use crate::model::Model;
-use crate::model::action::{Action, Command};
+use crate::model::action::Command;
 use crate::model::article::{Article, ArticleMsg};
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
+use crate::model::policy::Refusal;
 use crate::model::screen::Theme;
 use crate::model::stage::Mistake;
 use crate::model::time::playback::Pause;
@@ -35,6 +36,7 @@ pub fn update(model: &mut Model, request: ArticleMsg) {
             let error = lines.lines().try_for_each(|line| run_line(model, line)).err();
             post(&mut model.article, "done", json!({ "id": id, "error": error }));
         }
+        ArticleMsg::Play | ArticleMsg::Pause if !model.policy().has_run() => {}
         ArticleMsg::Play | ArticleMsg::Pause
             if model.run.playback.playing != (request == ArticleMsg::Play) =>
         {
@@ -76,8 +78,17 @@ pub fn pass_key(article: &mut Article, key: &str) {
 }
 
 fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
-    if assignment::forbids(model, &Action::Command(Command::Try(line.into()))) {
-        return Err("The link's locks forbid it.".into());
+    let policy = model.policy();
+    if let Err(refusal) = policy.resolve(&Command::Submit.into()) {
+        assignment::show_refusal(&mut model.notice, refusal);
+        let is_locked = matches!(refusal, Refusal::Lock(_));
+        return Err(refusal
+            .describe()
+            .filter(|_| !is_locked)
+            .unwrap_or("The link's locks forbid it.".into()));
+    }
+    if !policy.has_run() {
+        return Err("A puzzle has no run.".into());
     }
     // Commands of the page, such as those that save files, don't parse as a script.
     command::parse(&model.run.frame.cluster, line).map_err(|error| error.message())?;

@@ -124,6 +124,7 @@ fn seek(model: &mut Model, action: SeekAction) {
         SeekAction::Step(direction) => model.run.step(direction),
         SeekAction::GoToTurningPoint(direction) => model.navigator().go_to_automatic_stop(direction),
         SeekAction::Start => model.run.go_to_start(),
+        SeekAction::Latest if model.live.is_some() && live::go_to_present(model) => {}
         SeekAction::Latest => story::go_to_end(model),
         SeekAction::ToTime(time) => model.run.seek(time),
         SeekAction::GoTo(target) => model.run.go_to(target),
@@ -133,6 +134,8 @@ fn seek(model: &mut Model, action: SeekAction) {
 
 fn update_time(model: &mut Model, action: TimeAction) {
     match action {
+        TimeAction::PlayOrPause
+            if model.live.is_some() && !model.run.playback.playing && live::catch_up(model) => {}
         TimeAction::PlayOrPause => model.run.play_or_pause(),
         TimeAction::Slower => model.run.playback.slower(),
         TimeAction::Faster => model.run.playback.faster(),

@@ -4,10 +4,10 @@ use crate::activities::decide;
 use crate::activities::lesson::{preview, results, review};
 use crate::base::direction::Direction;
 use crate::model::Model;
-use crate::model::action::{Action, PageAction, TimeAction};
+use crate::model::action::{Action, TimeAction};
 use crate::model::input::Input;
 use crate::model::keys;
-use crate::model::lesson::LessonAction;
+use crate::model::policy::{Delivery, Owner};
 use crate::model::presenter::PresenterMsg;
 use crate::model::press::KeyPress;
 use crate::model::storage::Request;
@@ -47,6 +47,13 @@ pub(super) fn receive(model: &mut Model, input: Input) -> bool {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(model: &mut Model, input: Input) {
     match input {
+        Input::PointerDown { .. }
+        | Input::PointerMove(_)
+        | Input::PointerUp
+        | Input::Pinch { .. }
+        | Input::Dragging(true)
+        | Input::Grouping(true)
+            if !model.policy().has_run() => {}
         Input::Key { press, at } => return press_key(model, &press, at),
         Input::Notes(PresenterMsg::Next) => return act(model, Action::GoToStop(Direction::Onward)),
         Input::Notes(PresenterMsg::Back) => return act(model, Action::GoToStop(Direction::Back)),
@@ -111,15 +118,14 @@ fn press_key(model: &mut Model, press: &KeyPress, at: f64) {
     {
         return act(model, action);
     }
-    let works_without_run = |action: Action| {
-        matches!(
-            action,
-            Action::Page(PageAction::Present | PageAction::ChangeTheme)
-                | Action::Show(_)
-                | Action::Lesson(LessonAction::Next | LessonAction::Back)
-        )
-    };
-    if model.shows_puzzles() && !keys::message_for(press).is_some_and(works_without_run) {
+    // A puzzle has no field for words, and a stray key must not leave it.
+    if model.policy().owner() == Owner::NoRun {
+        let has_clicker = model.screen.present || model.is_blank;
+        let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker);
+        let shortcut = presented.or_else(|| keys::message_for(press));
+        if let Some(action) = shortcut.filter(|action| model.policy().resolve(action) == Ok(Delivery::Now)) {
+            act(model, action);
+        }
         return;
     }
     model.run.guide.idle_time = None;

@@ -1,5 +1,7 @@
 //! Decides what *Next* and *Back* do, whether they come from a key, a button or the notes window.
 
+use std::rc::Rc;
+
 use crate::activities::lesson::{self, LessonAction};
 use crate::activities::{decide, puzzles, story};
 use crate::base::direction::Direction;
@@ -83,7 +85,9 @@ fn turn_in_comparison(model: &mut Model, direction: Direction) {
         Some((both.players.each_ref().map(|player| player.time_and_event_count()), both.told.clone()))
     };
     let before = describe_stop(model);
-    compare_runs::intercept(&mut model.run.run_comparison, &model.run.playback, &Action::GoToStop(direction));
+    if let Some(both) = &mut model.run.run_comparison {
+        compare_runs::steer(Rc::make_mut(both), &model.run.playback, &Action::GoToStop(direction));
+    }
     if before.is_some() && before == describe_stop(model) {
         model.lecture.pass_on(direction);
     }

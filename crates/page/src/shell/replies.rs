@@ -1,4 +1,4 @@
-//! Gives each reply to whoever has asked for it.
+//! Gives each reply to whoever holds its ticket. No reply ends a job, though an action that it leads to may.
 
 use std::rc::Rc;
 
@@ -10,6 +10,7 @@ use crate::model::action::OpenAction;
 use crate::model::live::LiveReport;
 use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
+use crate::model::tickets;
 use crate::shell::actions::act;
 use crate::shell::dispatch::update_course;
 use crate::shell::update::finish;
@@ -21,7 +22,10 @@ use crate::tools::{screen, sharing};
 /// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
 ///
 /// The storage reports before the last part of the WebAssembly has loaded.
-pub(super) fn deliver(model: &mut Model, _: Ticket, reply: Reply) -> bool {
+pub(super) fn deliver(model: &mut Model, ticket: Ticket, reply: Reply) -> bool {
+    if !tickets::is_held(model, ticket) {
+        return false;
+    }
     match reply {
         Reply::Storage(report) => {
             if let Some(action) = storage_reports::update(model, report) {

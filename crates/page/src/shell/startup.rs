@@ -149,7 +149,7 @@ impl Model {
         bound.into_iter().for_each(|bound| self.run.player.set_memory_limit(bound));
         lesson::on_run_replaced(self);
         let tried = TriedActions { latest: None, ..std::mem::take(&mut self.run.guide.tried) };
-        self.run.guide = Guide { tried, awaits_search: self.run.guide.awaits_search, ..Guide::default() };
+        self.run.guide = Guide { tried, ..Guide::default() };
         // The answer was about the previous run.
         self.screen.close_if_open(Tool::Why);
         self.run.stage = Stage::default();

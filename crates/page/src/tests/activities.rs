@@ -8,10 +8,12 @@ mod marks;
 mod memory_storage;
 mod next;
 mod pairs;
+mod policy;
 mod random_visitor;
 mod rehearsal;
 mod saving;
 mod tab;
+mod tickets;
 mod two_tabs;
 mod whole_runs;
 
@@ -211,7 +213,10 @@ fn describe_fully(tab: &Tab) -> String {
         Command::Act(Button::Write).into(),
         Msg::Frame(90_000.0),
     ] {
-        tab.send(msg);
+        // A command would leave a puzzle for the visitor's own run.
+        if !(tab.model.shows_puzzles() && matches!(msg, Msg::Action(Action::Command(_)))) {
+            tab.send(msg);
+        }
         let model = &tab.model;
         let answers: Vec<_> = answers::latest(model).into_iter().map(|it| it.result).collect();
         let seen = (&model.run.caption.told.text, answers, model.run.selection, &model.field.input);

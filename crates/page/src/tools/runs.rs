@@ -53,6 +53,7 @@ pub fn change(model: &mut Model, change: RunsAction) {
         RunsAction::RestoreDraft { name, text } => opening::restore_draft(model, name, text),
         RunsAction::Discard => deleting::discard_changes(model),
         RunsAction::SaveBackup => model.request_storage(Request::SaveBackup),
+        RunsAction::MergeBackup { name, text } => opening::on_text_loaded(model, &name, Ok(text)),
         RunsAction::ExportHistory => model.effects.push(Effect::ExportHistory),
     }
 }

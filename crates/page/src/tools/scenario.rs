@@ -31,7 +31,7 @@ pub fn open(model: &mut Model, id: &str) -> bool {
             Some(Notice::new(text, phrase!("scenarios.all").text(), Action::Show(Dialog::Scenarios)));
         return false;
     };
-    let has_opened = !assignment::forbids(model, &Action::Open(OpenAction::Scenario(scenario.id)))
+    let has_opened = assignment::admits(model, &Action::Open(OpenAction::Scenario(scenario.id)))
         && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
     if has_opened {
         model.run.playback.choose_slowdown(scenario.slowdown);

@@ -6,6 +6,7 @@ use crate::activities::lesson::subject;
 use crate::activities::{lesson, live, puzzles};
 use crate::lesson::course::Files;
 use crate::model::Model;
+use crate::model::action::OpenAction;
 use crate::model::activity::Move;
 use crate::model::figure_2;
 use crate::model::layout::Shelf;
@@ -221,7 +222,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         Target::Figure2(id) => screen::open_library(model, figure_2::find_shelf(&id)),
         Target::Round(source) => decide::open(model, source),
         Target::Scenario(id) => _ = scenario::open(model, &id),
-        Target::Situation(_) if model.locks.has(Lock::Settings) => assignment::show_locks(model),
+        Target::Situation(_) if !assignment::admits(model, &OpenAction::New.into()) => {}
         Target::Situation(example) => _ = scenario::open_situation(model, example, &example.title()),
         Target::Lesson { link, homework } => lesson::homework::open_link(model, link, homework),
         Target::Plan { plan, step } => playing::present_plan(model, plan?, step),

@@ -6,8 +6,8 @@ use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::{StatementList, StatementOption};
 use crate::ui::view::dials::{help_text, name_setting};
-use crate::ui::view::open_task::{StatementList, StatementOption};
 use crate::words::language::phrase;
 
 /// The settings that have a drop-down list, with the values to offer for those that are numbers.

@@ -10,7 +10,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Party;
 use crate::ui::base::moment::Moment;
-use crate::ui::view::open_task::use_open_task;
+use crate::ui::view::action_button::use_policy;
 use crate::why;
 use crate::words::language::{Phrase, phrase};
 use crate::words::{self, Concern};
@@ -29,7 +29,7 @@ pub struct Props {
 #[component]
 pub fn Concerns(props: &Props) -> Html {
     let page = use_state(|| 0_usize);
-    let task = use_open_task();
+    let policy = use_policy();
     let cluster = &props.moment.cluster;
     let all = concerns(&props.moment);
     // Show the first new reason, because the latest change caused it. Otherwise show the most serious.
@@ -41,7 +41,7 @@ pub fn Concerns(props: &Props) -> Html {
             page.set(all.iter().position(|concern| !before.contains(concern)).unwrap_or(0));
         }
     });
-    if task.is_unsolved() {
+    if policy.has_unsolved_task() {
         return Html::default();
     }
     let index = *page % all.len().max(1);

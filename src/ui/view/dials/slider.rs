@@ -10,8 +10,8 @@ use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
 use crate::ui::state::model::action::Command;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::use_policy;
 use crate::ui::view::dials::{help_text, name_setting};
-use crate::ui::view::open_task::use_open_task;
 use crate::words::language::phrase;
 use crate::words::span;
 
@@ -124,9 +124,9 @@ impl PartialEq for Props {
 pub fn Slider(props: &Props) -> Html {
     let preview = use_state(|| None::<(u64, u64)>);
     let (info, turn) = (props.info, props.turn);
-    let task = use_open_task();
+    let policy = use_policy();
     let mut offered = turn.stops(info).into_iter().filter_map(|stop| info.with_bounds(stop, stop));
-    let is_disabled = !offered.any(|setting| task.allows(&Statement::Set(vec![setting])));
+    let is_disabled = !offered.any(|setting| policy.allows_statement(&Statement::Set(vec![setting])));
     let set = range_bounds(props.value);
     let shown = preview.unwrap_or(set);
     let (_, value) = &name_and_value(info.with_bounds(shown.0, shown.1).unwrap_or(props.value));

@@ -10,8 +10,9 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::policy::Policy;
+use crate::ui::view::action_button::{ActionButton, use_policy};
 use crate::ui::view::drop_down::{DropDown, list_options};
-use crate::ui::view::open_task::{OpenTask, StatementButton, use_open_task};
 use crate::words::language::phrase;
 
 /// Returns the label, setting and tooltip of each preset button.
@@ -40,7 +41,7 @@ struct SelectedLink {
 #[component]
 pub fn LinkEditor(props: &Props) -> Html {
     let link = use_state(|| SelectedLink { from: 0, to: 1, both_directions: true });
-    let task = use_open_task();
+    let policy = use_policy();
     let cluster = &props.moment.cluster;
     let parties = parties(cluster);
     let (Some(from), Some(to)) = (parties.get(link.from), parties.get(link.to)) else {
@@ -76,7 +77,7 @@ pub fn LinkEditor(props: &Props) -> Html {
                 { choose(phrase!("links.to").text(), link.to, |link, index| link.to = index) }
             </div>
             <p class="link-state">{ describe_link(cluster, ends) }</p>
-            { if ends.from == ends.to { html! { <p>{ phrase!("links.same_ends").text() }</p> } } else { controls(cluster, ends, &task, &props.send) } }
+            { if ends.from == ends.to { html! { <p>{ phrase!("links.same_ends").text() }</p> } } else { controls(cluster, ends, &policy, &props.send) } }
         </div>
     }
 }
@@ -106,9 +107,9 @@ fn to_settings(settings: &LinkSettings) -> [Setting; 3] {
     ]
 }
 
-fn controls(cluster: &Cluster, ends: Ends, task: &OpenTask, send: &Callback<Msg>) -> Html {
+fn controls(cluster: &Cluster, ends: Ends, policy: &Policy, send: &Callback<Msg>) -> Html {
     let button = |label: &'static str, title: &str, statement: Statement| {
-        html! { <StatementButton key={label} class="btn" title={title.to_string()} msg={Action::Command(Command::Say(statement))} send={send.clone()}>{ label }</StatementButton> }
+        html! { <ActionButton key={label} class="btn" title={title.to_string()} msg={Action::Command(Command::Say(statement))} send={send.clone()}>{ label }</ActionButton> }
     };
     let cut = cluster.network.is_cut(ends.from, ends.to);
     let cut = match cut {
@@ -124,7 +125,7 @@ fn controls(cluster: &Cluster, ends: Ends, task: &OpenTask, send: &Callback<Msg>
         (!settings.is_empty()).then(|| button(label, title, Statement::Link(ends, settings)))
     };
     let defaults = Statement::Link(ends, to_settings(&cluster.settings.link).to_vec());
-    let may_set = task.allows(&defaults);
+    let may_set = policy.allows_statement(&defaults);
     let typed = send.reform(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         Command::Try(format!("link {ends} {}", field.value().trim())).into()

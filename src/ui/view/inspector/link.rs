@@ -10,8 +10,8 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::listed_buttons;
-use crate::ui::view::open_task::StatementButton;
 use crate::words;
 use crate::words::language::phrase;
 
@@ -103,7 +103,7 @@ fn suggestions(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
 
 fn suggestion_button(line: String, send: &Callback<Msg>) -> Html {
     let msg = Action::Command(Command::Try(line.clone()));
-    html! { <li key={line.clone()}><StatementButton class="try" {msg} send={send.clone()}>{ line }</StatementButton></li> }
+    html! { <li key={line.clone()}><ActionButton class="try" {msg} send={send.clone()}>{ line }</ActionButton></li> }
 }
 
 #[cfg(test)]

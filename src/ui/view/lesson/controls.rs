@@ -5,9 +5,10 @@ use yew::prelude::*;
 use crate::sim::statement::Statement;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::model::action::Command;
+use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::lesson::place::TaskControl;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::button::button;
 
 const TARGETS_ID: &str = "task-targets";
 
@@ -55,9 +56,11 @@ pub(super) fn TaskControls(Props { controls, children, send }: &Props) -> Html {
 
 /// Draws a button that runs statements.
 pub(super) fn statement_button(label: &str, statements: &[Statement], send: &Callback<Msg>) -> Html {
-    let statements = statements.to_vec();
     let send = send.clone();
-    let run =
-        move |_| statements.iter().for_each(|statement| send.emit(Command::Say(statement.clone()).into()));
-    html! { <button class="btn" onclick={run}>{ label }</button> }
+    let run = Callback::from(move |msg| {
+        if let Msg::Action(Action::Command(Command::Remedy(statements))) = msg {
+            statements.into_iter().for_each(|statement| send.emit(Command::Say(statement).into()));
+        }
+    });
+    button("btn", label, Command::Remedy(statements.to_vec()).into(), &run)
 }

@@ -63,7 +63,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 fn expires_by_itself(model: &Model) -> bool {
     let cluster = &model.run.frame.cluster;
     let settings = &cluster.settings;
-    model.is_visitors_run()
+    model.policy().leaves_time_to_visitor()
         && !notes::are_told(model)
         && settings.timers
         && settings.expiry

@@ -10,7 +10,6 @@ use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::document;
-use crate::ui::state::activities::lesson::sync::refuses_script;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::first_screen::stage::{self, skip};
@@ -57,7 +56,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         example(label, command, tab_index(nth), send)
     };
     let mut examples = Vec::from_iter(&EXAMPLES);
-    examples.retain(|(_, command)| !refuses_script(model, &command.replace(['[', ']'], "")));
+    examples.retain(|(_, command)| model.policy().allows_script(&command.replace(['[', ']'], "")));
     // A class must still see the answers while the lecturer corrects a mistake.
     let has_answers = model.run.stage.mistake.is_none() || model.screen.present && !model.screen.is_small;
     let placeholder = if stage::is_in_own_past(model) {
@@ -336,7 +335,7 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         let mut buttons = Vec::new();
         for command in commands {
             let line = command.replace(['[', ']'], "");
-            if !refuses_script(model, &line) {
+            if model.policy().allows_script(&line) {
                 buttons.push(example(&line, command, "0", send));
             }
         }
@@ -351,7 +350,7 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <dl>{ task_topics(model, send) }{ for topics.into_iter().map(topic) }</dl>
-            if !refuses_script(model, "SET name Ada") { <p>{ phrase!("help.sent_once").text() }</p> }
+            if model.policy().allows_script("SET name Ada") { <p>{ phrase!("help.sent_once").text() }</p> }
             <p>{ sentence(&phrase!("help.more").to_string()) }{ " " }{ all }</p>
         </>
     }

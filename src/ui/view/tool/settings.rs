@@ -47,7 +47,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             { fold(Section::Faults, phrase!("tool.links_machines").text(), model, send, faults) }
             { fold(Section::AllSettings, phrase!("network.all_settings").text(), model, send, settings) }
             { fold(Section::NewRun, phrase!("top.new_run").text(), model, send, new_run) }
-            if network::is_offered(model) { <p class="panel">{ choice(&network::edit_logs(model), send) }</p> }
+            if model.policy().offers_setup() { <p class="panel">{ choice(&network::edit_logs(model), send) }</p> }
         </>
     }
 }

@@ -221,17 +221,16 @@ fn record_outcome(learning: &mut Rc<LessonState>, errands: &mut Vec<Effect>, mar
     save(errands, learning);
 }
 
-/// Checks that an action is allowed, and ends any playback that is in its way.
+/// Ends any playback that is in the way of an action.
 ///
 /// # Errors
-/// If it is not allowed.
+/// If the action is only the second half of a double click on an answer.
 pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), String> {
     if !model.lesson.is_staged() {
         consequence::prepare_for_action(&mut model.run);
         return Ok(());
     }
     answers::reject_double_click_on_answer(model, statement)?;
-    check_allowed(model, statement)?;
     if is_for_task(model, statement) {
         consequence::prepare_for_action(&mut model.run);
     } else {
@@ -243,28 +242,6 @@ pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), Str
 /// Returns whether an action counts towards the open task, rather than beginning a "what if".
 fn is_for_task(model: &Model, statement: &Statement) -> bool {
     model.lesson.task().is_some() && (!model.screen.present || slide::is_attempt(&model.lesson, statement))
-}
-
-/// Checks that the open task or challenge allows a statement.
-///
-/// # Errors
-/// Why it is not allowed.
-pub fn check_allowed(model: &Model, statement: &Statement) -> Result<(), String> {
-    if !model.lesson.is_staged() || !is_for_task(model, statement) {
-        return Ok(());
-    }
-    model.lesson.check_allowed(statement)
-}
-
-/// Returns whether the open task or challenge would refuse any of these statements, so that the page mustn't offer them.
-pub fn refuses_any(model: &Model, statements: &[Statement]) -> bool {
-    statements.iter().any(|statement| check_allowed(model, statement).is_err())
-}
-
-/// Like [`refuses_any`], for the statements of a script.
-pub fn refuses_script(model: &Model, script: &str) -> bool {
-    let is_refused = |line| matches!(line, Line::Act(statement) if check_allowed(model, &statement).is_err());
-    model.lesson.task().is_some() && parse_lines(script).any(is_refused)
 }
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.

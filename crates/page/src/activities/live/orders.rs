@@ -6,7 +6,7 @@ use crate::base::clock;
 use crate::live::order::Order;
 use crate::model::LastKey;
 use crate::model::console::line::LineContent;
-use crate::model::live::{Live, OrderReply, Tracking};
+use crate::model::live::{Live, OrderReply};
 use crate::model::run::Run;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
@@ -16,32 +16,11 @@ const SHORTCUT_DELAY: f64 = 600_000.0;
 /// How long a statement waits for the answer to the one before. A stuck write must not hold up its remedy.
 const MAX_WAIT: f64 = 1_000_000.0;
 
-/// Queues a statement for the real cluster, or says why that cluster can't take it. Returns `None` if the statement is to
-/// be simulated.
+/// Queues a statement for the real cluster.
 #[inline(never)]
-pub fn take(
-    live: &mut Live,
-    run: &Run,
-    is_live: bool,
-    statement: &Statement,
-) -> Option<Result<(), &'static str>> {
-    if run.tracking == Tracking::Soon {
-        Some(Err(phrase!("live.real_servers_arent").text()))
-    } else if is_live && Order::of(statement).is_some() {
-        live.outbox.queue.push_back(statement.clone());
-        (live.answer, live.highlight) = (format!("{statement} …"), None);
-        Some(Ok(()))
-    } else if is_live && is_refused(statement) {
-        // One drag can cut many links. Simulating this one would open a branch, and the rest would be cut there.
-        Some(Err(phrase!("live.real_cluster").text()))
-    } else {
-        None
-    }
-}
-
-/// Returns whether a statement can neither be sent to a real cluster, nor be simulated in its place.
-pub fn is_refused(statement: &Statement) -> bool {
-    matches!(statement, Statement::Cut(_) | Statement::Heal(_)) && Order::of(statement).is_none()
+pub fn send(live: &mut Live, statement: Statement) {
+    (live.answer, live.highlight) = (format!("{statement} …"), None);
+    live.outbox.queue.push_back(statement);
 }
 
 /// Returns the next statement to send, if it is due.

@@ -9,7 +9,6 @@ use crate::model::activity::{Activity, Move};
 use crate::model::branches::BranchAction;
 use crate::model::branches::UndoStep;
 use crate::model::live::{Connection, Live, Loading, Tracking};
-use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::time::playback::REAL_TIME;
 use crate::raft::{Micros, Time};
@@ -169,7 +168,7 @@ pub fn advance(model: &mut Model, wall: f64) {
     }
     if backlog > MAX_BACKLOG_BYTES && live.connection == Connection::Open {
         live.connection = Connection::Reopening;
-        model.effects.push(Effect::Connect { after_millis: 0 });
+        model.effects.push(live.connect(0));
     }
     let goal =
         (model.run.player.now() + Micros(wall as u64)).max(Time(received.0.saturating_sub(MAX_SLACK.0)));

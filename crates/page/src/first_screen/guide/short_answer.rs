@@ -1,13 +1,10 @@
 //! Puts together the short answer to *Why?*, so that it says nothing twice.
 
-use crate::activities::live::orders;
-use crate::commands::statements::are_allowed;
-use crate::commands::{can_manage, queue};
+use crate::commands::queue;
 use crate::first_screen::guide::advise;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::model::Model;
-use crate::recording::link::locks::Lock;
-use crate::sim::statement::Statement;
+use crate::model::action::OpenAction;
 use crate::story::advice::Proposals;
 use crate::story::card::SAFETY_TIPS;
 use crate::story::{self, Diagnosis, Reason, harm};
@@ -62,18 +59,16 @@ impl ShortAnswer {
 
 /// Returns the repairs for a diagnosis that the open activity allows.
 pub fn propose_repairs(model: &Model, diagnosis: &Diagnosis) -> Proposals {
-    let is_refused = |statement: &Statement| model.is_live() && orders::is_refused(statement);
-    Proposals::of(&model.run.frame.cluster, diagnosis, &|statements| {
-        are_allowed(model, statements) && !statements.iter().any(is_refused)
-    })
-    .with_leaving(&model.run.stage.queue.leaving)
-    .with_waiting_change(model.run.stage.queue.statements().any(queue::is_change))
+    let policy = model.policy();
+    Proposals::of(&model.run.frame.cluster, diagnosis, &|statements| policy.allows_all(statements))
+        .with_leaving(&model.run.stage.queue.leaving)
+        .with_waiting_change(model.run.stage.queue.statements().any(queue::is_change))
 }
 
 /// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.
 pub fn offers_new_run(model: &Model, reason: &Reason) -> bool {
     reason.needs_new_run(&model.run.frame.violations)
         && Alarm::of(model) != Alarm::Shrunk
-        && can_manage(model)
-        && !model.locks.has(Lock::Settings)
+        && model.policy().takes_turns()
+        && model.policy().allows(&OpenAction::OpeningScreen.into())
 }

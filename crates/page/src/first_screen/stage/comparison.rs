@@ -8,9 +8,8 @@ use crate::model::Model;
 use crate::model::compare_runs::{Pressed, RunComparison, WhatIfAction};
 use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
+use crate::model::policy::{Policy, Refusal};
 use crate::model::stage::{Mistake, Stage};
-use crate::recording::link::locks::Locks;
-use crate::run::assignment;
 use crate::run::compare_runs::what_if::Order;
 use crate::script::Line;
 use crate::sim::cluster::Cluster;
@@ -21,6 +20,7 @@ use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: WhatIfAction) {
+    let policy = model.policy();
     let Some(both) = model.run.run_comparison.as_mut().map(Rc::make_mut) else { return };
     let is_item = model.lecture.is_at_comparison();
     let pressed = both.pressed.take();
@@ -48,17 +48,17 @@ pub fn update(model: &mut Model, msg: WhatIfAction) {
             let machine = both.players[side].checked().cluster.machines.get(&id);
             let is_up = machine.is_some_and(|machine| machine.host.is_some());
             let statement = if is_up { Statement::Kill(id) } else { Statement::Start(id) };
-            run(both, model.locks, side, &statement.to_string());
+            run(both, &policy, side, &statement.to_string());
         }
-        WhatIfAction::Run(side, lines) => run(both, model.locks, side, &lines),
+        WhatIfAction::Run(side, lines) => run(both, &policy, side, &lines),
         WhatIfAction::Submit(line) if line.trim().is_empty() => {}
-        WhatIfAction::Submit(line) => run(both, model.locks, 0, &line),
+        WhatIfAction::Submit(line) => run(both, &policy, 0, &line),
     }
 }
 
 /// Runs lines in both runs. `side` is the run in which they were chosen.
-fn run(both: &mut RunComparison, locks: Locks, side: usize, lines: &str) {
-    let mut orders = both.players.each_ref().map(|player| read(&player.checked().cluster, locks, lines));
+fn run(both: &mut RunComparison, policy: &Policy, side: usize, lines: &str) {
+    let mut orders = both.players.each_ref().map(|player| read(&player.checked().cluster, policy, lines));
     // In the other run, the same number may belong to quite another message.
     if orders[side].iter().flatten().any(|statement| matches!(statement.handles(), Some(Pattern::Number(_))))
     {
@@ -70,7 +70,7 @@ fn run(both: &mut RunComparison, locks: Locks, side: usize, lines: &str) {
 }
 
 /// Returns what the lines mean in one cluster, which has its own leader and its own free clients.
-fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
+fn read(cluster: &Cluster, policy: &Policy, lines: &str) -> Order {
     let only_actions = || phrase!("compare.only_actions").to_string();
     let mut statements = Vec::new();
     for text in lines.lines().map(command::without_slash) {
@@ -81,9 +81,7 @@ fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
             if matches!(statement, Statement::Note(_) | Statement::Real(_)) {
                 return Err(only_actions());
             }
-            if let Some(lock) = locks.lock_forbidding(&statement) {
-                return Err(assignment::refusal(lock));
-            }
+            policy.check_statement_locks(&statement).map_err(Refusal::into_reason)?;
             if !names_client(text, &statement) {
                 commands::address_request(&mut statement, &Stage::default(), cluster);
             }

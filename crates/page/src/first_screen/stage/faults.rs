@@ -6,7 +6,7 @@
 use std::mem::discriminant;
 
 use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
-use crate::first_screen::stage::network::{self, Choice, custom_links, link_values, set_everywhere};
+use crate::first_screen::stage::network::{Choice, custom_links, link_values, set_everywhere};
 use crate::model::Model;
 use crate::raft::Micros;
 use crate::script::settings::{all, changed_settings, name_and_value};
@@ -28,7 +28,7 @@ pub fn list(model: &Model) -> Vec<Choice> {
     let is_narrated = notes::are_told(model) || model.run.script.is_some();
     let run = model.run.player.recording();
     let is_fresh = run.acts.is_empty() && run.setup == Model::first_setup();
-    if is_narrated || is_fresh || run.is_real() || !network::is_offered(model) {
+    if is_narrated || is_fresh || run.is_real() || !model.policy().offers_setup() {
         Vec::new()
     } else {
         find(model)

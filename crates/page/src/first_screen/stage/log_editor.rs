@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::activities::puzzles;
-use crate::first_screen::stage::network;
 use crate::model::Model;
 use crate::model::layout::Tool;
 use crate::model::log_editor::{LogEditor, LogEditorAction};
@@ -13,13 +12,10 @@ use crate::puzzle::{Table, name};
 use crate::run::starting_logs;
 use crate::words::language::{Phrase, phrase};
 
-/// Opens the editor with the present logs, unless a lesson's run is open. Earlier edits of the same logs are kept.
+/// Opens the editor with the present logs. Earlier edits of the same logs are kept.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open(model: &mut Model) {
     model.screen.dialog = None;
-    if !network::is_offered(model) {
-        return model.notice = Some(Notice { text: phrase!("editor.in_lesson").to_string(), offer: None });
-    }
     let logs = starting_logs::read(&model.run.frame.cluster);
     let text = print(&logs.table);
     if model.run.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {

@@ -1,6 +1,5 @@
 //! The menu that a press on a server, link, message or client opens.
 
-use crate::activities::lesson::sync::refuses_script;
 use crate::base::selection::Selection;
 use crate::facts::{Connection, find_refusal, is_slow_link};
 use crate::first_screen::stage::network::{self, Choice};
@@ -46,9 +45,8 @@ pub fn open(model: &Model) -> Option<Menu> {
         Selection::Client(id) => of_client(model, id)?,
         _ => of_part(&model.run.frame.cluster, subject)?,
     };
-    menu.items.retain(
-        |item| !matches!(&item.action, Action::Command(Command::Run(lines)) if refuses_script(model, lines)),
-    );
+    let policy = model.policy();
+    menu.items.retain(|item| policy.allows(&item.action));
     if let Selection::Server(_) = subject {
         add_page_actions(&mut menu.items, model);
     }
@@ -94,9 +92,7 @@ fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn add_page_actions(items: &mut Vec<MenuItem>, model: &Model) {
-    if let Choice { label, msg: Some(action), .. } = network::edit_logs(model)
-        && network::is_offered(model)
-    {
+    if let Choice { label, msg: Some(action), .. } = network::edit_logs(model) {
         items.push(MenuItem { symbol: Symbol::Log, label, action, is_main: false });
     }
 }

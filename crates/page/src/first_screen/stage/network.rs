@@ -1,12 +1,10 @@
 //! The choices of *Network and size*.
 
-use crate::commands::statements::are_allowed;
 use crate::facts::Connection;
 use crate::model::Model;
 use crate::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};
-use crate::run::assignment;
 use crate::run::rewiring::split_off;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{LinkSettings, Setting, Settings, Share};
@@ -41,21 +39,15 @@ impl Choice {
         let lines = statements.iter().map(|statement| format!("{statement}\n")).collect();
         Choice {
             label,
-            msg: are_allowed(model, statements).then_some(Action::Command(Command::Run(lines))),
+            msg: model.policy().allows_all(statements).then_some(Action::Command(Command::Run(lines))),
             is_current: None,
         }
     }
 
     pub(super) fn of_message(model: &Model, label: String, msg: Action) -> Choice {
-        let msg = Some(msg).filter(|msg| assignment::lock_against(model, msg).is_none());
+        let msg = Some(msg).filter(|msg| model.policy().allows(msg));
         Choice { label, msg, is_current: None }
     }
-}
-
-/// Returns whether the stage offers *Network and size*. An embedded page doesn't, and neither does a lesson,
-/// where the task decides what may be changed.
-pub fn is_offered(model: &Model) -> bool {
-    model.lesson.link.is_none() && !model.screen.embedded
 }
 
 /// Returns the rows of buttons, which come below the part where the user chooses servers to split off.
@@ -112,7 +104,11 @@ pub fn separable_servers(model: &Model) -> Vec<ServerId> {
     let cluster = &model.run.frame.cluster;
     let servers: Vec<ServerId> =
         cluster.machines.keys().copied().filter(|id| !is_gone(cluster, *id)).collect();
-    if are_allowed(model, &[Statement::Partition(vec![servers.clone()])]) { servers } else { Vec::new() }
+    if model.policy().allows_all(&[Statement::Partition(vec![servers.clone()])]) {
+        servers
+    } else {
+        Vec::new()
+    }
 }
 
 /// Returns the message that splits the chosen servers off; `None` unless some of the separable `servers` are chosen and

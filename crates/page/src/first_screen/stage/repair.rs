@@ -1,13 +1,11 @@
 //! Offers to watch the repair of a log again, with nextIndex going back one entry at a time as in Figure 2.
 
 use crate::commands;
-use crate::first_screen::stage::network;
 use crate::model::Model;
 use crate::model::action::{Action, OpenAction};
 use crate::raft::ServerId;
 use crate::raft::note::Note;
 use crate::raft::options::BackUp;
-use crate::run::assignment;
 use crate::sim::event::{Event, EventId};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
@@ -32,10 +30,10 @@ fn first_jump(model: &Model) -> Option<EventId> {
 /// for itself how nextIndex goes back.
 pub fn is_offered(model: &Model) -> bool {
     (model.has_paper_words() || notes::are_told(model))
-        && network::is_offered(model)
+        && model.policy().offers_setup()
         && !model.run.player.recording().is_real()
         && model.run.frame.cluster.settings.server.back_up == BackUp::Term
-        && assignment::lock_against(model, &Action::Open(OpenAction::RepairByEntry)).is_none()
+        && model.policy().allows(&Action::Open(OpenAction::RepairByEntry))
         && first_jump(model).is_some()
 }
 

@@ -1,7 +1,5 @@
 //! Moves two compared runs on one clock, from each stop of either run to the next.
 
-use std::rc::Rc;
-
 use super::captions;
 use crate::base::direction::Direction;
 use crate::model::action::{Action, SeekAction, StoryAction, TimeAction, ToolAction};
@@ -20,27 +18,19 @@ use crate::story::turning::stops::{AutomaticStop, Outcome, Position, moment_of};
 use crate::time::notes;
 use crate::words::language::scenario_text;
 
-/// Applies the page's own messages about time and the picture to the comparison. Returns `false` for other messages.
+/// Applies one of the page's own actions about time or the picture to the comparison.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn intercept(beside: &mut Option<Rc<RunComparison>>, playback: &Playback, msg: &Action) -> bool {
-    let Some(both) = beside.as_mut().map(Rc::make_mut) else { return false };
-    if let Action::GoToStop(direction) = msg {
-        both.turn(*direction, playback);
-    } else if let Action::Seek(SeekAction::Step(direction)) = msg {
-        both.move_playhead(&CompareAction::Step(*direction));
-    } else if matches!(msg, Action::Time(TimeAction::PlayOrPause)) {
-        both.play_or_pause();
-    } else if matches!(msg, Action::Tool(ToolAction::Toggle(Pane::History))) {
-        both.toggle(ComparedView::Histories);
-    } else if matches!(msg, Action::Tool(ToolAction::Open(Tool::Figures))) {
-        both.toggle(ComparedView::Results);
-    } else if matches!(msg, Action::Story(StoryAction::Resume)) && both.what_if.is_some() {
-        both.resume();
-    } else {
-        return false;
+pub fn steer(both: &mut RunComparison, playback: &Playback, action: &Action) {
+    match action {
+        Action::GoToStop(direction) => both.turn(*direction, playback),
+        Action::Seek(SeekAction::Step(direction)) => both.move_playhead(&CompareAction::Step(*direction)),
+        Action::Time(TimeAction::PlayOrPause) => both.play_or_pause(),
+        Action::Tool(ToolAction::Toggle(Pane::History)) => both.toggle(ComparedView::Histories),
+        Action::Tool(ToolAction::Open(Tool::Figures)) => both.toggle(ComparedView::Results),
+        Action::Story(StoryAction::Resume) if both.what_if.is_some() => both.resume(),
+        _ => return,
     }
     both.close_menu();
-    true
 }
 
 /// A stop, and its position in the run that leads the way there.

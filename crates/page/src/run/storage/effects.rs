@@ -12,6 +12,7 @@ use crate::model::msg::{Effect, Msg};
 use crate::model::reply::{Reply, Ticket};
 use crate::model::runs::is_numbered;
 use crate::model::storage::{Request, StorageReport};
+use crate::model::tickets;
 use crate::run::branches::undo;
 use crate::run::{autosave, saved_run};
 use crate::words::language::phrase;
@@ -21,7 +22,9 @@ use crate::words::language::phrase;
 pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> Vec<Msg> {
     let mut access = Access::new(storage, model);
     match effect {
-        Effect::FetchRun(name) => return vec![access.fetch_run(name)],
+        Effect::FetchRun(name) => {
+            return vec![Msg::Reply(tickets::issue(access.model, effect), access.fetch_run(name))];
+        }
         Effect::Learn(LessonEffect::SaveProgress(text)) => access.work().save_progress(text),
         // An embed neither restores nor saves the visitor's runs.
         _ if access.model.screen.embedded => return Vec::new(),
@@ -113,9 +116,9 @@ impl<'a> Access<'a> {
         self.replies.push(Msg::Reply(Ticket::Page, Reply::Storage(msg)));
     }
 
-    fn fetch_run(&self, name: &str) -> Msg {
+    fn fetch_run(&self, name: &str) -> Reply {
         let text = self.load_run(name).ok_or_else(|| phrase!("storage.gone").to_string());
-        Msg::Reply(Ticket::Page, Reply::SavedRun { name: name.into(), text })
+        Reply::SavedRun { name: name.into(), text }
     }
 
     /// Returns whether the run with this name is the version that the model last read or wrote.

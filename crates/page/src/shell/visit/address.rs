@@ -220,24 +220,27 @@ fn open(model: &mut Model, fragment: &str) {
 }
 
 /// Opens an address that the browser has already put into an entry of its own, and marks that entry. An address that
-/// opens nothing stays unmarked, so that a reload tries it again.
+/// opens nothing stays unmarked, so that a reload tries it again. Under a lock, the open place takes its entry
+/// instead, because that reload would end the lock.
 fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model)) {
     let place = model.visit.here.id;
     let address_before = derive(model);
     open(model);
     let address = derive(model);
     let has_moved = model.visit.here.id != place;
+    let has_opened = has_moved || address != address_before || address == fragment;
+    let is_locked = !model.locks.is_empty();
     let is_course = model.activity() == Activity::Course;
     let covers = count_covers(model);
     let mut entry = HistoryEntry::new(model.visit.here.id, 0);
     entry.position = model.visit.bar.entry.position + 1;
     let bar = &mut model.visit.bar;
-    bar.is_unmarked = has_moved || address != address_before || address == fragment;
+    bar.is_unmarked = has_opened || is_locked;
     if bar.is_unmarked {
         bar.entry = entry;
         bar.covers = covers;
         // A lesson's address names its step. Any other address stays as it was written, until it has to change.
-        bar.address = if is_course { fragment.into() } else { address };
+        bar.address = if is_course || !has_opened { fragment.into() } else { address };
     }
 }
 

@@ -11,7 +11,9 @@ fn run(tab: &mut Tab, line: &str) {
 
 #[test]
 fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
-    for entrance in list_entrances().into_iter().filter(|it| !["a puzzle", "a round"].contains(&it.name)) {
+    // No tool opens without a run, and these real servers never answer.
+    let without_run = ["a puzzle", "a round", "real servers"];
+    for entrance in list_entrances().into_iter().filter(|it| !without_run.contains(&it.name)) {
         let mut tab = Tab::open("");
         tab.model.screen.is_small = true;
         entrance.enter(&mut tab);

@@ -8,7 +8,8 @@ use crate::model::activity::{HistoryChange, HistoryEntry, PlaceId};
 use crate::model::input::Input;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::{Effect, Msg};
-use crate::model::reply::Reply;
+use crate::model::reply::{Reply, Ticket};
+use crate::model::tickets;
 use crate::model::{Model, StartupInput};
 use crate::run::autosave::needs_saving;
 use crate::run::storage::{effects, list_runs, load_last_open, load_progress, load_runs};
@@ -33,8 +34,8 @@ pub(super) struct Tab {
     pub has_left_site: bool,
     /// The lessons' files that have been asked for; `None` if the server answers at once.
     pub unanswered: Option<Vec<String>>,
-    /// What the page has asked of the search's worker, of real servers and of the file picker, oldest first.
-    pub requests: Vec<Effect>,
+    /// What the page has asked of the search's worker, of real servers, the clipboard and the file picker, oldest first.
+    pub requests: Vec<(Ticket, Effect)>,
     is_embedded: bool,
     loads: u64,
     chained_replies: usize,
@@ -218,7 +219,10 @@ impl Tab {
             | Effect::EndSearch
             | Effect::Connect { .. }
             | Effect::Order(_)
-            | Effect::Import => self.requests.push(effect),
+            | Effect::Copy(_)
+            | Effect::CopyAddress { .. }
+            | Effect::SaveAs
+            | Effect::Import => self.requests.push((tickets::issue(&self.model, &effect), effect)),
             _ => {}
         }
     }

@@ -8,16 +8,16 @@ use crate::base::clock;
 use crate::commands::{self, EnteredLine, Manner, queue};
 use crate::first_screen::guide;
 use crate::model::Model;
-use crate::model::action::{Action, ToolAction};
 use crate::model::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::model::layout::Tool;
 use crate::model::lesson::requests;
+use crate::model::policy::Refusal;
 use crate::model::screen::Screen;
 use crate::model::stage::{Help, Mistake, Stage};
 use crate::raft::{Micros, Time};
 use crate::recording::{Author, Moment};
-use crate::run::{assignment, branches, starting_logs};
 use crate::run::{autosave, saved_run};
+use crate::run::{branches, starting_logs};
 use crate::script::Error;
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
@@ -275,6 +275,10 @@ fn perform(model: &mut Model, line: Line, statements: &mut Vec<Statement>) -> Re
             ..LastStatement::since(&model.run.player)
         };
     }
+    // A statement is resolved when it is applied.
+    if !matches!(line, Line::Act(_) | Line::At { .. }) {
+        model.policy().resolve_line(&line).map_err(Refusal::into_reason)?;
+    }
     match line {
         Line::Act(statement) => statements.push(statement),
         Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if model.is_live() => {
@@ -352,9 +356,6 @@ fn run_until(model: &mut Model, condition: &Condition, within: Micros) -> Result
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
 /// is open, the other servers start with the logs that they have now.
 fn set_initial_state(model: &mut Model, given: Given) -> Result<Done, String> {
-    if assignment::forbids(model, &Action::Tool(ToolAction::EditLogs)) {
-        return Ok(Done::NewRun);
-    }
     let present = starting_logs::read(&model.run.frame.cluster);
     let given = starting_logs::with_known_commands(given, &present);
     if model.run.now > Time(0) && model.lesson.link.is_none() && model.run.script.is_none() {

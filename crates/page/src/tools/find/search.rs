@@ -8,6 +8,7 @@ use crate::activities::story::failure::write_story;
 use crate::model::Model;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
+use crate::model::reply::Ticket;
 use crate::model::search::worker::{SearchRequest, WorkerReport};
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
@@ -50,11 +51,14 @@ fn start_search(model: &mut Model, rule: Rule) {
     };
     model.effects.push(Effect::Search(order));
     model.screen.open_tool(Tool::Rules);
-    model.run.guide.awaits_search = model.lesson.task().is_none();
+    model.run.guide.awaited_search =
+        model.lesson.task().is_none().then_some(Ticket::Search(model.search.searches));
 }
 
 /// Handles a report from the worker; `None` if the worker has failed.
 pub fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
+    let is_awaited = model.run.guide.awaited_search == Some(Ticket::Search(model.search.searches))
+        && model.policy().allows(&SearchAction::Take.into());
     let Some((_, status)) = &mut Rc::make_mut(&mut model.search).latest else { return };
     let SearchStatus::Tries { runs, best } = status else { return };
     match message {
@@ -64,7 +68,7 @@ pub fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
         Some(WorkerReport::Over(tried)) => {
             *runs = tried;
             match best {
-                Some(_) if model.run.guide.awaits_search => return open_result(model),
+                Some(_) if is_awaited => return open_result(model),
                 // The visitor is in a task or has gone elsewhere, so the result waits in the tool *Rules*.
                 Some(best) => *status = SearchStatus::Waits { runs: tried, best: best.clone() },
                 None => *status = SearchStatus::Nothing(tried),

@@ -30,6 +30,7 @@ use crate::model::live::LiveAction;
 use crate::model::runs::RunsAction;
 use crate::model::script_runner::ScriptAction;
 use crate::model::search::{SearchAction, SearchStatus};
+use crate::model::sharing::ShareAction;
 use crate::raft::Time;
 use crate::recording::link::locks::Lock;
 use crate::run::actions;
@@ -97,6 +98,11 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
         }
         _ => {}
     }
+    if verb == Verb::Press {
+        // An `ActionButton` is disabled unless the policy allows its action.
+        let policy = model.policy();
+        offers.0.retain(|(_, actions)| actions.iter().all(|action| policy.allows(action)));
+    }
     let to_control = |(label, messages): (String, Vec<Action>)| {
         let mut intent = find_intent(model, &messages[0]);
         for msg in &messages[1..] {
@@ -112,6 +118,8 @@ fn add_dialog(offers: &mut Offers, model: &Model, sheet: Sheet) {
     if matches!(sheet, Sheet::Library(_)) && !model.locks.has(Lock::Settings) {
         offers.add("Open a file", Action::Runs(RunsAction::Import));
     }
+    offers.add_if(matches!(sheet, Sheet::Library(_)), "Save as", RunsAction::SaveAs.into());
+    offers.add_if(sheet == Sheet::Share, "Copy the link", ShareAction::Copy.into());
     offers.add_if(sheet == Sheet::Comparison, "Next", Action::GoToStop(Direction::Onward));
 }
 
@@ -179,9 +187,9 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
         offers.add(id.to_string(), Action::Select(Some(Selection::Server(*id))));
     }
     if model.layout().host != Host::Embedded {
-        offers.add("Add a server (in More tools)", Action::Command(Command::Do(UserAction::AddServer)));
+        offers.add("Add a server (in More tools)", actions::add_server(model));
     }
-    if network::is_offered(model) {
+    if model.policy().offers_setup() {
         offers.add_if(
             stage::next_server(model).is_some(),
             "Add a server",
@@ -218,7 +226,7 @@ fn add_time_buttons(offers: &mut Offers, model: &Model) {
         offers.add(format!("Branch {}", branch.name), Action::Branch(BranchAction::Open(branch.id)));
     }
     offers.add_if(skip::is_offered(model), "Skip to the answers", Action::Time(TimeAction::SkipToAnswers));
-    if facts::has_deadlines(&model.run.frame.cluster) && model.is_visitors_run() {
+    if facts::has_deadlines(&model.run.frame.cluster) && model.policy().leaves_time_to_visitor() {
         let sight = Sight { lines: 8, now: model.run.player.now(), ..Sight::default() };
         for line in Data::of(&model.run.frame.cluster, false, &sight).lines {
             if let Some(TimeLeft::Until(deadline)) = line.countdown {

@@ -113,7 +113,7 @@ impl Job {
 pub enum Refuser {
     Lock,
     Task,
-    /// Real servers, or their absence.
+    /// Real servers, or an activity that is still loading.
     Activity,
     /// The cluster or the parser.
     Other,
@@ -139,12 +139,16 @@ pub struct Status {
 
 impl Status {
     fn new(spot: Spot, text: &str, is_refusal: bool) -> Status {
-        let of_servers = [phrase!("live.real_servers_arent").text(), phrase!("live.real_cluster").text()];
+        let of_activity = [
+            phrase!("live.real_servers_arent").text(),
+            phrase!("live.real_cluster").text(),
+            phrase!("lesson.awaited").text(),
+        ];
         let refuser = if text.contains("Locked by this assignment") {
             Some(Refuser::Lock)
         } else if text.contains(phrase!("task.forbidden").text()) {
             Some(Refuser::Task)
-        } else if of_servers.iter().any(|refusal| text.contains(refusal)) {
+        } else if of_activity.iter().any(|refusal| text.contains(refusal)) {
             Some(Refuser::Activity)
         } else {
             is_refusal.then_some(Refuser::Other)

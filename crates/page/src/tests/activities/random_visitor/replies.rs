@@ -1,6 +1,7 @@
 //! What comes to the page from outside: files, the search's worker and real servers. Each reply waits for a step of its own,
 //! so it can come late, out of order, or never.
 
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::super::tab::Tab;
@@ -9,6 +10,7 @@ use crate::live::settings::ClusterInfo;
 use crate::model::live::{self, LiveReport};
 use crate::model::msg::{Effect, Msg};
 use crate::model::reply::Reply as PageReply;
+use crate::model::reply::Ticket;
 use crate::model::search::worker::{SearchRequest, WorkerReport};
 use crate::raft::Micros;
 use crate::raft::rules::Rule;
@@ -55,7 +57,12 @@ pub enum Reply {
     /// The cases of *Be a server*.
     Cases,
     PickedFile,
+    /// The outcome of *Save as*.
+    SavedFile,
+    Clipboard,
     Search,
+    /// The failure of a search or a connection that another one has replaced.
+    Outdated(Box<Msg>),
     /// The real cluster's whole recording.
     Connection,
     /// The next lines of that recording.
@@ -80,6 +87,9 @@ impl Reply {
             Reply::Lesson(_) => "file of the course",
             Reply::Cases => "cases",
             Reply::PickedFile => "picked file",
+            Reply::SavedFile => "saved file",
+            Reply::Clipboard => "clipboard's answer",
+            Reply::Outdated(_) => "outdated failure",
             Reply::Search => "search's result",
             Reply::Connection => "real servers' recording",
             Reply::News => "real servers' news",
@@ -94,6 +104,10 @@ pub struct Replies {
     pub pending: Vec<Reply>,
     /// The position in [`RECORDINGS`] that the real cluster has reached.
     cluster_age: usize,
+    /// The ticket of the latest request for each kind of reply, by its noun.
+    tickets: BTreeMap<&'static str, Ticket>,
+    /// The id of the place at which the file picker was opened last.
+    pub picked_at: Option<u64>,
 }
 
 impl Replies {
@@ -104,23 +118,36 @@ impl Replies {
         if tab.needs_cases() && !self.pending.contains(&Reply::Cases) {
             self.pending.push(Reply::Cases);
         }
-        for request in std::mem::take(&mut tab.requests) {
+        for (ticket, request) in std::mem::take(&mut tab.requests) {
             match request {
-                Effect::Search(_) => self.replace(&[Reply::Search], Some(Reply::Search)),
-                Effect::EndSearch => self.replace(&[Reply::Search], None),
-                Effect::Connect { .. } => {
-                    self.replace(&[Reply::Connection, Reply::News], Some(Reply::Connection))
+                Effect::Search(_) => self.replace(&[Reply::Search], ticket),
+                Effect::EndSearch => self.pending.retain(|reply| *reply != Reply::Search),
+                Effect::Connect { .. } => self.replace(&[Reply::Connection, Reply::News], ticket),
+                Effect::Import => {
+                    self.pending.retain(|reply| *reply != Reply::PickedFile);
+                    self.picked_at = Some(tab.model.visit.place().0);
+                    self.replace(&[Reply::PickedFile], ticket);
                 }
-                Effect::Import => self.replace(&[Reply::PickedFile], Some(Reply::PickedFile)),
+                Effect::SaveAs => self.pending.push(Reply::SavedFile),
+                Effect::Copy(_) | Effect::CopyAddress { .. } => self.pending.push(Reply::Clipboard),
                 Effect::Order(statement) => self.pending.push(Reply::Answer(statement)),
                 other => panic!("nothing answers {other:?}"),
             }
         }
     }
 
-    fn replace(&mut self, ended: &[Reply], new: Option<Reply>) {
-        self.pending.retain(|reply| !ended.contains(reply));
-        self.pending.extend(new);
+    /// Begins a request that has these replies, in order. An earlier one of its kind can now only report its failure.
+    fn replace(&mut self, replies: &[Reply], ticket: Ticket) {
+        if let Some(position) = self.pending.iter().position(|reply| replies.contains(reply)) {
+            self.pending[position] =
+                Reply::Outdated(Box::new(self.write_failure(self.pending[position].clone())));
+        }
+        self.tickets.extend(replies.iter().map(|reply| (reply.noun(), ticket)));
+        self.pending.push(replies[0].clone());
+    }
+
+    fn find_ticket(&self, reply: &Reply) -> Ticket {
+        self.tickets.get(reply.noun()).copied().unwrap_or(Ticket::Page)
     }
 
     /// Takes the oldest reply with this name; `None` if none is on its way.
@@ -130,53 +157,60 @@ impl Replies {
     }
 
     pub fn deliver(&mut self, tab: &mut Tab, reply: Reply) {
-        match reply {
-            Reply::Lesson(file) => tab.serve(file),
-            Reply::Cases => tab.send(decide::deliver_bank()),
-            Reply::PickedFile => tab.send(read_file(Ok(SCRIPT.into()))),
-            Reply::Search => {
-                for report in REPORTS.iter() {
-                    tab.send(PageReply::Search(Some(report.clone())));
-                }
-            }
-            Reply::Connection => self.stream(tab, LiveReport::Run(RECORDINGS[self.cluster_age].clone())),
+        let ticket = self.find_ticket(&reply);
+        let answers = match reply {
+            Reply::Lesson(file) => return tab.serve(file),
+            Reply::Cases => return tab.send(decide::deliver_bank()),
+            Reply::Outdated(failure) => return tab.send(*failure),
+            Reply::PickedFile => vec![read_file(Ok(SCRIPT.into()))],
+            Reply::SavedFile => vec![PageReply::FileSaved("The file is saved.".into())],
+            Reply::Clipboard => vec![PageReply::Copied(true)],
+            Reply::Search => REPORTS.iter().map(|report| PageReply::Search(Some(report.clone()))).collect(),
+            Reply::Connection => vec![self.stream(LiveReport::Run(RECORDINGS[self.cluster_age].clone()))],
             Reply::News => {
                 // The last line of a recording only says where it ends.
                 let sent = RECORDINGS[self.cluster_age].lines().count() - 1;
                 self.cluster_age += 1;
                 let lines = Vec::from_iter(RECORDINGS[self.cluster_age].lines().skip(sent));
-                self.stream(tab, LiveReport::More(lines.join("\n")));
+                vec![self.stream(LiveReport::More(lines.join("\n")))]
             }
-            Reply::Answer(statement) => tab
-                .send(PageReply::Live(LiveReport::Answered(statement, live::OrderReply::Done("OK".into())))),
+            Reply::Answer(statement) => {
+                vec![PageReply::Live(LiveReport::Answered(statement, live::OrderReply::Done("OK".into())))]
+            }
+        };
+        for answer in answers {
+            tab.send(Msg::Reply(ticket, answer));
         }
     }
 
-    fn stream(&mut self, tab: &mut Tab, msg: LiveReport) {
-        tab.send(PageReply::Live(msg));
+    fn stream(&mut self, report: LiveReport) -> PageReply {
         if self.cluster_age + 1 < RECORDINGS.len() {
             self.pending.push(Reply::News);
         }
+        PageReply::Live(report)
+    }
+
+    /// Returns the message that the request for a reply has failed.
+    pub fn write_failure(&self, reply: Reply) -> Msg {
+        let ticket = self.find_ticket(&reply);
+        let why = String::from("the network is down");
+        let failure = match reply {
+            Reply::Outdated(failure) => return *failure,
+            Reply::Lesson(file) => PageReply::CourseFile { file, text: Err(why) },
+            Reply::Cases => PageReply::Cases(Err(why)),
+            Reply::PickedFile => read_file(Err(why)),
+            Reply::SavedFile => PageReply::FileSaved(why),
+            Reply::Clipboard => PageReply::Copied(false),
+            Reply::Search => PageReply::Search(None),
+            Reply::Connection | Reply::News => PageReply::Live(LiveReport::Disconnected { is_busy: false }),
+            Reply::Answer(statement) => {
+                PageReply::Live(LiveReport::Answered(statement, live::OrderReply::Failed(why)))
+            }
+        };
+        Msg::Reply(ticket, failure)
     }
 }
 
-/// Tells the page that the request for a reply has failed.
-pub fn fail(tab: &mut Tab, reply: Reply) {
-    let why = String::from("the network is down");
-    tab.send(match reply {
-        Reply::Lesson(file) => PageReply::CourseFile { file, text: Err(why) }.into(),
-        Reply::Cases => PageReply::Cases(Err(why)).into(),
-        Reply::PickedFile => read_file(Err(why)),
-        Reply::Search => PageReply::Search(None).into(),
-        Reply::Connection | Reply::News => {
-            PageReply::Live(LiveReport::Disconnected { is_busy: false }).into()
-        }
-        Reply::Answer(statement) => {
-            PageReply::Live(LiveReport::Answered(statement, live::OrderReply::Failed(why))).into()
-        }
-    });
-}
-
-fn read_file(text: Result<String, String>) -> Msg {
-    PageReply::File { name: "lock.raft".into(), text }.into()
+fn read_file(text: Result<String, String>) -> PageReply {
+    PageReply::File { name: "lock.raft".into(), text }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::super::tab::Tab;
 use super::controls::{self, Control};
 use super::observation::Observation;
-use super::replies::{self, Replies, Reply};
+use super::replies::{Replies, Reply};
 use super::step::{Aim, Intent, Step, Verb};
 use crate::model::action::{Action, Command};
 use crate::model::editing::Edit;
@@ -68,6 +68,11 @@ impl Session {
         &self.replies.pending
     }
 
+    /// Returns the id of the place at which the file picker was opened last.
+    pub fn picked_at(&self) -> Option<u64> {
+        self.replies.picked_at
+    }
+
     /// Takes a step, and returns what it was meant to do. Returns `None`, and changes nothing, if the step is impossible now.
     pub fn take(&mut self, Step { verb, text }: &Step) -> Option<Intent> {
         self.tab.model.stopwatch = read_slow_stopwatch;
@@ -106,7 +111,8 @@ impl Session {
                 Aim::Reply.into()
             }
             Verb::Fail => {
-                replies::fail(&mut self.tab, self.replies.take(text)?);
+                let reply = self.replies.take(text)?;
+                self.tab.send(self.replies.write_failure(reply));
                 Aim::FailedReply.into()
             }
             Verb::Browser => {

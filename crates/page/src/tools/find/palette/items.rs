@@ -1,6 +1,5 @@
 //! Builds the palette's items from the table of actions and the current run.
 
-use crate::activities::lesson::sync::refuses_any;
 use crate::base::paper_rules;
 use crate::base::selection::Selection;
 use crate::model::Model;
@@ -18,6 +17,7 @@ use crate::model::time::playback::SPEEDS;
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::run::action_list::{self, ListedAction};
+use crate::run::actions;
 use crate::script::help::TOPICS;
 use crate::script::settings::SETTINGS;
 use crate::script::statements::STATEMENTS;
@@ -60,11 +60,8 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(templates());
     items.extend(help());
     items.extend(glossary::all(model));
-    items.retain(|item| match &item.does {
-        Action::Command(Command::Say(statement)) => !refuses_any(model, std::slice::from_ref(statement)),
-        Action::Command(Command::Remedy(statements)) => !refuses_any(model, statements),
-        _ => true,
-    });
+    let policy = model.policy();
+    items.retain(|item| actions::is_offered(model, &policy, &item.does));
     items
 }
 

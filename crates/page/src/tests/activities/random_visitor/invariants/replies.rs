@@ -11,9 +11,13 @@ fn is_awaited(change: &Change, reply: &Reply) -> bool {
     match reply {
         Reply::Lesson(_) | Reply::Connection => before.activity == Activity::Loading,
         Reply::Search => change.searched_at == Some(before.place),
-        // The file picker is modal, and reading takes only a moment.
-        Reply::PickedFile => true,
-        Reply::Cases | Reply::News | Reply::Answer(_) => false,
+        Reply::PickedFile => change.session_before.picked_at() == Some(before.place.id),
+        Reply::Cases
+        | Reply::SavedFile
+        | Reply::Clipboard
+        | Reply::Outdated(_)
+        | Reply::News
+        | Reply::Answer(_) => false,
     }
 }
 
