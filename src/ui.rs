@@ -13,7 +13,7 @@
 //!
 //! # From a click to the screen
 //!
-//! 1. A component sends a [message](state::msg::Msg).
+//! 1. A component sends a [message](state::model::msg::Msg).
 //! 2. `state/shell/update.rs` calls the message's handler, which changes the model (`state/model.rs`).
 //! 3. A handler can't call the browser. If it needs a browser API, it queues a side effect.
 //! 4. The page draws the model. `browser.rs` then runs the side effects, and sends each result as another message.

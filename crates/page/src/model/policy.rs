@@ -171,6 +171,10 @@ impl Policy {
 
     /// Checks a statement against the locks alone, which is all that applies in a comparison.
     pub(crate) fn check_statement_locks(&self, statement: &Statement) -> Result<(), Refusal> {
+        // Finding the lock prints the statement, which a first visit has no code for.
+        if self.locks.is_empty() {
+            return Ok(());
+        }
         self.locks.lock_forbidding(statement).map_or(Ok(()), |lock| Err(Refusal::Lock(lock)))
     }
 
