@@ -221,7 +221,7 @@ fn healing_without_a_cut_keeps_the_future() {
     let (mut model, _) = with_a_leader();
     let latest = model.run.latest;
     update(&mut model, SeekAction::Start);
-    update(&mut model, Command::Do(UserAction::Heal));
+    update(&mut model, Command::Shortcut(UserAction::Heal));
     assert_eq!(
         (model.run.latest, model.run.caption.told.text.as_str()),
         (latest, "Refused: No link is cut.")
@@ -298,9 +298,9 @@ fn seeks_to_just_before_a_violation() {
 fn invalid_setting_is_reported_in_the_caption() {
     let (mut model, _) = with_a_leader();
     update(&mut model, ToolAction::OpenSection(Section::AllSettings));
-    update(&mut model, Command::Try("set loss=20%".into()));
+    update(&mut model, Command::Scripted("set loss=20%".into()));
     assert!(!model.run.caption.told.text.starts_with("Refused"), "{:?}", model.run.caption.told);
-    update(&mut model, Command::Try("set loss=much".into()));
+    update(&mut model, Command::Scripted("set loss=much".into()));
     assert!(model.run.caption.told.text.starts_with("Refused: loss takes"), "{:?}", model.run.caption.told);
     assert_eq!(model.run.frame.cluster.settings.link.loss.0, 200_000);
 }
@@ -308,17 +308,17 @@ fn invalid_setting_is_reported_in_the_caption() {
 #[test]
 fn click_echoes_its_statement() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     assert!(model.run.frame.cluster.machines[&leader].host.is_none());
     assert_eq!(console_lines(&model), [format!("kill {leader}")]);
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
 fn a_refused_statement_says_why_and_changes_nothing() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Say(Statement::Start(leader)));
+    update(&mut model, Command::Pressed(Statement::Start(leader)));
     assert_eq!(console_lines(&model).len(), 2);
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
 }
@@ -326,7 +326,7 @@ fn a_refused_statement_says_why_and_changes_nothing() {
 #[test]
 fn crash_without_a_selection_asks_for_one() {
     let mut model = new_model();
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     assert_eq!(console_lines(&model), ["Select a server first: press it, or its number."]);
 }
 
@@ -337,7 +337,7 @@ fn the_cut_shortcut_cycles_through_a_links_directions() {
     let Some(Selection::Link(ends)) = model.run.selection else { panic!("no link is selected") };
     assert_eq!(ends.from, leader.into());
     for _ in 0..4 {
-        update(&mut model, Command::Do(UserAction::CutOrCopy));
+        update(&mut model, Command::Shortcut(UserAction::CutOrCopy));
     }
     let (a, b) = (ends.from, ends.to);
     let each = ["cut A -> B", "cut B -> A", "heal A -> B", "heal B -> A"];
@@ -359,7 +359,7 @@ fn selecting_a_message_pauses() {
     assert!(!model.run.playback.playing);
     let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
     for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
-        update(&mut model, Command::Do(action));
+        update(&mut model, Command::Shortcut(action));
     }
     assert_eq!(
         console_lines(&model),
@@ -376,9 +376,9 @@ fn a_message_can_be_delayed_and_delivered_by_key() {
     let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
     let arrives = |model: &Model| model.run.frame.cluster.network.in_flight[&id].packet.arrives_at;
     let before = arrives(&model);
-    update(&mut model, Command::Do(UserAction::Delay));
+    update(&mut model, Command::Shortcut(UserAction::Delay));
     assert!(arrives(&model) > before);
-    update(&mut model, Command::Do(UserAction::Deliver));
+    update(&mut model, Command::Shortcut(UserAction::Deliver));
     let output = console_lines(&model);
     assert!(
         output[0].starts_with(&format!("delay {id} ")) && output[1] == format!("deliver {id}"),
@@ -399,7 +399,7 @@ fn selection_is_kept_if_no_message_is_in_flight() {
 #[test]
 fn crashing_the_leader_shows_the_consequence() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     let shown = model.run.caption.told.text.clone();
     assert!(shown.contains(&leader.to_string()) && shown.contains("No leader: "), "{shown}");
 }
@@ -420,14 +420,14 @@ fn time_waits_while_a_message_is_dragged() {
 #[test]
 fn refusal_is_shown_in_the_caption() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Say(Statement::Start(leader)));
+    update(&mut model, Command::Pressed(Statement::Start(leader)));
     assert!(model.run.caption.told.text.starts_with("Refused: "), "{:?}", model.run.caption.told);
 }
 
 #[test]
 fn set_button_is_answered_and_increments_its_value() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Command::Do(UserAction::SetX));
+    update(&mut model, Command::Shortcut(UserAction::SetX));
     assert_eq!(stage::replies(&model), ["SET x 1 → No answer yet."]);
     update(&mut model, TimeAction::PlayOrPause);
     update(&mut model, TimeAction::Speed(playback::SPEEDS.len() - 1));
@@ -435,7 +435,7 @@ fn set_button_is_answered_and_increments_its_value() {
     assert_eq!(stage::replies(&model), ["SET x 1 → OK. Saved. [GET x]"]);
     let next = |model: &Model| NextSetCommand::of(model).statement().to_string();
     assert_eq!(next(&model), "SET x 2");
-    update(&mut model, Command::Try("c2: SET x 40".into()));
+    update(&mut model, Command::Scripted("c2: SET x 40".into()));
     assert_eq!(next(&model), "SET x 41");
     update(&mut model, Action::Select(Some(Selection::Client(ClientId(2)))));
     assert_eq!(next(&model), "c2: SET x 41");
@@ -469,14 +469,14 @@ fn slow_steady_playback_uses_browser_animations() {
 #[test]
 fn the_past_can_be_changed_and_what_came_later_is_undone() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     let crashed_at = model.run.now;
     for _ in 0..3 {
         update(&mut model, SeekAction::Step(Direction::Onward));
     }
     update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());
-    update(&mut model, Command::Do(UserAction::Isolate));
+    update(&mut model, Command::Shortcut(UserAction::Isolate));
     assert_eq!(list_undone(&model), [true, false, false]);
     update(&mut model, SeekAction::Latest);
     assert!(model.run.frame.cluster.machines[&leader].host.is_some());

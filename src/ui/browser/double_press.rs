@@ -48,7 +48,7 @@ fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
         if is_in(first, ".comparison .hit[data-server]") {
             send.emit(WhatIfAction::CrashOrStart.into());
         } else if is_in(first, ".hit[data-server]") {
-            send.emit(Command::Do(UserAction::CrashOrStart).into());
+            send.emit(Command::Shortcut(UserAction::CrashOrStart).into());
         }
     }
 }

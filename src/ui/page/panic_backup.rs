@@ -133,16 +133,16 @@ mod tests {
         };
         kept(&model);
         for msg in [
-            Command::Do(UserAction::SetX).into(),
+            Command::Shortcut(UserAction::SetX).into(),
             Msg::Frame(40_000.0),
             RingAction::SelectNth(1).into(),
-            Command::Do(UserAction::CrashOrStart).into(),
+            Command::Shortcut(UserAction::CrashOrStart).into(),
         ] {
             update(&mut model, msg);
             kept(&model);
         }
         update(&mut model, SeekAction::Start);
-        update(&mut model, Command::Do(UserAction::AddServer));
+        update(&mut model, Command::Shortcut(UserAction::AddServer));
         kept(&model);
         let (_, text) = last_run();
         assert_eq!(

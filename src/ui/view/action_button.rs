@@ -86,7 +86,7 @@ pub(crate) fn StatementList(ListProps { options: all, value, send, id }: &ListPr
     let send = send.clone();
     let on_choose = Callback::from(move |value: String| {
         if let Some(chosen) = all.iter().find(|option| option.value == value) {
-            send.emit(Command::Say(chosen.statement.clone()).into());
+            send.emit(Command::Pressed(chosen.statement.clone()).into());
         }
     });
     html! { <DropDown class="btn" id={id.clone()} {options} value={value.clone()} {disabled} {on_choose} /> }

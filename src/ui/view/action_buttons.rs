@@ -81,7 +81,7 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
         let idle = offer.statements.is_empty().then_some("true");
         let side = props.side.clone().filter(|_| offer.action == Button::Write);
         html! {
-            <button {class} aria-disabled={idle} onclick={send_on_click(Action::Command(Command::Act(offer.action)), &props.send)}>
+            <button {class} aria-disabled={idle} onclick={send_on_click(Action::Command(Command::Button(offer.action)), &props.send)}>
                 { icon(offer.action).view() }
                 <b>{ &offer.title } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
                 <small>{ &offer.hint }</small>
@@ -141,7 +141,7 @@ pub(crate) fn suggestion(leader: ServerId, send: &Callback<Msg>) -> Html {
     let try_it = button(
         "",
         &phrase!("story.crash.try").to_string(),
-        Action::Command(Command::Act(Button::Crash)),
+        Action::Command(Command::Button(Button::Crash)),
         send,
     );
     html! { <>{ with_gap(&phrase!("story.crash.invitation", s = leader).to_string()) }{ try_it }</> }

@@ -50,7 +50,7 @@ fn ListedButtons(ListedProps { actions, run }: &ListedProps) -> Html {
     let button = |ListedAction { label, hint, statements, key, is_enabled, .. }| {
         let is_enabled = is_enabled && policy.allows_all(&statements);
         let title = match key.filter(|_| hint.is_empty()) {
-            Some(key) => tooltip(&label, &Action::Command(Command::Do(key))),
+            Some(key) => tooltip(&label, &Action::Command(Command::Shortcut(key))),
             None => hint.into(),
         };
         let run = run.clone();

@@ -43,7 +43,7 @@ pub struct Props {
 pub fn Clients(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
     let another = cluster.clients.keys().last().map_or(1, |id| id.0 + 1);
-    let ask = Action::Command(Command::Try(format!("c{another}: SET x {another}")));
+    let ask = Action::Command(Command::Scripted(format!("c{another}: SET x {another}")));
     let export = props.send.reform(|_: MouseEvent| RunsAction::ExportHistory.into());
     let client = |client: &Client| {
         let select = Selection::Client(client.id);
@@ -158,7 +158,7 @@ pub fn inspector_view(
     let field =
         |(name, value): (&'static str, String)| html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> };
     let button = |label: &'static str, line: String| {
-        html! { <ActionButton class="btn" msg={Action::Command(Command::Try(line))} send={send.clone()}>{ label }</ActionButton> }
+        html! { <ActionButton class="btn" msg={Action::Command(Command::Scripted(line))} send={send.clone()}>{ label }</ActionButton> }
     };
     let id = client.id;
     let steps = client.latest().map_or(&[][..], |call| trails.of((id, call.sequence)));

@@ -138,7 +138,7 @@ fn toolbar(model: &Model, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="tools" role="group" aria-label={phrase!("rail.commands").text()}>
-            { tool(phrase!("help.title").text(), phrase!("console.help").text(), Command::Hear("help".into()).into(), false) }
+            { tool(phrase!("help.title").text(), phrase!("console.help").text(), Command::InConsole("help".into()).into(), false) }
             { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search.into(), model.input_history.lines.is_empty()) }
             { tool(if model.run.transcript.is_copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), model.run.transcript.items.is_empty()) }
             { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), model.run.transcript.items.is_empty()) }

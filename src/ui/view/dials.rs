@@ -53,7 +53,7 @@ fn preset_button(settings: &[Setting], preset: &'static presets::Preset, send: &
     let chosen = set.iter().all(|setting| settings.contains(setting));
     html! {
         <ActionButton key={preset.set} class={classes!("btn", chosen.then_some("primary"))} is_pressed={chosen} title={preset.describe()}
-            msg={Action::Command(Command::Say(Statement::Set(set)))} send={send.clone()}>
+            msg={Action::Command(Command::Pressed(Statement::Set(set)))} send={send.clone()}>
             { preset.name() }
         </ActionButton>
     }

@@ -51,7 +51,7 @@ pub fn Faults(props: &Props) -> Html {
                 <tbody>{ for ids.iter().map(|from| matrix_row(props, cluster, *from, &ids)) }</tbody>
             </table>
             <p class="row">
-                <ActionButton class="btn" msg={Action::Command(Command::Say(Statement::Heal(None)))} send={props.send.clone()}>{ phrase!("message.heal_everything").text() }</ActionButton>
+                <ActionButton class="btn" msg={Action::Command(Command::Pressed(Statement::Heal(None)))} send={props.send.clone()}>{ phrase!("message.heal_everything").text() }</ActionButton>
                 <button class="btn" disabled={!may_split} onclick={props.send.reform(|_| RingAction::StartGrouping.into())}>{ phrase!("links.split").text() }</button>
             </p>
             <h3>{ phrase!("links.one").text() }</h3>
@@ -96,7 +96,7 @@ fn matrix_cell(props: &Props, cluster: &Cluster, from: ServerId, to: ServerId) -
     html! {
         <td {key}>
             <ActionButton class={classes!(own.then_some("own"))} is_pressed={cut} label={phrase!("links.cell", from = from, to = to, word = &word).to_string()}
-                title={format!("{from} → {to}, {word}")} msg={Action::Command(Command::Say(statement))} send={props.send.clone()}>
+                title={format!("{from} → {to}, {word}")} msg={Action::Command(Command::Pressed(statement))} send={props.send.clone()}>
                 { mark }
             </ActionButton>
         </td>

@@ -272,7 +272,7 @@ fn button(
 /// Runs a statement on the learner's behalf.
 fn run_line(send: &Callback<Msg>, line: &str) {
     if let Ok(Some(Line::Act(statement))) = parse_line(line) {
-        send.emit(Command::Say(statement).into());
+        send.emit(Command::Pressed(statement).into());
     }
 }
 

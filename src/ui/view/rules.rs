@@ -114,7 +114,7 @@ fn summary(props: &Props, policy: &Policy) -> Html {
     html! {
         <p class="off modified">
             { phrase!("rules.off", names = names).to_string() }{ " " }
-            <ActionButton class="try" msg={Action::Command(Command::Say(Statement::Mend(broken)))} send={props.send.clone()}>{ phrase!("rules.mend").text() }</ActionButton>
+            <ActionButton class="try" msg={Action::Command(Command::Pressed(Statement::Mend(broken)))} send={props.send.clone()}>{ phrase!("rules.mend").text() }</ActionButton>
         </p>
     }
 }
@@ -162,7 +162,7 @@ fn switch(props: &Props, policy: &Policy, info: &RuleInfo, id: String) -> Html {
     let toggle = props.send.reform(move |event: Event| {
         // The change may be refused, and nothing is drawn again then.
         event.target_unchecked_into::<HtmlInputElement>().set_checked(on);
-        Command::Say(statement.clone()).into()
+        Command::Pressed(statement.clone()).into()
     });
     html! { <input type="checkbox" role="switch" {id} checked={on} {disabled} onchange={toggle} /> }
 }

@@ -30,7 +30,7 @@ pub(super) fn count_fitting(whole: f64, part: f64, otherwise: usize) -> usize {
 
 /// Draws a button that runs a command.
 fn command_button(command: &str, send: &Callback<Msg>) -> Html {
-    button("offer", &shown::line(command), Action::Command(Command::Run(command.into())), send)
+    button("offer", &shown::line(command), Action::Command(Command::Offered(command.into())), send)
 }
 
 /// Returns the elements of the page that match a selector.

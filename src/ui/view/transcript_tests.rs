@@ -71,9 +71,9 @@ fn play(model: &mut Model, span: Micros) {
 
 fn press(model: &mut Model, button: &str) {
     let msg = match button {
-        "Write" => Action::Command(Command::Act(Button::Write)),
-        "Split" => Action::Command(Command::Act(Button::Split)),
-        "Heal" => Action::Command(Command::Act(Button::Heal)),
+        "Write" => Action::Command(Command::Button(Button::Write)),
+        "Split" => Action::Command(Command::Button(Button::Split)),
+        "Heal" => Action::Command(Command::Button(Button::Heal)),
         "Do it" => Action::Command(Command::Remedy(
             story::reason(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events())
                 .remedy,
@@ -98,8 +98,8 @@ fn use_menu(model: &mut Model, words: &str) -> Option<String> {
 /// Carries out a step, and returns the view that it adds, if any.
 fn run_step(model: &mut Model, step: &str) -> Option<String> {
     match step.split_once(' ').unwrap_or((step, "")) {
-        (">", line) => _ = update(model, Command::Run(line.into())),
-        ("paste", text) => _ = update(model, Command::Paste(text.replace(" ⏎ ", "\n"))),
+        (">", line) => _ = update(model, Command::Offered(line.into())),
+        ("paste", text) => _ = update(model, Command::Typed(text.replace(" ⏎ ", "\n"))),
         ("press", button) => press(model, button),
         ("play", span) => play(model, parse_span(span)),
         ("back", span) => _ = update(model, SeekAction::ToTime(Time(model.run.now.0 - parse_span(span).0))),

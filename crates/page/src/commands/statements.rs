@@ -3,10 +3,10 @@
 
 use crate::activities::lesson;
 use crate::activities::live::orders;
+use crate::commands::Outcome;
 use crate::commands::queue;
-use crate::commands::{self, Outcome};
 use crate::model::Model;
-use crate::model::action::{Action, Command, UserAction};
+use crate::model::action::{Action, Command};
 use crate::model::activity::{Activity, Move, Story};
 use crate::model::branches::BranchAction;
 use crate::model::console::line::LineContent;
@@ -14,30 +14,17 @@ use crate::model::layout::Tool;
 use crate::model::notice::Notice;
 use crate::model::policy::{Delivery, Refusal};
 use crate::model::run::Run;
-use crate::model::screen::Dialog;
 use crate::model::screen::Screen;
 use crate::model::segment::SegmentKind;
 use crate::recording::{Author, CommandLine};
 use crate::run::apply::{self, Fork, RunChange, refuse};
 use crate::run::autosave;
+use crate::run::branches;
 use crate::run::demo;
-use crate::run::{actions, branches};
 use crate::sim::statement::{Party, Statement};
 use crate::time::inside;
 use crate::time::notes;
 use crate::words::language::{name_rule, phrase};
-
-/// Applies the statements that a button or shortcut stands for, or says why there are none.
-pub fn perform(model: &mut Model, action: UserAction) {
-    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
-    match actions::statements(model, action) {
-        Ok(statements) => commands::press(model, statements),
-        Err(why) => {
-            model.run.print(LineContent::Remark(why.into()));
-            model.run.caption.refuse(model.run.now, why);
-        }
-    }
-}
 
 /// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.
 pub(super) fn apply(model: &mut Model, statement: Statement, line: CommandLine) -> Result<Outcome, String> {

@@ -107,33 +107,34 @@ convert_groups! {
     Page(PageAction),
 }
 
-/// A way to run statements or lines.
+/// What the visitor asks the cluster to do.
+///
+/// All of them end in `commands::execute`, so a statement runs alike however it was entered. The variants differ only in
+/// where their statements come from, and in what the screen does afterwards.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// Runs a statement from a button or gesture.
-    Say(Statement),
-    /// Applies an action to the selection or the cluster.
-    Do(UserAction),
-    /// Runs a suggested line as if it had been typed.
-    Try(String),
-    /// One of the three buttons under the ring was pressed.
-    Act(story::Action),
-    /// Runs the statements that fix a problem, and resumes playback.
+    /// The statement of a button or a gesture. The screen and the playback stay as they are.
+    Pressed(Statement),
+    /// Like `Pressed`, for the statements that an action means for the selection.
+    Shortcut(UserAction),
+    /// The statements that fix a problem. *Why?* closes, and the run plays on.
     Remedy(Vec<Statement>),
-    /// Runs a line and opens the console to show the result.
-    Hear(String),
-    /// Runs the input exactly as it is written, or accepts the selected suggestion.
-    Enter,
-    /// Runs several lines in order.
-    Paste(String),
-    /// Runs the line in the field.
-    Submit,
-    /// Runs the commands of a button, one on each line.
-    Run(String),
-    /// Adds the next server.
+    /// One of the three buttons under the ring. The run plays on.
+    Button(story::Action),
+    /// The ring's empty seat. The run plays on.
     AddServer,
-    /// Runs the lines that are offered in place of a refused paste.
+    /// The lines of a menu's item or of an answer's button. The menu closes, and the run plays on.
+    Offered(String),
+    /// Lines that take the place of the field's text, as pasted ones do. Wrong lines stay in the field.
+    Typed(String),
+    /// Like `Typed`, for the text that is in the field.
+    Submit,
+    /// Like `Typed`, for the lines that are offered in place of a refused paste.
     RunRest,
+    /// A line that a tool has written. A mistake in it is printed in the transcript.
+    Scripted(String),
+    /// Like `Scripted`, and opens *Commands* to show the answer.
+    InConsole(String),
 }
 
 /// The kinds of items that a shortcut can cycle through.

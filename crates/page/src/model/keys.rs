@@ -140,45 +140,70 @@ pub const ACTIONS: &[NamedAction] = &[
         Servers,
         phrase!("message.crash_start"),
         &["x"],
-        Action::Command(Command::Do(UserAction::CrashOrStart)),
+        Action::Command(Command::Shortcut(UserAction::CrashOrStart)),
     ),
-    action(Servers, phrase!("message.time_out"), &["t"], Action::Command(Command::Do(UserAction::TimeOut))),
-    action(Servers, phrase!("message.isolate"), &["i"], Action::Command(Command::Do(UserAction::Isolate))),
+    action(
+        Servers,
+        phrase!("message.time_out"),
+        &["t"],
+        Action::Command(Command::Shortcut(UserAction::TimeOut)),
+    ),
+    action(
+        Servers,
+        phrase!("message.isolate"),
+        &["i"],
+        Action::Command(Command::Shortcut(UserAction::Isolate)),
+    ),
     action(
         Servers,
         phrase!("message.pause_it"),
         &[],
-        Action::Command(Command::Do(UserAction::PauseOrResume)),
+        Action::Command(Command::Shortcut(UserAction::PauseOrResume)),
     ),
     action(
         Servers,
         phrase!("message.slow_its_clock"),
         &[],
-        Action::Command(Command::Do(UserAction::SlowClock)),
+        Action::Command(Command::Shortcut(UserAction::SlowClock)),
     ),
     action(
         Servers,
         phrase!("message.take_snapshot"),
         &[],
-        Action::Command(Command::Do(UserAction::Snapshot)),
+        Action::Command(Command::Shortcut(UserAction::Snapshot)),
     ),
     action(
         Servers,
         phrase!("message.make_leader"),
         &[],
-        Action::Command(Command::Do(UserAction::MakeLeader)),
+        Action::Command(Command::Shortcut(UserAction::MakeLeader)),
     ),
-    action(Servers, phrase!("message.make_voter"), &[], Action::Command(Command::Do(UserAction::Promote))),
-    action(Servers, phrase!("message.remove_it"), &[], Action::Command(Command::Do(UserAction::Remove))),
+    action(
+        Servers,
+        phrase!("message.make_voter"),
+        &[],
+        Action::Command(Command::Shortcut(UserAction::Promote)),
+    ),
+    action(
+        Servers,
+        phrase!("message.remove_it"),
+        &[],
+        Action::Command(Command::Shortcut(UserAction::Remove)),
+    ),
     action(
         Clusters,
         phrase!("message.heal_everything"),
         &["h"],
-        Action::Command(Command::Do(UserAction::Heal)),
+        Action::Command(Command::Shortcut(UserAction::Heal)),
     ),
     action(Clusters, phrase!("message.partition_group"), &["g"], Action::Ring(RingAction::StartGrouping)),
-    action(Clusters, phrase!("message.add_server"), &[], Action::Command(Command::Do(UserAction::AddServer))),
-    action(Clusters, phrase!("message.set_x"), &[], Action::Command(Command::Do(UserAction::SetX))),
+    action(
+        Clusters,
+        phrase!("message.add_server"),
+        &[],
+        Action::Command(Command::Shortcut(UserAction::AddServer)),
+    ),
+    action(Clusters, phrase!("message.set_x"), &[], Action::Command(Command::Shortcut(UserAction::SetX))),
     action(
         Between,
         phrase!("message.select_next"),
@@ -191,25 +216,35 @@ pub const ACTIONS: &[NamedAction] = &[
         &["m"],
         Action::Ring(RingAction::SelectNext(SelectableKind::Message)),
     ),
-    action(Between, phrase!("message.cut_link"), &["c"], Action::Command(Command::Do(UserAction::CutOrCopy))),
-    action(Between, phrase!("message.hold_release"), &["k"], Action::Command(Command::Do(UserAction::Hold))),
+    action(
+        Between,
+        phrase!("message.cut_link"),
+        &["c"],
+        Action::Command(Command::Shortcut(UserAction::CutOrCopy)),
+    ),
+    action(
+        Between,
+        phrase!("message.hold_release"),
+        &["k"],
+        Action::Command(Command::Shortcut(UserAction::Hold)),
+    ),
     action(
         Between,
         phrase!("message.delay_message"),
         &["e"],
-        Action::Command(Command::Do(UserAction::Delay)),
+        Action::Command(Command::Shortcut(UserAction::Delay)),
     ),
     action(
         Between,
         phrase!("message.deliver_message"),
         &["r"],
-        Action::Command(Command::Do(UserAction::Deliver)),
+        Action::Command(Command::Shortcut(UserAction::Deliver)),
     ),
     action(
         Between,
         phrase!("message.drop_message"),
         &["Delete"],
-        Action::Command(Command::Do(UserAction::Drop)),
+        Action::Command(Command::Shortcut(UserAction::Drop)),
     ),
     action(Between, phrase!("message.why_explain"), &["w"], Action::Explain(ExplainAction::Selected)),
     action(Console, phrase!("message.type_command"), &["/"], Action::Field(FieldAction::Focus)),
@@ -493,8 +528,8 @@ mod tests {
 
     #[test]
     fn letters_are_shortcuts_except_in_text_fields() {
-        check("x", Focus::Page, Some(Action::Command(Command::Do(UserAction::CrashOrStart))));
-        check("X", Focus::Button, Some(Action::Command(Command::Do(UserAction::CrashOrStart))));
+        check("x", Focus::Page, Some(Action::Command(Command::Shortcut(UserAction::CrashOrStart))));
+        check("X", Focus::Button, Some(Action::Command(Command::Shortcut(UserAction::CrashOrStart))));
         check("x", Focus::Text, None);
         check("3", Focus::Page, Some(Action::Ring(RingAction::SelectNth(2))));
         check("0", Focus::Page, Some(Action::History(HistoryAction::Whole)));
@@ -558,12 +593,15 @@ mod tests {
 
     #[test]
     fn a_tooltip_names_the_key() {
-        assert_eq!(tooltip("Heal", &Action::Command(Command::Do(UserAction::Heal))), "Heal (H)");
+        assert_eq!(tooltip("Heal", &Action::Command(Command::Shortcut(UserAction::Heal))), "Heal (H)");
         assert_eq!(
             tooltip("Next event", &Action::Seek(SeekAction::Step(Direction::Onward))),
             "Next event (→)"
         );
-        assert_eq!(tooltip("Add server", &Action::Command(Command::Do(UserAction::AddServer))), "Add server");
+        assert_eq!(
+            tooltip("Add server", &Action::Command(Command::Shortcut(UserAction::AddServer))),
+            "Add server"
+        );
         assert_eq!(label("Mod+k"), "Ctrl/⌘ K");
         assert_eq!(label("+"), "+");
         assert_eq!(label("Shift+ArrowLeft"), "Shift ←");

@@ -255,15 +255,17 @@ impl Policy {
 
     fn resolve_command(&self, command: &Command) -> Result<Delivery, Refusal> {
         match command {
-            Command::Say(statement) => return self.resolve_statement(statement),
+            Command::Pressed(statement) => return self.resolve_statement(statement),
             Command::Remedy(statements) => {
                 statements.iter().try_for_each(|statement| self.resolve_statement(statement).map(drop))?
             }
-            Command::Try(text) | Command::Hear(text) | Command::Run(text) => self.resolve_script(text)?,
-            Command::Do(UserAction::SetX) => {}
-            Command::Do(_) | Command::AddServer => self.check_locks(&[Lock::Faults])?,
+            Command::Scripted(text) | Command::InConsole(text) | Command::Offered(text) => {
+                self.resolve_script(text)?
+            }
+            Command::Shortcut(UserAction::SetX) => {}
+            Command::Shortcut(_) | Command::AddServer => self.check_locks(&[Lock::Faults])?,
             // Their statements are known only when they run, and are resolved then.
-            Command::Act(_) | Command::Enter | Command::Paste(_) | Command::Submit | Command::RunRest => {}
+            Command::Button(_) | Command::Typed(_) | Command::Submit | Command::RunRest => {}
         }
         self.deliver_command()
     }

@@ -39,7 +39,7 @@ pub fn statements(model: &Model, action: UserAction) -> Result<Vec<Statement>, &
 
 /// Returns the action of *Add a server*.
 pub fn add_server(model: &Model) -> Action {
-    Command::Say(add_next_server(model)).into()
+    Command::Pressed(add_next_server(model)).into()
 }
 
 fn add_next_server(model: &Model) -> Statement {
@@ -50,7 +50,7 @@ fn add_next_server(model: &Model) -> Statement {
 /// Returns whether an action is allowed, also if it stands for statements that only the cluster and the selection reveal.
 pub fn is_offered(model: &Model, policy: &Policy, action: &Action) -> bool {
     let implied = match action {
-        Action::Command(Command::Do(action)) => statements(model, *action).unwrap_or_default(),
+        Action::Command(Command::Shortcut(action)) => statements(model, *action).unwrap_or_default(),
         _ => Vec::new(),
     };
     policy.allows(action) && policy.allows_all(&implied)

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
-use crate::first_screen::stage;
+use crate::first_screen::stage::controls;
 use crate::model::Model;
 use crate::model::action::{Action, HistoryAction, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Move;
@@ -147,5 +147,5 @@ fn prepare(model: &mut Model, action: &Action, time_use: TimeUse) {
         model.screen.open.set(Pane::History, true);
         history::sync(model, None);
     }
-    stage::before_action(&mut model.run.stage, action);
+    controls::before_action(&mut model.run.stage, action);
 }

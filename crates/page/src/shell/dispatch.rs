@@ -40,7 +40,7 @@ use crate::{commands, figures};
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn dispatch(model: &mut Model, action: Action) {
     match action {
-        Action::Command(command) => stage::run_command(model, command),
+        Action::Command(command) => stage::controls::run_command(model, command),
         Action::Queue(action) => update_queue(model, action),
         Action::Seek(action) => seek(model, action),
         Action::Time(action) => update_time(model, action),
@@ -165,7 +165,7 @@ fn update_field(model: &mut Model, action: FieldAction) {
     match action {
         FieldAction::Focus => screen::go_to_command(&mut model.effects, &model.screen, &model.lesson),
         FieldAction::AskName => {
-            editing::edit(model, Edit::Draft(stage::NAME_COMMAND.into()));
+            editing::edit(model, Edit::Draft(stage::controls::NAME_COMMAND.into()));
             model.run.stage.asks_name = true;
         }
         FieldAction::SwitchExactness => model.screen.runs_lines_exactly ^= true,

@@ -143,8 +143,8 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
             2 => Action::Tool(ToolAction::Open(Tool::Events)),
             3 => Action::Tool(ToolAction::Open(Tool::Inside)),
             4 => Action::Time(TimeAction::PlayOrPause),
-            5 => Action::Command(Command::Run("kill S1".into())),
-            6 => Action::Command(Command::Act(Button::Write)),
+            5 => Action::Command(Command::Offered("kill S1".into())),
+            6 => Action::Command(Command::Button(Button::Write)),
             7 => Action::Lesson(LessonAction::Answer(Some(0))),
             8 => {
                 tab.send(Msg::Frame(90_000.0));
@@ -155,7 +155,7 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
         // A comparison hides the run's buttons and its command field. A puzzle also hides the controls of time.
         let is_puzzle = tab.model.shows_puzzles();
         let is_hidden = match msg {
-            Action::Command(Command::Act(_)) | Action::Command(Command::Run(_)) => {
+            Action::Command(Command::Button(_)) | Action::Command(Command::Offered(_)) => {
                 is_puzzle || tab.model.comparison_shown().is_some()
             }
             Action::Time(TimeAction::Speed(_)) | Action::Time(TimeAction::PlayOrPause) => is_puzzle,
@@ -210,7 +210,7 @@ fn describe_fully(tab: &Tab) -> String {
     for msg in [
         PageAction::Dismiss.into(),
         Msg::Frame(90_000.0),
-        Command::Act(Button::Write).into(),
+        Command::Button(Button::Write).into(),
         Msg::Frame(90_000.0),
     ] {
         // A command would leave a puzzle for the visitor's own run.

@@ -197,7 +197,10 @@ fn a_challenge_waits_while_its_settings_are_chosen() {
     watch(&mut model, 30);
     let start = model.run.now;
     update(&mut model, ToolAction::OpenSection(Section::AllSettings));
-    update(&mut model, Command::Say(Statement::Set(vec![crate::sim::settings::Setting::Checkquorum(true)])));
+    update(
+        &mut model,
+        Command::Pressed(Statement::Set(vec![crate::sim::settings::Setting::Checkquorum(true)])),
+    );
     watch(&mut model, 2);
     assert!(model.run.frame.cluster.settings.server.checkquorum);
     assert_eq!(model.run.now, start);

@@ -48,10 +48,10 @@ fn locked_actions_are_announced_and_refused() {
 fn locked_console_ignores_input_but_buttons_work() {
     let mut model = model_with_locks("console");
     update(&mut model, Edit::Type("kill S1".into()));
-    update(&mut model, Command::Enter);
+    update(&mut model, Command::Submit);
     assert!(model.run.player.recording().acts.is_empty());
     update(&mut model, RingAction::SelectNth(0));
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     assert_eq!(model.run.player.recording().acts.len(), 1);
 }
 

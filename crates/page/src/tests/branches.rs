@@ -24,11 +24,11 @@ pub(super) fn model_with_two_branches() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
     let before = model.run.now;
     run_command_line(&mut model, "run 100ms");
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     run_command_line(&mut model, "run 900ms");
     update(&mut model, SeekAction::ToTime(Time(before.0 + 50_000)));
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
-    update(&mut model, Command::Do(UserAction::Isolate));
+    update(&mut model, Command::Shortcut(UserAction::Isolate));
     run_command_line(&mut model, "run 300ms");
     (model, leader)
 }
@@ -68,10 +68,10 @@ fn the_old_future_stays_and_can_be_opened() {
 #[test]
 fn changing_the_past_shows_a_notice_and_can_be_undone() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     let crashed_at = model.run.now;
     update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
-    update(&mut model, Command::Do(UserAction::Isolate));
+    update(&mut model, Command::Shortcut(UserAction::Isolate));
     let notice = model.notice.clone().unwrap();
     assert!(
         notice.text.starts_with("You changed the past at ")
@@ -149,8 +149,8 @@ fn redo_returns_to_the_time_of_the_action() {
 /// Creates a branch by seeking to `at` and pausing a server.
 fn pause_at(model: &mut Model, at: Time, server: u16) {
     update(model, SeekAction::ToTime(at));
-    update(model, Command::Try(format!("pause S{server}")));
-    update(model, Command::Try("run 500ms".into()));
+    update(model, Command::Scripted(format!("pause S{server}")));
+    update(model, Command::Scripted("run 500ms".into()));
 }
 
 fn tree(model: &Model) -> Vec<(usize, &str)> {
@@ -188,7 +188,7 @@ fn branch_attaches_to_the_right_parent_and_survives_its_deletion() {
 #[test]
 fn replacing_the_run_can_be_undone() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Do(UserAction::CrashOrStart));
+    update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
     let (name, now) = (model.runs.name.clone(), model.run.now);
     update(&mut model, OpenAction::New);
     let other = model.runs.name.clone();

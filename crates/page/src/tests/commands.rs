@@ -58,7 +58,7 @@ pub(super) fn copy(model: &Model) -> Model {
 }
 
 pub(super) fn paste(model: &mut Model, lines: &[&str]) {
-    update(model, Command::Paste(lines.join("\n")));
+    update(model, Command::Typed(lines.join("\n")));
 }
 
 /// Types a line, and returns whether it was accepted.
@@ -122,10 +122,10 @@ fn write_next(model: &mut Model, way: usize, number: usize) -> Vec<String> {
     match way {
         0 => lines.iter().for_each(|line| enter(model, line)),
         1 => paste(model, &[&lines[0], &lines[1]]),
-        2 => _ = update(model, Command::Run(lines.join("\n"))),
+        2 => _ = update(model, Command::Offered(lines.join("\n"))),
         _ => {
             let offer = guide::adapt_offer(model, story::offer(&model.run.frame.cluster, Button::Write));
-            update(model, Command::Act(Button::Write));
+            update(model, Command::Button(Button::Write));
             return vec![offer.title.replace("Write x =", "SET x")];
         }
     }
@@ -139,7 +139,7 @@ proptest! {
         has_leader: bool,
         moves in moves(
             &[REQUESTS, REQUESTS, CHANGES, FAULTS, WAITS, PAGE_COMMANDS],
-            &[Command::Act(Button::Write).into(), Command::Act(Button::Crash).into(), Command::Do(UserAction::SetX).into(), Msg::Frame(100_000.0)],
+            &[Command::Button(Button::Write).into(), Command::Button(Button::Crash).into(), Command::Shortcut(UserAction::SetX).into(), Msg::Frame(100_000.0)],
         ),
     ) {
         let mut model = three_servers(has_leader);
@@ -179,7 +179,7 @@ proptest! {
     #[test]
     fn captions_change_no_answer(
         has_leader: bool,
-        moves in moves(&[REQUESTS, CHANGES, CHANGES, FAULTS, WAITS], &[Msg::from(Command::Act(Button::Write)), Command::Act(Button::Crash).into()]),
+        moves in moves(&[REQUESTS, CHANGES, CHANGES, FAULTS, WAITS], &[Msg::from(Command::Button(Button::Write)), Command::Button(Button::Crash).into()]),
         edits in vec((0..4u8, 0..130u64), 6),
     ) {
         let mut plain = three_servers(has_leader);

@@ -180,7 +180,7 @@ impl Visitor {
             Some(setting) => vec![setting],
             None => self.pick(PRESETS)?.settings(),
         };
-        Some(Command::Say(Statement::Set(settings)).into())
+        Some(Command::Pressed(Statement::Set(settings)).into())
     }
 
     fn change_rule(&mut self, _: &Model) -> Option<Msg> {
@@ -197,7 +197,7 @@ impl Visitor {
             Reply::Search(None).into(),
         ];
         let switches =
-            [Statement::Break(vec![rule]), Statement::Mend(vec![rule])].map(Command::Say).map(Msg::from);
+            [Statement::Break(vec![rule]), Statement::Mend(vec![rule])].map(Command::Pressed).map(Msg::from);
         self.pick(search.into_iter().chain(switches).chain([Msg::from(ExplainAction::WhatIfNot(rule))]))
     }
 
@@ -230,15 +230,15 @@ impl Visitor {
             Edit::Take(self.below(3)).into(),
             Edit::Close.into(),
             Edit::Search.into(),
-            Command::Paste(text.clone()).into(),
+            Command::Typed(text.clone()).into(),
             Edit::Draft(text.clone()).into(),
-            Command::Hear(text.clone()).into(),
+            Command::InConsole(text.clone()).into(),
             Edit::Copy.into(),
             Edit::Clear.into(),
         ];
         match self.below(3) {
             0 => Some(Edit::Type(text).into()),
-            1 => self.pick([Msg::from(Command::Enter), Command::Submit.into()]),
+            1 => Some(Command::Submit.into()),
             _ => self.pick(edits),
         }
     }
@@ -345,10 +345,10 @@ impl Visitor {
         let offer = model.notice.clone().and_then(|notice| notice.offer).map(|(_, action)| action.into());
         let others = [
             Msg::Frame(100_000.0),
-            Command::Try("run 300ms".into()).into(),
-            Command::Try(self.type_text(LINES)).into(),
+            Command::Scripted("run 300ms".into()).into(),
+            Command::Scripted(self.type_text(LINES)).into(),
             SeekAction::ToTime(Time(model.run.now.0 / 2)).into(),
-            Command::Act(self.pick([
+            Command::Button(self.pick([
                 Button::Write,
                 Button::Crash,
                 Button::Start,

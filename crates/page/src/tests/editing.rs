@@ -4,11 +4,19 @@ use super::*;
 use crate::model::action::Command;
 use crate::model::editing::Edit;
 use crate::page_fixture;
-use crate::tools::console::editing::{self, edit};
+use crate::recording::Author;
+use crate::tools::console::command::Entrance;
+use crate::tools::console::editing::edit;
+use crate::tools::console::pasting;
 
 fn type_in(model: &mut Model, text: &str) -> Vec<String> {
     update(model, Edit::Type(text.into()));
     model.field.offers.words.clone()
+}
+
+/// Runs a text as the open tool *Commands* does where lines run exactly.
+fn run_exactly(model: &mut Model, text: &str) {
+    pasting::run(model, text, Entrance::exact(Author::Typed));
 }
 
 #[test]
@@ -43,10 +51,11 @@ fn tab_completes_the_common_prefix_and_then_selects() {
     assert_eq!(tab("break commit-o", "break commit-own-term "), None);
     assert_eq!(tab("break commit-", "break commit-"), Some(0));
     update(&mut model, Edit::Walk(Direction::Onward));
-    update(&mut model, Command::Enter);
+    let chosen = model.field.offers.chosen.unwrap();
+    update(&mut model, Edit::Take(chosen));
     assert_eq!(model.field.input, "break commit-up-to-new ");
     update(&mut model, Edit::Close);
-    update(&mut model, Command::Enter);
+    update(&mut model, Command::Submit);
     assert_eq!(console_lines(&model), ["break commit-up-to-new"]);
 }
 
@@ -59,7 +68,8 @@ fn history_search_fills_in_the_chosen_line() {
     edit(&mut model, Edit::Search);
     assert_eq!(type_in(&mut model, "set"), ["SET y 2", "SET x 1"]);
     edit(&mut model, Edit::Walk(Direction::Onward));
-    editing::enter(&mut model);
+    let chosen = model.field.offers.chosen.unwrap();
+    edit(&mut model, Edit::Take(chosen));
     assert_eq!((model.field.input.as_str(), model.field.offers.are_open()), ("SET x 1", false));
     edit(&mut model, Edit::Walk(Direction::Back));
     assert_eq!(model.field.input, "SET y 2", "the arrows go through the history again");
@@ -69,7 +79,7 @@ fn history_search_fills_in_the_chosen_line() {
 fn pasted_lines_run_as_a_script() {
     let (mut model, _) = with_a_leader();
     let script = "# a comment\nSET x 1\n\nrun 200ms\nexpect reply OK\nstart S1\nexpect refused\nkill S5\n";
-    editing::run_text(&mut model, script);
+    run_exactly(&mut model, script);
     assert_eq!(
         console_lines(&model).last().map(String::as_str),
         Some("6 lines were run."),
@@ -89,12 +99,12 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
         [("kill S9", "unknown server"), ("GTE x", "`GET x`"), ("SADD t a #b", "comment"), ("go far", "place")]
     {
         let text = format!("SET x 1\n\n{line}\nGET x");
-        update(&mut model, Command::Paste(text.clone()));
+        update(&mut model, Command::Typed(text.clone()));
         let reason = model.run.stage.mistake.clone().unwrap().reason;
         assert!(reason.contains(&format!("line 3, `{line}`")) && reason.contains(cause), "{reason}");
         assert_eq!((statements(&model).len(), &model.field.input), (0, &text));
     }
-    update(&mut model, Command::Paste("cluster 7\nkill S7\npause".into()));
+    update(&mut model, Command::Typed("cluster 7\nkill S7\npause".into()));
     assert_eq!(statements(&model), ["kill S7"]);
 }
 
@@ -105,7 +115,7 @@ fn a_line_that_the_cluster_refuses_takes_the_whole_paste_back() {
         |it: &Model| (it.run.now, statements(it), console_lines(it), it.run.frame.cluster.clients.len());
     let before = state(&model);
     let text = "SET x 1\nrun 1s\nkill S5\nkill S5\nGET x";
-    update(&mut model, Command::Paste(text.into()));
+    update(&mut model, Command::Typed(text.into()));
     let reason = model.run.stage.mistake.clone().unwrap().reason;
     assert!(reason.starts_with("Nothing was run, because of line 4, `kill S5`. S5 "), "{reason}");
     assert_eq!((state(&model), &*model.field.input), (before, text));
@@ -118,7 +128,7 @@ fn the_headline_keeps_similar_keys_apart() {
     let (mut model, _) = with_a_leader();
     let [blue, pink] =
         ["blue", "pink"].map(|name| format!("SET /application/config/{name}/database/primary/host 1"));
-    editing::run_text(&mut model, &format!("{blue}\nrun 1s\n{pink}\nrun 1s"));
+    run_exactly(&mut model, &format!("{blue}\nrun 1s\n{pink}\nrun 1s"));
     let cluster = &model.run.frame.cluster;
     let client = cluster.clients.values().next().unwrap();
     let labels: Vec<String> =
@@ -144,7 +154,7 @@ fn an_ambiguous_line_is_refused_however_it_arrives() {
 fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
     use crate::story::log::{LogTable, Room};
     let (mut model, _) = with_a_leader();
-    editing::run_text(
+    run_exactly(
         &mut model,
         "SET /app/blue/db/primary/host {\"a\":1}\nSET /app/pink/db/primary/host {\"a\":1}\nrun 1s",
     );
@@ -161,7 +171,7 @@ fn the_lines_of_the_log_keep_long_keys_apart_and_their_values_whole() {
 fn failing_script_stops_and_keeps_its_remaining_lines() {
     let (mut model, _) = with_a_leader();
     let check = |model: &mut Model, script: &str, line: &str, left: &str| {
-        editing::run_text(model, script);
+        run_exactly(model, script);
         let last = console_lines(model).last().cloned().unwrap_or_default();
         assert!(last.starts_with(line), "{last}");
         assert_eq!(model.field.input, left);
@@ -180,7 +190,7 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
         "expect leader S5",
     );
     update(&mut model, Edit::Type("start S5\nkill S1".into()));
-    update(&mut model, Command::Enter);
+    update(&mut model, Command::Submit);
     assert!(
         model.run.frame.cluster.machines[&ServerId(1)].host.is_none(),
         "what was corrected is run by Enter"

@@ -81,7 +81,7 @@ fn choosing_an_event_seeks_to_it_and_describes_it() {
 #[test]
 fn the_list_is_bounded_and_can_be_paged() {
     let mut model = with_event_list();
-    update(&mut model, Command::Try("run 3s".into()));
+    update(&mut model, Command::Scripted("run 3s".into()));
     let (found, before) = model.run.event_list.count;
     assert!(
         found > 200 && model.run.event_list.rows.len() == 80 && before > 100,
@@ -98,7 +98,7 @@ fn the_list_is_bounded_and_can_be_paged() {
 #[ignore = "plays 200 seconds; `cargo xtask long-runs` runs it"]
 fn old_events_are_found_over_several_frames() {
     let mut model = with_event_list();
-    update(&mut model, Command::Try("run 200s".into()));
+    update(&mut model, Command::Scripted("run 200s".into()));
     let rest = |model: &mut Model| {
         while model.needs_frames() {
             update(model, Msg::Frame(16_000.0));
@@ -117,12 +117,12 @@ fn old_events_are_found_over_several_frames() {
     // Events after the playhead are found, until a change to the past removes them.
     update(&mut model, SeekAction::Latest);
     rest(&mut model);
-    update(&mut model, Command::Try("start S5".into()));
+    update(&mut model, Command::Scripted("start S5".into()));
     update(&mut model, SeekAction::Start);
     filter(&mut model, Filter { text: "S5 starts".into(), ..Filter::default() });
     rest(&mut model);
     assert_eq!(texts(&model).len(), 1);
-    update(&mut model, Command::Try("kill S5".into()));
+    update(&mut model, Command::Scripted("kill S5".into()));
     rest(&mut model);
     assert!(texts(&model).is_empty());
 }
@@ -163,14 +163,14 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
 #[test]
 fn adding_a_note_keeps_the_known_future() {
     let mut model = with_event_list();
-    update(&mut model, Command::Try("run 3s".into()));
+    update(&mut model, Command::Scripted("run 3s".into()));
     let known =
         |model: &Model| (model.run.player.kept_events().len(), model.run.player.timeline().turns.len());
     let ((all, turns), latest) = (known(&model), model.run.latest);
     let end = crate::words::state(&model.run.frame.cluster);
     for (line, more) in [("note \"hm\"", 1), ("note \"again\"", 2)] {
         update(&mut model, SeekAction::ToTime(Time(300_000)));
-        update(&mut model, Command::Try(line.into()));
+        update(&mut model, Command::Scripted(line.into()));
         assert_eq!((known(&model), model.run.latest), ((all + more, turns), latest), "{line}");
         assert_eq!(model.run.branches.tree().len(), 0, "it is no change of the past");
     }

@@ -120,6 +120,6 @@ fn a_picture_has_an_address_only_while_that_leads_to_its_run() {
     let [mut scenario, demo] = stories();
     assert_eq!(find_fragment(&scenario).as_deref(), Some("#scenario=split-brain"));
     assert_eq!(find_fragment(&demo), None);
-    apply(&mut scenario, Action::Command(Command::Try("kill S1".into())));
+    apply(&mut scenario, Action::Command(Command::Scripted("kill S1".into())));
     assert_eq!(find_fragment(&scenario), None);
 }

@@ -38,7 +38,7 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
     assert!(!needs_saving(&model), "the next visit starts fresh");
     assert_eq!(card(&model), None);
     update(&mut model, SeekAction::ToTime(Time(220_000)));
-    update(&mut model, Command::Act(Button::Crash));
+    update(&mut model, Command::Button(Button::Crash));
     assert!(guide::suggestion(&model).is_none() && needs_saving(&model));
 }
 
@@ -90,7 +90,7 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
                 assert!(insight.writes[0].starts_with("x = 2 is not saved"), "{insight:?}");
                 assert_eq!(insight.writes[1], "x = 3 is saved.");
             }
-            update(&mut model, Command::Act(action));
+            update(&mut model, Command::Button(action));
             pressed.push(action);
         }
     }
@@ -126,8 +126,8 @@ fn the_card_speaks_of_the_last_action_before_the_playhead() {
 fn a_write_does_not_wait_for_a_dead_server() {
     let (mut model, _) = with_a_leader();
     update(&mut model, TimeAction::PlayOrPause);
-    update(&mut model, Command::Act(Button::Crash));
-    update(&mut model, Command::Act(Button::Write));
+    update(&mut model, Command::Button(Button::Crash));
+    update(&mut model, Command::Button(Button::Write));
     watch(&mut model, 20);
     let leader = model.run.frame.cluster.leader().unwrap();
     assert_eq!(statements(&model), ["kill S1".into(), format!("SET x 1 @{leader}")]);
@@ -156,7 +156,7 @@ fn a_cluster_in_trouble_is_not_called_healthy() {
 fn why_explains_a_partition_pauses_and_offers_to_heal() {
     let (mut model, _) = with_a_leader();
     update(&mut model, TimeAction::PlayOrPause);
-    update(&mut model, Command::Act(Button::Split));
+    update(&mut model, Command::Button(Button::Split));
     watch(&mut model, 20);
     update(&mut model, ToolAction::Explain);
     let reason = story::reason(&model.run.frame.cluster, &[], model.run.player.events());
@@ -175,7 +175,7 @@ fn why_explains_a_partition_pauses_and_offers_to_heal() {
 fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
     let (mut model, _) = with_a_leader();
     update(&mut model, TimeAction::PlayOrPause);
-    update(&mut model, Command::Act(Button::Crash));
+    update(&mut model, Command::Button(Button::Crash));
     update(&mut model, OpenAction::OpeningScreen);
     assert!(statements(&model).is_empty() && console_lines(&model).is_empty() && model.run.playback.playing);
     assert_eq!((model.runs.name.as_str(), model.run.guide.tried.latest), ("Run 2", None));

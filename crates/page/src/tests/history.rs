@@ -68,7 +68,7 @@ fn while_the_run_plays_the_picture_only_grows_and_scrolls_onward() {
     let mut model = showing(&writes(3));
     let (_, first) = find_arrow(&model, "S1 → S5: sends data");
     let before = (in_sight(&model), model.run.viewport.visible().0);
-    update(&mut model, Command::Try("kill S1".into()));
+    update(&mut model, Command::Scripted("kill S1".into()));
     model.run.playback.playing = true;
     watch(&mut model, 40);
     let (from, to) = model.run.viewport.visible();
@@ -99,7 +99,7 @@ fn a_change_of_the_past_leaves_the_earlier_part_in_its_place() {
     let (_, vote) = find_arrow(&model, "S1 → S5: asks for a vote");
     let (_, entry) = find_arrow(&model, "c1 → S1");
     press(&mut model, entry);
-    update(&mut model, Command::Try("kill S1".into()));
+    update(&mut model, Command::Scripted("kill S1".into()));
     assert_eq!(find_arrow(&model, "S1 → S5: asks for a vote").1, vote);
     let words: Vec<String> = in_sight(&model).into_iter().map(|entry| entry.words).collect();
     assert!(words.contains(&"S1: crashes".into()) && !words.contains(&"c1: OK".into()), "{words:?}");

@@ -15,7 +15,7 @@ fn open_after(lines: &[&str]) -> Model {
     let mut model = new_model();
     update(&mut model, TimeAction::PlayOrPause);
     for line in lines {
-        update(&mut model, Command::Try((*line).into()));
+        update(&mut model, Command::Scripted((*line).into()));
     }
     update(&mut model, ToolAction::Open(Tool::Inside));
     assert!(model.run.inside.shown.is_none(), "it begins with all servers");
@@ -118,7 +118,7 @@ fn heartbeats_leave_the_close_up_as_it_is() {
 fn a_refused_change_shows_the_check_that_refused_it() {
     let mut model = open_after(&["timeout S1", "run 200ms", "remove S5"]);
     model.screen.runs_lines_exactly = true;
-    update(&mut model, Command::Try("remove S4".into()));
+    update(&mut model, Command::Scripted("remove S4".into()));
     assert_eq!(deciding(&model), (1, Check::NoChangeUnderWay));
 }
 
@@ -129,7 +129,7 @@ fn a_selected_heartbeat_is_shown_when_it_arrives() {
     model.run.selection = Some(Selection::Message(flight.id));
     crate::time::inside::sync(&mut model, None);
     assert!(shown(&model).event.is_none());
-    update(&mut model, Command::Try("settle".into()));
+    update(&mut model, Command::Scripted("settle".into()));
     assert!(matches!(&shown(&model).cause, Cause::Message(packet) if packet.id == flight.id));
     assert!(shown(&model).event.is_some());
 }

@@ -49,7 +49,7 @@ fn a_line_knows_its_author_its_spelling_and_its_wait() {
     let Timed { at, line, .. } = last_act(&model);
     assert!(line.waited > Micros(0));
     assert_eq!((line.text.as_deref(), entered_at + line.waited), (Some("redis-cli get a"), *at));
-    update(&mut model, Command::Run("remove S5".into()));
+    update(&mut model, Command::Offered("remove S5".into()));
     assert_eq!(last_act(&model).line, CommandLine::by(Author::Pressed));
     enter(&mut model, "run 300ms");
     assert_eq!(last_act(&model).statement, Statement::Kill(ServerId(5)));
@@ -103,6 +103,45 @@ fn a_spelling_that_means_something_else_is_not_shown() {
         model.run.player.set_line(position, line);
     }
     assert_eq!(console_lines(&model), ["SET a 1 @S1", "c2: GET b", "kill S4"]);
+}
+
+#[test]
+fn a_command_that_waits_in_the_past_leaves_the_old_branch_its_lines() {
+    let mut model = five_servers();
+    enter_all(&mut model, &["kill S1", "run 50ms"]);
+    let crash = model.run.transcript.items[0].moment.unwrap();
+    update(&mut model, SeekAction::GoTo(crash));
+    enter(&mut model, "SET x 1");
+    assert_eq!(model.run.stage.queue.len(), 1);
+    update(&mut model, BranchAction::Open(0));
+    assert_eq!(items(&model)[0], "kill S1 Done.");
+}
+
+#[test]
+fn a_pressed_removal_switches_the_server_off_as_a_typed_one_does() {
+    let remove = Statement::Remove { server: ServerId(3), at: None };
+    for command in [
+        Command::Pressed(remove.clone()),
+        Command::Remedy(vec![remove]),
+        Command::Offered("remove S3".into()),
+        Command::Scripted("remove S3".into()),
+        Command::Typed("remove S3".into()),
+    ] {
+        let mut model = five_servers();
+        update(&mut model, command.clone());
+        enter(&mut model, "run 300ms");
+        assert_eq!(last_act(&model).statement, Statement::Kill(ServerId(3)), "{command:?}");
+    }
+}
+
+#[test]
+fn only_a_correction_takes_a_refused_text_out_of_the_field() {
+    let mut model = five_servers();
+    enter(&mut model, "kil S2");
+    update(&mut model, Command::Offered("kill S4".into()));
+    assert_eq!(model.field.input, "kil S2");
+    update(&mut model, Command::Offered("kill S2".into()));
+    assert_eq!((model.field.input.as_str(), count_crashed(&model)), ("", 2));
 }
 
 #[test]

@@ -127,7 +127,7 @@ impl LiveFixture {
     }
 
     fn enter(&mut self, line: &str) {
-        self.send(Command::Try(line.into()));
+        self.send(Command::Scripted(line.into()));
     }
 
     fn highlight(&self) -> Option<String> {
@@ -153,7 +153,7 @@ fn the_buttons_act_on_the_real_cluster_and_nothing_happens_unasked() {
     let old = page.leader();
     page.advance(12);
     for action in [Button::Write, Button::Crash, Button::Start] {
-        page.send(Command::Act(action));
+        page.send(Command::Button(action));
         page.advance(1);
         page.assert_shows(DisplayMode::Live);
     }
@@ -167,7 +167,7 @@ fn the_buttons_act_on_the_real_cluster_and_nothing_happens_unasked() {
 #[test]
 fn an_election_is_replayed_slowly_and_explained() {
     let mut page = LiveFixture::new();
-    page.send(Command::Act(Button::Crash));
+    page.send(Command::Button(Button::Crash));
     page.advance(2);
     let sentence = page.highlight().unwrap();
     assert!(sentence.starts_with(&format!("{} won", page.leader())), "{sentence}");
@@ -256,7 +256,7 @@ fn a_membership_change_can_be_replayed() {
 #[test]
 fn writes_of_other_clients_leave_an_election_on_the_bar() {
     let mut page = LiveFixture::new();
-    page.send(Command::Act(Button::Crash));
+    page.send(Command::Button(Button::Crash));
     page.advance(2);
     let Statement::Ask { operation, .. } = story::first_write(page.leader()) else { unreachable!() };
     page.cluster.with_node(page.leader(), |node, uptime| node.submit(0, operation, None, uptime));
@@ -277,7 +277,7 @@ fn a_write_that_a_new_leader_overwrote_is_called_gone() {
     let write = |page: &LiveFixture| story::narrate(&page.model.run.frame.cluster).write.unwrap();
     page.advance(7);
     assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
-    page.send(Command::Act(Button::Heal));
+    page.send(Command::Button(Button::Heal));
     page.advance(2);
     assert!(write(&page).starts_with("a = 5 is gone"), "{}", write(&page));
     assert!(page.highlight().unwrap().starts_with(&format!("{old} caught up")));
@@ -290,10 +290,12 @@ fn a_write_that_a_new_leader_overwrote_is_called_gone() {
 fn an_unsupported_statement_opens_a_simulated_branch() {
     let kill = Statement::Kill(ServerId(1));
     let refused = LiveReport::Answered(kill.clone(), OrderReply::OnlySimulated("no".into()));
-    let in_the_past = vec![Msg::from(SeekAction::Step(Direction::Back)), Command::Say(kill).into()];
-    for messages in
-        [vec![Msg::from(Command::Try("set loss=10%".into()))], vec![Reply::Live(refused).into()], in_the_past]
-    {
+    let in_the_past = vec![Msg::from(SeekAction::Step(Direction::Back)), Command::Pressed(kill).into()];
+    for messages in [
+        vec![Msg::from(Command::Scripted("set loss=10%".into()))],
+        vec![Reply::Live(refused).into()],
+        in_the_past,
+    ] {
         let mut page = LiveFixture::new();
         messages.into_iter().for_each(|msg| page.send(msg));
         assert!(page.notice().contains("simulated branch"));
@@ -440,7 +442,7 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
         page.advance(1);
     }
     page.begin_epoch();
-    page.send(Command::Act(Button::Start));
+    page.send(Command::Button(Button::Start));
     page.advance(1);
     page.send(ToolAction::CompareReads);
     let crate::model::run::Run { player, frame, read_comparison: comparison, now, .. } = &page.model.run;

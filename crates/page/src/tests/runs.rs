@@ -69,8 +69,8 @@ fn saved_run_reopens_at_the_same_position() {
 fn run_is_saved_after_its_first_change() {
     let mut model = new_model();
     assert!(!needs_saving(&model));
-    update(&mut model, Command::Do(UserAction::SetX));
-    update(&mut model, Command::Do(UserAction::SetX));
+    update(&mut model, Command::Shortcut(UserAction::SetX));
+    update(&mut model, Command::Shortcut(UserAction::SetX));
     assert_eq!(model.effects, [Effect::SaveRun]);
 }
 
@@ -91,8 +91,8 @@ fn unreadable_file_is_reported_and_changes_nothing() {
 #[test]
 fn altered_recording_opens_with_a_warning() {
     let (mut model, leader) = with_a_leader();
-    update(&mut model, Command::Say(Statement::Kill(leader)));
-    update(&mut model, Command::Say(Statement::Start(leader)));
+    update(&mut model, Command::Pressed(Statement::Kill(leader)));
+    update(&mut model, Command::Pressed(Statement::Start(leader)));
     let text = saved_run::write(&model.run);
     for (altered, refused) in [(text.clone(), false), (text.replace("kill S", "pause S"), true)] {
         let mut model = new_model();

@@ -42,7 +42,7 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
 #[test]
 fn the_back_button_returns_to_the_run_before() {
     let (mut model, _) = with_a_leader();
-    update(&mut model, Command::Act(Button::Crash));
+    update(&mut model, Command::Button(Button::Crash));
     update(&mut model, OpenAction::Scenario("slow-disk"));
     assert!(model.has_pushed("#scenario=slow-disk"));
     update(&mut model, Msg::linked("#scenario=crash).".into()));
@@ -56,7 +56,7 @@ fn the_back_button_returns_to_the_run_before() {
 fn a_changed_scenario_is_the_visitors_own_run() {
     let mut model = page_fixture::at_address("#scenario=crash");
     watch(&mut model, 3);
-    update(&mut model, Command::Act(Button::Split));
+    update(&mut model, Command::Button(Button::Split));
     assert!(model.unmodified_scenario().is_none() && model.effects.contains(&Effect::SaveRun));
 }
 
@@ -93,7 +93,7 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
         update(&mut model, Action::GoToStop(Direction::Onward));
     }
     let (step, next) = (slide(&model), crate::story::next(&model.run.frame.cluster, &model.run.guide.tried));
-    update(&mut model, Command::Act(Button::Start));
+    update(&mut model, Command::Button(Button::Start));
     assert!(guide::card(&model, &next).is_some());
     update(&mut model, SeekAction::Step(Direction::Back));
     assert_eq!(guide::card(&model, &next), None);

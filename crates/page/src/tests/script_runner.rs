@@ -123,7 +123,7 @@ fn action_during_a_long_seek_applies_at_the_time_reached() {
     let (mut model, leader) = with_a_leader();
     run_command_line(&mut model, "run 1000s");
     let reached = model.run.now;
-    update(&mut model, Command::Say(Statement::Kill(leader)));
+    update(&mut model, Command::Pressed(Statement::Kill(leader)));
     assert_eq!(
         (model.run.now, model.run.latest, model.run.goal),
         (reached, reached, None),

@@ -210,7 +210,7 @@ proptest::proptest! {
             let msg = match kind {
                 0..=2 => Action::Script(ScriptAction::Next),
                 3 => Action::Seek(SeekAction::ToTime(Time(model.run.latest.0 * percent / 100))),
-                4 => Action::Command(Command::Try(["heal", "run 30ms"][percent as usize % 2].into())),
+                4 => Action::Command(Command::Scripted(["heal", "run 30ms"][percent as usize % 2].into())),
                 5 => Action::Branch(BranchAction::Open(percent as u32 % 2)),
                 _ => Action::Script(ScriptAction::Stop),
             };

@@ -91,7 +91,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
             && !model.run.frame.violations.is_empty()
     );
     assert!(faults::list(&model).is_empty(), "the story hides the search's settings");
-    update(&mut model, Command::Try("kill S3".into()));
+    update(&mut model, Command::Scripted("kill S3".into()));
     let named = format!("{:?}", faults::list(&model));
     assert!(named.contains("Timers are stopped") && !named.contains("Messages take"), "{named}");
 }

@@ -186,7 +186,7 @@ fn only_servers_that_have_a_write_are_said_to_have_it_to_apply() {
 #[test]
 fn the_invitation_ends_the_tour_keeps_its_place_for_a_while_and_never_returns() {
     let press = |page: &mut Page, action| {
-        page.send(Command::Act(action));
+        page.send(Command::Button(action));
         page.enter("run 1s");
     };
     let tour = [Button::Write, Button::Crash, Button::Start, Button::Split, Button::Heal];

@@ -99,7 +99,7 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
         enter(&mut model, line);
         assert_eq!((&*model.field.input, statements(&model)), (line, before));
         assert_eq!(model.run.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
-        update(&mut model, Command::Run(offer.into()));
+        update(&mut model, Command::Offered(offer.into()));
         assert_eq!((&*model.field.input, &model.run.stage.mistake), ("", &None));
         assert!(replies(&model)[0].starts_with(offer));
     }
@@ -142,7 +142,7 @@ fn a_command_waits_for_the_election_and_can_be_cancelled() {
 fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
     for (seconds_before_healing, remark) in [(0, ""), (40, " The client only timed out.")] {
         let mut model = settled();
-        update(&mut model, Command::Act(Button::Split));
+        update(&mut model, Command::Button(Button::Split));
         while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
             watch(&mut model, 1);
         }
@@ -154,7 +154,7 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
         await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
         watch(&mut model, seconds_before_healing);
         assert_eq!(replies(&model)[1], "SET x 2 → No answer yet.");
-        update(&mut model, Command::Act(Button::Heal));
+        update(&mut model, Command::Button(Button::Heal));
         await_reply(&mut model, &format!("SET x 2 → Not saved. It never will be.{remark} [Send again]"));
         watch(&mut model, 20);
         enter(&mut model, "GET x");
@@ -259,7 +259,7 @@ fn a_removed_leader_is_switched_off_too() {
         [2, 3, 4, 5],
         "crashed members keep their seats, and nobody else gets one back"
     );
-    update(&mut model, Command::Act(Button::Start));
+    update(&mut model, Command::Button(Button::Start));
     assert_eq!(seats(&model), [2, 3, 4, 5]);
 }
 
@@ -296,14 +296,14 @@ fn a_further_split_heals_nothing() {
 #[test]
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
-    update(&mut model, Command::Act(Button::Split));
+    update(&mut model, Command::Button(Button::Split));
     while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
         watch(&mut model, 1);
     }
     let new_leader = queue::target(&model.run.stage, &model.run.frame.cluster).unwrap();
     for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
         update(&mut model, QueueAction::Target(leader));
-        update(&mut model, Command::Act(Button::Write));
+        update(&mut model, Command::Button(Button::Write));
         assert!(statements(&model).pop().unwrap().ends_with(&format!("SET x {value} @{leader}")));
         watch(&mut model, 2);
     }

@@ -224,7 +224,7 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
         update(&mut model, msg);
     }
     let prepared = (place(&model), statements(&model));
-    update(&mut model, Command::Run("kill S1\nSET y 2".into()));
+    update(&mut model, Command::Offered("kill S1\nSET y 2".into()));
     assert!(model.layout().narrator.is_none() && !model.run.stage.queue.is_empty());
     model.runs.kept.push(SavedRunInfo { name: model.runs.name.clone(), size: 1, modified: false });
     let reopen = Action::Open(OpenAction::Text {
@@ -256,7 +256,7 @@ fn the_clicker_returns_from_a_what_if_that_never_settles() {
         update(&mut model, msg);
     }
     let prepared = place(&model);
-    update(&mut model, Command::Run("kill S1\nkill S2\nkill S3".into()));
+    update(&mut model, Command::Offered("kill S1\nkill S2\nkill S3".into()));
     let presses = (1..=16).find(|_| {
         update(&mut model, NEXT);
         model.layout().narrator.is_some()

@@ -65,7 +65,7 @@ fn commands_stand_as_typed_with_their_answers_entries_and_servers() {
 #[test]
 fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() {
     let mut model = five_servers();
-    update(&mut model, Command::Act(Button::Crash));
+    update(&mut model, Command::Button(Button::Crash));
     enter_all(&mut model, &["timeout S2", "SET a 1", ""]);
     let expected = [
         "You crashed S1.",
@@ -114,10 +114,10 @@ fn equal_requests_keep_their_own_answers_also_after_a_reload() {
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
     update(&mut reloaded, Msg::Frame(0.0));
     let mut items = items(&reloaded);
-    items.retain(|item| item.starts_with("INCR"));
+    items.retain(|item| item.contains("INCR"));
     assert_eq!(
         items,
-        Vec::from_iter((1..=40).map(|n| format!("INCR n Result: {n}. Saved. #{} at S1", n + 1)))
+        Vec::from_iter((1..=40).map(|n| format!("c1: INCR n Result: {n}. Saved. #{} at S1", n + 1)))
     );
     assert_eq!(reloaded.run.transcript.unspoken, [""; 0]);
 }

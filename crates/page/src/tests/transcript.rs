@@ -89,7 +89,7 @@ fn history_contains_only_submitted_lines() {
     let (mut model, _) = with_a_leader();
     let mut enter = |text: &str| {
         update(&mut model, Edit::Type(text.into()));
-        update(&mut model, Command::Enter);
+        update(&mut model, Command::Submit);
         model.input_history.lines.clone()
     };
     assert_eq!(enter("pause S5"), ["pause S5"]);

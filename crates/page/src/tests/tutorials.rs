@@ -122,7 +122,7 @@ fn restarting_a_running_server_offers_both_steps() {
     let mut model = paused_cluster(3, true);
     enter(&mut model, "restart leader");
     let offer = model.run.stage.mistake.clone().unwrap().offer.unwrap();
-    update(&mut model, Command::Run(offer));
+    update(&mut model, Command::Offered(offer));
     assert_eq!(statements(&model)[1..], ["kill S1", "start S1"]);
 }
 

@@ -35,12 +35,12 @@ fn press_at_random(model: &mut Model, seed: u64) {
         let (press, times) = match below(9) {
             0 => (Action::Command(Command::AddServer), 1),
             n @ 1..=4 => (
-                Action::Command(Command::Act(
+                Action::Command(Command::Button(
                     [Button::Crash, Button::Start, Button::Split, Button::Heal][n - 1],
                 )),
                 1,
             ),
-            _ => (Action::Command(Command::Act(Button::Write)), 1 + below(3)),
+            _ => (Action::Command(Command::Button(Button::Write)), 1 + below(3)),
         };
         for _ in 0..times {
             update(model, press.clone());
@@ -52,7 +52,7 @@ fn press_at_random(model: &mut Model, seed: u64) {
 /// Undoes all faults, and plays until no command waits.
 fn recover(model: &mut Model) {
     for action in [Button::Heal, Button::Start] {
-        update(model, Command::Act(action));
+        update(model, Command::Button(action));
     }
     for _ in 0..600 {
         watch(model, 1);
@@ -111,7 +111,7 @@ fn twenty_quick_presses_are_all_saved_in_their_order() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     for _ in 0..20 {
-        update(&mut model, Command::Act(Button::Write));
+        update(&mut model, Command::Button(Button::Write));
     }
     recover(&mut model);
     assert_eq!(written_values(&model), Vec::from_iter(1..=20));

@@ -66,7 +66,7 @@ fn the_guided_path_answers_a_newcomers_five_questions() {
         if let Some(action) = reader.watch_frame() {
             before_presses.push(reader.shown.line.text.clone());
             reader.watch(2);
-            update(&mut reader.model, Command::Act(action));
+            update(&mut reader.model, Command::Button(action));
         }
     }
     let answers = [
@@ -90,7 +90,7 @@ fn the_guided_path_answers_a_newcomers_five_questions() {
 fn a_reason_stays_until_it_is_read_or_the_user_acts() {
     let mut reader = Reader::new();
     reader.watch(5);
-    update(&mut reader.model, Command::Act(Button::Write));
+    update(&mut reader.model, Command::Button(Button::Write));
     let is_saved = (0..100).any(|_| {
         reader.watch_frame();
         line(&reader.model).text.starts_with("A write is saved once")
@@ -98,7 +98,7 @@ fn a_reason_stays_until_it_is_read_or_the_user_acts() {
     assert!(is_saved, "{:#?}", reader.read);
     assert!(reader.shown.line.text.starts_with("Each server copies"), "{:#?}", reader.read);
     assert!(reader.shown.is_overtaken);
-    update(&mut reader.model, Command::Act(Button::Crash));
+    update(&mut reader.model, Command::Button(Button::Crash));
     reader.watch_frame();
     assert!(reader.shown.line.text.starts_with("The outer arc"), "{:#?}", reader.read);
 }

@@ -204,7 +204,7 @@ fn a_typed_setting_without_its_equals_sign_is_questioned() {
         [question.offer.unwrap(), question.alternative.unwrap()],
         ["set prevote=on", "SET \"prevote\" on"]
     );
-    update(&mut model, Command::Run("SET \"prevote\" on".into()));
+    update(&mut model, Command::Offered("SET \"prevote\" on".into()));
     enter_all(&mut model, &["set prevote maybe", "set colour on", "SET prevote \"off\""]);
     paste(&mut model, &["set timers off"]);
     assert!(model.run.stage.mistake.is_some());

@@ -58,7 +58,7 @@ fn a_chosen_pause_survives_every_way_to_change_the_cluster() {
         |model| press_menu(model, 2, "Time out"),
         |model| enter(model, "kill S3"),
         |model| enter(model, "cluster 3"),
-        |model| _ = update(model, Command::Act(Button::Write)),
+        |model| _ = update(model, Command::Button(Button::Write)),
         |model| _ = update(model, Command::Remedy(vec![Statement::Kill(ServerId(2))])),
         |model| send(model, Action::Open(OpenAction::FreshCluster(5))),
         |model| send(model, Action::Command(Command::AddServer)),
@@ -85,7 +85,7 @@ fn a_scenario_ends_the_pause_and_an_action_ends_one_that_the_page_made() {
     let left_open = Some(("Run 1".into(), saved_run::write(&paused().run)));
     let mut model = page_fixture::in_new_tab(StartupInput { left_open, ..StartupInput::default() });
     assert!(!model.run.playback.playing);
-    update(&mut model, Command::Act(Button::Write));
+    update(&mut model, Command::Button(Button::Write));
     assert!(model.run.playback.playing);
 }
 
@@ -97,7 +97,7 @@ fn the_key_and_the_menu_cut_a_server_off_without_healing_other_cuts() {
         let mut by_key = by_menu.clone();
         press_menu(&mut by_menu, 2, "Cut off");
         update(&mut by_key, RingAction::SelectNth(1));
-        update(&mut by_key, Command::Do(UserAction::Isolate));
+        update(&mut by_key, Command::Shortcut(UserAction::Isolate));
         assert_eq!(statements(&by_key), statements(&by_menu));
         let is_cut =
             |from, to| by_key.run.frame.cluster.network.is_cut(ServerId(from).into(), ServerId(to).into());
@@ -173,7 +173,7 @@ fn a_refusal_offers_to_try_it_without_its_rule() {
     enter(&mut model, "start S3");
     assert_eq!(model.notice, None, "no rule refuses that");
 
-    update(&mut model, Command::Say(Statement::Reconfigure { voters: vec![ServerId(1)], at: None }));
+    update(&mut model, Command::Pressed(Statement::Reconfigure { voters: vec![ServerId(1)], at: None }));
     assert!(model.notice.unwrap().text.contains("change one voter at a time"));
 }
 
@@ -265,7 +265,7 @@ fn edited_logs_start_in_a_term_by_which_they_can_happen() {
         assert_eq!(terms(&model), [term; 3], "{typed}");
     }
     for (line, term) in [("given S1 log=1,1", 3), ("given S1 log=1,6", 6)] {
-        update(&mut model, Command::Try("run 1ms".into()));
+        update(&mut model, Command::Scripted("run 1ms".into()));
         enter(&mut model, line);
         assert_eq!(terms(&model), [term; 3], "{line}");
     }

@@ -158,7 +158,7 @@ mod tests {
     fn model(lines: &[&str]) -> Model {
         let mut model = page_fixture::in_new_tab(StartupInput::default());
         for line in lines {
-            update(&mut model, Command::Try((*line).into()));
+            update(&mut model, Command::Scripted((*line).into()));
         }
         model
     }

@@ -67,7 +67,9 @@ pub(super) fn draw_menu(both: &RunComparison, send: &Callback<Msg>) -> Option<Ht
     let cluster = &both.players[pressed.side].checked().cluster;
     let menu = menu::of_part(cluster, pressed.subject)?;
     let send = send.reform(move |msg| match msg {
-        Msg::Action(Action::Command(Command::Run(lines))) => WhatIfAction::Run(pressed.side, lines).into(),
+        Msg::Action(Action::Command(Command::Offered(lines))) => {
+            WhatIfAction::Run(pressed.side, lines).into()
+        }
         Msg::Action(Action::Ring(RingAction::ExpandMenu(expands))) => {
             WhatIfAction::ExpandMenu(expands).into()
         }

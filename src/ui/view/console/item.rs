@@ -147,8 +147,8 @@ pub(crate) fn draw_detail(Answer { result, detail, obstacle, .. }: &Answer) -> H
 pub(crate) fn draw_offer(answer: &Answer, is_newest: bool, send: &Callback<Msg>) -> Html {
     let Some((label, msg)) = &answer.offer else { return Html::default() };
     let label = match msg {
-        Action::Command(Command::Run(line)) if line == label && !is_newest => return Html::default(),
-        Action::Command(Command::Run(line)) if line == label => {
+        Action::Command(Command::Offered(line)) if line == label && !is_newest => return Html::default(),
+        Action::Command(Command::Offered(line)) if line == label => {
             fit_words(&shown::line(label), MAX_OFFER_LETTERS)
         }
         _ => label.clone(),

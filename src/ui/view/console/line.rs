@@ -81,16 +81,16 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
         Edit::Type(field.value()).into()
     });
     let onkeydown = {
-        let (send, offered, submits) = (send.clone(), props.offered, props.chosen.is_none());
+        let (send, offered, chosen) = (send.clone(), props.offered, props.chosen);
         Callback::from(move |event: KeyboardEvent| {
-            if let Some(edit) = edit_for_key(&event, offered) {
+            if let Some(edit) = edit_for_key(&event, offered, chosen) {
                 event.prevent_default();
                 // A key that is held down would submit its line, and then skip to the answer.
-                if edit == Command::Enter.into() && event.repeat() {
+                if event.key() == "Enter" && event.repeat() {
                     return;
                 }
                 // Clear the field now, because a fast typist may continue before the next render.
-                if edit == Command::Enter.into() && submits {
+                if edit == Command::Submit.into() {
                     event.target_unchecked_into::<HtmlTextAreaElement>().set_value("");
                 }
                 send.emit(edit.into());
@@ -102,7 +102,7 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
         Callback::from(move |event: Event| {
             if let Some(script) = pasted_script(&event) {
                 event.prevent_default();
-                send.emit(Command::Paste(script).into());
+                send.emit(Command::Typed(script).into());
             }
         })
     };
@@ -116,14 +116,14 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
 
 /// Maps a key to an edit, or returns `None` to leave it to the browser: Tab on an empty line moves the focus,
 /// and arrows in a multi-line script move the cursor.
-fn edit_for_key(event: &KeyboardEvent, offered: bool) -> Option<Action> {
+fn edit_for_key(event: &KeyboardEvent, offered: bool, chosen: Option<usize>) -> Option<Action> {
     let field: HtmlTextAreaElement = event.target_unchecked_into();
     let text = field.value();
     let (plain, script) = (!event.shift_key() && !event.ctrl_key() && !event.meta_key(), text.contains('\n'));
     Some(match event.key().as_str() {
         _ if is_for_input_method(event) => return None,
         "r" if event.ctrl_key() && !event.meta_key() => Edit::Search.into(),
-        "Enter" if plain => Command::Enter.into(),
+        "Enter" if plain => chosen.map_or(Command::Submit.into(), |index| Edit::Take(index).into()),
         "ArrowUp" if plain && !script => Edit::Walk(Direction::Back).into(),
         "ArrowDown" if plain && !script => Edit::Walk(Direction::Onward).into(),
         "Tab" if plain && (offered || !text.trim().is_empty()) => Edit::Complete.into(),

@@ -119,7 +119,7 @@ fn button(mark: &ServerMark, at: Point, side: f64, is_chosen: bool, send: &Callb
         Action::Select(Some(Selection::Server(id))).into()
     });
     let ondblclick = send.reform(move |_| {
-        Command::Say(if is_down { Statement::Start(id) } else { Statement::Kill(id) }).into()
+        Command::Pressed(if is_down { Statement::Start(id) } else { Statement::Kill(id) }).into()
     });
     html! {
         <foreignObject key={id.0} x={px(at.x - side / 2.0)} y={px(at.y - side / 2.0)} width={px(side)} height={px(side)}>

@@ -176,7 +176,7 @@ impl EndControls<'_> {
             preview.set(None);
             let (low, high) = move_end(set, end, to);
             if let Some(setting) = info.with_bounds(low, high) {
-                send.emit(Command::Say(Statement::Set(vec![setting])).into());
+                send.emit(Command::Pressed(Statement::Set(vec![setting])).into());
             }
         })
     }

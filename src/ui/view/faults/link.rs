@@ -109,7 +109,7 @@ fn to_settings(settings: &LinkSettings) -> [Setting; 3] {
 
 fn controls(cluster: &Cluster, ends: Ends, policy: &Policy, send: &Callback<Msg>) -> Html {
     let button = |label: &'static str, title: &str, statement: Statement| {
-        html! { <ActionButton key={label} class="btn" title={title.to_string()} msg={Action::Command(Command::Say(statement))} send={send.clone()}>{ label }</ActionButton> }
+        html! { <ActionButton key={label} class="btn" title={title.to_string()} msg={Action::Command(Command::Pressed(statement))} send={send.clone()}>{ label }</ActionButton> }
     };
     let cut = cluster.network.is_cut(ends.from, ends.to);
     let cut = match cut {
@@ -128,7 +128,7 @@ fn controls(cluster: &Cluster, ends: Ends, policy: &Policy, send: &Callback<Msg>
     let may_set = policy.allows_statement(&defaults);
     let typed = send.reform(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        Command::Try(format!("link {ends} {}", field.value().trim())).into()
+        Command::Scripted(format!("link {ends} {}", field.value().trim())).into()
     });
     html! {
         <>

@@ -36,7 +36,7 @@ pub fn row(id: ServerId, role: &'static str, machine: &Machine, send: &Callback<
     let role = words::name_state(role);
     let is_up = machine.host.is_some();
     let button = |label: &'static str, is_enabled: bool, statement: Statement| {
-        html! { <ActionButton class="btn" {is_enabled} label={format!("{label} {id}")} msg={Action::Command(Command::Say(statement))} send={send.clone()}>{ label }</ActionButton> }
+        html! { <ActionButton class="btn" {is_enabled} label={format!("{label} {id}")} msg={Action::Command(Command::Pressed(statement))} send={send.clone()}>{ label }</ActionButton> }
     };
     html! {
         <div key={id.to_string()} class="machine" role="group" aria-label={format!("{id}, {role}")}>
@@ -63,7 +63,7 @@ pub fn clock_and_disk(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> 
         let name = format!("{} {amount}", phrase!("machine.clock").text());
         let statement = parse_action(&format!("clock {id} {by}"))?;
         Some(
-            html! { <ActionButton class="btn" label={format!("{name}, {id}")} msg={Action::Command(Command::Say(statement))} send={send.clone()}>{ name.clone() }</ActionButton> },
+            html! { <ActionButton class="btn" label={format!("{name}, {id}")} msg={Action::Command(Command::Pressed(statement))} send={send.clone()}>{ name.clone() }</ActionButton> },
         )
     };
     let clocks = CLOCK_RATES.map(|speed| (speed, speed));

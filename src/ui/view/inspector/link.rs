@@ -28,7 +28,7 @@ pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
                 <ul class="sayings">{ for suggestions(cluster, a, b).into_iter().map(|line| suggestion_button(line, send)) }</ul>
                 <p>{ phrase!("links.keys").text() }</p>
             </div>
-            <div class="actions">{ listed_buttons(action_list::of_link(cluster, ends), &send.reform(|it| Command::Say(it).into())) }</div>
+            <div class="actions">{ listed_buttons(action_list::of_link(cluster, ends), &send.reform(|it| Command::Pressed(it).into())) }</div>
         </>
     }
 }
@@ -102,7 +102,7 @@ fn suggestions(cluster: &Cluster, a: Party, b: Party) -> Vec<String> {
 }
 
 fn suggestion_button(line: String, send: &Callback<Msg>) -> Html {
-    let msg = Action::Command(Command::Try(line.clone()));
+    let msg = Action::Command(Command::Scripted(line.clone()));
     html! { <li key={line.clone()}><ActionButton class="try" {msg} send={send.clone()}>{ line }</ActionButton></li> }
 }
 

@@ -33,7 +33,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
                 <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
                 <p>{ phrase!("packet.pauses").text() }</p>
             </div>
-            <div class="actions five">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Say(it).into())) }</div>
+            <div class="actions five">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Pressed(it).into())) }</div>
         </>
     }
 }

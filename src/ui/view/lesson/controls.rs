@@ -59,7 +59,7 @@ pub(super) fn statement_button(label: &str, statements: &[Statement], send: &Cal
     let send = send.clone();
     let run = Callback::from(move |msg| {
         if let Msg::Action(Action::Command(Command::Remedy(statements))) = msg {
-            statements.into_iter().for_each(|statement| send.emit(Command::Say(statement).into()));
+            statements.into_iter().for_each(|statement| send.emit(Command::Pressed(statement).into()));
         }
     });
     button("btn", label, Command::Remedy(statements.to_vec()).into(), &run)

@@ -47,7 +47,7 @@ fn sample_run() -> Model {
     let mut model = Model::start(StartupInput::default(), Default::default(), None);
     apply(&mut model, Action::Time(TimeAction::PlayOrPause));
     for line in SCRIPT {
-        apply(&mut model, Action::Command(Command::Try(line.into())));
+        apply(&mut model, Action::Command(Command::Scripted(line.into())));
     }
     model
 }

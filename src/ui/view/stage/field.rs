@@ -87,7 +87,7 @@ fn keep_focus(event: MouseEvent) {
 }
 
 fn help_button(tabindex: &'static str, send: &Callback<Msg>) -> Html {
-    html! { <button {tabindex} onclick={send_on_click(Action::Command(Command::Run("help".into())), send)}>{ "help" }</button> }
+    html! { <button {tabindex} onclick={send_on_click(Action::Command(Command::Offered("help".into())), send)}>{ "help" }</button> }
 }
 
 /// Returns whether the transcript begins with explained examples: in free play, until a command has been typed.
@@ -177,11 +177,7 @@ impl PartialEq for Props {
 fn Field(Props { talk, targets, completes, can_skip, skipping, client, placeholder, send }: &Props) -> Html {
     let chosen = talk.offers.chosen;
     let is_listing = chosen.is_some() || talk.offers.of_history || *completes && talk.offers.are_open();
-    let edit = send.reform(move |msg| match msg {
-        Msg::Action(Action::Command(Command::Enter)) if chosen.is_none() => Command::Submit.into(),
-        other => other,
-    });
-    let props = line::Props { input: talk.input.clone(), offered: is_listing, chosen, send: edit };
+    let props = line::Props { input: talk.input.clone(), offered: is_listing, chosen, send: send.clone() };
     let placeholder = placeholder.clone().unwrap_or_else(|| phrase!("field.placeholder").to_string());
     let input = line::use_input(&props, phrase!("field.title").to_string(), placeholder, false);
     let target = targets.map(|(now, other)| {
@@ -317,7 +313,7 @@ fn task_topics(model: &Model, send: &Callback<Msg>) -> Html {
     let mut buttons = Vec::new();
     for topic in model.lesson.list_help_topics() {
         let line = format!("help {topic}");
-        buttons.push(button("", &line, Action::Command(Command::Run(line.clone())), send));
+        buttons.push(button("", &line, Action::Command(Command::Offered(line.clone())), send));
     }
     html! { if !buttons.is_empty() { <dt>{ phrase!("help.task").text() }</dt><dd class="chips">{ for buttons }</dd> } }
 }
@@ -344,7 +340,7 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     let all = button(
         "link-button",
         &phrase!("help.all").to_string(),
-        Action::Command(Command::Hear("help".into())),
+        Action::Command(Command::InConsole("help".into())),
         send,
     );
     html! {

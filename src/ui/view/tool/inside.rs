@@ -70,7 +70,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 <Decision close_up={close_up.clone()} moment={Moment(model.run.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
             if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
-                <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Say(it).into())) }</div>
+                <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Pressed(it).into())) }</div>
             }
             { fold(Section::More, phrase!("menu.more").text(), model, send, more) }
             <div class="decision-controls">

@@ -185,7 +185,7 @@ fn offer_unchecked_read(answer: &mut Answer, cluster: &Cluster) {
     // A line that names its client doesn't wait for the requests that are stuck at this leader.
     let line = format!("{}: {read}", idle_client(cluster));
     answer.offer =
-        Some((phrase!("result.read_unchecked").to_string(), Action::Command(action::Command::Run(line))));
+        Some((phrase!("result.read_unchecked").to_string(), Action::Command(action::Command::Offered(line))));
     answer.can_change = true;
 }
 
@@ -271,7 +271,7 @@ fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
         detail: phrase!("story.loss").to_string(),
         offer: Some((
             phrase!("card.stop_loss").to_string(),
-            Action::Command(action::Command::Run(remedy.join("\n"))),
+            Action::Command(action::Command::Offered(remedy.join("\n"))),
         )),
         ..result(phrase!("result.done"))
     })
@@ -369,7 +369,7 @@ fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answ
         has_failed,
         offer: has_failed
             .then(retry)
-            .map(|(label, line)| (label.to_string(), Action::Command(action::Command::Run(line)))),
+            .map(|(label, line)| (label.to_string(), Action::Command(action::Command::Offered(line)))),
         ..Answer::default()
     }
 }
@@ -429,7 +429,7 @@ fn of_read_or_write(cluster: &Cluster, client: ClientId, call: &Call) -> Answer 
         add_expiry(&mut answer, cluster, call);
     }
     if let Some(read) = written.map(|kind| mistakes::read_of(kind, command.key()).to_string()) {
-        answer.offer = Some((read.clone(), Action::Command(action::Command::Run(read))));
+        answer.offer = Some((read.clone(), Action::Command(action::Command::Offered(read))));
     }
     answer
 }
@@ -443,7 +443,7 @@ fn add_expiry(answer: &mut Answer, cluster: &Cluster, call: &Call) {
         let lines = format!("{ANY_WRITE}\n{}", print_operation(&call.operation));
         answer.offer = Some((
             phrase!("result.write_and_read").to_string(),
-            Action::Command(action::Command::Run(lines)),
+            Action::Command(action::Command::Offered(lines)),
         ));
     }
 }
@@ -492,7 +492,7 @@ fn change(cluster: &Cluster, statement: &Statement, at: Time, event: Option<Even
             || facts::list_learners(cluster).contains(server);
         let promotion = answers::offer_promotion(cluster, request);
         answer.offer = promotion.map(|(label, statement)| {
-            (label.to_string(), Action::Command(action::Command::Run(statement.to_string())))
+            (label.to_string(), Action::Command(action::Command::Offered(statement.to_string())))
         });
     }
     if let Some(obstacle) = ChangeObstacle::of(cluster, request)
@@ -500,7 +500,7 @@ fn change(cluster: &Cluster, statement: &Statement, at: Time, event: Option<Even
     {
         let retry = if answer.has_failed { goal.statement().to_string() } else { String::new() };
         let label = answers::name_remedy(obstacle).to_string();
-        answer.offer = Some((label, Action::Command(action::Command::Run(format!("{remedy}\n{retry}")))));
+        answer.offer = Some((label, Action::Command(action::Command::Offered(format!("{remedy}\n{retry}")))));
     }
     if matches!(statement, Statement::Remove { server, .. } if request.state == ChangeState::Done && is_gone(cluster, *server))
     {

@@ -85,7 +85,7 @@ pub fn explain_refused_votes(model: &Model, Ends { from, to, .. }: Ends) -> Opti
 fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
     let item = |ListedAction { symbol, label, statements, is_main, .. }| {
         let lines = statements.iter().map(|statement| format!("{statement}\n")).collect();
-        MenuItem { symbol, label, action: Action::Command(Command::Run(lines)), is_main }
+        MenuItem { symbol, label, action: Action::Command(Command::Offered(lines)), is_main }
     };
     actions.into_iter().filter(|action| action.is_enabled).map(item).collect()
 }
@@ -150,7 +150,7 @@ fn of_client(model: &Model, id: ClientId) -> Option<Menu> {
     let item = |symbol, label: String, statement: Statement| MenuItem {
         symbol,
         label,
-        action: Action::Command(Command::Run(statement.to_string())),
+        action: Action::Command(Command::Offered(statement.to_string())),
         is_main: true,
     };
     let write = NextSetCommand::of(model).statement();

@@ -39,7 +39,7 @@ impl Choice {
         let lines = statements.iter().map(|statement| format!("{statement}\n")).collect();
         Choice {
             label,
-            msg: model.policy().allows_all(statements).then_some(Action::Command(Command::Run(lines))),
+            msg: model.policy().allows_all(statements).then_some(Action::Command(Command::Offered(lines))),
             is_current: None,
         }
     }
@@ -120,7 +120,7 @@ pub fn split(cluster: &Cluster, servers: &[ServerId], chosen: &[ServerId]) -> Op
             .any(|other| Connection::between(cluster, (*one).into(), (*other).into()) != Connection::Cut)
     };
     let lines = || split_off(cluster, &near).iter().map(|statement| format!("{statement}\n")).collect();
-    near.iter().any(is_linked).then(|| Action::Command(Command::Run(lines())))
+    near.iter().any(is_linked).then(|| Action::Command(Command::Offered(lines())))
 }
 
 /// Returns a link's latency, loss and duplicates as settings.

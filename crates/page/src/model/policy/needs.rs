@@ -110,7 +110,7 @@ pub(super) fn list_locks(action: &Action, owner: Owner) -> &'static [Lock] {
         Action::Lesson(LessonAction::Solution)
         | Action::Puzzle(PuzzleAction::Answer(_) | PuzzleAction::Watch(_)) => &[Lock::Solutions],
         Action::Command(
-            Command::Enter | Command::Paste(_) | Command::Hear(_) | Command::Try(_) | Command::Submit,
+            Command::Typed(_) | Command::InConsole(_) | Command::Scripted(_) | Command::Submit,
         )
         | Action::Edit(Edit::Draft(_))
         | Action::Field(FieldAction::Focus | FieldAction::AskName) => &[Lock::Console],

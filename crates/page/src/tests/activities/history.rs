@@ -6,7 +6,7 @@ use crate::model::branches::BranchAction;
 use crate::model::input::Input;
 
 fn run(tab: &mut Tab, line: &str) {
-    tab.send(Command::Try(line.into()));
+    tab.send(Command::Scripted(line.into()));
 }
 
 #[test]

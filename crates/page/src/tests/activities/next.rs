@@ -118,7 +118,7 @@ fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
             let acted_at = tab.model.run.now;
             let running =
                 *tab.model.run.frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
-            tab.send(Command::Say(Statement::Kill(running)));
+            tab.send(Command::Pressed(Statement::Kill(running)));
             assert_eq!(find_way_back(&tab.model), Some(acted_at), "{name}");
             assert!(!(is_presenting && tab.model.run.playback.playing), "{name}: the class can predict");
             let mut reloaded = tab.clone();
@@ -145,17 +145,17 @@ fn an_action_after_a_new_caption_extends_the_demo_until_the_presenter_goes_back(
     let caption = Action::Events(EventListAction::Note("A write".into()));
     for msg in [
         Msg::Input(Input::ReducedMotion(true)),
-        Command::Try("run 1s".into()).into(),
-        Command::Try("pause".into()).into(),
+        Command::Scripted("run 1s".into()).into(),
+        Command::Scripted("pause".into()).into(),
         PageAction::Present.into(),
         caption.into(),
     ] {
         tab.send(msg);
     }
-    tab.send(Command::Try("SET x 1".into()));
+    tab.send(Command::Scripted("SET x 1".into()));
     (0..5).for_each(|_| tab.send(NEXT));
     assert_eq!((statements(&tab.model).len(), find_way_back(&tab.model)), (2, None));
-    for msg in [BACK, NEXT, Action::Command(Command::Try("kill S1".into()))] {
+    for msg in [BACK, NEXT, Action::Command(Command::Scripted("kill S1".into()))] {
         tab.send(msg);
     }
     assert!(find_way_back(&tab.model).is_some());

@@ -143,7 +143,7 @@ fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
     let mut tab = Tab::open("#challenge=everybody-wins");
     tab.send(LessonAction::Skip);
     for line in ["timeout S1", "timeout S2"] {
-        tab.send(Command::Try(line.into()));
+        tab.send(Command::Scripted(line.into()));
     }
     let solved = tab.model.lesson.at.reached.clone();
     assert!(matches!(solved, Some(Ok((_, Some(_))))), "{solved:?}");
@@ -155,9 +155,12 @@ fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
 fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation() {
     for (link, msg) in [
         ("#lesson=01-one-server&step=lose-one", Action::Lesson(LessonAction::Wait)),
-        ("#lesson=01-one-server&step=lose-one", Action::Command(Command::Try("GET x".into()))),
-        ("#lesson=08-repairing-logs&step=until-they-agree", Action::Command(Command::Try("settle".into()))),
-        (QUESTION, Action::Command(Command::Try("timeout S2".into()))),
+        ("#lesson=01-one-server&step=lose-one", Action::Command(Command::Scripted("GET x".into()))),
+        (
+            "#lesson=08-repairing-logs&step=until-they-agree",
+            Action::Command(Command::Scripted("settle".into())),
+        ),
+        (QUESTION, Action::Command(Command::Scripted("timeout S2".into()))),
     ] {
         let context = format!("{link}, {msg:?}");
         let mut tab = Tab::open(link);

@@ -305,7 +305,7 @@ fn a_tab_keeps_the_text_of_a_run_only_if_the_storage_has_refused_it() {
 fn a_stale_copy_in_a_bookmark_of_version_2_opens_and_overwrites_nothing() {
     let mut tab = record(&["kill S1"]);
     let stale = saved_run::write(&tab.model.run);
-    tab.send(Command::Try("kill S2".into()));
+    tab.send(Command::Scripted("kill S2".into()));
     tab.reload_with(|text| {
         let mut visit: serde_json::Value = serde_json::from_str(&text).unwrap();
         visit["version"] = 2.into();

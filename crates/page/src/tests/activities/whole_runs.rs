@@ -28,7 +28,7 @@ const LINES: [&str; 12] = [
 
 fn enter(tab: &mut Tab, text: &str) {
     if text.contains('\n') {
-        return tab.send(Command::Paste(text.into()));
+        return tab.send(Command::Typed(text.into()));
     }
     tab.send(Edit::Type(text.into()));
     tab.send(Command::Submit);
@@ -49,7 +49,7 @@ fn make_random_run(seed: u64) -> Tab {
     for _ in 0..12 {
         match pick(8) {
             0 | 1 => tab.send(SeekAction::ToTime(Time(tab.model.run.latest.0 / 8 * pick(8) as u64))),
-            2 => tab.send(Command::Act(crate::story::Action::Write)),
+            2 => tab.send(Command::Button(crate::story::Action::Write)),
             3 => tab.send(BranchAction::Open(pick(3) as u32)),
             _ => enter(&mut tab, LINES[pick(LINES.len())]),
         }

@@ -121,7 +121,7 @@ fn a_server_pressed_in_the_ring_is_the_answer_and_a_double_click_does_not_crash_
     learn(&mut model, LessonAction::Skip);
     press(&mut model, 1);
     press(&mut model, 1);
-    update(&mut model, Command::Say(Statement::Kill(ServerId(1))));
+    update(&mut model, Command::Pressed(Statement::Kill(ServerId(1))));
     assert_eq!(model.lesson.at.answer, AnswerState::Given(Some(1)));
     assert!(!model.lesson.at.away);
     watch(&mut model);

@@ -21,7 +21,7 @@ fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
         let mut targets = controls.iter().filter(|it| it.label == *label).flat_map(|it| &it.targets);
         let found = targets.find(|(name, _)| name.starts_with(target));
         for statement in &found.unwrap_or_else(|| panic!("{label} {target}: {controls:?}")).1 {
-            update(&mut model, Command::Say(statement.clone()));
+            update(&mut model, Command::Pressed(statement.clone()));
         }
         learn(&mut model, LessonAction::Skip);
     }

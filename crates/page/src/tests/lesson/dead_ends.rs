@@ -129,7 +129,7 @@ fn a_vote_for_somebody_else_is_a_dead_end() {
 fn a_goal_that_held_before_the_task_began_does_not_count_when_the_run_is_replayed() {
     let mut model = play(Link::lesson("09-election-restriction", Some("make-somebody-lead")), &[]);
     enter_line(&mut model, "timeout S3");
-    update(&mut model, Command::Say(Statement::Settle(Vec::new())));
+    update(&mut model, Command::Pressed(Statement::Settle(Vec::new())));
     watch(&mut model);
     assert_eq!((model.run.frame.cluster.leader(), &model.lesson.at.reached), (None, &None));
 }

@@ -113,7 +113,7 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
                 task.solution.lines().filter(|line| !line.starts_with("run") && !line.starts_with("expect"))
             {
                 if line.contains("SET ") {
-                    update(&mut model, Command::Act(Button::Write));
+                    update(&mut model, Command::Button(Button::Write));
                 } else {
                     enter_line(&mut model, line);
                 }
@@ -158,7 +158,7 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
             if strip_expectations(&task.solution).lines().all(|line| ["release", "settle"].contains(&line)) {
                 let mut model = open_step(&lesson.id, &step.id);
                 for statement in delivery_statements(task) {
-                    update(&mut model, Command::Say(statement));
+                    update(&mut model, Command::Pressed(statement));
                 }
                 watch(&mut model);
                 assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);

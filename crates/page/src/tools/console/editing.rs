@@ -1,4 +1,4 @@
-//! Editing on the command line: completion, history search and pasting.
+//! Editing on the command line: completion, history search and copying.
 
 use std::rc::Rc;
 
@@ -7,11 +7,9 @@ use crate::model::Model;
 use crate::model::console::ConsoleState;
 use crate::model::console::suggestions::Suggestions;
 use crate::model::msg::Effect;
-use crate::recording::Author;
 use crate::script::{self, KnownNames};
 use crate::sim::cluster::Cluster;
-use crate::tools::console::command::{Entrance, page_commands};
-use crate::tools::console::pasting;
+use crate::tools::console::command::page_commands;
 use crate::tools::screen::go_to_command;
 use crate::words;
 
@@ -45,18 +43,6 @@ pub fn edit(model: &mut Model, edit: Edit) {
         Edit::Copy => copy(model),
         Edit::Clear => model.run.clear_transcript(),
     }
-}
-
-/// Runs the input exactly as it is written, or accepts the selected suggestion.
-pub fn enter(model: &mut Model) {
-    if let Some(index) = model.field.offers.chosen {
-        return edit(model, Edit::Take(index));
-    }
-    let text = Rc::make_mut(&mut model.field).take_input();
-    if !text.contains('\n') {
-        model.input_history.add(&text);
-    }
-    run_text(model, &text);
 }
 
 /// Copies the transcript to the clipboard, under a line that names the rules that are off.
@@ -118,10 +104,4 @@ fn complete(console: &mut ConsoleState, history: &[String], cluster: &Cluster, e
             None => console.offers.choose(Direction::Onward),
         },
     }
-}
-
-/// Runs lines exactly as they are written.
-pub fn run_text(model: &mut Model, text: &str) {
-    pasting::run(model, text, Entrance::exact(Author::Typed));
-    model.effects.push(Effect::SaveInputHistory);
 }

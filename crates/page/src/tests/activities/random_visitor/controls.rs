@@ -179,7 +179,7 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
             offers.add_if(
                 !offer.statements.is_empty(),
                 &format!("{:?}", offer.action),
-                Action::Command(Command::Act(offer.action)),
+                Action::Command(Command::Button(offer.action)),
             );
         }
     }
@@ -261,7 +261,9 @@ fn add_task_buttons(offers: &mut Offers, model: &Model) {
     for control in at.outlook.controls.iter() {
         for (target, statements) in control.targets.iter().filter(|(_, statements)| !statements.is_empty()) {
             let label = format!("{} {target}", control.label).trim_end().to_string();
-            offers.0.push((label, statements.iter().cloned().map(Command::Say).map(Action::from).collect()));
+            offers
+                .0
+                .push((label, statements.iter().cloned().map(Command::Pressed).map(Action::from).collect()));
         }
     }
     let has_hint = at.hints < task.hints.len() && !model.locks.has(Lock::Hints);
@@ -274,18 +276,18 @@ fn add_task_buttons(offers: &mut Offers, model: &Model) {
 /// Returns what the visitor means by a message. One that isn't listed here must change only what is shown.
 fn find_intent(model: &Model, msg: &Action) -> Intent {
     let statements = match msg {
-        Action::Command(Command::Say(statement)) => vec![statement.clone()],
+        Action::Command(Command::Pressed(statement)) => vec![statement.clone()],
         Action::Command(Command::Remedy(statements)) => statements.clone(),
-        Action::Command(Command::Do(action)) => actions::statements(model, *action).unwrap_or_default(),
-        Action::Command(Command::Act(action)) => {
+        Action::Command(Command::Shortcut(action)) => actions::statements(model, *action).unwrap_or_default(),
+        Action::Command(Command::Button(action)) => {
             guide::adapt_offer(model, story::offer(&model.run.frame.cluster, *action)).statements
         }
         Action::Command(Command::AddServer) => {
             actions::statements(model, UserAction::AddServer).unwrap_or_default()
         }
-        Action::Command(Command::Try(lines))
-        | Action::Command(Command::Hear(lines))
-        | Action::Command(Command::Run(lines)) => {
+        Action::Command(Command::Scripted(lines))
+        | Action::Command(Command::InConsole(lines))
+        | Action::Command(Command::Offered(lines)) => {
             return Intent::of_lines(lines);
         }
         other => return find_aim(other).into(),

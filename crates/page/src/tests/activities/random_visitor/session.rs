@@ -162,7 +162,7 @@ impl Session {
             return None;
         }
         self.tab.send(if verb == Verb::Paste {
-            Action::from(Command::Paste(text.into()))
+            Action::from(Command::Typed(text.into()))
         } else {
             Edit::Type(text.into()).into()
         });

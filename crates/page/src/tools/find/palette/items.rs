@@ -55,7 +55,7 @@ pub fn all(model: &Model) -> Vec<Item> {
         phrase!("message.group_help").text(),
         phrase!("palette.help").text(),
         "",
-        Action::Command(Command::Hear("help".into())),
+        Action::Command(Command::InConsole("help".into())),
     ));
     items.extend(templates());
     items.extend(help());
@@ -113,7 +113,7 @@ fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
                 phrase!("message.group_server").text(),
                 name,
                 hint,
-                Action::Command(Command::Say(statement)),
+                Action::Command(Command::Pressed(statement)),
             ),
             Err(statements) => Item::new(
                 phrase!("message.group_server").text(),
@@ -253,13 +253,13 @@ fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
                 phrase!("message.group_rules").text(),
                 phrase!("palette.break", name = name).to_string(),
                 text,
-                Action::Command(Command::Say(Statement::Break(vec![rule]))),
+                Action::Command(Command::Pressed(Statement::Break(vec![rule]))),
             ),
             false => Item::new(
                 phrase!("message.group_rules").text(),
                 phrase!("palette.mend", name = name).to_string(),
                 text,
-                Action::Command(Command::Say(Statement::Mend(vec![rule]))),
+                Action::Command(Command::Pressed(Statement::Mend(vec![rule]))),
             ),
         });
     }
@@ -288,7 +288,7 @@ fn settings() -> Vec<Item> {
                     phrase!("message.group_settings").text(),
                     text.clone(),
                     hint,
-                    Action::Command(Command::Hear(text)),
+                    Action::Command(Command::InConsole(text)),
                 ));
             }
         } else {
@@ -328,7 +328,7 @@ fn help() -> Vec<Item> {
             phrase!("message.group_help").text(),
             phrase!("palette.help.topic", topic = topic).to_string(),
             "",
-            Action::Command(Command::Hear(format!("help {topic}"))),
+            Action::Command(Command::InConsole(format!("help {topic}"))),
         )
     };
     topics.map(item).collect()

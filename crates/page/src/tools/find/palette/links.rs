@@ -24,7 +24,7 @@ fn link_items(cluster: &Cluster, from: ServerId, to: ServerId) -> Vec<Item> {
             phrase!("message.group_links").text(),
             name.to_string(),
             statement.to_string(),
-            Action::Command(Command::Say(statement)),
+            Action::Command(Command::Pressed(statement)),
         )
     };
     let (both_ways, one_way) = (format!("{from} – {to}"), format!("{from} → {to}"));

@@ -161,7 +161,7 @@ fn presets() -> impl Iterator<Item = Item> {
             phrase!("message.group_settings").text(),
             name,
             preset.describe(),
-            Action::Command(Command::Say(Statement::Set(preset.settings()))),
+            Action::Command(Command::Pressed(Statement::Set(preset.settings()))),
         )
     })
 }
