@@ -10,7 +10,6 @@ use std::rc::Rc;
 use crate::activities::lesson::slide;
 use crate::activities::live;
 use crate::commands;
-use crate::commands::keep_watching;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::model::Model;
 use crate::model::activity::Activity;
@@ -20,7 +19,6 @@ use crate::model::layout::{Narrator, Tool};
 use crate::model::lesson::requests::fit_to_task;
 use crate::model::msg::Effect;
 use crate::model::run::Run;
-use crate::model::screen::Screen;
 use crate::model::segment::is_note;
 use crate::model::time::playback::{Pause, Playback};
 use crate::raft::{ServerId, Time};
@@ -34,7 +32,6 @@ use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
 use crate::time::notes;
 use crate::tools::find::explain;
 use crate::tools::runs::{self, NewPace};
-use crate::tools::screen;
 use crate::words::language::phrase;
 
 /// Idle microseconds after which a client writes.
@@ -55,18 +52,6 @@ pub fn adapt_offer(model: &Model, offer: Offer) -> Offer {
         offer.statements.clear();
     }
     offer
-}
-
-/// Resumes playback after an action on the stage, so that the user can watch the result. If the user chose to pause,
-/// playback stays paused.
-pub fn resume(run: &mut Run, screen: &mut Screen) {
-    keep_watching(run);
-    // A lesson controls playback itself, and counts every statement as an action.
-    if !run.is_in_lesson {
-        run.playback.resume();
-        screen.close_if_open(Tool::Why);
-        screen::close_menu(screen, &mut run.selection);
-    }
 }
 
 /// Opens a fresh cluster, as on a first visit. The previous run stays among the saved runs.

@@ -113,7 +113,7 @@ fn update_queue(model: &mut Model, action: QueueAction) {
         QueueAction::Cancel(id) => commands::cancel(model, id),
         QueueAction::SendNow(id) => {
             commands::send_now(model, id);
-            guide::resume(&mut model.run, &mut model.screen);
+            screen::watch_command(&mut model.run, &mut model.screen);
         }
         QueueAction::Target(leader) => model.run.stage.target = Some(leader),
     }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use crate::activities::lesson;
 use crate::base::selection::Selection;
+use crate::commands;
 use crate::model::Model;
 use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
 use crate::model::compare_runs::RunComparison;
@@ -292,4 +293,16 @@ pub fn go_to_command(errands: &mut Vec<Effect>, screen: &Screen, learning: &Less
 pub fn go_to_console(screen: &mut Screen, errands: &mut Vec<Effect>, learning: &LessonState) {
     screen.open_tool(Tool::Commands);
     go_to_command(errands, screen, learning);
+}
+
+/// Resumes playback after a command, and uncovers the ring, so that the user can watch the result. If the user chose to
+/// pause, playback stays paused.
+pub fn watch_command(run: &mut Run, screen: &mut Screen) {
+    commands::keep_watching(run);
+    // A lesson controls playback itself, and counts every statement as an action.
+    if !run.is_in_lesson {
+        run.playback.resume();
+        screen.close_if_open(Tool::Why);
+        close_menu(screen, &mut run.selection);
+    }
 }

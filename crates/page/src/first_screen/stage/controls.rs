@@ -104,7 +104,7 @@ fn press_button(model: &mut Model, action: Button) {
         // The caption and *Commands* show a refusal.
         _ = commands::execute(model, EnteredLine::of(statement, Author::Pressed), Manner::Managed);
     }
-    guide::resume(&mut model.run, &mut model.screen);
+    screen::watch_command(&mut model.run, &mut model.screen);
 }
 
 /// Runs the lines of a button. Only one that corrects the field's text takes that text away.

@@ -6,7 +6,6 @@ mod status;
 use crate::activities::lesson;
 use crate::base::clock;
 use crate::commands::{self, EnteredLine, Manner, queue};
-use crate::first_screen::guide;
 use crate::model::Model;
 use crate::model::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::model::layout::Tool;
@@ -27,6 +26,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
 use crate::tools::console::{mistakes, pasting};
 use crate::tools::find::palette;
+use crate::tools::screen;
 use crate::words::language::phrase;
 
 use crate::model::last_statement::LastStatement;
@@ -126,7 +126,7 @@ fn run_script_line(model: &mut Model, text: &str, spelling: &str, entrance: Entr
         return Err(mistake.into());
     }
     let result = run_parsed(model, text, spelling, lines, entrance);
-    guide::resume(&mut model.run, &mut model.screen);
+    screen::watch_command(&mut model.run, &mut model.screen);
     result.map_err(Failure::Reported)
 }
 
