@@ -25,4 +25,6 @@ pub use raftarium_page::{self as state, base};
 pub mod browser;
 pub mod draw;
 pub mod page;
+#[cfg(test)]
+mod probes;
 pub mod view;

@@ -7,7 +7,6 @@ pub(crate) mod article;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
 mod double_press;
-pub(crate) mod earlier_visits;
 pub(crate) mod fetching;
 pub(crate) mod files;
 pub(crate) mod focus;
@@ -39,6 +38,7 @@ use web_sys::{
 use yew::Callback;
 
 use crate::raft::ServerId;
+use crate::recording::Bound;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::browser::storage::Local;
 use crate::ui::state::model::action::{Action, ToolAction};
@@ -47,16 +47,20 @@ use crate::ui::state::model::keys::{self, PhysicalKey};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Effect, Msg};
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::panes::{Pane, Panes};
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::screen::{Preferences, Screen, Theme};
+use crate::ui::state::model::services::Services;
 use crate::ui::state::model::tickets;
-use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::model::visitor::Visitor;
 use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
 use crate::ui::state::run::{embed, saved_run};
+use crate::ui::state::shell::model::{Model, StartupInput};
+use crate::ui::state::shell::outgoing::Outgoing;
 use crate::ui::state::shell::typing::WordTracker;
 use crate::ui::state::tools::find::highlight::ATTRIBUTES;
 use crate::words::language::current::has_paper_words;
@@ -66,6 +70,8 @@ const LETTER_SHORTCUTS_KEY: &str = "letters";
 const INPUT_HISTORY_KEY: &str = "history";
 const WORDS_KEY: &str = "words";
 const TEXT_SIZE_KEY: &str = "text-size";
+const EXAMPLE_KEY: &str = "example";
+const DAILY_KEY: &str = "daily";
 const PANES_KEY: &str = "panes";
 const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
 const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
@@ -107,6 +113,16 @@ pub fn startup_input() -> StartupInput {
         panes,
         embedded,
         fragment: current_fragment(),
+        wants_paper_words: wants_paper_words(),
+        text_size: TextSize::named(&load_setting(TEXT_SIZE_KEY).unwrap_or_default()),
+        close_up: embed::requested_close_up(&query),
+        has_seen_example: storage::get(EXAMPLE_KEY).is_some(),
+        daily_challenge: storage::get(DAILY_KEY),
+        services: Services {
+            stopwatch: live::page_time_ms,
+            memory_limit: Some(Bound { taken: wasm_memory_bytes, most: 62_000_000 }),
+            ..Services::default()
+        },
     }
 }
 
@@ -126,14 +142,9 @@ pub(crate) fn has_typed_text() -> bool {
     field.is_some_and(|field| !field.unchecked_ref::<HtmlTextAreaElement>().value().is_empty())
 }
 
-/// Returns the saved size of the presenter view's text.
-pub(crate) fn load_text_size() -> TextSize {
-    TextSize::named(&load_setting(TEXT_SIZE_KEY).unwrap_or_default())
-}
-
 /// Saves the choice of words. An address that names other words would undo it at a reload, so they are taken out.
-fn save_words(screen: &Screen) {
-    let Some(wants) = screen.wants_paper_words.filter(|it| Some(*it) != wants_paper_words()) else { return };
+fn save_words(visitor: &Visitor) {
+    let Some(wants) = visitor.wants_paper_words.filter(|it| Some(*it) != wants_paper_words()) else { return };
     save_setting(WORDS_KEY, if wants { "paper" } else { "everyday" });
     if let Ok(url) = window().location().href().and_then(|address| web_sys::Url::new(&address)) {
         url.search_params().delete("words");
@@ -156,11 +167,6 @@ pub(crate) fn shared_url() -> String {
     server.map(|server| embed::with_close_up(&url, &server)).unwrap_or(url)
 }
 
-/// Returns the server whose close-up the address asks for.
-pub(crate) fn requested_close_up() -> Option<ServerId> {
-    embed::requested_close_up(&window().location().search().ok()?)
-}
-
 /// Returns whether an input method takes a key. Safari ends the composition before it reports Enter, and then only the
 /// key code tells.
 pub(crate) fn is_for_input_method(event: &KeyboardEvent) -> bool {
@@ -177,15 +183,28 @@ fn matches_media(query: &str) -> bool {
 }
 
 /// Returns the callback for the replies to an effect, which adds their ticket.
-pub(crate) fn reply_to(effect: &Effect, model: &Model, send: &Callback<Msg>) -> Callback<Reply> {
-    let ticket = tickets::issue(model, effect);
+pub(crate) fn reply_to(effect: &Effect, page: &Page, send: &Callback<Msg>) -> Callback<Reply> {
+    let ticket = tickets::issue(page, effect);
     send.reform(move |reply| Msg::Reply(ticket, reply))
+}
+
+/// Does what can't wait until the page is drawn. If the storage is full, the next visit merely chooses again.
+pub(crate) fn send_out(outgoing: Outgoing) {
+    outgoing.announcements.into_iter().for_each(announcer::add_answer);
+    outgoing.history_changes.into_iter().for_each(address::change_history);
+    outgoing.article_events.iter().for_each(|event| article::post(event));
+    if outgoing.has_written_example {
+        storage::set(EXAMPLE_KEY, "true");
+    }
+    if let Some(challenge) = outgoing.daily_challenge {
+        storage::set(DAILY_KEY, &challenge);
+    }
 }
 
 /// Runs a side effect that the model requested.
 pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
     use Effect::{Download, Export, ExportHistory, SaveAs, SavePicture};
-    let reply = reply_to(&effect, model, send);
+    let reply = reply_to(&effect, &model.page(), send);
     // A browser blocks such a download without a word.
     if matches!(effect, Download { .. } | SavePicture(..) | SaveAs | Export | ExportHistory)
         && window().origin() == "null"
@@ -195,28 +214,32 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
     match effect {
         Effect::FillLine => {
             with_element(COMMAND_LINE_ID, |line| {
-                line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.field.input);
+                line.unchecked_ref::<HtmlTextAreaElement>().set_value(&model.page().screen.field.input);
                 Ok(())
             });
         }
-        Effect::FocusCommand => focus_command(model, send),
+        Effect::FocusCommand => focus_command(&model.page(), send),
         Effect::FocusNote => with_element(NOTE_FIELD_ID, HtmlElement::focus),
         // The list of tools keeps the focus while the arrow keys go through it.
         Effect::FocusRail if matches!(document().query_selector(".tool-head :focus"), Ok(Some(_))) => {}
         Effect::FocusRail => with_element(OPEN_TAB_ID, HtmlElement::focus),
-        Effect::Paint => apply_preferences(&model.screen),
+        Effect::Paint => apply_preferences(&model.page()),
         // If copying is forbidden, the user can still select the text.
         Effect::Copy(text) => copy_text(&text, send),
         Effect::SavePreferences => {
-            save_setting(THEME_KEY, model.screen.look.theme.name());
-            save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(&model.screen));
-            save_setting(TEXT_SIZE_KEY, model.screen.text_size.name());
-            save_words(&model.screen);
+            save_setting(THEME_KEY, model.page().visitor.preferences.theme.name());
+            save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(model.page().visitor));
+            save_setting(TEXT_SIZE_KEY, model.page().visitor.text_size.name());
+            save_words(model.page().visitor);
         }
         Effect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
-        Effect::SaveInputHistory => save_setting(INPUT_HISTORY_KEY, &model.input_history.lines.join("\n")),
+        Effect::SaveInputHistory => {
+            save_setting(INPUT_HISTORY_KEY, &model.page().visitor.input_history.lines.join("\n"))
+        }
         Effect::Download { name, text } => files::download_text(&name, &text),
-        Effect::SavePicture(view, format) => files::save_picture(model, view, format, &reply),
+        Effect::SavePicture(view, format) => {
+            model.page().with_run().iter().for_each(|page| files::save_picture(page, view, format, &reply))
+        }
         Effect::SaveRun
         | Effect::RenameRun(_)
         | Effect::SaveClosedRun { .. }
@@ -227,7 +250,9 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
         | Effect::Learn(LessonEffect::SaveProgress(_)) => {
             send_all(effects::run_effect(&Local, model, &effect), send)
         }
-        Effect::SavePanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
+        Effect::SavePanes => {
+            save_setting(PANES_KEY, &model.page().screen.panes_to_save(model.page().surface).write())
+        }
         Effect::CloseDrafts => {
             // Dispatching our own event cannot fail.
             let closed = Event::new("close-folder").map(|event| window().dispatch_event(&event));
@@ -235,12 +260,16 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
         }
         Effect::Learn(chore) => lessons::run(chore, send),
         Effect::FindRelease { name, fragment } => releases::find(name, fragment, reply),
-        Effect::Import => run_files::choose_and_open(tickets::issue(model, &effect), send.clone()),
-        Effect::SaveAs => run_files::save_as(model, send.clone()),
-        Effect::Export => {
-            files::download_text(&format!("{}.raft", model.runs.name), &saved_run::write(&model.run))
+        Effect::Import => run_files::choose_and_open(tickets::issue(&model.page(), &effect), send.clone()),
+        Effect::SaveAs => {
+            model.activity().run().into_iter().for_each(|run| run_files::save_as(run, send.clone()))
         }
-        Effect::ExportHistory => run_files::export_history(model),
+        Effect::Export => {
+            if let Some(run) = model.activity().run() {
+                files::download_text(&format!("{}.raft", run.name), &saved_run::write(run));
+            }
+        }
+        Effect::ExportHistory => model.activity().run().into_iter().for_each(run_files::export_history),
         Effect::Order(statement) => live::send_statement(statement, reply),
         // `App` runs these itself, because it owns the workers and connections.
         Effect::Search(_)
@@ -255,11 +284,11 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
 /// Saves the open run and what the tab keeps over a reload, because the page closes or is hidden.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn save_before_closing(model: &Model, send: &Callback<Msg>) {
-    if !needs_saving(model) {
-        return presentation::save_tab_memory(model);
+    if !needs_saving(&model.page()) {
+        return presentation::save_tab_memory(&model.page());
     }
     let (saved, replies) = effects::save_by_copy(&Local, model);
-    presentation::save_tab_memory(&saved);
+    presentation::save_tab_memory(&saved.page());
     send_all(replies, send);
 }
 
@@ -289,19 +318,20 @@ pub(crate) fn listen_to_other_tabs(send: &Callback<Msg>) -> [EventListener; 2] {
 /// The value of a disabled option, in storage and in attributes.
 const OFF: &str = "off";
 
-fn letter_shortcuts_value(screen: &Screen) -> &'static str {
-    if screen.look.letters { "on" } else { OFF }
+fn letter_shortcuts_value(visitor: &Visitor) -> &'static str {
+    if visitor.preferences.letters { "on" } else { OFF }
 }
 
 /// Writes the theme, mode, text size and shortcut setting to the root element, where CSS and the key handler read them.
-pub fn apply_preferences(screen: &Screen) {
-    let mode = if screen.present { "present" } else { "desk" };
+pub fn apply_preferences(page: &Page) {
+    let visitor = page.visitor;
+    let mode = if page.surface.is_presenting { "present" } else { "desk" };
     if let Some(root) = document().document_element() {
         for (name, value) in [
-            ("data-theme", screen.look.theme.name()),
+            ("data-theme", visitor.preferences.theme.name()),
             ("data-mode", mode),
-            ("data-text-size", screen.text_size.name()),
-            ("data-letters", letter_shortcuts_value(screen)),
+            ("data-text-size", visitor.text_size.name()),
+            ("data-letters", letter_shortcuts_value(page.visitor)),
         ] {
             // This fails only for invalid attribute names.
             let _ = root.set_attribute(name, value);
@@ -595,12 +625,12 @@ fn focus_of_input(input: &HtmlInputElement) -> Focus {
 }
 
 /// Focuses the command field. Where the frame has no room for the field, opens the tool that brings it along.
-fn focus_command(model: &Model, send: &Callback<Msg>) {
+fn focus_command(page: &Page, send: &Callback<Msg>) {
     let is_visible =
         document().get_element_by_id(COMMAND_LINE_ID).is_some_and(|field| field.client_width() > 0);
     if is_visible {
         with_element(COMMAND_LINE_ID, HtmlElement::focus);
-    } else if model.screen.tool() != Some(Tool::Commands) {
+    } else if page.screen.tool() != Some(Tool::Commands) {
         send.emit(ToolAction::Open(Tool::Commands).into());
     }
 }

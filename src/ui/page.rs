@@ -45,7 +45,6 @@ use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::first_screen::stage::transcript;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, UserAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::live::Tracking;
@@ -54,6 +53,7 @@ use crate::ui::state::model::policy::Policy;
 use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::reply::Reply;
 use crate::ui::state::model::run::Run;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
 use crate::ui::state::time::inside;
 use crate::ui::state::time::ring_frame::RingFrame;
@@ -67,7 +67,8 @@ use crate::words::language::current::{has_paper_words, select_paper_words};
 
 pub struct App {
     model: Model,
-    ring: RingFrame,
+    /// What the ring shows; `None` if the activity has no run.
+    ring: Option<RingFrame>,
     /// The cached views around the ring.
     outer_regions: OuterRegions,
     send: Callback<Msg>,
@@ -160,27 +161,19 @@ impl Component for App {
         let input = browser::startup_input();
         let memory = presentation::take_tab_memory().filter(|_| !input.embedded);
         let mut model = Model::start(input, address::choose_first_place(), memory.as_ref());
-        browser::earlier_visits::load(&mut model);
-        model.screen.wants_paper_words = browser::wants_paper_words();
-        model.screen.text_size = browser::load_text_size();
-        select_paper_words(model.screen.wants_paper_words == Some(true));
-        if let Some(server) = browser::requested_close_up() {
-            inside::open(&mut model.run, &mut model.screen, server);
-            inside::sync(&mut model, None);
-        }
-        model.stopwatch = browser::live::page_time_ms;
-        model.run.player.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
-        browser::apply_preferences(&model.screen);
+        model.select_words();
+        model.refresh_transcript();
+        browser::apply_preferences(&model.page());
         let mut listeners = browser::listen(&send, left);
         browser::message_log::open_from_address(&send);
-        if model.screen.embedded {
+        if model.page().surface.is_embedded {
             listeners.push(browser::on_fully_loaded(send.reform(|()| Input::FullyLoaded.into())));
             listeners.extend(browser::article::listen(&send));
         } else {
             listeners.extend(browser::listen_to_other_tabs(&send));
         }
         let mut app = App {
-            ring: RingFrame::of(&model),
+            ring: model.page().with_run().as_ref().map(RingFrame::of),
             model,
             outer_regions: OuterRegions::default(),
             on_statement: send.reform(|it| Command::Pressed(it).into()),
@@ -202,7 +195,7 @@ impl Component for App {
             _listeners: listeners,
             send,
         };
-        transcript::sync(&mut app.model, false);
+
         app.draw_outer_regions(false);
         // Start the clock in the page's first frame rather than its second.
         app.request_frame(ctx);
@@ -213,7 +206,7 @@ impl Component for App {
         let mut changed = false;
         let msg = match call {
             // Yew postpones effects after a long update. If every frame were long, they would never run.
-            AppMsg::Frame(_) if self.is_rendering && self.model.run.tracks_real_time() => {
+            AppMsg::Frame(_) if self.is_rendering && self.run().is_some_and(Run::tracks_real_time) => {
                 self.frames.wake(ctx);
                 return false;
             }
@@ -230,15 +223,16 @@ impl Component for App {
                 return self.draw_outer_regions(false);
             }
             AppMsg::Send(msg) => {
-                let has_turned_page = find_page_turn(&self.model, &msg).is_some_and(|turn| match turn {
-                    PageTurn::ToEnd => narration::read_on(),
-                    PageTurn::ToQuestion => turn_to_question(),
-                });
+                let has_turned_page =
+                    find_page_turn(&self.model.page(), &msg).is_some_and(|turn| match turn {
+                        PageTurn::ToEnd => narration::read_on(),
+                        PageTurn::ToQuestion => turn_to_question(),
+                    });
                 if has_turned_page {
                     return false;
                 }
                 let is_small = address::is_screen_small();
-                if is_small != self.model.screen.is_small {
+                if is_small != self.model.page().surface.is_small {
                     apply(&mut self.model, Input::SmallScreen(is_small));
                 }
                 let passed = self.frames.catch_up();
@@ -249,33 +243,18 @@ impl Component for App {
         let passes = msg.is_continuous();
         let is_asked = matches!(msg, Msg::Input(Input::Notes(PresenterMsg::Tell)));
         changed |= apply(&mut self.model, msg);
-        // While a lesson loads, its words aren't known yet.
-        if self.model.lesson.link.is_none()
-            || self.model.lesson.lesson.is_some()
-            || self.model.lesson.sheet.is_some()
-        {
-            let had_paper_words = has_paper_words();
-            self.model.select_words();
-            if had_paper_words != has_paper_words() {
-                transcript::sync(&mut self.model, false);
-            }
-        }
-        self.model.run.transcript.unspoken.drain(..).for_each(browser::announcer::add_answer);
+        self.model.select_words();
         let is_moving = passes
-            && self.model.needs_frames()
+            && self.model.page().needs_frames()
             && self.frames.clock.is_none()
-            && self.model.comparison_shown().is_none();
+            && self.model.page().comparison_shown().is_none();
         changed = self.update_ring(is_moving, changed);
         if let Some(notes_sender) = &mut self.notes_sender {
-            notes_sender.send_state(&self.model, is_asked);
+            notes_sender.send_state(&self.model.page(), is_asked);
         }
-        for change in self.model.visit.take_history_changes() {
-            address::change_history(change);
-        }
-        self.model.article.outbox.drain(..).for_each(|message| browser::article::post(&message));
-        panic_backup::refresh(&self.model);
-        browser::earlier_visits::save(&mut self.model);
-        match (self.model.has_unsaved_work(), &self.unload_listener) {
+        browser::send_out(self.model.take_outgoing());
+        self.run().into_iter().for_each(panic_backup::refresh);
+        match (self.model.page().has_unsaved_work(), &self.unload_listener) {
             (true, None) => self.unload_listener = Some(browser::ask_before_leaving()),
             (false, Some(_)) => self.unload_listener = None,
             _ => {}
@@ -284,7 +263,7 @@ impl Component for App {
         changed |= self.draw_outer_regions(is_moving);
         self.request_frame(ctx);
         // While a script runs, the next frame may arrive before this render has finished.
-        if !changed || script_runner::is_running(&self.model) {
+        if !changed || self.model.activity().run().is_some_and(Run::runs_script) {
             self.motion.move_to(self.display_time());
         }
         self.is_rendering |= changed;
@@ -292,19 +271,18 @@ impl Component for App {
     }
 
     fn view(&self, _ctx: &Context<App>) -> Html {
-        let mut class = self.layout_classes();
-
-        class.push((self.model.run.tracking == Tracking::Soon).then_some("awaits-live"));
-        let view = if self.model.shows_history() { "history" } else { "ring" };
+        let page = self.model.page();
+        let class = self.layout_classes(&page);
+        let view = if page.shows_history() { "history" } else { "ring" };
         let words = if has_paper_words() { "paper" } else { "everyday" };
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
-            <ContextProvider<Policy> context={self.model.policy()}>
+            <ContextProvider<Policy> context={page.policy()}>
             // Components keep their texts until their properties change, so other words need new components.
             <><div key={words} {class} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
                 { definitions() }
                 { self.outer_regions.header.clone() }
-                    { self.stage() }
+                    { self.stage(&page) }
                     { self.outer_regions.time.clone() }
                     { self.outer_regions.dialog.clone() }
                 </div></>
@@ -315,8 +293,8 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<App>, _first_render: bool) {
         self.is_rendering = false;
-        for effect in std::mem::take(&mut self.model.effects) {
-            let reply = browser::reply_to(&effect, &self.model, &self.send);
+        for effect in self.model.take_effects() {
+            let reply = browser::reply_to(&effect, &self.model.page(), &self.send);
             match effect {
                 Effect::Search(order) => {
                     let report = reply.reform(Reply::Search);
@@ -336,12 +314,13 @@ impl Component for App {
                     Ok(notes_sender) => self.notes_sender = Some(notes_sender),
                     Err(why) => reply.emit(Reply::Failed(why)),
                 },
-                Effect::LeaveLine if self.model.field.input.is_empty() && browser::has_typed_text() => {}
+                Effect::LeaveLine
+                    if self.model.page().screen.field.input.is_empty() && browser::has_typed_text() => {}
                 Effect::LeaveLine => self.focus.leave_text_input(),
                 effect => browser::run(effect, &mut self.model, &self.send),
             }
         }
-        if !self.model.pending.requests.is_empty() {
+        if !self.model.page().services.pending.requests.is_empty() {
             browser::run_storage_requests(&mut self.model, &self.send);
         }
         self.motion.move_to(self.display_time());
@@ -350,6 +329,10 @@ impl Component for App {
 }
 
 impl App {
+    fn run(&self) -> Option<&Run> {
+        self.model.activity().run()
+    }
+
     /// Saves the run as the page closes. It does so directly, because a queued message might never be
     /// handled.
     fn leave(&self) {
@@ -359,42 +342,51 @@ impl App {
 
     /// Returns the tick message for `passed` real microseconds.
     fn tick(&self, passed: f64) -> Msg {
-        match self.second_part_listener {
+        match self.run().filter(|_| self.second_part_listener.is_some()) {
             // Approach the next event without reaching it, until the rest of the code has loaded.
-            Some(_) => Msg::Frame(
-                passed.min((self.model.run.playback.until_next(&self.model.run.player) / 2.0).floor()),
-            ),
+            Some(run) => Msg::Frame(passed.min((run.playback.until_next(&run.player) / 2.0).floor())),
             None => Msg::Frame(passed),
         }
     }
 
     /// Gives the current moment to the ring, or only to its canvas. Returns whether the page must be rendered.
     fn update_ring(&mut self, is_moving: bool, has_changed: bool) -> bool {
-        let stays = is_moving && self.ring.may_stay(&self.model);
-        self.motion.set_newer_moment(stays.then(|| (self.model.run.frame.clone(), self.model.run.now)));
+        let Some(page) = self.model.page().with_run() else {
+            self.ring = None;
+            self.motion.set_newer_moment(None);
+            return has_changed;
+        };
+        let stays = is_moving && self.ring.as_ref().is_some_and(|ring| ring.may_stay(&page));
+        self.motion.set_newer_moment(stays.then(|| (page.run.frame.clone(), page.run.now)));
         if stays {
             return false;
         }
-        let next = self.ring.next(&self.model);
-        let before = std::mem::replace(&mut self.ring, next);
-        has_changed || !Rc::ptr_eq(&before.frame, &self.ring.frame)
+        let next = self.ring.as_ref().map_or_else(|| RingFrame::of(&page), |ring| ring.next(&page));
+        let before = self.ring.replace(next);
+        has_changed || before.is_none_or(|before| !Rc::ptr_eq(&before.frame, &page.run.frame))
     }
 
     fn request_frame(&mut self, ctx: &Context<App>) {
-        let edition = Some(self.model.run.throttled_frame.edition);
+        let edition = Some(self.model.page().surface.revision);
         let is_drawn = self.outer_regions.revisions.iter().all(|drawn| *drawn == edition);
-        let glides = self.model.steady_rate().filter(|_| self.second_part_listener.is_none());
-        self.frames.schedule(ctx, &self.model, glides, is_drawn);
+        let glides = self.model.page().steady_rate().filter(|_| self.second_part_listener.is_none());
+        self.frames.schedule(ctx, &self.model.page(), glides, is_drawn);
     }
 
     /// Returns the current time and offsets for animations.
     fn display_time(&self) -> DisplayTime {
-        if let Some(comparison) = self.model.comparison_shown() {
+        if let Some(comparison) = self.model.page().comparison_shown() {
             return DisplayTime { now: comparison.at, ..DisplayTime::default() };
         }
-        let Run { now, viewport, segment, player, .. } = &self.model.run;
+        let Some(Run { now, viewport, segment, player, .. }) = self.run() else {
+            return DisplayTime::default();
+        };
         DisplayTime {
-            now: if self.motion.newer_moment().is_some() { self.ring.now } else { *now },
+            now: self
+                .ring
+                .as_ref()
+                .filter(|_| self.motion.newer_moment().is_some())
+                .map_or(*now, |ring| ring.now),
             seen: viewport.offsets(),
             course: self.frames.clock,
             travelling: segment.as_ref().and_then(|segment| segment.travelling(player)),
@@ -403,7 +395,8 @@ impl App {
 
     /// Updates the highlights of the selected and hovered items.
     fn update_highlights(&mut self) {
-        let highlighted = highlight::highlighted(&self.model);
+        let highlighted =
+            self.model.page().with_run().as_ref().map(highlight::highlighted).unwrap_or_default();
         if highlighted != self.highlighted_selectors {
             browser::highlight(&highlighted);
             self.highlighted_selectors = highlighted;
@@ -419,8 +412,10 @@ impl App {
     /// Not inlined, because it would be a tenth of the first part of the WebAssembly, which never calls it.
     #[inline(never)]
     fn draw_due_regions(&mut self, in_parts: bool) -> bool {
-        let edition = Some(self.model.run.throttled_frame.edition);
-        if self.outer_regions.story.line.is_due(&self.model) {
+        let page = self.model.page();
+        let run_page = page.with_run();
+        let edition = Some(page.surface.revision);
+        if self.outer_regions.story.line.is_due(&page) {
             self.outer_regions.revisions[RegionGroup::Panels as usize] = None;
         }
         let mut due = vec![RegionGroup::Logs, RegionGroup::Timeline, RegionGroup::Panels];
@@ -434,7 +429,7 @@ impl App {
         due.sort_by_key(|part| self.outer_regions.revisions[*part as usize]);
         // During a long seek, all three parts are out of date in every frame. Render two parts per frame then, or the
         // last part would never get its turn.
-        let is_on_its_way = self.model.run.goal.is_some();
+        let is_on_its_way = page.run().is_some_and(|run| run.seek_goal().is_some());
         due.truncate(match (in_parts, is_on_its_way) {
             (false, _) => 3,
             (true, true) => 2,
@@ -443,21 +438,22 @@ impl App {
         for part in &due {
             match part {
                 RegionGroup::Logs => {
-                    self.outer_regions.logs = self.logs();
-                    self.outer_regions.data = self.data();
-                    self.outer_regions.command = self.command();
+                    self.outer_regions.logs = run_page.map(|page| self.logs(&page)).unwrap_or_default();
+                    self.outer_regions.data = run_page.map(|page| self.data(&page)).unwrap_or_default();
+                    self.outer_regions.command = run_page.map(|page| self.command(&page)).unwrap_or_default();
                 }
                 RegionGroup::Timeline => {
-                    self.outer_regions.time = view::time_bar::view(&self.model, &self.send);
-                    self.outer_regions.live_state =
-                        Banner::of(&self.model).map(|banner| banner.showing.name());
+                    self.outer_regions.time = view::time_bar::view(&page, &self.send);
+                    self.outer_regions.live_state = Banner::of(&page).map(|banner| banner.showing.name());
                 }
                 RegionGroup::Panels => {
-                    self.outer_regions.header = view::header::view(&self.model, &self.send);
-                    self.outer_regions.story = self.story();
-                    self.outer_regions.picture_controls = self.picture_controls();
-                    self.outer_regions.tool = self.tool();
-                    self.outer_regions.dialog = view::dialogs::view(&self.model, &self.send);
+                    self.outer_regions.header = view::header::view(&page, &self.send);
+                    self.outer_regions.story =
+                        run_page.map_or_else(|| self.guide_only(&page), |page| self.story(&page));
+                    self.outer_regions.picture_controls =
+                        run_page.map(|page| self.picture_controls(&page)).unwrap_or_default();
+                    self.outer_regions.tool = self.tool(&page);
+                    self.outer_regions.dialog = view::dialogs::view(&page, &self.send);
                 }
             }
             self.outer_regions.revisions[*part as usize] = edition;
@@ -469,15 +465,14 @@ impl App {
     /// Returns the minimum time between two drawings of a part while time moves, in milliseconds. Long logs and the
     /// panels take longer than a frame to draw, and change faster than anybody can read.
     fn min_interval(&self, part: RegionGroup) -> f64 {
-        let is_real_time = self.model.min_visible_flight().0 > 0;
+        let Some(run) = self.run() else { return 0.0 };
+        let is_real_time = run.min_visible_flight().0 > 0;
         match part {
-            RegionGroup::Logs if !cells::are_logs_long(&self.model.run.frame.cluster) => 0.0,
-            RegionGroup::Logs if self.model.run.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
-            RegionGroup::Logs if is_real_time && !self.model.run.frame.cluster.loads.is_empty() => {
-                LOGS_RENDER_INTERVAL
-            }
+            RegionGroup::Logs if !cells::are_logs_long(&run.frame.cluster) => 0.0,
+            RegionGroup::Logs if run.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
+            RegionGroup::Logs if is_real_time && !run.frame.cluster.loads.is_empty() => LOGS_RENDER_INTERVAL,
             RegionGroup::Logs | RegionGroup::Panels if is_real_time => {
-                REAL_TIME_RENDER_INTERVAL_MS + 2.0 * self.model.run.throttled_frame.last_delay() / 1_000.0
+                REAL_TIME_RENDER_INTERVAL_MS + 2.0 * run.throttled_frame.last_delay() / 1_000.0
             }
             RegionGroup::Logs | RegionGroup::Panels | RegionGroup::Timeline => 0.0,
         }

@@ -21,7 +21,7 @@ use raftarium_page::model::lesson::effects::LessonEffect;
 use raftarium_page::model::lesson::link::Link;
 use raftarium_page::model::msg::{Effect, Msg};
 use raftarium_page::model::reply::{Reply, Ticket};
-use raftarium_page::model::{Model, StartupInput};
+use raftarium_page::shell::model::{Model, StartupInput};
 use raftarium_page::shell::update::apply as update;
 use raftarium_page::time::notes;
 use raftarium_page::tools::console::command::{self, Entrance};
@@ -42,7 +42,12 @@ pub fn at_address(fragment: &str) -> Model {
 
 /// Runs a line exactly as it is written, past the page's messages. Returns whether it has succeeded.
 pub fn run_command_line(model: &mut Model, text: &str) -> bool {
-    command::run_line(model, text, text, Entrance::exact(Author::Typed)).is_ok()
+    model
+        .try_with_run(|run, role, cx| {
+            command::run_line(run, role, cx, text, text, Entrance::exact(Author::Typed))
+        })
+        .unwrap()
+        .is_ok()
 }
 
 /// Returns the course's files as the page loads them.
@@ -65,7 +70,7 @@ pub fn learn(model: &mut Model, learn: impl Into<Msg>) {
 
 /// Loads the files that the model requests.
 pub fn serve_requested_files(model: &mut Model) {
-    for effect in std::mem::take(&mut model.effects) {
+    for effect in model.take_effects() {
         if let Effect::Learn(LessonEffect::Fetch(file)) = effect {
             let text =
                 files().get(&format!("{file}.json")).cloned().ok_or("the server answers 404".to_string());
@@ -78,7 +83,7 @@ pub fn serve_requested_files(model: &mut Model) {
 pub fn open_lesson(link: Link) -> Model {
     let mut model = at_address("");
     learn(&mut model, LessonAction::Open(link));
-    assert_eq!(model.lesson.trouble, None);
+    assert_eq!(model.page().lesson().unwrap().trouble, None);
     model
 }
 
@@ -98,7 +103,7 @@ pub fn practise(model: &mut Model, msg: impl Into<Msg>) {
 }
 
 pub fn round(model: &Model) -> &Round {
-    model.practice.as_ref().unwrap()
+    model.page().practice().unwrap()
 }
 
 /// Gives a yes or no, and then the right value if one is asked for.
@@ -131,7 +136,10 @@ pub fn open_at_mistake(number: u32) -> Model {
     answer(&mut model, wrong);
     update(&mut model, Input::ReducedMotion(true));
     practise(&mut model, PracticeAction::Watch);
-    let position = notes::texts(&model).iter().position(|it| it.contains("is the mistake")).unwrap();
+    let position = notes::texts(model.activity().run().unwrap())
+        .iter()
+        .position(|it| it.contains("is the mistake"))
+        .unwrap();
     (0..position).for_each(|_| _ = update(&mut model, Action::GoToStop(Direction::Onward)));
     model
 }

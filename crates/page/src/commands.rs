@@ -9,9 +9,10 @@ pub mod statements;
 pub mod waiting;
 
 use crate::commands::newcomers::Newcomers;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::branches::StepScope;
 use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
+use crate::model::context::Context;
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::model::lesson::requests::names_client;
 use crate::model::queue::{Waiting, WaitingId};
@@ -20,6 +21,7 @@ use crate::model::stage::Stage;
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::{Author, CommandLine, Moment};
 use crate::run::{apply, autosave, branches};
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
 use crate::story;
@@ -89,94 +91,132 @@ pub fn takes_turns(statements: &[Statement]) -> bool {
 /// # Errors
 ///
 /// Why a statement was refused. *Commands* then lists the refusal.
-pub fn execute(model: &mut Model, line: EnteredLine, manner: Manner) -> Result<Outcome, String> {
-    let manner = if model.policy().takes_turns() { manner } else { Manner::Exact };
+pub fn execute(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    line: EnteredLine,
+    manner: Manner,
+) -> Result<Outcome, String> {
+    let manner = if cx.page(run, role).policy().takes_turns() { manner } else { Manner::Exact };
     if manner == Manner::Exact || line.names_client || !takes_turns(&line.statements) {
-        return run_now(model, line, manner, Micros(0));
+        return run_now(run, role, cx, line, manner, Micros(0));
     }
     let text = line.text.filter(|_| line.statements.len() == 1);
     let mut result = Ok(Outcome::Ran);
     for statement in line.statements {
         let line = EnteredLine { text: text.clone(), ..EnteredLine::of(statement, line.author) };
-        result = result.and(run_in_turn(model, line));
+        result = result.and(run_in_turn(run, role, cx, line));
     }
     result
 }
 
 /// Runs the statements of a button or a gesture, each as a line of its own.
-pub fn press(model: &mut Model, statements: impl IntoIterator<Item = Statement>) {
+pub fn press(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    statements: impl IntoIterator<Item = Statement>,
+) {
     for statement in statements {
         let text = statement.to_string();
         // The caption and *Commands* have shown a refusal.
-        _ = execute(model, EnteredLine::of_text(vec![statement], Author::Pressed, &text), Manner::Managed);
+        _ = execute(
+            run,
+            role,
+            cx,
+            EnteredLine::of_text(vec![statement], Author::Pressed, &text),
+            Manner::Managed,
+        );
     }
 }
 
 /// Runs a line of one statement if it is due, and otherwise queues it.
-fn run_in_turn(model: &mut Model, line: EnteredLine) -> Result<Outcome, String> {
+fn run_in_turn(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    line: EnteredLine,
+) -> Result<Outcome, String> {
     let statement = line.statements[0].clone();
-    model.run.finish_seek();
+    run.finish_seek();
     // A new branch begins without waiting commands.
-    let has_company = !apply::begins_branch(model);
-    if queue::is_due(&model.run.stage, &model.run.player.checked().cluster, &statement, has_company) {
-        let outcome = run_now(model, line, Manner::Managed, Micros(0))?;
+    let has_company = !apply::begins_branch(&cx.page(run, role));
+    if queue::is_due(&run.stage, &run.player.checked().cluster, &statement, has_company) {
+        let outcome = run_now(run, role, cx, line, Manner::Managed, Micros(0))?;
         // The cluster hasn't settled as long as that lets another command go.
-        while matches!(statement, Statement::Settle(_)) && release_due(model) {
-            run_now(model, EnteredLine::of(statement.clone(), Author::Page), Manner::Managed, Micros(0))?;
+        while matches!(statement, Statement::Settle(_)) && release_due(run, role, cx) {
+            run_now(
+                run,
+                role,
+                cx,
+                EnteredLine::of(statement.clone(), Author::Page),
+                Manner::Managed,
+                Micros(0),
+            )?;
         }
         return Ok(outcome);
     }
     // `expect reply` must not take an earlier request's reply for that of a waiting one.
-    let asker = model.run.last_statement.asker.filter(|_| queue::is_change(&statement));
-    model.run.last_statement = LastStatement { asker, ..LastStatement::since(&model.run.player) };
+    let asker = run.last_statement.asker.filter(|_| queue::is_change(&statement));
+    run.last_statement = LastStatement { asker, ..LastStatement::since(&run.player) };
     let waiting = CommandLine { text: line.text.clone(), ..CommandLine::by(line.author) };
-    statements::enqueue(model, &statement, waiting)
-        .inspect_err(|why| list_unrecorded(model, line, CommandReply::Refused(why.clone())))
+    statements::enqueue(run, role, cx, &statement, waiting)
+        .inspect_err(|why| list_unrecorded(run, line, CommandReply::Refused(why.clone())))
 }
 
 /// Runs all statements of a line, which has waited so long. The recording gets the line, or else the console does.
-fn run_now(model: &mut Model, line: EnteredLine, manner: Manner, waited: Micros) -> Result<Outcome, String> {
+fn run_now(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    line: EnteredLine,
+    manner: Manner,
+    waited: Micros,
+) -> Result<Outcome, String> {
     let mut recorded = CommandLine { author: line.author, text: line.text.clone(), waited, continues: false };
     let mut outcome = Outcome::Ran;
     let mut refusal = None;
     for statement in line.statements.iter().cloned() {
-        match run_statement(model, statement, recorded.clone(), manner, line.names_client) {
+        match run_statement(run, role, cx, statement, recorded.clone(), manner, line.names_client) {
             Ok(Outcome::Ran) => recorded = CommandLine { continues: true, ..CommandLine::by(line.author) },
             Ok(other) => outcome = other,
             Err(why) => _ = refusal.get_or_insert(why),
         }
     }
     match refusal.clone() {
-        Some(why) if recorded.continues => list_unrecorded(model, line, CommandReply::PartlyRefused(why)),
-        Some(why) => list_unrecorded(model, line, CommandReply::Refused(why)),
-        None if outcome == Outcome::Sent => list_unrecorded(model, line, CommandReply::Sent(None)),
+        Some(why) if recorded.continues => list_unrecorded(run, line, CommandReply::PartlyRefused(why)),
+        Some(why) => list_unrecorded(run, line, CommandReply::Refused(why)),
+        None if outcome == Outcome::Sent => list_unrecorded(run, line, CommandReply::Sent(None)),
         None => {}
     }
     refusal.map_or(Ok(outcome), Err)
 }
 
-fn list_unrecorded(model: &mut Model, line: EnteredLine, reply: CommandReply) {
+fn list_unrecorded(run: &mut Run, line: EnteredLine, reply: CommandReply) {
     let EnteredLine { statements, author, text, .. } = line;
     let statement = <[Statement; 1]>::try_from(statements).ok().map(|[only]| only);
-    model.run.list_command(Unrecorded { author, text, statement, is_for_page: false, reply });
+    run.list_command(Unrecorded { author, text, statement, is_for_page: false, reply });
 }
 
 /// Runs one statement at once. In a managed run, a server that it brings into a split joins one side.
 fn run_statement(
-    model: &mut Model,
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
     mut statement: Statement,
     line: CommandLine,
     manner: Manner,
     names_client: bool,
 ) -> Result<Outcome, String> {
-    let cluster = &model.run.player.checked().cluster;
+    let cluster = &run.player.checked().cluster;
     let is_managed = manner == Manner::Managed;
     let chooses_client = is_managed && !names_client;
     if chooses_client {
-        address_request(&mut statement, &model.run.stage, cluster);
+        address_request(&mut statement, &run.stage, cluster);
     }
     if line.author != Author::Script {
-        order::record_request(&mut model.run.stage, cluster, &statement, !chooses_client);
+        order::record_request(&mut run.stage, cluster, &statement, !chooses_client);
     }
     let mut leaving = None;
     if is_managed && let Statement::Remove { server, .. } = &mut statement {
@@ -185,64 +225,64 @@ fn run_statement(
     }
     let newcomers =
         (is_managed && cluster.network.any_cut()).then(|| Newcomers::of(cluster, &statement)).flatten();
-    model.run.last_statement =
-        LastStatement { asker: model.run.last_statement.asker, ..LastStatement::since(&model.run.player) };
-    let outcome = statements::apply(model, statement, line)?;
-    newcomers.into_iter().for_each(|newcomers| newcomers.place(model));
-    model.run.stage.queue.leaving.extend(leaving);
+    run.last_statement =
+        LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
+    let outcome = statements::apply(run, role, cx, statement, line)?;
+    newcomers.into_iter().for_each(|newcomers| newcomers.place(run, role, cx));
+    run.stage.queue.leaving.extend(leaving);
     Ok(outcome)
 }
 
 /// Runs a waiting command before its turn, at the end of its branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn send_now(model: &mut Model, id: WaitingId) {
-    if !is_present(&model.run) {
-        let end = Moment::end_of(model.run.latest);
-        model.run.seek_towards(end);
-        model.run.sync();
+pub fn send_now(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
+    if !is_present(run) {
+        let end = Moment::end_of(run.latest);
+        run.seek_towards(end);
+        run.sync();
     }
-    if is_present(&model.run) && model.run.stage.queue.get(id).is_some() {
-        branches::push_step(model);
-        release(model, id);
-        branches::record_playhead(model);
+    if is_present(run) && run.stage.queue.get(id).is_some() {
+        branches::push_step(run, role, cx);
+        release(run, role, cx, id);
+        branches::record_playhead(run);
     }
 }
 
 /// Takes a waiting command out of the queue, as a step that can be undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn cancel(model: &mut Model, id: WaitingId) {
-    if model.run.stage.queue.get(id).is_none() {
+pub fn cancel(run: &mut Run, role: &Role, cx: &mut Context, id: WaitingId) {
+    if run.stage.queue.get(id).is_none() {
         return;
     }
-    branches::push_step(model);
-    queue::withdraw_warning(&model.run.stage, &mut model.notice);
-    model.run.stage.queue.remove(id, false);
-    report_finished_paste(model);
-    autosave::schedule_save(model);
+    branches::push_step(run, role, cx);
+    queue::withdraw_warning(&run.stage, &mut cx.screen.notice);
+    run.stage.queue.remove(id, false);
+    report_finished_paste(run);
+    cx.save();
 }
 
 /// Runs a waiting command.
-fn release(model: &mut Model, id: WaitingId) {
-    if let Some(Waiting { statement, line, entered_at, .. }) = model.run.stage.queue.remove(id, true) {
+fn release(run: &mut Run, role: &mut Role, cx: &mut Context, id: WaitingId) {
+    if let Some(Waiting { statement, line, entered_at, .. }) = run.stage.queue.remove(id, true) {
         let line = EnteredLine { text: line.text, ..EnteredLine::of(statement, line.author) };
-        continue_branch(model, line, model.run.player.now().max(entered_at) - entered_at);
-        report_finished_paste(model);
+        continue_branch(run, role, cx, line, run.player.now().max(entered_at) - entered_at);
+        report_finished_paste(run);
     }
 }
 
 /// Runs a line that the queue had. It belongs to the undo step and the branch in which it joined the queue.
-fn continue_branch(model: &mut Model, line: EnteredLine, waited: Micros) {
-    model.run.sync();
-    let scope = std::mem::replace(&mut model.run.step_scope, StepScope::Releasing);
+fn continue_branch(run: &mut Run, role: &mut Role, cx: &mut Context, line: EnteredLine, waited: Micros) {
+    run.sync();
+    let scope = std::mem::replace(&mut run.step_scope, StepScope::Releasing);
     // Nobody awaits the result, and *Commands* lists a refusal.
-    _ = run_now(model, line, Manner::Managed, waited);
-    model.run.step_scope = scope;
+    _ = run_now(run, role, cx, line, Manner::Managed, waited);
+    run.step_scope = scope;
 }
 
 /// Prints the summary of a paste, if its last waiting line has just left the queue.
-fn report_finished_paste(model: &mut Model) {
-    if let Some(ran) = model.run.stage.queue.take_finished_paste().filter(|ran| *ran > 1) {
-        model.run.print(LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
+fn report_finished_paste(run: &mut Run) {
+    if let Some(ran) = run.stage.queue.take_finished_paste().filter(|ran| *ran > 1) {
+        run.print(LineContent::Remark(phrase!("console.ran", n = ran).to_string()));
     }
 }
 
@@ -258,25 +298,29 @@ pub fn address_request(statement: &mut Statement, stage: &Stage, cluster: &Clust
 }
 
 /// Runs all waiting commands that are due, and switches off removed servers. Returns whether it ran a statement.
-pub fn release_due(model: &mut Model) -> bool {
-    if model.run.stage.is_idle() || model.run.goal.is_some() || !is_present(&model.run) {
+pub fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
+    if run.stage.is_idle() || run.seek_goal().is_some() || !is_present(run) {
         return false;
     }
-    let LastStatement { after, refused, .. } = model.run.last_statement.clone();
+    let LastStatement { after, refused, .. } = run.last_statement.clone();
     let mut has_run = false;
-    while let Some(due) = queue::find_due(&mut model.run.stage, &model.run.player.checked().cluster) {
+    while let Some(due) = queue::find_due(&mut run.stage, &run.player.checked().cluster) {
         match due {
-            queue::Due::Command(id) => release(model, id),
-            queue::Due::SwitchOff(server) => {
-                continue_branch(model, EnteredLine::of(Statement::Kill(server), Author::Page), Micros(0))
-            }
+            queue::Due::Command(id) => release(run, role, cx, id),
+            queue::Due::SwitchOff(server) => continue_branch(
+                run,
+                role,
+                cx,
+                EnteredLine::of(Statement::Kill(server), Author::Page),
+                Micros(0),
+            ),
         }
         has_run = true;
     }
     if has_run {
         // `expect` and `run until` still ask about the line that the user entered last.
-        model.run.last_statement = LastStatement { after, refused, asker: model.run.last_statement.asker };
-        keep_watching(&mut model.run);
+        run.last_statement = LastStatement { after, refused, asker: run.last_statement.asker };
+        keep_watching(run);
     }
     has_run
 }
@@ -285,39 +329,39 @@ pub fn release_due(model: &mut Model) -> bool {
 ///
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
-pub fn release_during_jump(model: &mut Model) {
-    let is_batched = model.run.stage.queue.len() > UNBATCHED_COMMANDS;
-    let hurried = model.run.is_batching;
-    model.run.is_batching |= is_batched;
-    release_due(model);
-    model.run.is_batching = hurried;
+pub fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let is_batched = run.stage.queue.len() > UNBATCHED_COMMANDS;
+    let hurried = run.is_batching;
+    run.is_batching |= is_batched;
+    release_due(run, role, cx);
+    run.is_batching = hurried;
 }
 
 /// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due. The
 /// caller must then sync the model with the player.
-pub fn release_until(model: &mut Model, end: Time) {
-    if model.run.stage.is_idle() || model.run.goal.is_some() {
+pub fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time) {
+    if run.stage.is_idle() || run.seek_goal().is_some() {
         return;
     }
     for _ in 0..MAX_STATEMENT_EVENTS {
-        if model.run.stage.is_idle() || !advance_towards(model, end) {
+        if run.stage.is_idle() || !advance_towards(run, end) {
             break;
         }
-        release_during_jump(model);
+        release_during_jump(run, role, cx);
     }
 }
 
 /// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes
 /// by `end`.
-pub fn advance_towards(model: &mut Model, end: Time) -> bool {
-    let event = model.run.player.next_at().filter(|at| *at <= end);
-    let limit = order::find_next_limit(&model.run.stage, &model.run.player.checked().cluster);
+pub fn advance_towards(run: &mut Run, end: Time) -> bool {
+    let event = run.player.next_at().filter(|at| *at <= end);
+    let limit = order::find_next_limit(&run.stage, &run.player.checked().cluster);
     match limit.filter(|limit| *limit < event.unwrap_or(end)) {
         Some(limit) => {
-            model.run.player.run_to(limit);
+            run.player.run_to(limit);
             true
         }
-        None => event.is_some() && model.run.player.step(),
+        None => event.is_some() && run.player.step(),
     }
 }
 

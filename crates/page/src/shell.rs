@@ -3,11 +3,15 @@
 mod actions;
 pub mod article;
 mod dispatch;
+pub mod exercises;
 pub mod film;
 mod inputs;
+pub mod model;
 pub mod next;
+pub mod outgoing;
 pub mod pace;
 mod replies;
+mod requests;
 pub mod startup;
 pub mod typing;
 pub mod update;

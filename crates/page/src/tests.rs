@@ -71,11 +71,11 @@ use crate::model::msg::{Effect, Msg};
 use crate::model::screen::{Dialog, Theme};
 use crate::model::time::playback;
 use crate::model::transcript::ItemKey;
-use crate::model::{Model, StartupInput};
 use crate::page_fixture::{self, run_command_line};
 use crate::raft::{ServerId, Time};
 use crate::run::saved_run;
 use crate::run::set_button::NextSetCommand;
+use crate::shell::model::{Model, StartupInput};
 use crate::shell::update::apply as update;
 use crate::sim::statement::{ClientId, Statement};
 
@@ -100,11 +100,11 @@ fn watch(model: &mut Model, seconds: u32) {
 
 /// Returns the statements of the run.
 fn statements(model: &Model) -> Vec<String> {
-    model.run.player.recording().acts.iter().map(|act| act.statement.to_string()).collect()
+    model.run().player.recording().acts.iter().map(|act| act.statement.to_string()).collect()
 }
 
 fn has_leader(model: &Model) -> bool {
-    model.run.frame.cluster.leader().is_some()
+    model.run().frame.cluster.leader().is_some()
 }
 
 fn new_model() -> Model {
@@ -122,7 +122,7 @@ fn open_address(fragment: &str) -> Model {
 fn with_a_leader() -> (Model, ServerId) {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    let leader = model.run.frame.cluster.leader().unwrap();
+    let leader = model.run().frame.cluster.leader().unwrap();
     update(&mut model, Action::Select(Some(Selection::Server(leader))));
     update(&mut model, TimeAction::PlayOrPause);
     (model, leader)
@@ -131,7 +131,7 @@ fn with_a_leader() -> (Model, ServerId) {
 /// Returns the commands and other lines of the open branch, and what the console has replied to each.
 fn console_lines(model: &Model) -> Vec<String> {
     let mut lines = Vec::new();
-    for listed in Vec::from_iter(model.run.listing().list()).iter().rev() {
+    for listed in Vec::from_iter(model.run().listing().list()).iter().rev() {
         lines.extend(listed.text().or(listed.statement().map(Statement::to_string)));
         lines.extend(find_reply(&listed.source).map(|(text, _)| text.clone()));
     }
@@ -156,7 +156,7 @@ fn find_reply<'a>(source: &Source<'a>) -> Option<(&'a String, bool)> {
 
 /// Returns the errors and refusals among the console's entries from this id on.
 fn list_errors(model: &Model, first: usize) -> Vec<&String> {
-    let new = model.run.listing().list().filter(|it| matches!(it.key, ItemKey::Printed(id) if id >= first));
+    let new = model.run().listing().list().filter(|it| matches!(it.key, ItemKey::Printed(id) if id >= first));
     new.filter_map(|it| find_reply(&it.source))
         .filter(|(_, is_error)| *is_error)
         .map(|(text, _)| text)
@@ -165,32 +165,32 @@ fn list_errors(model: &Model, first: usize) -> Vec<&String> {
 
 /// Returns whether each line of the open branch is struck out.
 fn list_undone(model: &Model) -> Vec<bool> {
-    Vec::from_iter(model.run.listing().list()).iter().rev().map(|line| line.is_undone).collect()
+    Vec::from_iter(model.run().listing().list()).iter().rev().map(|line| line.is_undone).collect()
 }
 
 #[test]
 fn pausing_shows_the_latest_caption() {
     let (model, _) = with_a_leader();
     assert!(
-        model.run.throttled_frame.told.text.contains("it leads term"),
+        model.run().throttled_frame.told.text.contains("it leads term"),
         "{:?}",
-        model.run.throttled_frame.told
+        model.run().throttled_frame.told
     );
 }
 
 #[test]
 fn first_leader_is_elected_within_two_seconds_and_then_time_slows() {
     let mut model = new_model();
-    assert_eq!(model.pace(), playback::Pace::UntilLeader);
+    assert_eq!(model.run().pace(), playback::Pace::UntilLeader);
     let wall = play_until(&mut model, has_leader);
     assert!(wall < 2_000_000.0, "{wall} µs");
-    assert_ne!(model.pace(), playback::Pace::UntilLeader);
+    assert_ne!(model.run().pace(), playback::Pace::UntilLeader);
 
-    let before = model.run.now;
+    let before = model.run().now;
     for _ in 0..60 {
         update(&mut model, Msg::Frame(1_000_000.0 / 60.0));
     }
-    let passed = model.run.now - before;
+    let passed = model.run().now - before;
     assert!((8_000..80_000).contains(&passed.0), "{passed:?} in a second at 1/100");
 }
 
@@ -199,11 +199,11 @@ fn playback_speeds_through_quiet_periods() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, TimeAction::Speed(0));
-    while model.pace() != playback::Pace::Quiet {
+    while model.run().pace() != playback::Pace::Quiet {
         update(&mut model, SeekAction::Step(Direction::Onward));
     }
     update(&mut model, TimeAction::PlayOrPause);
-    let wall = play_until(&mut model, |model| model.pace() != playback::Pace::Quiet);
+    let wall = play_until(&mut model, |model| model.run().pace() != playback::Pace::Quiet);
     assert!(wall <= 650_000.0, "{wall} µs");
 }
 
@@ -211,19 +211,19 @@ fn playback_speeds_through_quiet_periods() {
 fn a_tab_that_was_hidden_does_not_jump() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
-    let before = model.run.now;
+    let before = model.run().now;
     update(&mut model, Msg::Frame(3_600_000_000.0));
-    assert!((model.run.now - before).0 < 20_000);
+    assert!((model.run().now - before).0 < 20_000);
 }
 
 #[test]
 fn healing_without_a_cut_keeps_the_future() {
     let (mut model, _) = with_a_leader();
-    let latest = model.run.latest;
+    let latest = model.run().latest;
     update(&mut model, SeekAction::Start);
     update(&mut model, Command::Shortcut(UserAction::Heal));
     assert_eq!(
-        (model.run.latest, model.run.caption.told.text.as_str()),
+        (model.run().latest, model.run().caption.told.text.as_str()),
         (latest, "Refused: No link is cut.")
     );
 }
@@ -231,9 +231,9 @@ fn healing_without_a_cut_keeps_the_future() {
 #[test]
 fn tick_does_nothing_while_paused() {
     let (mut model, _) = with_a_leader();
-    let before = model.run.now;
+    let before = model.run().now;
     update(&mut model, Msg::Frame(16_000.0));
-    assert_eq!(model.run.now, before);
+    assert_eq!(model.run().now, before);
 }
 
 #[test]
@@ -242,10 +242,10 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
     play_until(&mut model, has_leader);
     let mut drawn = 0;
     for _ in 0..600 {
-        let (frame, now) = (model.run.frame.clone(), model.run.now);
+        let (frame, now) = (model.run().frame.clone(), model.run().now);
         let draws = update(&mut model, Msg::Frame(1_000_000.0 / 60.0));
-        assert!(model.run.now > now);
-        assert!(draws || std::rc::Rc::ptr_eq(&frame, &model.run.frame), "what happened is drawn");
+        assert!(model.run().now > now);
+        assert!(draws || std::rc::Rc::ptr_eq(&frame, &model.run().frame), "what happened is drawn");
         drawn += u32::from(draws);
     }
     assert!((1..300).contains(&drawn), "{drawn} of 600");
@@ -256,28 +256,28 @@ fn stepping_pauses_and_works_in_both_directions() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, SeekAction::Step(Direction::Onward));
-    assert!(!model.run.playback.playing);
-    let (event, at) = (model.run.frame.event.clone(), model.run.now);
+    assert!(!model.run().playback.playing);
+    let (event, at) = (model.run().frame.event.clone(), model.run().now);
     update(&mut model, SeekAction::Step(Direction::Onward));
     update(&mut model, SeekAction::Step(Direction::Back));
-    assert_eq!(model.run.frame.event, event);
-    assert!(model.run.now >= at);
+    assert_eq!(model.run().frame.event, event);
+    assert!(model.run().now >= at);
     update(&mut model, SeekAction::Start);
-    assert_eq!(model.run.now, Time(0));
+    assert_eq!(model.run().now, Time(0));
     update(&mut model, SeekAction::Latest);
-    assert!(model.run.now > at);
+    assert!(model.run().now > at);
 }
 
 #[test]
 fn a_turning_point_is_found_in_both_directions() {
     let mut model = new_model();
-    model.run.playback.still = true;
+    model.run_mut().playback.still = true;
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
-    let first = model.run.frame.event.clone().expect("an election is won");
+    let first = model.run().frame.event.clone().expect("an election is won");
     assert_eq!(crate::words::weight(&first), crate::words::Weight::Turning);
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Onward));
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
-    assert_eq!(model.run.frame.event, Some(first));
+    assert_eq!(model.run().frame.event, Some(first));
 }
 
 #[test]
@@ -287,11 +287,11 @@ fn seeks_to_just_before_a_violation() {
     for line in ["break majority-elects one-vote-a-term", "timeout S3", "timeout S2", "run 50ms"] {
         run_command_line(&mut model, line);
     }
-    assert!(!model.run.frame.violations.is_empty() && model.run.caption.told.broken);
+    assert!(!model.run().frame.violations.is_empty() && model.run().caption.told.broken);
     update(&mut model, SeekAction::BeforeViolation);
-    assert!(model.run.frame.violations.is_empty());
+    assert!(model.run().frame.violations.is_empty());
     update(&mut model, SeekAction::Step(Direction::Onward));
-    assert!(!model.run.frame.violations.is_empty());
+    assert!(!model.run().frame.violations.is_empty());
 }
 
 #[test]
@@ -299,20 +299,24 @@ fn invalid_setting_is_reported_in_the_caption() {
     let (mut model, _) = with_a_leader();
     update(&mut model, ToolAction::OpenSection(Section::AllSettings));
     update(&mut model, Command::Scripted("set loss=20%".into()));
-    assert!(!model.run.caption.told.text.starts_with("Refused"), "{:?}", model.run.caption.told);
+    assert!(!model.run().caption.told.text.starts_with("Refused"), "{:?}", model.run().caption.told);
     update(&mut model, Command::Scripted("set loss=much".into()));
-    assert!(model.run.caption.told.text.starts_with("Refused: loss takes"), "{:?}", model.run.caption.told);
-    assert_eq!(model.run.frame.cluster.settings.link.loss.0, 200_000);
+    assert!(
+        model.run().caption.told.text.starts_with("Refused: loss takes"),
+        "{:?}",
+        model.run().caption.told
+    );
+    assert_eq!(model.run().frame.cluster.settings.link.loss.0, 200_000);
 }
 
 #[test]
 fn click_echoes_its_statement() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    assert!(model.run.frame.cluster.machines[&leader].host.is_none());
+    assert!(model.run().frame.cluster.machines[&leader].host.is_none());
     assert_eq!(console_lines(&model), [format!("kill {leader}")]);
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -320,7 +324,7 @@ fn a_refused_statement_says_why_and_changes_nothing() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Pressed(Statement::Start(leader)));
     assert_eq!(console_lines(&model).len(), 2);
-    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -334,7 +338,7 @@ fn crash_without_a_selection_asks_for_one() {
 fn the_cut_shortcut_cycles_through_a_links_directions() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, RingAction::SelectNext(SelectableKind::Link));
-    let Some(Selection::Link(ends)) = model.run.selection else { panic!("no link is selected") };
+    let Some(Selection::Link(ends)) = model.run().selection else { panic!("no link is selected") };
     assert_eq!(ends.from, leader.into());
     for _ in 0..4 {
         update(&mut model, Command::Shortcut(UserAction::CutOrCopy));
@@ -348,16 +352,16 @@ fn the_cut_shortcut_cycles_through_a_links_directions() {
     for _ in 0..4 {
         update(&mut model, RingAction::SelectNext(SelectableKind::Link));
     }
-    assert_eq!(model.run.selection, Some(Selection::Link(ends)), "after its last link comes its first");
+    assert_eq!(model.run().selection, Some(Selection::Link(ends)), "after its last link comes its first");
 }
 
 #[test]
 fn selecting_a_message_pauses() {
     let mut model = new_model();
-    play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
+    play_until(&mut model, |model| !model.run().frame.cluster.network.in_flight.is_empty());
     update(&mut model, RingAction::SelectNext(SelectableKind::Message));
-    assert!(!model.run.playback.playing);
-    let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
+    assert!(!model.run().playback.playing);
+    let Some(Selection::Message(id)) = model.run().selection else { panic!("no message is selected") };
     for action in [UserAction::Hold, UserAction::Hold, UserAction::CutOrCopy, UserAction::Drop] {
         update(&mut model, Command::Shortcut(action));
     }
@@ -365,16 +369,16 @@ fn selecting_a_message_pauses() {
         console_lines(&model),
         ["hold", "release", "duplicate", "drop"].map(|word| format!("{word} {id}"))
     );
-    assert_eq!(model.run.selection, None, "what is gone cannot be looked at");
+    assert_eq!(model.run().selection, None, "what is gone cannot be looked at");
 }
 
 #[test]
 fn a_message_can_be_delayed_and_delivered_by_key() {
     let mut model = new_model();
-    play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
+    play_until(&mut model, |model| !model.run().frame.cluster.network.in_flight.is_empty());
     update(&mut model, RingAction::SelectNext(SelectableKind::Message));
-    let Some(Selection::Message(id)) = model.run.selection else { panic!("no message is selected") };
-    let arrives = |model: &Model| model.run.frame.cluster.network.in_flight[&id].packet.arrives_at;
+    let Some(Selection::Message(id)) = model.run().selection else { panic!("no message is selected") };
+    let arrives = |model: &Model| model.run().frame.cluster.network.in_flight[&id].packet.arrives_at;
     let before = arrives(&model);
     update(&mut model, Command::Shortcut(UserAction::Delay));
     assert!(arrives(&model) > before);
@@ -384,7 +388,7 @@ fn a_message_can_be_delayed_and_delivered_by_key() {
         output[0].starts_with(&format!("delay {id} ")) && output[1] == format!("deliver {id}"),
         "{output:?}"
     );
-    assert_eq!(model.run.selection, None, "it has arrived");
+    assert_eq!(model.run().selection, None, "it has arrived");
 }
 
 #[test]
@@ -392,15 +396,15 @@ fn selection_is_kept_if_no_message_is_in_flight() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, SeekAction::Start);
     update(&mut model, RingAction::SelectNext(SelectableKind::Message));
-    assert_eq!(model.run.selection, Some(Selection::Server(leader)));
-    assert!(model.run.caption.told.text.contains("no message"), "{:?}", model.run.caption.told);
+    assert_eq!(model.run().selection, Some(Selection::Server(leader)));
+    assert!(model.run().caption.told.text.contains("no message"), "{:?}", model.run().caption.told);
 }
 
 #[test]
 fn crashing_the_leader_shows_the_consequence() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    let shown = model.run.caption.told.text.clone();
+    let shown = model.run().caption.told.text.clone();
     assert!(shown.contains(&leader.to_string()) && shown.contains("No leader: "), "{shown}");
 }
 
@@ -409,19 +413,19 @@ fn time_waits_while_a_message_is_dragged() {
     let mut model = new_model();
     play_until(&mut model, has_leader);
     update(&mut model, Input::Dragging(true));
-    let before = model.run.now;
+    let before = model.run().now;
     update(&mut model, Msg::Frame(16_000.0));
-    assert_eq!(model.run.now, before);
+    assert_eq!(model.run().now, before);
     update(&mut model, Input::Dragging(false));
     update(&mut model, Msg::Frame(16_000.0));
-    assert!(model.run.now > before);
+    assert!(model.run().now > before);
 }
 
 #[test]
 fn refusal_is_shown_in_the_caption() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Pressed(Statement::Start(leader)));
-    assert!(model.run.caption.told.text.starts_with("Refused: "), "{:?}", model.run.caption.told);
+    assert!(model.run().caption.told.text.starts_with("Refused: "), "{:?}", model.run().caption.told);
 }
 
 #[test]
@@ -433,13 +437,13 @@ fn set_button_is_answered_and_increments_its_value() {
     update(&mut model, TimeAction::Speed(playback::SPEEDS.len() - 1));
     play_until(&mut model, |model| stage::replies(model) == ["SET x 1 → OK. Saved. [GET x]"]);
     assert_eq!(stage::replies(&model), ["SET x 1 → OK. Saved. [GET x]"]);
-    let next = |model: &Model| NextSetCommand::of(model).statement().to_string();
+    let next = |model: &Model| NextSetCommand::of(&model.run_page()).statement().to_string();
     assert_eq!(next(&model), "SET x 2");
     update(&mut model, Command::Scripted("c2: SET x 40".into()));
     assert_eq!(next(&model), "SET x 41");
     update(&mut model, Action::Select(Some(Selection::Client(ClientId(2)))));
     assert_eq!(next(&model), "c2: SET x 41");
-    assert!(NextSetCommand::of(&model).waits);
+    assert!(NextSetCommand::of(&model.run_page()).waits);
     update(&mut model, SeekAction::Start);
     assert_eq!(next(&model), "SET x 1", "in the past nobody has asked yet");
 }
@@ -448,12 +452,12 @@ fn set_button_is_answered_and_increments_its_value() {
 fn slow_steady_playback_uses_browser_animations() {
     let (mut model, _) = with_a_leader();
     update(&mut model, TimeAction::PlayOrPause);
-    play_until(&mut model, |model| model.steady_rate().is_some());
-    assert_eq!(model.steady_rate(), Some(0.01));
-    let next = model.until_next();
-    let events = model.run.player.events().len();
+    play_until(&mut model, |model| model.page().steady_rate().is_some());
+    assert_eq!(model.page().steady_rate(), Some(0.01));
+    let next = model.run().until_next();
+    let events = model.run().player.events().len();
     update(&mut model, Msg::Frame((next - 1_000.0).min(99_000.0)));
-    assert_eq!(model.run.player.events().len(), events, "nothing happens before");
+    assert_eq!(model.run().player.events().len(), events, "nothing happens before");
     for (msg, glides) in [
         (TimeAction::Speed(playback::SPEEDS.len() - 1).into(), false),
         (TimeAction::Speed(playback::DEFAULT_SPEED).into(), true),
@@ -462,7 +466,7 @@ fn slow_steady_playback_uses_browser_animations() {
         (TimeAction::PlayOrPause.into(), false),
     ] {
         update(&mut model, msg.clone());
-        assert_eq!(model.steady_rate().is_some(), glides, "{msg:?}");
+        assert_eq!(model.page().steady_rate().is_some(), glides, "{msg:?}");
     }
 }
 
@@ -470,16 +474,16 @@ fn slow_steady_playback_uses_browser_animations() {
 fn the_past_can_be_changed_and_what_came_later_is_undone() {
     let (mut model, leader) = with_a_leader();
     update(&mut model, Command::Shortcut(UserAction::CrashOrStart));
-    let crashed_at = model.run.now;
+    let crashed_at = model.run().now;
     for _ in 0..3 {
         update(&mut model, SeekAction::Step(Direction::Onward));
     }
     update(&mut model, SeekAction::ToTime(Time(crashed_at.0 - 1_000)));
-    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
     update(&mut model, Command::Shortcut(UserAction::Isolate));
     assert_eq!(list_undone(&model), [true, false, false]);
     update(&mut model, SeekAction::Latest);
-    assert!(model.run.frame.cluster.machines[&leader].host.is_some());
+    assert!(model.run().frame.cluster.machines[&leader].host.is_some());
 }
 
 #[test]
@@ -488,9 +492,9 @@ fn a_late_close_event_does_not_close_the_next_dialog() {
     update(&mut model, Action::Show(Dialog::Keys));
     update(&mut model, Action::Show(Dialog::Palette));
     update(&mut model, Input::DialogClosed(Dialog::Keys));
-    assert_eq!(model.screen.dialog, Some(Dialog::Palette));
+    assert_eq!(model.place.screen.dialog, Some(Dialog::Palette));
     update(&mut model, Input::DialogClosed(Dialog::Palette));
-    assert_eq!(model.screen.dialog, None);
+    assert_eq!(model.place.screen.dialog, None);
 }
 
 #[test]
@@ -498,16 +502,16 @@ fn escape_closes_what_is_open_first() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Action::Show(Dialog::Keys));
     update(&mut model, Action::Escape);
-    assert_eq!(model.screen.dialog, None);
-    assert!(model.run.selection.is_some());
+    assert_eq!(model.place.screen.dialog, None);
+    assert!(model.run().selection.is_some());
     update(&mut model, Action::Escape);
-    assert_eq!(model.run.selection, None);
+    assert_eq!(model.run().selection, None);
 }
 
 #[test]
 fn the_theme_is_changed_and_remembered() {
     let mut model = new_model();
     update(&mut model, PageAction::ChangeTheme);
-    assert_eq!(model.screen.look.theme, Theme::Dark);
+    assert_eq!(model.visitor.preferences.theme, Theme::Dark);
     assert_eq!(model.effects, [Effect::Paint, Effect::SavePreferences]);
 }

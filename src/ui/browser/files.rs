@@ -10,10 +10,11 @@ use yew::Callback;
 
 use crate::ui::browser::canvas::{self, Canvas};
 use crate::ui::browser::{document, fetching, picture as page};
-use crate::ui::state::model::Model;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::model::reply::Reply;
 use crate::ui::state::shell::film;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::tools::history;
 use crate::ui::state::tools::picture::{self, Title, palette, slide};
 use crate::words::language::phrase;
@@ -85,30 +86,30 @@ fn download(name: &str, url: &str) {
 }
 
 /// Downloads a view as a picture, or sends [`Reply::PictureFailed`] with the reason.
-pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Reply>) {
+pub fn save_picture(page: &RunPage, view: View, format: Format, send: &Callback<Reply>) {
     if format == Format::Png && canvas::is_scrambled() {
         return send.emit(Reply::PictureFailed(phrase!("picture.noise").to_string()));
     }
     let is_history = matches!(view, View::History | picture::WHOLE_HISTORY);
-    let palette = if is_history { &palette::PAPER } else { palette::for_theme(model.screen.is_dark()) };
+    let palette = if is_history { &palette::PAPER } else { palette::for_theme(page.is_dark()) };
     let capture =
         || page::capture_drawing(&document(), View::Ring).ok_or(phrase!("picture.no_ring").to_string());
     let drawing = match view {
-        _ if is_history => history::draw(model, view == picture::WHOLE_HISTORY),
+        _ if is_history => history::draw(page, view == picture::WHOLE_HISTORY),
         View::Stage => capture().map(|ring| {
-            let stage = picture::stage::drawing(&ring, model, palette);
-            film::find_caption(model)
+            let stage = picture::stage::drawing(&ring, page, palette);
+            film::find_caption(page)
                 .map(|caption| slide::with_caption(&stage, &caption, palette))
                 .unwrap_or(stage)
         }),
-        _ => picture::drawing(model, view, palette).map_or_else(capture, Ok),
+        _ => picture::drawing(page, view, palette).map_or_else(capture, Ok),
     };
     let drawing = match drawing {
         Ok(drawing) => drawing,
         Err(why) => return send.emit(Reply::PictureFailed(why)),
     };
-    let title = Title::of(model, run_link(model));
-    let name = format!("{} {}", model.runs.name, view.word());
+    let title = Title::of(page.run, run_link(page));
+    let name = format!("{} {}", page.run.name, view.word());
     let send = send.clone();
     spawn_local(async move {
         let file = picture::svg_document(&title, &drawing, palette, &font_face_rules().await);
@@ -123,9 +124,9 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<R
 }
 
 /// Returns an address that opens the run in the picture; `None` if there is no short one.
-fn run_link(model: &Model) -> Option<String> {
+fn run_link(page: &RunPage) -> Option<String> {
     let address = web_sys::window()?.location().href().ok()?;
-    Some(format!("{}{}", address.split(['?', '#']).next()?, picture::find_fragment(model)?))
+    Some(format!("{}{}", address.split(['?', '#']).next()?, picture::find_fragment(page)?))
 }
 
 /// Returns CSS that embeds the fonts. A font that cannot be fetched falls back to a system font.

@@ -14,8 +14,9 @@ use yew::Callback;
 use crate::ui::browser::storage;
 use crate::ui::state::activities::lesson::notes_keys;
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::shell::model::Model;
 use crate::words::language::phrase;
 
 /// The start of the notes window's URL fragment. The channel's name comes after it.
@@ -126,8 +127,8 @@ impl NotesSender {
     }
 
     /// Sends the presentation's state if it has changed or `force` is set.
-    pub fn send_state(&mut self, model: &Model, force: bool) {
-        let notes = SpeakerNotes::of(model);
+    pub fn send_state(&mut self, page: &Page, force: bool) {
+        let notes = SpeakerNotes::of(page);
         if force || self.last_sent.as_ref() != Some(&notes) {
             self.channel.send(&notes.write());
             self.last_sent = Some(notes);

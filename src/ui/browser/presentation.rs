@@ -4,12 +4,13 @@ use js_sys::Reflect;
 use web_sys::KeyboardEvent;
 
 use crate::ui::browser::{address, current_fragment, document, storage, window};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::compare_runs::WhatIfAction;
 use crate::ui::state::model::keys;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::run::storage::load_runs;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 
 /// The key of this tab's fragment and bookmark, each on a line.
@@ -68,8 +69,8 @@ fn has_text(event: &KeyboardEvent) -> bool {
 }
 
 /// Remembers the open place and the way back as the page closes.
-pub(crate) fn save_tab_memory(model: &Model) {
-    if let Some(text) = reload::write(model) {
+pub(crate) fn save_tab_memory(page: &Page) {
+    if let Some(text) = reload::write(page) {
         storage::set_in_tab(BOOKMARK_KEY, &format!("{}\n{text}", current_fragment()));
     }
 }

@@ -6,10 +6,11 @@ use yew::Callback;
 
 use crate::export::history;
 use crate::ui::browser::{fetching, files, message_log, picker};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::{Reply, Ticket};
+use crate::ui::state::model::run::Run;
 use crate::ui::state::run::saved_run;
+use crate::ui::state::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Asks the user for a file and opens it.
@@ -26,8 +27,8 @@ pub(crate) fn choose_and_open(ticket: Ticket, send: Callback<Msg>) {
 }
 
 /// Saves the open run to a file that the user chooses.
-pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
-    let (name, text) = (files::file_name(&format!("{}.raft", model.runs.name)), saved_run::write(&model.run));
+pub(crate) fn save_as(run: &Run, send: Callback<Msg>) {
+    let (name, text) = (files::file_name(&format!("{}.raft", run.name)), saved_run::write(run));
     spawn_local(async move {
         let message = match picker::save(&name, text).await {
             Ok(true) => phrase!("open.file_saved", name = &*name).to_string(),
@@ -39,10 +40,10 @@ pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
 }
 
 /// Downloads the open run's client history as JSON.
-pub(crate) fn export_history(model: &Model) {
-    let history = model.run.player.checked().witness.history();
-    let text = history::write([(Some(model.runs.name.as_str()), history)]);
-    files::download_text(&format!("{} history.json", model.runs.name), &text);
+pub(crate) fn export_history(run: &Run) {
+    let history = run.player.checked().witness.history();
+    let text = history::write([(Some(run.name.as_str()), history)]);
+    files::download_text(&format!("{} history.json", run.name), &text);
 }
 
 /// Reads a file and opens it as a run, or as the message log of another Raft.

@@ -11,7 +11,10 @@ use crate::raft::Time;
 use crate::ui::browser;
 use crate::ui::draw::motion::PlaybackClock;
 use crate::ui::page::{App, AppMsg};
-use crate::ui::state::model::Model;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::run::Run;
+use crate::ui::state::shell::model::Model;
 
 /// How long a frame is, in milliseconds.
 const FRAME_MS: f64 = 1_000.0 / 60.0;
@@ -67,13 +70,16 @@ impl FrameScheduler {
 
     /// Schedules the next frame. `steady_rate` is the playback rate if it is slow and steady; `is_drawn` is false if a
     /// redraw is pending.
-    pub fn schedule(&mut self, ctx: &Context<App>, model: &Model, steady_rate: Option<f64>, is_drawn: bool) {
-        self.update_clock(model.run.now, steady_rate);
-        if !model.needs_frames() {
+    pub fn schedule(&mut self, ctx: &Context<App>, page: &Page, steady_rate: Option<f64>, is_drawn: bool) {
+        self.update_clock(page.run().map_or(Time(0), |run| run.now), steady_rate);
+        if !page.needs_frames() {
             (self.next, self.played_until) = (None, None);
         } else if self.next.is_none() {
             // Wake up one frame before the change.
-            let frames = if is_drawn { (self.until_change(model) / FRAME_MS).ceil() - 1.0 } else { 0.0 };
+            let frames = page
+                .run()
+                .filter(|_| is_drawn)
+                .map_or(0.0, |run| (self.until_change(run) / FRAME_MS).ceil() - 1.0);
             let wait = frames * FRAME_MS;
             self.next = Some(if wait > 0.0 {
                 PendingWakeUp::wait_for_change(ctx, wait)
@@ -98,13 +104,13 @@ impl FrameScheduler {
     }
 
     /// Returns the milliseconds until the next event or update of the timers.
-    fn until_change(&self, model: &Model) -> f64 {
+    fn until_change(&self, run: &Run) -> f64 {
         self.clock.map_or(0.0, |clock| {
-            let until_step = (CLOCK_STEP - model.run.now.0 % CLOCK_STEP) as f64 / clock.rate;
+            let until_step = (CLOCK_STEP - run.now.0 % CLOCK_STEP) as f64 / clock.rate;
             // While the History is shown, don't wait for the next step of the clock: the page scrolls the History
             // itself in each frame, without the browser's animations.
-            let until_step = if model.run.viewport.scene.is_some() { 0.0 } else { until_step };
-            until_step.max(MIN_INTERVAL).min(model.until_next() / 1_000.0)
+            let until_step = if run.viewport.scene.is_some() { 0.0 } else { until_step };
+            until_step.max(MIN_INTERVAL).min(run.until_next() / 1_000.0)
         })
     }
 }

@@ -12,10 +12,11 @@ use web_sys::{Document, Element};
 use crate::recording::Recording;
 use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::ui::browser::files;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::branches::Branches;
 use crate::ui::state::model::queue::Queue;
+use crate::ui::state::model::run::Run;
 use crate::ui::state::run::saved_run;
+use crate::ui::state::shell::model::Model;
 
 /// The last known state of the run.
 #[derive(Clone, Debug, Default)]
@@ -45,21 +46,19 @@ pub fn install_hook() {
 }
 
 /// Updates the backup from the model.
-pub fn refresh(model: &Model) {
+pub fn refresh(run: &Run) {
     BACKUP.with_borrow_mut(|last| {
-        last.open.end = model.run.latest;
-        last.open.now = model.run.moment();
-        last.speed = model.run.playback.stop;
-        last.queue.clone_from(&model.run.stage.queue);
-        let recording = model.run.player.recording();
-        if last.name != model.runs.name || !is_same(&last.open.recording, recording) {
-            last.name.clone_from(&model.runs.name);
+        last.open.end = run.latest;
+        last.open.now = run.moment();
+        last.speed = run.playback.stop;
+        last.queue.clone_from(&run.stage.queue);
+        let recording = run.player.recording();
+        if last.name != run.name || !is_same(&last.open.recording, recording) {
+            last.name.clone_from(&run.name);
             last.open.recording.clone_from(recording);
         }
-        if last.branches.open != model.run.branches.open
-            || !Rc::ptr_eq(&last.branches.all, &model.run.branches.all)
-        {
-            last.branches = model.run.branches.without_undo();
+        if last.branches.open != run.branches.open || !Rc::ptr_eq(&last.branches.all, &run.branches.all) {
+            last.branches = run.branches.without_undo();
         }
     });
 }
@@ -113,22 +112,23 @@ fn set_text(page: &Document, id: &str, text: &str) {
 mod tests {
     use super::*;
     use crate::page_fixture;
-    use crate::ui::state::model::StartupInput;
+    use crate::ui::probes::Probes;
     use crate::ui::state::model::action::{Command, RingAction, SeekAction, UserAction};
     use crate::ui::state::model::msg::Msg;
+    use crate::ui::state::shell::model::StartupInput;
     use crate::ui::state::shell::update::apply as update;
 
     #[test]
     fn backup_matches_the_current_run() {
         let mut model = page_fixture::in_new_tab(StartupInput::default());
         let kept = |model: &Model| {
-            refresh(model);
+            refresh(model.run());
             let script =
                 |text: &str| text.lines().filter(|line| !line.starts_with("# Core ")).collect::<String>();
             let (name, text) = last_run();
             assert_eq!(
                 (name, script(&text)),
-                (model.runs.name.clone(), script(&saved_run::write(&model.run)))
+                (model.run().name.clone(), script(&saved_run::write(model.run())))
             );
         };
         kept(&model);
@@ -147,7 +147,7 @@ mod tests {
         let (_, text) = last_run();
         assert_eq!(
             saved_run::read(&text).expect("it can be opened").open.recording,
-            *model.run.player.recording()
+            *model.run().player.recording()
         );
     }
 }

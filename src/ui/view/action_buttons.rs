@@ -17,10 +17,11 @@ use crate::story::sides::sides;
 use crate::story::{self, Action as Button, Offer, Step};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage::{self};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, PageAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
@@ -50,10 +51,10 @@ pub(crate) struct Seat {
 }
 
 impl Seat {
-    pub fn of(model: &Model) -> Option<Seat> {
-        model.policy().offers_setup().then(|| Seat {
-            waiting: model.run.stage.waiting_servers().collect(),
-            is_full: stage::next_server(model).is_none(),
+    pub fn of(page: &RunPage) -> Option<Seat> {
+        page.policy().offers_setup().then(|| Seat {
+            waiting: page.run.stage.waiting_servers().collect(),
+            is_full: stage::next_server(page.run).is_none(),
         })
     }
 }

@@ -11,12 +11,13 @@ use yew::prelude::*;
 
 use crate::store::shown;
 use crate::ui::draw::auto_scroll::{scroll_into_view, use_auto_scroll};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, FieldAction};
 use crate::ui::state::model::console::line::{ErrorSpan, LineContent};
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::transcript::{Item, ItemKey};
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::console::item::{ItemView, Place};
 use crate::ui::view::stage::{field, move_focus_with_arrows};
 use crate::words::language::phrase;
@@ -26,15 +27,15 @@ const MAX_NEWS: usize = 3;
 const MAX_NEWS_LETTERS: usize = 40;
 
 /// Draws the cell that the transcript has while no tool is open. Only a window with three columns shows it.
-pub(crate) fn draw_cell(model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn draw_cell(page: &RunPage, send: &Callback<Msg>) -> Html {
     let name = phrase!("rail.commands").text();
     html! {
         <section class="transcript" aria-label={name}>
             <h2>{ name }</h2>
-            if !model.run.transcript.items.is_empty() {
-                { options(model, send) }
-                { view(model, send) }
-            } else if field::explains_examples(model) {
+            if !page.run.transcript.items.is_empty() {
+                { options(page, send) }
+                { view(page, send) }
+            } else if field::explains_examples(page) {
                 { field::explain_examples(send) }
             }
         </section>
@@ -43,9 +44,9 @@ pub(crate) fn draw_cell(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// Draws the transcript, and under it the usage of the command that is being typed.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let transcript = &model.run.transcript;
-    let talk = &model.field;
+pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let transcript = &page.run.transcript;
+    let talk = &page.screen.field;
     let draw_news = |key: &ItemKey| {
         let command = shown::cut(&transcript.find_answer(*key)?.command, MAX_NEWS_LETTERS);
         let id = item::element_id(*key);
@@ -55,8 +56,8 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="console">
-            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={model.run.stage.submissions}
-                has_examples={field::explains_examples(model)} send={send.clone()} />
+            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={page.run.stage.submissions}
+                has_examples={field::explains_examples(page)} send={send.clone()} />
             if !transcript.news.is_empty() {
                 <p class="console-news">{ phrase!("console.news.show").text() }{ for transcript.news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_news) }</p>
             }
@@ -114,15 +115,15 @@ fn Items(ItemsProps { items, news, entered, has_examples, send }: &ItemsProps) -
 
 /// Draws the menu in the tool's head, with what is rarely needed.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn options(page: &RunPage, send: &Callback<Msg>) -> Html {
     let onchange = send.reform(|_| FieldAction::SwitchExactness.into());
     html! {
         <details class="console-options">
             <summary>{ phrase!("console.options").text() }</summary>
             <div>
-                { toolbar(model, send) }
-                if model.policy().offers_setup() {
-                    <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
+                { toolbar(page, send) }
+                if page.policy().offers_setup() {
+                    <label class="exactly"><input type="checkbox" checked={page.visitor.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
                 }
                 <p class="for-keyboards">{ phrase!("line.tab_completes").text() }</p>
             </div>
@@ -131,7 +132,7 @@ pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// Renders the console's toolbar.
-fn toolbar(model: &Model, send: &Callback<Msg>) -> Html {
+fn toolbar(page: &RunPage, send: &Callback<Msg>) -> Html {
     let tool = |word: &'static str, title: &'static str, edit: Action, disabled: bool| {
         let press = send.reform(move |_: MouseEvent| edit.clone().into());
         html! { <button {title} {disabled} onclick={press}>{ word }</button> }
@@ -139,9 +140,9 @@ fn toolbar(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="tools" role="group" aria-label={phrase!("rail.commands").text()}>
             { tool(phrase!("help.title").text(), phrase!("console.help").text(), Command::InConsole("help".into()).into(), false) }
-            { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search.into(), model.input_history.lines.is_empty()) }
-            { tool(if model.run.transcript.is_copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), model.run.transcript.items.is_empty()) }
-            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), model.run.transcript.items.is_empty()) }
+            { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search.into(), page.visitor.input_history.lines.is_empty()) }
+            { tool(if page.run.transcript.is_copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy.into(), page.run.transcript.items.is_empty()) }
+            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear.into(), page.run.transcript.items.is_empty()) }
         </div>
     }
 }

@@ -15,11 +15,12 @@ use yew::prelude::*;
 use crate::decide::{Bank, ValueQuestion};
 use crate::ui::browser::fetching::download_text;
 use crate::ui::state::activities::lesson::LoadState;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::decide::{Asked, PracticeAction, Replayed, Round, Source};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::puzzles::Disclosure;
 use crate::ui::state::model::reply::{Reply, Ticket};
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::figure_2;
 use crate::ui::view::lesson::focus_heading;
 use crate::ui::view::puzzles::use_stylesheet;
@@ -30,9 +31,9 @@ const BANK_ADDRESS: &str = "./cases.txt";
 
 /// Draws the whole stage.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(round: &Rc<Round>, model: &Model, send: &Callback<Msg>) -> Html {
-    let learning = &model.lesson;
-    let content = match (&learning.bank, round.asked().zip(round.shown.as_ref())) {
+pub(crate) fn view(round: &Rc<Round>, page: &Page, send: &Callback<Msg>) -> Html {
+    let course = &page.visitor.course;
+    let content = match (&course.bank, round.asked().zip(round.shown.as_ref())) {
         (LoadState::Not | LoadState::Coming, _) => {
             html! { <div class="case-side"><p class="loading">{ phrase!("decide.loading").text() }</p></div> }
         }
@@ -41,13 +42,16 @@ pub(crate) fn view(round: &Rc<Round>, model: &Model, send: &Callback<Msg>) -> Ht
             &phrase!("lesson.why", why = why),
             press(&phrase!("course.try_again"), true, PracticeAction::Retry, send),
         ),
-        (LoadState::Here(_), Some((asked, shown))) => case(round, asked, shown, model, send),
-        (LoadState::Here(bank), None) if round.is_over() => {
-            summary::view(round, bank, (!model.screen.present).then_some(&learning.practice().mastery), send)
-        }
+        (LoadState::Here(_), Some((asked, shown))) => case(round, asked, shown, page, send),
+        (LoadState::Here(bank), None) if round.is_over() => summary::view(
+            round,
+            bank,
+            (!page.surface.is_presenting).then_some(&course.practice().mastery),
+            send,
+        ),
         (LoadState::Here(bank), None) => unknown(round, bank, send),
     };
-    let needs_bank = matches!(learning.bank, LoadState::Not);
+    let needs_bank = matches!(course.bank, LoadState::Not);
     html! { <Screen round={round.clone()} {needs_bank} send={send.clone()}>{ content }</Screen> }
 }
 
@@ -113,7 +117,7 @@ fn heading(text: &Phrase) -> Html {
     html! { <h2 tabindex="-1" data-quiet="">{ text.to_string() }</h2> }
 }
 
-fn case(round: &Round, asked: Asked, shown: &Replayed, model: &Model, send: &Callback<Msg>) -> Html {
+fn case(round: &Round, asked: Asked, shown: &Replayed, page: &Page, send: &Callback<Msg>) -> Html {
     let is_revealed = asked.disclosure != Disclosure::Hidden;
     html! {
         <>
@@ -121,13 +125,13 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, model: &Model, send: &Cal
             if let Some((open, given)) = shown.value.zip(asked.given).filter(|_| !is_revealed) {
                 { value::question(open, &words::name_answer(&shown.case, given.answer), send) }
             } else if !is_revealed {
-                { question(shown, model.screen.present, send) }
+                { question(shown, page.surface.is_presenting, send) }
             } else if round.state.shows_twin {
-                { twin(round, model, shown, send) }
+                { twin(round, page, shown, send) }
             } else if let Some((missed, said)) = shown.value.zip(asked.given.filter(|it| it.is_right).and_then(|it| it.wrong_value)) {
-                { value_verdict(round, model, shown, (missed, said), send) }
+                { value_verdict(round, page, shown, (missed, said), send) }
             } else {
-                { verdict(round, model, asked, shown, !model.lesson.is_own_course, send) }
+                { verdict(round, page, asked, shown, !page.visitor.course.is_own_course, send) }
             }
         </>
     }
@@ -153,7 +157,7 @@ fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html
 
 fn verdict(
     round: &Round,
-    model: &Model,
+    page: &Page,
     asked: Asked,
     shown: &Replayed,
     has_lessons: bool,
@@ -169,7 +173,7 @@ fn verdict(
     let is_right = asked.given.is_some_and(|given| given.is_right);
     let is_due = !is_right && asked.disclosure != Disclosure::Played;
     // A learner who was right has no mistake to play, but a class may want to see it.
-    let is_dangerous = shown.is_dangerous() && (!is_right || model.screen.present);
+    let is_dangerous = shown.is_dangerous() && (!is_right || page.surface.is_presenting);
     let play = if mark == Some("wrong") { phrase!("decide.see") } else { phrase!("decide.play") };
     html! {
         <div class="case-side" data-marked={mark}>
@@ -183,7 +187,7 @@ fn verdict(
             <div class="case-buttons">
                 if is_dangerous { { press(&play, is_due, PracticeAction::Watch, send) } }
                 { press(&phrase!("decide.twin"), is_due && !is_dangerous, PracticeAction::SwitchTwin, send) }
-                { next(round, model, !is_due, send) }
+                { next(round, page, !is_due, send) }
             </div>
         </div>
     }
@@ -192,7 +196,7 @@ fn verdict(
 /// Draws the verdict for a right yes or no with a wrong value.
 fn value_verdict(
     round: &Round,
-    model: &Model,
+    page: &Page,
     shown: &Replayed,
     (question, said): (ValueQuestion, u64),
     send: &Callback<Msg>,
@@ -206,12 +210,12 @@ fn value_verdict(
                 { phrase!("decide.revealed", act = value::describe(question)).to_string() }
             </h2>
             { value::explanation(question, &shown.decision, send) }
-            <div class="case-buttons">{ next(round, model, true, send) }</div>
+            <div class="case-buttons">{ next(round, page, true, send) }</div>
         </div>
     }
 }
 
-fn twin(round: &Round, model: &Model, shown: &Replayed, send: &Callback<Msg>) -> Html {
+fn twin(round: &Round, page: &Page, shown: &Replayed, send: &Callback<Msg>) -> Html {
     html! {
         <div class="case-side">
             { heading(&phrase!("decide.here", act = words::describe_answer(&shown.case, shown.right_answer()))) }
@@ -219,7 +223,7 @@ fn twin(round: &Round, model: &Model, shown: &Replayed, send: &Callback<Msg>) ->
             { for round.compared.as_deref().map(compared_check) }
             <p class="aside">{ phrase!("decide.marked").text() }</p>
             <div class="case-buttons">
-                { press(&phrase!("decide.twin.back"), false, PracticeAction::SwitchTwin, send) }{ next(round, model, true, send) }
+                { press(&phrase!("decide.twin.back"), false, PracticeAction::SwitchTwin, send) }{ next(round, page, true, send) }
             </div>
         </div>
     }
@@ -236,9 +240,9 @@ fn compared_check(asked: &Replayed) -> Html {
     }
 }
 
-fn next(round: &Round, model: &Model, is_primary: bool, send: &Callback<Msg>) -> Html {
+fn next(round: &Round, page: &Page, is_primary: bool, send: &Callback<Msg>) -> Html {
     let label = match round.source {
-        _ if model.lecture.is_on() => phrase!("playlist.next"),
+        _ if page.lecture.is_on() => phrase!("playlist.next"),
         Source::Single(_) => phrase!("decide.start"),
         _ if round.state.is_reopened => phrase!("decide.to_result"),
         _ => phrase!("dock.next"),

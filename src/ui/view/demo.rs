@@ -5,12 +5,13 @@ use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
 use crate::ui::state::first_screen::demo_editor::{self as editor, Row};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::branches::BranchAction;
 use crate::ui::state::model::demo::{DemoAction, Draft};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::stops::{Control, Stop, Stops};
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::notes;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
@@ -35,12 +36,12 @@ pub(crate) struct DemoLines {
 impl DemoLines {
     /// Returns the lines of the open demo; `None` if it can't be edited.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn of(model: &Model, stops: &Stops<Action>, send: &Callback<Msg>) -> Option<DemoLines> {
-        editor::is_offered(model).then(|| DemoLines {
-            rows: editor::list_rows(model),
-            ending: stops.list.get(notes::in_run(&model.run.player).count()).cloned(),
-            draft: model.run.demo.draft.clone(),
-            can_undo_and_redo: model.run.branches.can_undo_and_redo(),
+    pub fn of(page: &RunPage, stops: &Stops<Action>, send: &Callback<Msg>) -> Option<DemoLines> {
+        editor::is_offered(page).then(|| DemoLines {
+            rows: editor::list_rows(page.run),
+            ending: stops.list.get(notes::in_run(&page.run.player).count()).cloned(),
+            draft: page.run.demo.draft.clone(),
+            can_undo_and_redo: page.run.branches.can_undo_and_redo(),
             send: send.clone(),
         })
     }
@@ -138,13 +139,13 @@ impl DemoLines {
 
 /// Draws the button that opens the list, once the run has a caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn edit_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! { if editor::can_open(model) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), DemoAction::Open.into(), send) } } }
+pub(crate) fn edit_button(page: &RunPage, send: &Callback<Msg>) -> Html {
+    html! { if editor::can_open(page) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), DemoAction::Open.into(), send) } } }
 }
 
 /// Draws the button that saves a demo from a link, unless the demo is saved already.
-pub(crate) fn keep_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! { if editor::can_keep(model) { { button("btn keep-demo", phrase!("demo.keep").text(), DemoAction::Keep.into(), send) } } }
+pub(crate) fn keep_button(page: &RunPage, send: &Callback<Msg>) -> Html {
+    html! { if editor::can_keep(page) { { button("btn keep-demo", phrase!("demo.keep").text(), DemoAction::Keep.into(), send) } } }
 }
 
 /// Draws the two ways on from a demo's "what if": keeping it, and *Next*.

@@ -25,11 +25,12 @@ use crate::ui::base::selection::Selection;
 use crate::ui::draw::measure::use_size;
 use crate::ui::draw::motion::{AnimatedStyle, DisplayTime, use_motion};
 use crate::ui::state::activities::lesson::answers;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::time::room::Room;
 use crate::ui::state::model::time::viewport::Scene;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::tools::find::history_highlights;
 use crate::ui::state::tools::find::history_highlights::Highlights;
 use crate::words::language::phrase;
@@ -65,16 +66,15 @@ impl PartialEq for SharedScene {
 
 /// Draws the History, if the model shows it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let viewport = &model.run.viewport;
+pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let viewport = &page.run.viewport;
     let Some(scene) = viewport.scene.clone().map(SharedScene) else { return Html::default() };
-    let away = viewport
-        .offscreen_side()
-        .map(|side| (side, model.run.now.0 as f64 / model.run.latest.0.max(1) as f64));
+    let away =
+        viewport.offscreen_side().map(|side| (side, page.run.now.0 as f64 / page.run.latest.0.max(1) as f64));
     html! {
-        <Diagram {scene} reading={Moment(model.run.throttled_frame.frame.clone())} visible={(!model.run.playback.playing).then(|| viewport.visible())}
-            {away} highlights={history_highlights::collect(model)} selection={model.run.selection} picked={answers::picked_servers(model)}
-            is_quiz={model.lesson.is_asking()} is_embedded={model.screen.embedded} send={send.clone()} />
+        <Diagram {scene} reading={Moment(page.run.throttled_frame.frame.clone())} visible={(!page.run.playback.playing).then(|| viewport.visible())}
+            {away} highlights={history_highlights::collect(page)} selection={page.run.selection} picked={answers::picked_servers(page)}
+            is_quiz={page.is_asking()} is_embedded={page.surface.is_embedded} send={send.clone()} />
     }
 }
 

@@ -7,15 +7,17 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
-use crate::ui::state::model::Model;
+use crate::ui::state::model::action::Command;
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
 use crate::ui::state::model::layout::{Sheet, Shelf};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::run::actions;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
@@ -28,11 +30,11 @@ use crate::words::language::phrase;
 pub(super) const RETURN_FOCUS_ID: &str = "return-focus";
 
 /// Draws the open dialog, if there is one.
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.is_blank {
+pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
+    if page.screen.is_blank {
         return button("blank", phrase!("dock.unblank").text(), Action::Page(PageAction::Blank), send);
     }
-    let sheet = model.layout().sheet;
+    let sheet = page.layout().sheet;
     let class = sheet.map(|sheet| match sheet {
         Sheet::Library(_) => "library",
         Sheet::Share => "sharing",
@@ -40,8 +42,8 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         Sheet::Menu => "menu",
         Sheet::Comparison => "comparison",
     });
-    let open = sheet.and(model.screen.dialog);
-    let content = sheet.zip(open).map(|(sheet, dialog)| content(sheet, dialog, model, send));
+    let open = sheet.and(page.screen.dialog);
+    let content = sheet.zip(open).map(|(sheet, dialog)| content(sheet, dialog, page, send));
     html! { <Modal {open} {class} send={send.clone()}>{ content.unwrap_or_default() }</Modal> }
 }
 
@@ -95,40 +97,38 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) -> Html {
+fn content(sheet: Sheet, dialog: Dialog, page: &Page, send: &Callback<Msg>) -> Html {
     let (title, body) = match sheet {
-        Sheet::Search => return search(dialog, &model.palette, send),
+        Sheet::Search => return search(dialog, &page.screen.palette, send),
         Sheet::Library(shelf @ Shelf::Figure2(_)) => {
-            (phrase!("figure_2.title"), library::view(shelf, model, send))
+            (phrase!("figure_2.title"), library::view(shelf, page, send))
         }
-        Sheet::Library(shelf @ Shelf::Lectures) => {
-            (phrase!("lecture.all"), library::view(shelf, model, send))
-        }
-        Sheet::Library(shelf) => (phrase!("library.title"), library::view(shelf, model, send)),
+        Sheet::Library(shelf @ Shelf::Lectures) => (phrase!("lecture.all"), library::view(shelf, page, send)),
+        Sheet::Library(shelf) => (phrase!("library.title"), library::view(shelf, page, send)),
         Sheet::Menu => (
             phrase!("top.menu"),
             main_menu::view(
                 dialog,
-                model.screen.look,
-                model.screen.present.then_some(model.screen.text_size),
-                model.policy().offers_setup(),
-                actions::add_server(model),
+                page.visitor.preferences,
+                page.surface.is_presenting.then_some(page.visitor.text_size),
+                page.policy().offers_setup(),
+                page.run().map_or(Command::AddServer.into(), actions::add_server),
                 send,
             ),
         ),
         Sheet::Comparison => {
-            return html! { <>{ header::over_comparison(model, send) }{ compare_runs::view(model.run.run_comparison.as_deref(), send) }</> };
+            return html! { <>{ header::over_comparison(page, send) }{ compare_runs::view(page.comparison_shown(), send) }</> };
         }
         Sheet::Share => {
-            let has_own_link = model.lesson.link.is_some() || model.unmodified_scenario().is_some();
-            let exports = share::exports(dialog == Dialog::Picture, send);
+            let has_own_link = page.lesson().is_some() || page.unmodified_scenario().is_some();
+            let exports = page.run().map(|_| share::exports(dialog == Dialog::Picture, send));
             (
                 phrase!("top.share"),
-                html! { <>{ share::view_with_story(&model.sharing, has_own_link, share::story::view(model), send) }{ exports }</> },
+                html! { <>{ share::view_with_story(&page.screen.sharing, has_own_link, page.with_run().map(|page| share::story::view(&page)).unwrap_or_default(), send) }{ for exports }</> },
             )
         }
     };
-    titled(title.text(), body, if sheet == Sheet::Share { &model.runs.said } else { "" }, send)
+    titled(title.text(), body, if sheet == Sheet::Share { &page.screen.status } else { "" }, send)
 }
 
 /// Draws a dialog's title and body, and under them its status and the button that closes it.

@@ -14,11 +14,11 @@ use crate::ui::browser::{document, language, printing};
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::action::{Action, OpenAction, PageAction};
+use crate::ui::state::model::course::Course;
 use crate::ui::state::model::decide::{PracticeAction, Source};
 use crate::ui::state::model::figure_2::{FRAGMENT, ROWS, Row, find_id, find_shelf};
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::LessonAction;
-use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::read::parse;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::action_button::ActionButton;
@@ -31,9 +31,9 @@ use crate::words::language::{Phrase, phrase};
 const MARKED_ROW_ID: &str = "marked-rule";
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(marked: Option<u8>, learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let mastery = learning.practice().mastery.clone();
-    html! { <Page marked={find_id(marked)} {mastery} has_lessons={!learning.is_own_course} send={send.clone()} /> }
+pub(crate) fn view(marked: Option<u8>, course: &Course, send: &Callback<Msg>) -> Html {
+    let mastery = course.practice().mastery.clone();
+    html! { <Page marked={find_id(marked)} {mastery} has_lessons={!course.is_own_course} send={send.clone()} /> }
 }
 
 /// Draws the button that opens the page. It has no count, which would read as a second score beside a round's.

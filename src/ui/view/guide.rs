@@ -5,34 +5,41 @@ pub(crate) mod narration;
 use yew::prelude::*;
 
 use crate::ui::state::first_screen::stops;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::run::Run;
 use crate::ui::state::model::stops::Stops;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::guide::narration::Narration;
 use crate::ui::view::{lesson, puzzles, script_runner};
 use crate::words::language::phrase;
 
 /// Draws the guide. `action_buttons` are the three buttons, which a lesson puts under its task.
-pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -> Html {
-    let content = match model.layout().narrator {
+pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> Html {
+    let content = match page.layout().narrator {
         None | Some(Narrator::Card | Narrator::Case) => return Html::default(),
-        Some(Narrator::Notes) => notes(model, send),
-        Some(Narrator::Script) => script_runner::view(model.run.script.as_deref(), send),
-        Some(Narrator::Lesson) => lesson::view(model, action_buttons, send),
-        Some(Narrator::Puzzle) => puzzles::narration(model, send),
+        Some(Narrator::Notes) => page.with_run().map(|page| notes(&page, send)).unwrap_or_default(),
+        Some(Narrator::Script) => script_runner::view(
+            page.run().and_then(|run| run.script.as_deref()),
+            page.run().is_some_and(Run::runs_script),
+            send,
+        ),
+        Some(Narrator::Lesson) => lesson::view(page, action_buttons, send),
+        Some(Narrator::Puzzle) => puzzles::narration(page, send),
     };
     html! { <section class="guide" aria-label={phrase!("card.name").text()}>{ content }</section> }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn notes(model: &Model, send: &Callback<Msg>) -> Html {
-    let (stops, sentence) = stops::of_notes(model);
+fn notes(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let (stops, sentence) = stops::of_notes(page);
     // A caption describes its own moment, so it fades while a scenario plays on to the next one.
-    let is_past = model.unmodified_scenario().is_some()
-        && model.run.playback.playing
-        && model.run.playback.reading_time_left <= 0.0;
+    let is_past = page.unmodified_scenario().is_some()
+        && page.run.playback.playing
+        && page.run.playback.reading_time_left <= 0.0;
     narrate(
         stops,
         html! { <p class={classes!("note", is_past.then_some("is-past"))}>{ keep_equations_whole(&sentence) }</p> },

@@ -11,17 +11,18 @@ use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::first_screen::stops::heading::{self, Heading};
 use crate::ui::state::first_screen::stops::lecture;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, OpenAction, PageAction, ToolAction};
 use crate::ui::state::model::demo::DemoAction;
 use crate::ui::state::model::layout::{Host, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureAction;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::runs::show_name;
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::state::model::stops::Control;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::playing;
 use crate::ui::view::button::{button, icon_button, send_on_click};
@@ -34,24 +35,25 @@ use crate::words;
 use crate::words::language::phrase;
 
 /// Draws the top bar of any activity.
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let heading = heading::of(model);
-    let faults = faults::list(model);
-    let is_modified = is_modified(&model.run.frame.cluster);
-    let unsaved = model.has_unsaved_work().then(|| model.name_unsaved_work());
-    let can_be_item = heading.is_some() || notes::exist(model);
+pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
+    let heading = heading::of(page);
+    let faults = page.with_run().map(|page| faults::list(&page)).unwrap_or_default();
+    let cluster = page.run().map(|run| &run.frame.cluster);
+    let is_modified = cluster.is_some_and(is_modified);
+    let unsaved = page.has_unsaved_work().then(|| page.name_unsaved_work());
+    let can_be_item = heading.is_some() || page.run().is_some_and(|run| notes::exist(run));
     let title = heading.as_ref().map(|heading| heading.stops.title.clone());
-    let offers_lectures = model.layout().host == Host::Presenting && !model.lecture.is_on();
+    let offers_lectures = page.layout().host == Host::Presenting && !page.lecture.is_on();
     let has_chip = is_modified || !faults.is_empty();
     html! {
-        <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={model.runs.name.clone()}>
+        <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={page.run_name().map(String::from)}>
             { name() }
-            if model.layout().tool == Some(Tool::Commands) { { commands_heading(send) } }
-            if let Some(heading) = heading { { activity(heading, model, send) } }
-            if !faults.is_empty() { { conditions::view(faults, model.run.frame.cluster.settings.link.loss, send) } } else if is_modified { { modified_tag() } }
-            if can_be_item { { add_to_lecture("btn plain add-to-lecture", model, send) } }
+            if page.layout().tool == Some(Tool::Commands) { { commands_heading(send) } }
+            if let Some(heading) = heading { { activity(heading, page, send) } }
+            if let Some(cluster) = cluster.filter(|_| !faults.is_empty()) { { conditions::view(faults, cluster.settings.link.loss, send) } } else if is_modified { { modified_tag() } }
+            if can_be_item { { add_to_lecture("btn plain add-to-lecture", page, send) } }
             if offers_lectures { { lectures_button(send) } }
-            <Links {title} {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
+            <Links {title} {unsaved} is_assigned={!page.visitor.locks.is_empty()} {is_modified} send={send.clone()} />
         </header>
     }
 }
@@ -75,36 +77,41 @@ fn name() -> Html {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn activity(
     Heading { stops, destination, is_what_if, items, topics }: Heading,
-    model: &Model,
+    page: &Page,
     send: &Callback<Msg>,
 ) -> Html {
     let detour = is_what_if.then(|| phrase!("top.what_if").text());
-    let own_list = DemoLines::of(model, &stops, send)
-        .filter(|_| items.is_empty() || !model.screen.present)
+    let own_list = page
+        .with_run()
+        .and_then(|page| DemoLines::of(&page, &stops, send))
+        .filter(|_| items.is_empty() || !page.surface.is_presenting)
         .map(|lines| Callback::from(move |close| lines.view(&close)));
-    let opening = model.run.demo.is_list_requested.then_some(Action::Demo(DemoAction::Opened));
-    html! { <><Place<Action, Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ demo::keep_button(model, send) }</> }
+    let opening =
+        page.run().is_some_and(|run| run.demo.is_list_requested).then_some(Action::Demo(DemoAction::Opened));
+    html! { <><Place<Action, Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ for page.with_run().map(|page| demo::keep_button(&page, send)) }</> }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn add_to_lecture(class: &'static str, model: &Model, send: &Callback<Msg>) -> Html {
-    lecture::offer_to_add(model).map(|control| draw_control(class, &control, send)).unwrap_or_default()
+fn add_to_lecture(class: &'static str, page: &Page, send: &Callback<Msg>) -> Html {
+    lecture::offer_to_add(page).map(|control| draw_control(class, &control, send)).unwrap_or_default()
 }
 
 /// Draws what a lecturer needs of the top bar while a comparison covers it: the lecture's title or *Add to lecture*, and
 /// the controls of a "what if".
-pub(crate) fn over_comparison(model: &Model, send: &Callback<Msg>) -> Html {
-    let content = match heading::of(model).filter(|heading| !heading.items.is_empty()) {
-        Some(heading) if model.screen.present => activity(heading, model, send),
-        _ if model.screen.present || model.comparison_shown().is_some_and(|both| both.what_if.is_some()) => {
+pub(crate) fn over_comparison(page: &Page, send: &Callback<Msg>) -> Html {
+    let content = match heading::of(page).filter(|heading| !heading.items.is_empty()) {
+        Some(heading) if page.surface.is_presenting => activity(heading, page, send),
+        _ if page.surface.is_presenting
+            || page.comparison_shown().is_some_and(|both| both.what_if.is_some()) =>
+        {
             Html::default()
         }
-        _ => add_to_lecture("btn", model, send),
+        _ => add_to_lecture("btn", page, send),
     };
-    let end = model.notice.as_ref().filter(|notice| playing::is_about_end(notice)).map(|notice| {
+    let end = page.screen.notice.as_ref().filter(|notice| playing::is_about_end(notice)).map(|notice| {
         html! { <><span role="status">{ &notice.text }</span>{ button("btn", phrase!("lesson.finish").text(), LectureAction::Finish.into(), send) }</> }
     });
-    html! { <><div class="lecture-bar">{ content }{ end.unwrap_or_default() }{ what_if::draw_bar(model, send) }</div>{ what_if::draw_status(model) }</> }
+    html! { <><div class="lecture-bar">{ content }{ end.unwrap_or_default() }{ what_if::draw_bar(page, send) }</div>{ what_if::draw_status(page) }</> }
 }
 
 /// Draws the heading for a phone, where *Commands* fills the screen.

@@ -36,14 +36,16 @@ use crate::ui::browser::document;
 use crate::ui::state::activities::lesson::slide::list_summary;
 use crate::ui::state::activities::lesson::{loading, show, steps};
 use crate::ui::state::first_screen::stops;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, ToolAction};
+use crate::ui::state::model::course::Course;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
@@ -54,8 +56,10 @@ const VERDICT_ID: &str = "verdict";
 
 #[derive(Properties, Clone)]
 pub struct Props {
-    /// The open lesson and the learner's progress.
     pub learning: Rc<LessonState>,
+    pub course: Rc<Course>,
+    /// The open entry of the glossary or the misconceptions.
+    pub aside: Option<(&'static str, String)>,
     /// The draft lessons being previewed, if any.
     pub drafts: Option<Rc<LessonPreview>>,
     /// Whether a stretch of the run is being shown.
@@ -69,21 +73,26 @@ pub struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.learning, &other.learning)
+            && Rc::ptr_eq(&self.course, &other.course)
+            && self.aside == other.aside
             && self.drafts == other.drafts
             && (self.showing, self.locks) == (other.showing, other.locks)
     }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -> Html {
+pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> Html {
+    let Some(learning) = page.lesson().cloned() else { return Html::default() };
     let lesson = Props {
-        learning: model.lesson.clone(),
-        drafts: model.drafts.clone(),
-        showing: show::is_under_way(model),
-        locks: model.locks,
+        learning,
+        course: page.visitor.course.clone(),
+        aside: page.screen.aside.clone(),
+        drafts: page.services.drafts.clone(),
+        showing: page.run().is_some_and(|run| show::is_under_way(run)),
+        locks: page.visitor.locks,
         send: send.clone(),
     };
-    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={model.screen.present} /> }
+    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={page.surface.is_presenting} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -107,7 +116,7 @@ pub(crate) fn OpenLesson(
     use_effect_with((learning.link.clone(), learning.is_staged()), |_| {
         focus_heading(".lesson h2[tabindex]");
     });
-    use_effect_with((is_told, at.hints, at.solution, learning.aside.clone()), |news| {
+    use_effect_with((is_told, at.hints, at.solution, props.aside.clone()), |news| {
         if *news != Default::default() {
             reveal_feedback();
         }
@@ -120,19 +129,19 @@ pub(crate) fn OpenLesson(
         None if *is_presented => slide::view(props, is_told),
         None => slots(props, action_buttons, is_told),
     };
-    let stops = stops::lesson::of(learning, props.showing, *is_presented);
+    let stops = stops::lesson::of(learning, &props.course, props.showing, *is_presented);
     let sender = send.clone();
     html! {
         <div class="lesson" onclick={move |event| links::handle_click(&event, &sender)}>
-            { origin(learning, props.drafts.as_deref(), send) }
+            { origin(&props.course,  props.drafts.as_deref(), send) }
             { narrate(stops, text, send) }
         </div>
     }
 }
 
 /// Draws the line that says that the lessons aren't Raftarium's own, if they aren't. Also reports today's date.
-pub(crate) fn origin(learning: &LessonState, drafts: Option<&LessonPreview>, send: &Callback<Msg>) -> Html {
-    let line = drafts.map_or_else(|| drafts::own_course_line(learning), |it| drafts::view(it, send));
+pub(crate) fn origin(course: &Course, drafts: Option<&LessonPreview>, send: &Callback<Msg>) -> Html {
+    let line = drafts.map_or_else(|| drafts::own_course_line(course), |it| drafts::view(it, send));
     html! { <><review::DateReporter send={send.clone()} />{ line }</> }
 }
 
@@ -152,7 +161,7 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
         ),
         (Some(Part::Read | Part::Do(_)) | None, _) => (None, Html::default()),
     };
-    let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
+    let key = learning.link.fragment();
     let has_question = !at.away && matches!(learning.step().map(|step| &step.part), Some(Part::Ask(_)));
     let class = classes!(
         "slots",
@@ -165,7 +174,7 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
             <div class="lesson-text">{ text_of_step(learning) }{ text_of_challenge(learning) }</div>
             if let Some(exercise) = exercise { <div class="exercise">{ exercise }</div> }
             <div class="feedback" id={VERDICT_ID}>
-                { aside::view(learning, send) }
+                { aside::view(props.aside.as_ref(), &props.course, send) }
                 if let Some(remark) = at.remark.as_ref().filter(|_| !at.away && !is_told) { <p class="remark">{ scenario_text(remark) }</p> }
                 { feedback }
                 if let Some(server) = learning.offered_close_up().filter(|_| is_told) { { close_up_button(server, send) } }
@@ -283,7 +292,7 @@ fn prose(text: &str) -> Html {
 
 /// Draws an error, with a retry button if loading failed.
 fn error_view(props: &Props, why: &str) -> Html {
-    if loading::is_unknown_link(&props.learning) {
+    if steps::is_unknown_link(&props.learning, &props.course) {
         return html! {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("lesson.unknown").text() }</h2>

@@ -11,8 +11,8 @@ use crate::ui::view::console::sentence;
 use crate::ui::view::script_runner;
 use crate::words::language::phrase;
 
-/// Renders the current notice and the script bar, if there are any.
-pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
+/// Renders the notice, if there is one.
+pub fn view(notice: Option<&Notice>, send: &Callback<Msg>) -> Html {
     let offer = |(word, msg): &(&'static str, Action)| {
         if let Action::Page(PageAction::Visit(address)) = msg {
             return html! { <a class="btn" href={address.clone()} target="_blank" rel="noopener">{ word }</a> };
@@ -22,7 +22,7 @@ pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callb
     let close = send.reform(|_: MouseEvent| PageAction::Dismiss.into());
     html! {
         <div class="notices" role="status">
-            if script.is_some() { { script_runner::view(script, send) } }
+
             if let Some(notice) = notice {
                 <div class="notice">
                     <span>{ sentence(&notice.text) }</span>

@@ -8,10 +8,11 @@ use yew::prelude::*;
 use crate::raft::{Term, Time};
 use crate::ui::base::clock;
 use crate::ui::base::term::hue;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::SeekAction;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::run::Run;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::overview::Overview;
 use crate::words::language::phrase;
 
@@ -21,15 +22,11 @@ const WIDTH: f64 = 1_000.0;
 /// Renders the strip that shows the whole run. Unlike in the History above it, distances in the strip are proportional
 /// to time.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let overview = Overview::draw(model.run.player.timeline(), (0.0, WIDTH), model.run.latest);
+pub fn view(run: &Run, send: &Callback<Msg>) -> Html {
+    let overview = Overview::draw(run.player.timeline(), (0.0, WIDTH), run.latest);
     let (left, right) = overview.ends;
     let place = |at: f64| (left + at * overview.scale).min(right);
-    let seen = model
-        .run
-        .viewport
-        .visible_events(&model.run.player)
-        .map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
+    let seen = run.viewport.visible_events(&run.player).map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
     let released = send.reform(|_| Input::Dragging(false).into());
     let reign = |(place, (from, to, term)): (usize, &(f64, f64, Term))| {
         html! { <rect key={place} class={classes!("reign", hue(*term))} x={from.to_string()} y="4" width={(to - from).max(1.0).to_string()} height="8" /> }
@@ -38,34 +35,33 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
         let d: String = marks.iter().map(|x| format!("M{x} 1v14")).collect();
         html! { <path {class} {d} /> }
     };
-    let (pressed, dragged) =
-        (on_pointer(model.run.latest, send, false), on_pointer(model.run.latest, send, true));
+    let (pressed, dragged) = (on_pointer(run.latest, send, false), on_pointer(run.latest, send, true));
     html! {
         <div class="overview">
-            { slider(model, send) }
+            { slider(run, send) }
             <svg aria-hidden="true" viewBox={format!("{left} 0 {} 16", (right - left).max(1.0))} preserveAspectRatio="none" onpointerdown={pressed} onpointermove={dragged} onpointerup={released.clone()} onpointercancel={released}>
                 <g>{ for overview.reigns.iter().enumerate().map(reign) }</g>
                 { marks("overview-fault", &overview.faults) }
                 { marks("overview-broken", &overview.violations) }
                 if let Some([from, to]) = seen { <rect class="overview-seen" x={from.to_string()} y="0.75" width={(to - from).max(4.0).to_string()} height="14.5" rx="3" /> }
-                <path class="overview-now" d={format!("M{:.1} 0v16", place(model.run.now.0 as f64))} />
+                <path class="overview-now" d={format!("M{:.1} 0v16", place(run.now.0 as f64))} />
             </svg>
         </div>
     }
 }
 
 /// Renders a slider that moves the playhead, for keyboards and screen readers.
-fn slider(model: &Model, send: &Callback<Msg>) -> Html {
+fn slider(run: &Run, send: &Callback<Msg>) -> Html {
     let oninput = send.reform(|event: InputEvent| {
         SeekAction::ToTime(Time(
             event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64 * 1_000,
         ))
         .into()
     });
-    let description = format!("{}, {}", clock::seconds(model.run.now), model.run.throttled_frame.told.text);
+    let description = format!("{}, {}", clock::seconds(run.now), run.throttled_frame.told.text);
     html! {
-        <input type="range" aria-label={phrase!("history.moment").text()} min="0" max={(model.run.latest.0 / 1_000).to_string()} step="1"
-            value={(model.run.now.0 / 1_000).to_string()} aria-valuetext={description} {oninput} />
+        <input type="range" aria-label={phrase!("history.moment").text()} min="0" max={(run.latest.0 / 1_000).to_string()} step="1"
+            value={(run.now.0 / 1_000).to_string()} aria-valuetext={description} {oninput} />
     }
 }
 

@@ -13,12 +13,13 @@ use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::storage;
 use crate::ui::state::first_screen::stops;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::puzzles::{Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, Puzzles};
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::run::assignment::append_locks;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::decide::skills;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::lesson::{aside, focus_heading};
@@ -41,12 +42,12 @@ struct Props {
 }
 
 impl Props {
-    fn of(puzzles: &Rc<Puzzles>, model: &Model, send: &Callback<Msg>) -> Props {
+    fn of(puzzles: &Rc<Puzzles>, page: &Page, send: &Callback<Msg>) -> Props {
         Props {
             puzzles: puzzles.clone(),
-            is_shown: model.shows_puzzles(),
-            is_presented: model.screen.present,
-            locks: model.locks,
+            is_shown: page.shows_puzzles(),
+            is_presented: page.surface.is_presenting,
+            locks: page.visitor.locks,
             send: send.clone(),
         }
     }
@@ -72,27 +73,24 @@ impl Props {
 
 /// Draws the headline and the picture.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(puzzles: &Rc<Puzzles>, model: &Model, send: &Callback<Msg>) -> Html {
-    html! { <PuzzleScreen ..Props::of(puzzles, model, send) /> }
+pub(crate) fn view(puzzles: &Rc<Puzzles>, page: &Page, send: &Callback<Msg>) -> Html {
+    html! { <PuzzleScreen ..Props::of(puzzles, page, send) /> }
 }
 
 /// Draws the guide's content.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn narration(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(puzzles) = &model.puzzles else { return Html::default() };
-    let props = Props::of(puzzles, model, send);
+pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
+    let Some(puzzles) = page.puzzles() else { return Html::default() };
+    let props = Props::of(puzzles, page, send);
     // Watching a run closes a lesson's aside, but the misconception stays with its guess.
     let feedback =
         if let Mode::Practice { feedback, .. } = &puzzles.mode { feedback.as_deref() } else { None };
-    let learning = LessonState {
-        aside: feedback.and_then(|it| it.misconception).map(|name| ("misconceptions", name.into())),
-        misconceptions: model.lesson.misconceptions.clone(),
-        ..LessonState::default()
-    };
+    let mix_up = feedback.and_then(|it| it.misconception).map(|name| ("misconceptions", name.into()));
+    let aside = aside::view(mix_up.as_ref(), &page.visitor.course, send);
     let cards = match (props.error(), props.all_answers()) {
         (Some(why), _) => html! { <p data-quiet="">{ why }</p> },
         (None, Some(answers)) => cards::all_answers(&puzzles.solution().table, answers, send),
-        (None, None) => cards::one_question(&props, props.revealed_answer(), &aside::view(&learning, send)),
+        (None, None) => cards::one_question(&props, props.revealed_answer(), &aside),
     };
     let class = classes!("puzzles", "puzzle-cards", puzzles.unsolved.is_some().then_some("searching"));
     let text = html! { <div {class}>{ cards }<p class="quiet" data-quiet="">{ phrase!("puzzle.assumptions").text() }</p></div> };

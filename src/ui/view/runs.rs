@@ -7,39 +7,44 @@ use yew::prelude::*;
 
 use crate::ui::browser::run_files::import;
 use crate::ui::browser::{document, picker, read_key};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, OpenAction};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::reply::Ticket;
-use crate::ui::state::model::runs::{Runs, RunsAction, SavedRunInfo, show_name};
+use crate::ui::state::model::run::Run;
+use crate::ui::state::model::runs::{RunsAction, SavedRunInfo, SavedRuns, show_name};
 use crate::ui::state::model::storage::DeletedRun;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::button;
 use crate::words::language::{Phrase, phrase};
 
 /// Renders the list of runs. It marks those that the storage has refused, and those that the lecture has.
-pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
-    let runs = &model.runs;
-    let mut rows: Vec<Html> = runs.kept.iter().map(|run| saved_run_row(run, model, send)).collect();
-    let pending = &model.pending;
+pub(super) fn draw(page: &Page, send: &Callback<Msg>) -> Html {
+    let mut rows: Vec<Html> =
+        page.visitor.saved_runs.all.iter().map(|run| saved_run_row(run, page, send)).collect();
+    let pending = &page.services.pending;
     let deleted = pending.deleted.last();
     if let Some(deleted) = deleted {
-        let position = runs.kept.partition_point(|run| run.name < deleted.name);
-        rows.insert(position, deleted_run_row(deleted, runs, send));
+        let position = page.visitor.saved_runs.all.partition_point(|run| run.name < deleted.name);
+        rows.insert(position, deleted_run_row(deleted, &page.visitor.saved_runs, send));
     }
     // The deleted run's row says the same, so only a screen reader needs this.
-    let is_repeated = deleted.is_some_and(|run| describe_deletion(run, runs) == runs.said);
+    let is_repeated =
+        deleted.is_some_and(|run| describe_deletion(run, &page.visitor.saved_runs) == page.screen.status);
 
     let rename = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         RunsAction::Name(field.value()).into()
     });
-    let is_saved = runs.kept.iter().any(|kept| kept.name == runs.name);
+
     html! {
         <div class="runs">
-            <label for="run-name">{ phrase!("runs.current_run").text() }</label>
-            <input id="run-name" type="text" value={runs.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
-            <p role="status">{ save_status(runs, is_saved) }</p>
+            if let Some(run) = page.run() {
+                <label for="run-name">{ phrase!("runs.current_run").text() }</label>
+                <input id="run-name" type="text" value={run.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
+                <p role="status">{ save_status(run, page) }</p>
+            }
             <ul>{ for rows }</ul>
             <div class="row">
                 { import_button(send) }
@@ -48,7 +53,7 @@ pub(super) fn draw(model: &Model, send: &Callback<Msg>) -> Html {
                     { button("btn", phrase!("runs.save").text(), RunsAction::SaveAs.into(), send) }
                 }
             </div>
-            <p role="status"><span class={is_repeated.then_some("out-of-sight")}>{ &runs.said }</span></p>
+            <p role="status"><span class={is_repeated.then_some("out-of-sight")}>{ &page.screen.status }</span></p>
             if deleted.is_some() { <UndoKey send={send.clone()} /> }
         </div>
     }
@@ -81,23 +86,23 @@ pub(super) fn import_button(send: &Callback<Msg>) -> Html {
     }
 }
 
-fn save_status(runs: &Runs, is_saved: bool) -> String {
-    match &runs.trouble {
+fn save_status(run: &Run, page: &Page) -> String {
+    match &run.save_error {
         Some(trouble) => trouble.clone(),
-        None if runs.is_too_large => phrase!("runs.real_run").text().into(),
-        None if is_saved => phrase!("runs.changes_are").text().into(),
+        None if page.screen.is_run_too_large => phrase!("runs.real_run").text().into(),
+        None if page.visitor.saved_runs.has(&run.name) => phrase!("runs.changes_are").text().into(),
         None => phrase!("runs.run_will").text().into(),
     }
 }
 
 fn saved_run_row(
     SavedRunInfo { name, size, modified }: &SavedRunInfo,
-    model: &Model,
+    page: &Page,
     send: &Callback<Msg>,
 ) -> Html {
     let open = Action::Open(OpenAction::Saved(name.clone()));
-    let is_open = *name == model.runs.name;
-    let is_listed = model.lecture.items.iter().any(|item| item.run_name() == Some(name));
+    let is_open = page.run_name() == Some(name);
+    let is_listed = page.visitor.lecture.items.iter().any(|item| item.run_name() == Some(name));
     let label = if is_open { phrase!("runs.open_now").text() } else { phrase!("runs.open").text() };
     let content = html! {
         <>
@@ -105,7 +110,7 @@ fn saved_run_row(
             if *modified { <span class="modified modified-run-tag">{ phrase!("runs.modified_raft").text() }</span> }
             if is_listed { <small>{ phrase!("runs.listed").text() }</small> }
             <small>{ format!("{} kB", size / 1_000 + 1) }</small>
-            if model.pending.runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
+            if page.services.pending.runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
             <ActionButton class="btn" is_enabled={!is_open} label={format!("{label} {}", show_name(name))} msg={open} send={send.clone()}>{ label }</ActionButton>
         </>
     };
@@ -114,7 +119,7 @@ fn saved_run_row(
 }
 
 /// Renders what takes the place of the run that was deleted last.
-fn deleted_run_row(run: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html {
+fn deleted_run_row(run: &DeletedRun, runs: &SavedRuns, send: &Callback<Msg>) -> Html {
     let labels = [phrase!("branches.undo"), phrase!("runs.restore.named", name = show_name(&run.name))];
     // No run has an empty name.
     let key = if runs.has(&run.name) { "" } else { &run.name };
@@ -122,7 +127,7 @@ fn deleted_run_row(run: &DeletedRun, runs: &Runs, send: &Callback<Msg>) -> Html 
     row(key, content, labels, RunsAction::UndoDeletion, send)
 }
 
-fn describe_deletion(DeletedRun { name, items, .. }: &DeletedRun, runs: &Runs) -> String {
+fn describe_deletion(DeletedRun { name, items, .. }: &DeletedRun, runs: &SavedRuns) -> String {
     if !items.is_empty() {
         phrase!("runs.deleted.listed", name = show_name(name)).to_string()
     } else if runs.has(name) {

@@ -13,7 +13,7 @@ use crate::words::language::phrase;
 
 /// Draws the script with its controls, or nothing if no script is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn view(stepping: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
+pub fn view(stepping: Option<&ScriptRunner>, is_running: bool, send: &Callback<Msg>) -> Html {
     let Some(script) = stepping else { return Html::default() };
     let numbered = |number: &usize, line: &str| {
         phrase!("script.line", n = number.to_string(), line = line.to_string()).to_string()
@@ -21,7 +21,7 @@ pub fn view(stepping: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
     let next = script
         .next()
         .map_or_else(|| phrase!("script.end").to_string(), |(number, line)| numbered(number, line));
-    let control = match (script.goes, script.next()) {
+    let control = match (is_running, script.next()) {
         (true, _) => Some((phrase!("script.stop"), ScriptAction::Stop)),
         (false, Some(_)) => Some((phrase!("script.rest"), ScriptAction::Rest)),
         (false, None) => None,
@@ -32,8 +32,8 @@ pub fn view(stepping: Option<&ScriptRunner>, send: &Callback<Msg>) -> Html {
             if let Some((number, why)) = &script.failed {
                 <p class="failed-line">{ "✕ " }{ numbered(number, "") }{ sentence(why) }</p>
             }
-            <p data-quiet={script.goes.then_some("")}><code>{ next }</code></p>
+            <p data-quiet={is_running.then_some("")}><code>{ next }</code></p>
         </div>
     };
-    narrate(stops::of_script(script), text, send)
+    narrate(stops::of_script(script, is_running), text, send)
 }

@@ -14,13 +14,15 @@ use crate::ui::state::first_screen::guide::invitation::Invitation;
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stage::{self, repair};
 use crate::ui::state::first_screen::stops::offer_figure_8;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, FieldAction, OpenAction, RingAction, ToolAction};
 use crate::ui::state::model::activity::Activity;
+use crate::ui::state::model::activity::Role;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::guide::narration::draw_control;
@@ -33,32 +35,32 @@ const MAX_LARGE_LENGTH: usize = 108;
 
 /// Draws the line. Screen readers also get the verdict on the cluster's health, which others see in the picture.
 pub(crate) fn view(
-    model: &Model,
+    page: &RunPage,
     shown: &ShownLine,
     narration: &Narration,
     card: Option<&Card>,
     send: &Callback<Msg>,
 ) -> Html {
     let SecondLine { topic, text, .. } = &shown.line;
-    let broken = model.run.frame.violations.first().map(|violation| violation.invariant);
+    let broken = page.run.frame.violations.first().map(|violation| violation.invariant);
     let is_alarm = *topic == Topic::BrokenGuarantee;
     let is_opening = card.is_none()
         && *topic == Topic::Health
-        && model.run.guide.is_untouched()
-        && model.activity() == Activity::FreePlay
-        && model.layout().narrator == Some(Narrator::Card);
+        && page.run.guide.is_untouched()
+        && matches!(page.role, Role::FreePlay)
+        && page.layout().narrator == Some(Narrator::Card);
     // A card's button would seem to belong to the red line.
-    let offers = offers(model, card.filter(|_| !is_alarm), shown.invitation, send);
+    let offers = offers(page, card.filter(|_| !is_alarm), shown.invitation, send);
     let class = classes!(
         "status",
         is_opening.then_some("is-opening"),
         (text.len() > MAX_LARGE_LENGTH || !offers.is_empty()).then_some("long")
     );
-    let has_verdict = !model.lesson.is_asking() && !is_alarm && !text.starts_with(&narration.verdict);
+    let has_verdict = !page.is_asking() && !is_alarm && !text.starts_with(&narration.verdict);
     html! {
-        <div {class} data-announce={(*topic == Topic::Pause).then_some("")} data-spoken={describe_picture(model)}>
+        <div {class} data-announce={(*topic == Topic::Pause).then_some("")} data-spoken={describe_picture(page)}>
             <span class="out-of-sight">
-                if !model.lesson.is_for_beginners() { { rules_off(&model.run.frame.cluster) }{ " " } }
+                if !page.lesson().is_some_and(|lesson| lesson.is_for_beginners()) { { rules_off(&page.run.frame.cluster) }{ " " } }
                 if has_verdict { { &narration.verdict } }
             </span>
             <p class="second-line">
@@ -67,12 +69,12 @@ pub(crate) fn view(
                     <span>{ sentence(text) }</span>
                     if is_opening { <span class="purpose">{ phrase!("idea.title", title = phrase!("stage.purpose")).to_string() }</span> }
                 </button>
-                if text.is_empty() && model.layout().narrator == Some(Narrator::Notes) {
-                    <span class="compare-offers">{ for offer_figure_8(model).iter().map(|it| draw_control("compare-offer", it, send)) }</span>
+                if text.is_empty() && page.layout().narrator == Some(Narrator::Notes) {
+                    <span class="compare-offers">{ for offer_figure_8(page).iter().map(|it| draw_control("compare-offer", it, send)) }</span>
                 }
             </p>
             <div class="next-steps">{ for offers }</div>
-            if Alarm::of(model) == Alarm::Shrunk { { harm_mark(send) } }
+            if Alarm::of(page) == Alarm::Shrunk { { harm_mark(send) } }
             <span class="out-of-sight" role="alert">{ if is_alarm { narration.verdict.as_str() } else { "" } }</span>
         </div>
     }
@@ -80,14 +82,14 @@ pub(crate) fn view(
 
 /// Returns what only the picture shows, as lines to announce: the sides of a split network, and the leader's term.
 /// `None` where a question or a story's captions decide what is shown.
-fn describe_picture(model: &Model) -> Option<String> {
-    if model.lesson.is_asking()
-        || model.lesson.is_for_beginners()
-        || model.layout().narrator == Some(Narrator::Notes)
+fn describe_picture(page: &RunPage) -> Option<String> {
+    if page.is_asking()
+        || page.lesson().is_some_and(|lesson| lesson.is_for_beginners())
+        || page.layout().narrator == Some(Narrator::Notes)
     {
         return None;
     }
-    let cluster = &model.run.frame.cluster;
+    let cluster = &page.run.frame.cluster;
     let mut lines = if cluster.network.any_cut() { describe_sides(cluster) + "\n" } else { String::new() };
     if let Some(host) = cluster.leader().and_then(|id| cluster.machines[&id].host.as_ref()) {
         lines += &phrase!("summary.leads", s = host.server.id, term = host.server.current_term).to_string();
@@ -118,18 +120,18 @@ fn harm_mark(send: &Callback<Msg>) -> Html {
 }
 
 /// Returns the buttons beside the line, the most useful first. A narrow line has room for two.
-fn offers(model: &Model, card: Option<&Card>, invitation: Invitation, send: &Callback<Msg>) -> Vec<Html> {
+fn offers(page: &RunPage, card: Option<&Card>, invitation: Invitation, send: &Callback<Msg>) -> Vec<Html> {
     let mut offers = Vec::new();
-    if let Some((label, msg)) = stage::way_on(model) {
+    if let Some((label, msg)) = stage::way_on(page) {
         offers.push(button("btn primary way-on", label, msg, send));
     }
-    if repair::is_offered(model) {
+    if repair::is_offered(page) {
         let label = phrase!("stage.repair_by_entry").text();
         offers.push(button("btn repair-offer", label, Action::Open(OpenAction::RepairByEntry), send));
     }
     match card {
         // A card's buttons act on the cluster, which would replace the rest of the run.
-        _ if model.run.now < model.run.latest => {}
+        _ if page.run.now < page.run.latest => {}
         Some(card) if invitation.is_shown() && offers.is_empty() => offers.extend([
             button(
                 if card.is_your_turn { "btn primary" } else { "btn" },

@@ -7,48 +7,59 @@ use yew::prelude::*;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::first_screen::demo_editor;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, PageAction, ToolAction};
 use crate::ui::state::model::event_list::EventListAction;
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::layout::{Host, Layout, Picture, Tool};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::{icon_button, send_on_click, words_switch};
 use crate::ui::view::demo;
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
 use crate::ui::view::{embed, live, overview, tool};
 use crate::words::language::phrase;
 
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let layout = model.layout();
-    let playback = &model.run.playback;
-    let has_run = layout.picture != Picture::Puzzle;
-    let is_own_run = model.lesson.link.is_none() && !model.is_prepared() && model.live.is_none();
-    let keep = demo_editor::offer_to_keep_what_if(model);
-    let offers_caption = !playback.playing
-        && keep.is_none()
-        && is_own_run
-        && has_run
-        && layout.host == Host::Page
-        && !model.is_run_of_figure_2();
-    let shows_whole_run = !playback.playing || layout.picture == Picture::History || model.screen.has_strip;
+pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
+    let layout = page.layout();
+
+    let has_run = page.run().is_some();
+    let keep = page.with_run().and_then(|page| demo_editor::offer_to_keep_what_if(&page));
+
     html! {
         <section class="time" aria-label={phrase!("stage.time").text()}>
-            if let Some(banner) = Banner::of(model) { { live::view(&banner, send) } }
+            if let Some(banner) = Banner::of(page) { { live::view(&banner, send) } }
             <div class="transport">
-                if has_run {
-                    <PlaybackButtons playing={playback.playing} send={send.clone()} />
-                    { clock_and_slowdown(model.run.now, model.pace(), (playback.stop, playback.slowdown()), send) }
-                }
-                if has_run && shows_whole_run { { overview::view(model, send) } }
-                if offers_caption { { caption_button(send) }{ demo::edit_button(model, send) } }
-                <Dock {layout} send={send.clone()} />
+                if let Some(page) = page.with_run() { { playback(&page, keep.is_none(), send) } }
+                <Dock {layout} {has_run} send={send.clone()} />
                 if let Some(keep) = &keep { { demo::what_if_buttons(keep, send) } }
                 if layout.host == Host::Embedded { { embed::full_page_link() } }
             </div>
         </section>
+    }
+}
+
+/// Draws the controls of time, and with `may_caption` the button for a caption where the run can have one.
+fn playback(page: &RunPage, may_caption: bool, send: &Callback<Msg>) -> Html {
+    let layout = page.layout();
+    let playback = &page.run.playback;
+    let is_own_run = page.lesson().is_none() && !page.is_prepared() && page.services.live.is_none();
+    let offers_caption = may_caption
+        && !playback.playing
+        && is_own_run
+        && layout.host == Host::Page
+        && !page.is_run_of_figure_2();
+    let shows_whole_run = !playback.playing || layout.picture == Picture::History || page.surface.has_strip;
+    html! {
+        <>
+            <PlaybackButtons playing={playback.playing} send={send.clone()} />
+            { clock_and_slowdown(page.run.now, page.run.pace(), (playback.stop, playback.slowdown()), send) }
+            if shows_whole_run { { overview::view(page.run, send) } }
+            if offers_caption { { caption_button(send) }{ demo::edit_button(page, send) } }
+        </>
     }
 }
 
@@ -66,12 +77,13 @@ fn caption_button(send: &Callback<Msg>) -> Html {
 #[derive(Properties, PartialEq)]
 struct Props {
     layout: Layout,
+    has_run: bool,
     send: Callback<Msg>,
 }
 
 /// Draws the buttons at the bar's right end.
 #[component]
-fn Dock(Props { layout, send }: &Props) -> Html {
+fn Dock(Props { layout, has_run, send }: &Props) -> Html {
     let item = |class: &'static str, icon: OutlineIcon, name: &'static str, is_open: Option<bool>, msg| {
         html! {
             <button {class} aria-pressed={is_open.map(|it| it.to_string())} onclick={send_on_click(msg, send)}>{ icon.view() }<span>{ name }</span></button>
@@ -82,7 +94,7 @@ fn Dock(Props { layout, send }: &Props) -> Html {
         let msg = if is_open { Action::Tool(ToolAction::Close) } else { Action::Tool(ToolAction::Open(it)) };
         item(class, icon, tool::name(it), Some(is_open), msg)
     };
-    let has_run = layout.picture != Picture::Puzzle;
+    let has_run = *has_run;
     html! {
         <div class="dock">
             if has_run {

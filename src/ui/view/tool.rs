@@ -15,10 +15,12 @@ use crate::ui::base::moment::Moment;
 use crate::ui::browser::document;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::{Picture, Section, Tool};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{self, sentence};
@@ -49,20 +51,30 @@ pub(crate) fn name(tool: Tool) -> &'static str {
 
 /// Draws the tool. `explanations` are those that the line under the headline has given, oldest first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
+pub(crate) fn view(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<Msg>) -> Html {
     // A new element begins at its top, so the long answer to *Why?* doesn't inherit the short one's scroll position.
-    let key = if tool == Tool::Why && model.run.explanation.is_some() { "long-answer" } else { tool.id() };
+    let key = if tool == Tool::Why && page.run.explanation.is_some() { "long-answer" } else { tool.id() };
     let offers_statements = matches!(tool, Tool::Settings | Tool::Rules)
-        || tool == Tool::Commands && model.run.stage.help.is_some();
+        || tool == Tool::Commands && page.run.stage.help.is_some();
     html! {
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
-            if !model.shows_puzzles() {
-                <Head {tool} picture={model.layout().picture} can_edit_logs={model.policy().offers_setup()} send={send.clone()} />
-            }
-            if tool == Tool::Commands && !model.locks.has(Lock::Console) { { console::options(model, send) } }
-            if offers_statements && model.policy().has_task_limits() { <p class="locked">{ phrase!("task.limits").text() }</p> }
-            <><div {key} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, explanations, send) }</div></>
+            <Head {tool} picture={page.layout().picture} can_edit_logs={page.policy().offers_setup()} send={send.clone()} />
+            if tool == Tool::Commands && !page.visitor.locks.has(Lock::Console) { { console::options(page, send) } }
+            if offers_statements && page.policy().has_task_limits() { <p class="locked">{ phrase!("task.limits").text() }</p> }
+            <><div {key} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, page, explanations, send) }</div></>
+        </section>
+    }
+}
+
+/// Draws the editor of a log puzzle's table, which is the only tool that a puzzle has.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn of_puzzle(page: &Page, send: &Callback<Msg>) -> Html {
+    let tool = Tool::Editor;
+    html! {
+        <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
+            <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
+            <div class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ editor::view(page, send) }</div>
         </section>
     }
 }
@@ -101,54 +113,54 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
     }
 }
 
-fn content(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
-    let moment = Moment(model.run.frame.clone());
+fn content(tool: Tool, page: &RunPage, explanations: &[String], send: &Callback<Msg>) -> Html {
+    let moment = Moment(page.run.frame.clone());
     match tool {
-        Tool::Commands => unless_locked(Lock::Console, model.locks, commands(model, send)),
-        Tool::Inside => inside::view(model, send),
-        Tool::Why => explanation(model, explanations, send),
-        Tool::Events => events(model, send),
-        Tool::Settings => settings::view(model, send),
+        Tool::Commands => unless_locked(Lock::Console, page.visitor.locks, commands(page, send)),
+        Tool::Inside => inside::view(page, send),
+        Tool::Why => explanation(page, explanations, send),
+        Tool::Events => events(page, send),
+        Tool::Settings => settings::view(page, send),
         Tool::Rules => {
-            let rules = html! { <Rules rules={moment.cluster.rules} searching={model.search.clone()} send={send.clone()} /> };
-            unless_locked(Lock::Settings, model.locks, rules)
+            let rules = html! { <Rules rules={moment.cluster.rules} searching={page.services.search.clone()} send={send.clone()} /> };
+            unless_locked(Lock::Settings, page.visitor.locks, rules)
         }
         Tool::Figures => html! { <Figures {moment} send={send.clone()} /> },
         Tool::Branches => html! {
-            <div class="panel">{ branches::draw(&model.run.branches, model.visit.can_undo_and_redo(), model.run.player.recording().ever_broken(), send) }<p role="status">{ sentence(&model.run.comparison_error) }</p></div>
+            <div class="panel">{ branches::draw(&page.run.branches, page.visit.can_undo_and_redo(page.is_own()), page.run.player.recording().ever_broken(), send) }<p role="status">{ sentence(&page.run.comparison_error) }</p></div>
         },
-        Tool::Editor => editor::view(model, send),
-        Tool::Data => data::view(model, send),
-        Tool::Legend if model.shows_history() => legend::of_history(&moment.cluster),
-        Tool::Legend => html! { <legend::Legend {moment} plain={!model.has_paper_words()} /> },
+        Tool::Editor => editor::view(page, send),
+        Tool::Data => data::view(page, send),
+        Tool::Legend if page.shows_history() => legend::of_history(&moment.cluster),
+        Tool::Legend => html! { <legend::Legend {moment} plain={!page.has_paper_words()} /> },
     }
 }
 
-fn commands(model: &Model, send: &Callback<Msg>) -> Html {
-    if let Some(help) = &model.run.stage.help {
-        return field::help(help, model, send);
+fn commands(page: &RunPage, send: &Callback<Msg>) -> Html {
+    if let Some(help) = &page.run.stage.help {
+        return field::help(help, page, send);
     }
-    console::view(model, send)
+    console::view(page, send)
 }
 
 /// Draws the answer to *Why?*, and under it the cluster's health.
-fn explanation(model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
-    let frame = &model.run.frame;
-    let answer = match model.run.explanation.as_deref() {
-        Some(asked) => why::draw_long_answer(asked, model, send),
-        None if model.lesson.is_asking() => {
+fn explanation(page: &RunPage, explanations: &[String], send: &Callback<Msg>) -> Html {
+    let frame = &page.run.frame;
+    let answer = match page.run.explanation.as_deref() {
+        Some(asked) => why::draw_long_answer(asked, page, send),
+        None if page.is_asking() => {
             return html! { <p class="panel">{ phrase!("story.question.means").text() }</p> };
         }
-        None => why::draw_short_answer(&ShortAnswer::of(model, explanations), model, send),
+        None => why::draw_short_answer(&ShortAnswer::of(page, explanations), page, send),
     };
-    let health = fold(Section::Health, phrase!("dialog.health_cluster").text(), model, send, || {
+    let health = fold(Section::Health, phrase!("dialog.health_cluster").text(), page, send, || {
         health::details(frame, send)
     });
     html! { <>{ answer }{ health }</> }
 }
 
-fn events(model: &Model, send: &Callback<Msg>) -> Html {
-    let section = model.screen.section().filter(|it| *it != Section::InSight || model.shows_history());
+fn events(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let section = page.screen.section().filter(|it| *it != Section::InSight || page.shows_history());
     let tab =
         |label: &'static str, it| (label, section == Some(it), Action::Tool(ToolAction::OpenSection(it)));
     let mut filters = vec![(
@@ -156,18 +168,18 @@ fn events(model: &Model, send: &Callback<Msg>) -> Html {
         section.is_none(),
         Action::Tool(ToolAction::Open(Tool::Events)),
     )];
-    filters.extend(model.shows_history().then(|| tab(phrase!("tool.in_sight").text(), Section::InSight)));
+    filters.extend(page.shows_history().then(|| tab(phrase!("tool.in_sight").text(), Section::InSight)));
     filters.push(tab(phrase!("rail.clients").text(), Section::Clients));
-    let moment = Moment(model.run.frame.clone());
+    let moment = Moment(page.run.frame.clone());
     html! {
         <>
             { tabs(filters, send) }
             if section == Some(Section::Clients) {
-                <Clients comparison={model.run.read_comparison.clone()} {moment} trails={model.run.operation_log.clone()} send={send.clone()} />
+                <Clients comparison={page.run.read_comparison.clone()} {moment} trails={page.run.operation_log.clone()} send={send.clone()} />
             } else if section == Some(Section::InSight) {
-                { diagram::tools::events_in_sight(model, send) }
+                { diagram::tools::events_in_sight(page, send) }
             } else {
-                { recent_events::view(model, send) }
+                { recent_events::view(page, send) }
             }
         </>
     }
@@ -177,11 +189,11 @@ fn events(model: &Model, send: &Callback<Msg>) -> Html {
 fn fold(
     section: Section,
     title: &'static str,
-    model: &Model,
+    page: &Page,
     send: &Callback<Msg>,
     content: impl FnOnce() -> Html,
 ) -> Html {
-    let is_open = model.screen.section() == Some(section);
+    let is_open = page.screen.section() == Some(section);
     let msg = if is_open {
         Action::Tool(ToolAction::Open(section.tool()))
     } else {

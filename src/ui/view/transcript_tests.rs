@@ -29,13 +29,14 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action as Button};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
+use crate::ui::probes::Probes;
 use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::action::{Action, Command, SeekAction, TimeAction, ToolAction};
 use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::sharing::ShareAction;
-use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::{action_list, saved_run};
+use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::time::inside;
 
@@ -55,12 +56,12 @@ fn parse_server(name: &str) -> ServerId {
 }
 
 fn play(model: &mut Model, span: Micros) {
-    let end = model.run.now + span;
-    if !model.run.playback.playing {
+    let end = model.run().now + span;
+    if !model.run().playback.playing {
         update(model, TimeAction::PlayOrPause);
     }
     for _ in 0..MAX_FRAMES {
-        if model.run.now >= end {
+        if model.run().now >= end {
             update(model, TimeAction::PlayOrPause);
             return;
         }
@@ -75,8 +76,12 @@ fn press(model: &mut Model, button: &str) {
         "Split" => Action::Command(Command::Button(Button::Split)),
         "Heal" => Action::Command(Command::Button(Button::Heal)),
         "Do it" => Action::Command(Command::Remedy(
-            story::reason(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events())
-                .remedy,
+            story::reason(
+                &model.run().frame.cluster,
+                &model.run().frame.violations,
+                model.run().player.events(),
+            )
+            .remedy,
         )),
         "Why?" => Action::Tool(ToolAction::Explain),
         _ => panic!("there is no button {button}"),
@@ -87,7 +92,7 @@ fn press(model: &mut Model, button: &str) {
 /// Presses an item of a server's menu or, if no item is named, returns the menu as a view.
 fn use_menu(model: &mut Model, words: &str) -> Option<String> {
     let (server, label) = words.split_once(' ').unwrap_or((words, ""));
-    let mut items = action_list::of_server(&model.run.frame.cluster, parse_server(server)).into_iter();
+    let mut items = action_list::of_server(&model.run().frame.cluster, parse_server(server)).into_iter();
     if label.is_empty() {
         return Some(views::section("menu", [Vec::from_iter(items.map(|item| item.label)).join(", ")]));
     }
@@ -102,9 +107,9 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("paste", text) => _ = update(model, Command::Typed(text.replace(" ⏎ ", "\n"))),
         ("press", button) => press(model, button),
         ("play", span) => play(model, parse_span(span)),
-        ("back", span) => _ = update(model, SeekAction::ToTime(Time(model.run.now.0 - parse_span(span).0))),
+        ("back", span) => _ = update(model, SeekAction::ToTime(Time(model.run().now.0 - parse_span(span).0))),
         ("reload", _) => {
-            let left_open = Some(("Run".into(), saved_run::write(&model.run)));
+            let left_open = Some(("Run".into(), saved_run::write(model.run())));
             *model = page_fixture::in_new_tab(StartupInput {
                 left_open,
                 returns: true,
@@ -114,32 +119,36 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("share", _) => {
             update(model, ShareAction::Show);
             *model = page_fixture::in_new_tab(StartupInput {
-                fragment: model.sharing.fragment.clone(),
+                fragment: model.page().screen.sharing.fragment.clone(),
                 ..StartupInput::default()
             });
         }
         ("menu", words) => return use_menu(model, words),
-        ("why", party) => return Some(views::explain_party(model, party)),
+        ("why", party) => return Some(views::explain_party(&model.run_page(), party)),
         ("inside", server) => {
-            inside::open(&mut model.run, &mut model.screen, parse_server(server));
-            inside::sync(model, None);
-            return Some(views::close_up(model));
+            model.with_run(|run, _, cx| inside::open(run, cx.screen, parse_server(server)));
+            model.with_run(|run, role, cx| inside::sync(run, role, cx, None));
+            return Some(views::close_up(model.run()));
         }
         ("next", "decision") => {
-            inside::update(model, InsideAction::Step(Direction::Onward));
-            return Some(views::close_up(model));
+            model.with_run(|run, _, cx| inside::update(run, cx, InsideAction::Step(Direction::Onward)));
+            return Some(views::close_up(model.run()));
         }
-        ("guess", "first") => inside::update(model, InsideAction::SwitchGuessing),
+        ("guess", "first") => {
+            model.with_run(|run, _, cx| inside::update(run, cx, InsideAction::SwitchGuessing))
+        }
         ("select", "message") => {
-            model.run.selection =
-                model.run.frame.cluster.network.in_flight.keys().next().copied().map(Selection::Message);
-            inside::sync(model, None);
-            return Some(views::close_up(model));
+            model.with_run(|run, _, _| {
+                run.selection =
+                    run.frame.cluster.network.in_flight.keys().next().copied().map(Selection::Message)
+            });
+            model.with_run(|run, role, cx| inside::sync(run, role, cx, None));
+            return Some(views::close_up(model.run()));
         }
-        ("roles", _) => return Some(views::roles_in_paper_words(model)),
-        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.run.output.entries().last()),
+        ("roles", _) => return Some(views::roles_in_paper_words(model.run())),
+        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.run().output.entries().last()),
     }
-    transcript::sync(model, false);
+    model.with_run(|run, role, cx| transcript::sync(run, role, cx, false));
     None
 }
 
@@ -151,7 +160,7 @@ fn replay(transcript: &str) -> String {
     for block in transcript.split("\n\n") {
         let (steps, _) = block.split_once("\n---").expect("each block has a line ---");
         let added: String = steps.lines().filter_map(|step| run_step(&mut model, step)).collect();
-        blocks.push(format!("{steps}\n---\n{}{added}", views::all(&model)));
+        blocks.push(format!("{steps}\n---\n{}{added}", views::all(&model.run_page())));
     }
     blocks.join("\n")
 }

@@ -14,10 +14,11 @@ use crate::story::advice::Proposals;
 use crate::story::{Diagnosis, Reason};
 use crate::ui::base::clock;
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::explain::{ExplainAction, OpenExplanation};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console;
 use crate::why::{Step, Subject, Why, code};
@@ -47,8 +48,8 @@ pub fn view(
 }
 
 /// Draws the answer about one subject, with the repairs that the open activity allows.
-pub(crate) fn draw_long_answer(asked: &OpenExplanation, model: &Model, send: &Callback<Msg>) -> Html {
-    answer(asked, &model.run.frame.cluster, &|diagnosis| repairs::view(model, diagnosis, send), send)
+pub(crate) fn draw_long_answer(asked: &OpenExplanation, page: &RunPage, send: &Callback<Msg>) -> Html {
+    answer(asked, &page.run.frame.cluster, &|diagnosis| repairs::view(page, diagnosis, send), send)
 }
 
 fn on_click(send: &Callback<Msg>, msg: ExplainAction) -> Callback<MouseEvent> {
@@ -81,13 +82,13 @@ fn answer(
 }
 
 /// Draws the cluster's problem, what the user's last action has done, and the earlier explanations.
-pub(crate) fn draw_short_answer(answer: &ShortAnswer, model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn draw_short_answer(answer: &ShortAnswer, page: &RunPage, send: &Callback<Msg>) -> Html {
     let paragraph =
         |(nth, text): (usize, &String)| html! { <p>if nth == 0 { <b>{ text }</b> } else { { text } }</p> };
     let action = html! {
         if !answer.action.is_empty() { <div class="cause action-card">{ for answer.action.iter().enumerate().map(paragraph) }</div> }
     };
-    let reason = answer.diagnosis.as_ref().map(|it| draw_problem(&it.reason, repairs::view(model, it, send)));
+    let reason = answer.diagnosis.as_ref().map(|it| draw_problem(&it.reason, repairs::view(page, it, send)));
     html! {
         <>
             { short_answer(html! { <>{ for reason }{ action }</> }, send) }

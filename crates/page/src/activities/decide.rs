@@ -6,41 +6,25 @@ use std::rc::Rc;
 
 use crate::activities::lesson::LoadState;
 use crate::decide::{BadLine, Bank, Case, Run};
-use crate::model::Model;
 use crate::model::activity::{Activity, Move};
+use crate::model::course::Course;
 use crate::model::decide::{Asked, Given, Replayed, Round, RoundState, Source};
 use crate::model::lesson::LessonState;
 use crate::model::puzzles::Disclosure;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
+use crate::shell::model::Model;
+use crate::stored::tab::PlaceId;
 use crate::story::inside::CloseUp;
 use crate::story::inside::logs::AlignedLogs;
 use crate::words::language::phrase;
 
-/// Opens a round or a case, unless it is open already.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open(model: &mut Model, source: Source) {
-    if model.practice.as_ref().is_some_and(|open| open.source == source && !open.is_over()) {
-        model.screen.dialog = None;
-    } else {
-        start(model, source);
-    }
-}
-
-fn start(model: &mut Model, source: Source) {
-    if model.go(Move::Open(Activity::Decide)) {
-        // A place's id begins with the time of the visit, so every round is another.
-        let mut round = Round {
-            source,
-            seed: model.visit.place().0,
-            state: RoundState::default(),
-            shown: None,
-            compared: None,
-        };
-        round.sync(&model.lesson);
-        model.practice = Some(Rc::new(round));
-        model.run.playback.pause(Pause::Waiting);
-    }
+/// Returns a new round. `place` is the id of its place, which begins with the time of the visit, so every round is another.
+pub fn start(source: Source, place: PlaceId, course: &Course) -> Activity {
+    let mut round =
+        Round { source, seed: place.0, state: RoundState::default(), shown: None, compared: None };
+    round.sync(course);
+    Activity::Practice(Rc::new(round))
 }
 
 /// Reads the bank that has arrived.
@@ -57,13 +41,13 @@ pub fn read_bank(text: Result<String, String>) -> LoadState<Bank> {
 impl Round {
     /// Draws the cases if that is still to do, and replays the case to show. Does nothing until the bank has loaded.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn sync(&mut self, learning: &LessonState) {
-        let LoadState::Here(bank) = &learning.bank else { return };
+    pub fn sync(&mut self, course: &Course) {
+        let LoadState::Here(bank) = &course.bank else { return };
         if self.state.cases.is_empty() {
             let numbers = match self.source {
-                Source::Own(skill) => bank.own_round(&learning.practice().mastery, skill, self.seed),
+                Source::Own(skill) => bank.own_round(&course.practice().mastery, skill, self.seed),
                 Source::Rule(row) => {
-                    bank.round_about(row.topics.into(), &learning.practice().mastery, self.seed)
+                    bank.round_about(row.topics.into(), &course.practice().mastery, self.seed)
                 }
                 Source::Numbered(number) => bank.numbered_round(number),
                 Source::Single(number) => vec![number],

@@ -17,6 +17,7 @@ pub mod notes_keys;
 pub mod opening;
 pub mod options;
 mod outlook;
+pub mod own_run;
 pub mod presenter;
 pub mod preview;
 pub mod progress_file;
@@ -34,17 +35,11 @@ pub mod update;
 use std::rc::Rc;
 
 pub use crate::activities::lesson::loading::reload;
-pub use crate::activities::lesson::opening::on_run_replaced;
 pub use crate::activities::lesson::opening::request_index;
 pub use crate::activities::lesson::update::update;
 pub use crate::model::lesson::LessonAction;
 pub use crate::model::lesson::LoadState;
 
-use crate::model::Model;
+use crate::shell::model::Model;
 
 use crate::model::lesson::LessonState;
-
-/// Returns the lessons' state for modification.
-fn state_mut(model: &mut Model) -> &mut LessonState {
-    Rc::make_mut(&mut model.lesson)
-}

@@ -11,13 +11,15 @@ pub mod orders;
 pub mod tracking;
 
 use crate::activities::lesson::preview;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move};
 use crate::model::console::line::LineContent;
 use crate::model::live::{Connection, Live, LiveAction, LiveReport, Tracking};
 use crate::model::notice::Notice;
+use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::recording::Feed;
+use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::{Step, Suggestion};
@@ -29,38 +31,38 @@ const RECONNECT_MILLIS: u32 = 1_000;
 /// Connects to the cluster that serves the page, and shows it.
 #[inline(never)]
 pub fn open(model: &mut Model) {
-    if model.screen.embedded {
-        return warn(&mut model.run, &mut model.notice, phrase!("live.embedded_page").text().into());
+    if model.surface.is_embedded {
+        return warn(model, phrase!("live.embedded_page").text().into());
     }
     preview::close(model);
-    if model.activity() != Activity::Live && !model.go(Move::Open(Activity::Live)) {
+    if !matches!(model.page().role(), Some(Role::Live)) && !model.open(Activity::fresh(Role::Live)) {
         return;
     }
-    if model.live.is_none() {
-        model.effects.push(model.live.insert(Box::default()).connect(0));
+    if model.services.live.is_none() {
+        model.effects.push(model.services.live.insert(Box::default()).connect(0));
     }
     tracking::start(model);
 }
 
 /// Handles a report from the cluster. Returns the statements that only the simulator can run, if there are any.
 #[inline(never)]
-pub fn update(model: &mut Model, msg: LiveReport) -> Option<Vec<Statement>> {
-    let is_live = model.is_live();
-    let run = &mut model.run;
-    let live = model.live.as_mut()?;
-    match msg {
+pub fn update(model: &mut Model, report: LiveReport) -> Option<Vec<Statement>> {
+    let run = model.place.activity.run_mut();
+    let live = model.services.live.as_mut()?;
+    match report {
         LiveReport::Run(text) => live.begin(&text),
         LiveReport::More(text) => drop(live.receive(&text)),
         LiveReport::Waiting(why) => live.connection = Connection::Waiting(why),
-        LiveReport::Differs(why) if run.tracking == Tracking::Soon => live.early_difference = Some(why),
-        LiveReport::Differs(why) => report_difference(run, &mut model.notice, &why),
+        LiveReport::Differs(why) if run.as_ref().is_some_and(|run| run.tracking == Tracking::Soon) => {
+            live.early_difference = Some(why)
+        }
+        LiveReport::Differs(why) => report_difference(model, &why),
         LiveReport::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
-            model.live = None;
-            if model.activity() == Activity::Live {
+            model.services.live = None;
+            if matches!(model.page().role(), Some(Role::Live)) {
                 model.go(Move::Abandon);
             }
-            let text = phrase!("link.no_servers").text();
-            warn(&mut model.run, &mut model.notice, text.into());
+            warn(model, phrase!("link.no_servers").text().into());
         }
         LiveReport::Disconnected { is_busy } => {
             let busy = Connection::Waiting(phrase!("live.too_many").text().into());
@@ -68,7 +70,8 @@ pub fn update(model: &mut Model, msg: LiveReport) -> Option<Vec<Statement>> {
             model.effects.push(live.connect(RECONNECT_MILLIS));
         }
         LiveReport::Answered(statement, reply) => {
-            return orders::on_reply(run, live, is_live, statement, reply);
+            live.outbox.sent.take_if(|sent| *sent == statement);
+            return orders::on_reply(run?, live, statement, reply);
         }
     }
     None
@@ -77,11 +80,12 @@ pub fn update(model: &mut Model, msg: LiveReport) -> Option<Vec<Statement>> {
 /// Handles a press on the cluster's bar. Returns the event to explain, if the press asks for that.
 #[inline(never)]
 pub fn press(model: &mut Model, action: LiveAction) -> Option<EventId> {
-    let live = model.live.as_mut()?;
+    let run = model.place.activity.run_mut();
+    let live = model.services.live.as_mut()?;
     match action {
         LiveAction::Return => tracking::start(model),
-        LiveAction::ReplayHighlight => highlight::replay(&mut model.run, live),
-        LiveAction::ExplainHighlight => return highlight::explain(&mut model.run, live),
+        LiveAction::ReplayHighlight => highlight::replay(run?, live),
+        LiveAction::ExplainHighlight => return highlight::explain(run?, live),
     }
     None
 }
@@ -89,7 +93,7 @@ pub fn press(model: &mut Model, action: LiveAction) -> Option<EventId> {
 /// Goes to the cluster's present, if the open run is the cluster's own. Returns whether it is.
 #[inline(never)]
 pub fn go_to_present(model: &mut Model) -> bool {
-    let is_real = tracking::shows_real_run(model);
+    let is_real = model.page().with_run().is_some_and(|page| tracking::shows_real_run(&page));
     if is_real {
         tracking::start(model);
     }
@@ -97,21 +101,21 @@ pub fn go_to_present(model: &mut Model) -> bool {
 }
 
 /// Returns whether the playhead is where a pause of the live view has left it.
-fn was_at_present(model: &Model) -> bool {
-    model.run.now == model.run.latest && model.run.playback.slowdown() == 1
+fn was_at_present(run: &Run) -> bool {
+    run.now == run.latest && run.playback.slowdown() == 1
 }
 
 /// Goes on with the live view after a pause, unless the playhead has moved meanwhile. Returns whether it does.
 #[inline(never)]
 pub fn catch_up(model: &mut Model) -> bool {
-    was_at_present(model) && go_to_present(model)
+    model.activity().run().is_some_and(|run| was_at_present(run)) && go_to_present(model)
 }
 
 /// Replaces a suggestion that would leave the real servers for a simulation.
-pub fn adapt_suggestion(model: &Model, usual: Suggestion) -> Suggestion {
+pub fn adapt_suggestion(page: &RunPage, usual: Suggestion) -> Suggestion {
     let text = match usual.step {
-        _ if model.live.is_none() || !model.run.frame.cluster.is_replay() => return usual,
-        _ if !model.is_live() => phrase!("live.press_back").text(),
+        _ if page.services.live.is_none() || !page.run.frame.cluster.is_replay() => return usual,
+        _ if !page.run.is_live() => phrase!("live.press_back").text(),
         Step::Watch(_) | Step::Learn => phrase!("live.press_server").text(),
         Step::Act(_) | Step::Wait => return usual,
     };
@@ -144,11 +148,11 @@ impl Live {
     }
 }
 
-fn report_difference(run: &mut Run, notice: &mut Option<Notice>, why: &str) {
-    warn(run, notice, phrase!("live.restarted", why = why.to_string()).to_string());
+fn report_difference(model: &mut Model, why: &str) {
+    warn(model, phrase!("live.restarted", why = why.to_string()).to_string());
 }
 
-fn warn(run: &mut Run, notice: &mut Option<Notice>, text: String) {
-    run.print(LineContent::Refused(text.clone()));
-    *notice = Some(Notice { text, offer: None });
+fn warn(model: &mut Model, text: String) {
+    model.with_run(|run, _, _| run.print(LineContent::Refused(text.clone())));
+    model.place.screen.notice = Some(Notice { text, offer: None });
 }

@@ -7,14 +7,20 @@ use crate::activities::lesson::{self, LessonAction, progress_file, steps};
 use crate::base::direction::Direction;
 use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::html::escape_text;
-use crate::model::Model;
+use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move};
+use crate::model::context::Context;
+use crate::model::context::Request;
+use crate::model::course::Achievement;
+use crate::model::lesson::LessonState;
 use crate::model::notice::Notice;
 use crate::model::parameters::trim_to_word;
 use crate::model::puzzles::{Disclosure, Mode, PuzzleAction, Puzzles};
 use crate::model::time::playback::Pause;
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
+use crate::shell::model::Model;
 use crate::stored::exercises::PuzzleBookmark;
 use crate::words::language::{Slot, phrase};
 
@@ -25,28 +31,6 @@ const EXAMPLE: &str = "1,1,2,2,4,4/1,1,2,2/1,1,2/1,1,3,3,3/1,1";
 /// Figure 8, an entry on a majority that can still be lost, which would otherwise come only once before number 44.
 const SWAPPED_PUZZLES: [[u32; 2]; 9] =
     [[2, 20], [8, 44], [14, 50], [23, 53], [29, 56], [35, 77], [41, 80], [47, 83], [59, 86]];
-
-impl Model {
-    /// Returns whether a log puzzle or a case of *Be a server* covers the stage, so that no run is in sight.
-    pub fn shows_puzzles(&self) -> bool {
-        self.practice.is_some() || self.puzzles.is_some() && !self.lesson.is_generated()
-    }
-}
-
-/// Opens the table of an address, or the example if the address has none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_table(model: &mut Model, value: &str) {
-    let value = match trim_sentence(value) {
-        "" => EXAMPLE,
-        value => value,
-    };
-    let text = value.replace('/', "\n").replace(',', " ").replace(':', ": ");
-    let mode = match Table::read(&text) {
-        Ok(table) => own(text, None, Solution::of(table)),
-        Err(why) => own(text, Some(why.to_string()), Solution::of(Table::of(vec![Vec::new(); 3]))),
-    };
-    show(model, mode);
-}
 
 /// Removes the punctuation of the sentence around a link. A table may end in signs of its own, as in `1,2/-/?` or `[1,2]`.
 fn trim_sentence(table: &str) -> &str {
@@ -60,33 +44,28 @@ fn trim_sentence(table: &str) -> &str {
     if has_own_signs { table.trim_end_matches(['.', ',', ';', '!', ')']) } else { word }
 }
 
-/// Opens a numbered puzzle. With `None`, it opens the first puzzle and says that the address had no number.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_puzzle(model: &mut Model, number: Option<u32>) {
-    show(model, practise(number.unwrap_or(1)));
-    if number.is_none() {
-        model.notice = Some(Notice { text: phrase!("puzzle.no_number").to_string(), offer: None });
-    }
-}
-
-/// Shows a table. If it is open already, it keeps its text and the answer that was given.
-fn show(model: &mut Model, mode: Mode) {
-    let new = Puzzles {
+/// Returns the activity of a table at its first question.
+pub fn start(mode: Mode) -> Rc<Puzzles> {
+    Rc::new(Puzzles {
         mode,
         unsolved: None,
         question: 0,
         progress: Disclosure::Hidden,
         guess: None,
         watched: None,
+    })
+}
+
+/// Returns the table of an address, or the example if the address has none.
+pub fn read_address(value: &str) -> Mode {
+    let value = match trim_sentence(value) {
+        "" => EXAMPLE,
+        value => value,
     };
-    let has_error = matches!(new.mode, Mode::Own { error: Some(_), .. });
-    let is_open = !has_error && model.puzzles.as_ref().is_some_and(|open| open.fragment() == new.fragment());
-    if is_open {
-        lesson::update(model, LessonAction::Leave);
-        model.screen.dialog = None;
-    } else if model.go(Move::Open(Activity::Puzzles)) {
-        model.puzzles = Some(Rc::new(new));
-        model.run.playback.pause(Pause::Waiting);
+    let text = value.replace('/', "\n").replace(',', " ").replace(':', ": ");
+    match Table::read(&text) {
+        Ok(table) => own(text, None, Solution::of(table)),
+        Err(why) => own(text, Some(why.to_string()), Solution::of(Table::of(vec![Vec::new(); 3]))),
     }
 }
 
@@ -110,8 +89,7 @@ impl Puzzles {
 }
 
 /// Returns to a bookmark of the table that has just been opened from its address.
-pub fn restore(model: &mut Model, bookmark: &PuzzleBookmark) {
-    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+pub fn restore(open: &mut Puzzles, cx: &mut Context, bookmark: &PuzzleBookmark) {
     bookmark.text.iter().for_each(|text| retype(open, text.clone()));
     open.progress = bookmark.progress.into();
     open.guess = bookmark.guess.clone().map(Into::into);
@@ -125,8 +103,7 @@ pub fn restore(model: &mut Model, bookmark: &PuzzleBookmark) {
         }
     }
     if let Some((run, step)) = bookmark.watched {
-        watch(model, run.into());
-        steps::open_step(model, step);
+        watch(open, cx, run.into(), step);
     }
 }
 
@@ -141,7 +118,7 @@ pub fn find_neighbour(number: u32, direction: Direction) -> u32 {
     })
 }
 
-fn practise(number: u32) -> Mode {
+pub fn practise(number: u32) -> Mode {
     Mode::Practice { number, puzzle: Rc::new(Puzzle::numbered(number)), picked: Vec::new(), feedback: None }
 }
 
@@ -173,14 +150,13 @@ pub fn accept(open: &mut Puzzles, solution: Solution) {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: PuzzleAction) {
-    let is_locked = model.locks.has(Lock::Solutions);
-    match (msg, model.puzzles.as_mut().map(Rc::make_mut)) {
-        (PuzzleAction::Show, _) => open_table(model, ""),
-        (_, None) => {}
-        (PuzzleAction::Answer(_) | PuzzleAction::Watch(_), _) if is_locked => {}
-        (PuzzleAction::Type(text), Some(open)) => retype(open, text),
-        (PuzzleAction::Pick(server), Some(open)) => {
+pub fn update(open: &mut Puzzles, cx: &mut Context, msg: PuzzleAction) {
+    match msg {
+        // The shell opens the puzzles.
+        PuzzleAction::Show => {}
+        PuzzleAction::Answer(_) | PuzzleAction::Watch(_) if cx.visitor.locks.has(Lock::Solutions) => {}
+        PuzzleAction::Type(text) => retype(open, text),
+        PuzzleAction::Pick(server) => {
             if let Mode::Practice { picked, .. } = &mut open.mode {
                 match picked.binary_search(&server) {
                     Ok(at) => drop(picked.remove(at)),
@@ -188,23 +164,9 @@ pub fn update(model: &mut Model, msg: PuzzleAction) {
                 }
             }
         }
-        (PuzzleAction::Answer(guess), Some(open)) => {
-            open.progress = Disclosure::Revealed;
-            open.guess.clone_from(&guess);
-            let Mode::Practice { number, puzzle, feedback, .. } = &mut open.mode else { return };
-            let (number, feedback) =
-                (*number, feedback.insert(Rc::new(puzzle.judge(guess.as_ref()))).clone());
-            // In the presenter view, the answers are the class's.
-            if let Some((is_right, _)) = feedback.judgement.as_ref().filter(|_| !model.screen.present) {
-                Rc::make_mut(&mut model.lesson).practice_mut().puzzles.entry(number).or_insert(*is_right);
-                progress_file::save(&mut model.effects, &model.lesson);
-            }
-            if let Some(name) = feedback.misconception {
-                lesson::update(model, LessonAction::Explain("misconceptions", name.into()));
-            }
-        }
-        (PuzzleAction::Watch(run), Some(_)) => watch(model, run),
-        (PuzzleAction::Onward, Some(open)) => {
+        PuzzleAction::Answer(guess) => answer(open, cx, guess),
+        PuzzleAction::Watch(run) => watch(open, cx, run, 1),
+        PuzzleAction::Onward => {
             if matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len()) {
                 (open.question, open.progress) = (open.question + 1, Disclosure::Hidden);
             }
@@ -212,9 +174,22 @@ pub fn update(model: &mut Model, msg: PuzzleAction) {
     }
 }
 
-/// Opens a run as a lesson, at the step after its set-up. The browser's Back returns to the table.
-fn watch(model: &mut Model, run: Run) {
-    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+fn answer(open: &mut Puzzles, cx: &mut Context, guess: Option<Guess>) {
+    open.progress = Disclosure::Revealed;
+    open.guess.clone_from(&guess);
+    let Mode::Practice { number, puzzle, feedback, .. } = &mut open.mode else { return };
+    let feedback = feedback.insert(Rc::new(puzzle.judge(guess.as_ref())));
+    // In the presenter view, the answers are the class's.
+    if let Some((is_right, _)) = feedback.judgement.as_ref().filter(|_| !cx.surface.is_presenting) {
+        cx.request(Request::Record(Achievement::Puzzle { number: *number, is_right: *is_right }));
+    }
+    if let Some(name) = feedback.misconception {
+        cx.request(Request::Act(Action::Lesson(LessonAction::Explain("misconceptions", name.into()))));
+    }
+}
+
+/// Opens a run as a lesson, at this step. Step 0 is its set-up. The browser's Back returns to the table.
+fn watch(open: &mut Puzzles, cx: &mut Context, run: Run, first_step: usize) {
     let Some(chapters) = open.solution().chapters(run) else { return };
     open.progress = Disclosure::Played;
     let watched = Puzzles { watched: Some(run), ..open.clone() };
@@ -246,67 +221,65 @@ fn watch(model: &mut Model, run: Run) {
         intro: String::new(),
         steps: chapters.into_iter().enumerate().map(step).collect(),
     };
-    if model.go(Move::Open(Activity::Course)) {
-        model.puzzles = Some(Rc::new(watched));
-        Rc::make_mut(&mut model.lesson).lesson = Some(Rc::new(lesson));
-        steps::open_step(model, 1);
-    }
+    let step = first_step.min(lesson.steps.len() - 1);
+    let lesson =
+        LessonState { puzzle: Some(Rc::new(watched)), ..LessonState::at_step(Rc::new(lesson), step) };
+    cx.request(Request::Open(Activity::Loading(Rc::new(lesson))));
 }
 
 /// Handles *Next* and *Back*.
-pub fn turn(model: &mut Model, direction: Direction) {
+pub fn turn(open: &mut Puzzles, cx: &mut Context, direction: Direction) {
     match direction {
-        Direction::Onward => advance(model),
-        Direction::Back => go_back(model),
+        Direction::Onward => advance(open, cx),
+        Direction::Back => go_back(open, cx),
     }
 }
 
 /// Does the next thing for a clicker: reveals the answer, plays it, or asks the next question.
-fn advance(model: &mut Model) {
-    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
-    let is_locked = model.locks.has(Lock::Solutions);
-    let is_visible = matches!(open.mode, Mode::Own { .. }) && !model.screen.present;
+fn advance(open: &mut Puzzles, cx: &mut Context) {
+    let is_locked = cx.visitor.locks.has(Lock::Solutions);
+    let is_visible = matches!(open.mode, Mode::Own { .. }) && !cx.surface.is_presenting;
     // While presenting, go to the next question instead of playing the answer's run, which would interrupt the
     // questions. The run can still be started with its own button.
     let has_question = matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len());
     let run = open.answer().and_then(|answer| answer.runs.first()).map(|(_, run)| *run);
-    let run = run.filter(|_| !(has_question && model.screen.present));
+    let run = run.filter(|_| !(has_question && cx.surface.is_presenting));
     match (open.progress, run, &open.mode) {
         (Disclosure::Hidden, _, mode) if !is_locked && !is_visible => {
             let picked = if let Mode::Practice { picked, .. } = mode { picked.clone() } else { Vec::new() };
-            update(model, PuzzleAction::Answer((!picked.is_empty()).then_some(Guess::Electable(picked))));
+            update(open, cx, PuzzleAction::Answer((!picked.is_empty()).then_some(Guess::Electable(picked))));
         }
-        (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(model, run),
-        _ if !has_question && model.lecture.pass_on(Direction::Onward) => {}
+        (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(open, cx, run, 1),
+        _ if !has_question && cx.pass_on(Direction::Onward) => {}
         (_, _, Mode::Practice { number, .. }) => {
             let next = find_neighbour(*number, Direction::Onward);
-            show(model, practise(next));
+            cx.request(Request::Open(Activity::Puzzle(start(practise(next)))));
         }
-        (_, _, Mode::Own { .. }) => update(model, PuzzleAction::Onward),
+        (_, _, Mode::Own { .. }) => update(open, cx, PuzzleAction::Onward),
     }
 }
 
 /// Goes to the table's last question, and reveals its answer.
-pub fn show_last_answer(model: &mut Model) {
-    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+pub fn show_last_answer(open: &mut Puzzles, cx: &mut Context) {
     if let Mode::Own { answers, .. } = &open.mode {
         open.question = answers.len().saturating_sub(1);
     }
-    update(model, PuzzleAction::Answer(None));
+    update(open, cx, PuzzleAction::Answer(None));
 }
 
 /// Hides the answer again, or goes to the question before.
-fn go_back(model: &mut Model) {
-    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+fn go_back(open: &mut Puzzles, cx: &mut Context) {
     let was_hidden = std::mem::replace(&mut open.progress, Disclosure::Hidden) == Disclosure::Hidden;
-    if was_hidden && open.question == 0 && model.lecture.pass_on(Direction::Back) {
+    if was_hidden && open.question == 0 && cx.pass_on(Direction::Back) {
         return;
     }
     match &mut open.mode {
         Mode::Own { .. } => open.question = open.question.saturating_sub(usize::from(was_hidden)),
         Mode::Practice { number, .. } if was_hidden => {
             let before = find_neighbour(*number, Direction::Back);
-            show(model, practise(before));
+            if before != *number {
+                cx.request(Request::Open(Activity::Puzzle(start(practise(before)))));
+            }
         }
         Mode::Practice { feedback, .. } => *feedback = None,
     }

@@ -11,8 +11,12 @@ pub mod waiting_press;
 
 use crate::activities::lesson::{self, LessonAction};
 use crate::base::direction::Direction;
-use crate::model::Model;
+use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move, Story};
+use crate::model::context::Context;
+use crate::model::context::Request;
+use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::segment::{Segment, SegmentKind, is_note};
@@ -21,137 +25,140 @@ use crate::model::time::stop_search::{PressKind, find_end_of_repeats};
 use crate::raft::Time;
 use crate::run::demo;
 use crate::run::notes::open_story;
+use crate::shell::model::Model;
 use crate::story::turning::stops::{self, Outcome, Position};
 use crate::time::notes;
 use crate::words::language::phrase;
 
 /// Plays to the next stop, or returns to the previous one. At either end, it goes on with the lecture.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn go(model: &mut Model, direction: Direction) {
-    if direction == Direction::Onward && model.navigator().arrive_at_once() {
+pub fn go(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction) {
+    if direction == Direction::Onward && Navigator::new(run, role, cx).arrive_at_once() {
         return;
     }
-    model.run.finish_seek();
-    model.run.guide.extends_demo &= direction == Direction::Onward;
-    if notes::exist(model) && notes::find_story(model).is_none() && find_way_back(model).is_none() {
-        go_to_caption(model, direction);
+    run.finish_seek();
+    run.guide.extends_demo &= direction == Direction::Onward;
+    if notes::exist(run) && notes::find_story(run).is_none() && find_way_back(&cx.page(run, role)).is_none() {
+        go_to_caption(run, role, cx, direction);
         return;
     }
-    let outcome = model.run.search_stop(direction, PressKind::Story);
+    let outcome = run.search_stop(direction, PressKind::Story);
     let found = match &outcome {
         Outcome::Unfinished => return,
         Outcome::Settled => None,
         Outcome::Found(stop) => Some(stop.position),
     };
-    if let Some(left_at) = find_way_back(model) {
+    if let Some(left_at) = find_way_back(&cx.page(run, role)) {
         let returns = match direction {
             Direction::Back => found.is_none_or(|(at, _)| at <= left_at),
-            Direction::Onward => found.is_none() || only_repeats(model),
+            Direction::Onward => found.is_none() || only_repeats(run),
         };
-        if returns && direction == Direction::Onward && announce_return(model) {
+        if returns && direction == Direction::Onward && announce_return(run, cx) {
             return;
         }
-        return if returns { resume(model) } else { model.navigator().go_to_outcome(direction, outcome) };
+        return if returns {
+            resume(run, role, cx)
+        } else {
+            Navigator::new(run, role, cx).go_to_outcome(direction, outcome)
+        };
     }
     let is_at_end = match direction {
-        Direction::Back => model.run.player.events().is_empty(),
+        Direction::Back => run.player.events().is_empty(),
         // A cluster that never settles must not keep the clicker for ever.
         Direction::Onward => {
-            model
-                .lecture
+            cx.lecture
                 .cursor
                 .as_ref()
                 .and_then(|cursor| cursor.recorded_until)
-                .is_some_and(|end| model.run.now >= end)
-                && stops::last(&model.run.player).is_none()
+                .is_some_and(|end| run.now >= end)
+                && stops::last(&run.player).is_none()
                 || found.is_none()
         }
     };
-    if !(is_at_end && model.lecture.pass_on(direction)) {
-        model.navigator().go_to_outcome(direction, outcome);
+    if !(is_at_end && cx.pass_on(direction)) {
+        Navigator::new(run, role, cx).go_to_outcome(direction, outcome);
     }
 }
 
 /// Says that the next press leaves the "what if". Returns false if that has been said at this moment.
-fn announce_return(model: &mut Model) -> bool {
-    let here = Some((model.run.player.edition(), model.run.player.time_and_event_count()));
-    if std::mem::replace(&mut model.run.guide.announced_return, here) == here {
+fn announce_return(run: &mut Run, cx: &mut Context) -> bool {
+    let here = Some((run.player.edition(), run.player.time_and_event_count()));
+    if std::mem::replace(&mut run.guide.announced_return, here) == here {
         return false;
     }
     // A pause that counts as chosen would show its own hint in place of the remark.
-    model.run.playback.pause(Pause::Waiting);
-    model.run.playback.forget_choice();
+    run.playback.pause(Pause::Waiting);
+    run.playback.forget_choice();
     let sentence =
-        if model.lecture.is_on() { phrase!("stops.returns.lecture") } else { phrase!("stops.returns") };
-    model.run.caption.remark(model.run.now, sentence.to_string());
+        if cx.lecture.is_on() { phrase!("stops.returns.lecture") } else { phrase!("stops.returns") };
+    run.caption.remark(run.now, sentence.to_string());
     true
 }
 
 /// Returns whether the cluster never settles, as without a majority, and has shown that for long enough.
-fn only_repeats(model: &Model) -> bool {
-    model.run.now >= find_end_of_repeats(&model.run.player) && stops::last(&model.run.player).is_none()
+fn only_repeats(run: &Run) -> bool {
+    run.now >= find_end_of_repeats(&run.player) && stops::last(&run.player).is_none()
 }
 
 /// Returns the time at which the visitor left a story or a lesson's step; `None` unless they are in a "what if".
-pub fn find_way_back(model: &Model) -> Option<Time> {
-    let at = &model.lesson.at;
-    match model.activity() {
-        Activity::Course => at.away.then(|| at.left_at.map_or(Time(0), |(time, _)| time)),
-        Activity::FreePlay | Activity::Story(_) | Activity::Puzzles | Activity::Decide | Activity::Live => {
-            notes::find_what_if(model).map(|(_, time)| time)
-        }
+pub fn find_way_back(page: &RunPage) -> Option<Time> {
+    match page.role {
+        Role::Lesson(lesson) => lesson.at.away.then(|| lesson.at.left_at.map_or(Time(0), |(time, _)| time)),
+        Role::FreePlay | Role::Story(_) | Role::Live => notes::find_what_if(page).map(|(_, time)| time),
     }
 }
 
 /// Returns from a "what if" to the stop at which it began. The "what if" stays as a branch.
-pub fn resume(model: &mut Model) {
-    if find_way_back(model).is_none() {
+pub fn resume(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    if find_way_back(&cx.page(run, role)).is_none() {
         return;
     }
-    if model.activity() == Activity::Course {
-        return lesson::update(model, LessonAction::ComeBack);
+    if role.lesson().is_some() {
+        return cx.request(Request::Act(Action::Lesson(LessonAction::ComeBack)));
     }
-    open_story(model);
-    model.notice = None;
+    open_story(run, role, cx);
+    cx.screen.notice = None;
     // Without captions, the stop is the moment at which the branch was left.
-    if !notes::exist(model) {
-        return model.end_story();
+    if !notes::exist(run) {
+        return role.end_story();
     }
-    notes::show_as_story(model);
-    go_to_stop(model, notes::slide(model).number);
+    notes::show_as_story(run, role, cx);
+    go_to_stop(run, role, cx, notes::slide(run).number);
 }
 
-fn go_to_caption(model: &mut Model, direction: Direction) {
+fn go_to_caption(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction) {
     // An article has sized its embed for what the embed showed at first.
-    if !model.screen.embedded {
-        notes::tell(model);
+    if !cx.surface.is_embedded {
+        notes::tell(role);
     }
-    notes::update_ending(model);
-    let leaves_item = model.lecture.is_on() && model.run.now == Time(0) && notes::slide(model).number == 0;
-    match (notes::find(model, direction), direction) {
-        (Some(position), Direction::Onward) => model.navigator().play_to(position, None),
-        (Some(position), Direction::Back) => model.navigator().arrive(position, None),
-        (None, Direction::Back) if model.activity().is_mistake() => _ = model.go(Move::Leave),
-        (None, Direction::Back) if notes::first_stop(model) == 0 && !leaves_item => go_to_stop(model, 0),
-        (None, _) => _ = model.lecture.pass_on(direction),
+    notes::update_ending(run, role, cx);
+    let leaves_item = cx.lecture.is_on() && run.now == Time(0) && notes::slide(run).number == 0;
+    match (notes::find(run, direction), direction) {
+        (Some(position), Direction::Onward) => Navigator::new(run, role, cx).play_to(position, None),
+        (Some(position), Direction::Back) => Navigator::new(run, role, cx).arrive(position, None),
+        (None, Direction::Back) if role.is_mistake() => cx.request(Request::Go(Move::Leave)),
+        (None, Direction::Back) if notes::first_stop(&cx.page(run, role)) == 0 && !leaves_item => {
+            go_to_stop(run, role, cx, 0)
+        }
+        (None, _) => _ = cx.pass_on(direction),
     }
 }
 
 /// Goes to the latest moment. Outside the presenter view, the author of a demo goes on recording there.
-pub fn go_to_end(model: &mut Model) {
-    model.run.go_to_latest();
-    model.run.guide.extends_demo |= model.activity().is_own() && !model.screen.present;
+pub fn go_to_end(run: &mut Run, role: &Role, cx: &mut Context) {
+    run.go_to_latest();
+    run.guide.extends_demo |= role.is_own() && !cx.surface.is_presenting;
 }
 
 /// Jumps to the caption of this number, counted from 1, or to the beginning for 0.
-pub fn go_to_stop(model: &mut Model, number: usize) {
-    model.screen.dialog = None;
-    model.run.guide.extends_demo = false;
-    if !model.screen.embedded {
-        notes::tell(model);
+pub fn go_to_stop(run: &mut Run, role: &mut Role, cx: &mut Context, number: usize) {
+    cx.screen.dialog = None;
+    run.guide.extends_demo = false;
+    if !cx.surface.is_embedded {
+        notes::tell(role);
     }
-    notes::go_to_number(&mut model.run, number);
-    model.navigator().on_caption();
+    notes::go_to_number(run, number);
+    Navigator::new(run, role, cx).on_caption();
 }
 
 /// What is needed to go to a stop of the open run. It can't leave the run.
@@ -164,19 +171,17 @@ pub struct Navigator<'a> {
     has_other_clock: bool,
 }
 
-impl Model {
+impl<'a> Navigator<'a> {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn navigator(&mut self) -> Navigator<'_> {
+    pub fn new(run: &'a mut Run, role: &Role, cx: &'a mut Context) -> Navigator<'a> {
         Navigator {
-            are_captions_told: notes::are_told(self),
-            has_other_clock: self.lesson.is_staged() || self.live.is_some(),
-            run: &mut self.run,
-            screen: &mut self.screen,
+            are_captions_told: notes::are_told(&cx.page(run, role)),
+            has_other_clock: role.is_staged() || cx.services.live.is_some(),
+            run,
+            screen: cx.screen,
         }
     }
-}
 
-impl Navigator<'_> {
     /// Goes to the next or previous automatic stop, even if the run has captions.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn go_to_automatic_stop(&mut self, direction: Direction) {
@@ -243,38 +248,37 @@ impl Navigator<'_> {
 }
 
 /// Returns whether *Next* is playing to a stop.
-pub fn is_under_way(model: &Model) -> bool {
-    model.run.segment.as_ref().is_some_and(|segment| segment.kind == SegmentKind::Story)
+pub fn is_under_way(run: &Run) -> bool {
+    run.segment.as_ref().is_some_and(|segment| segment.kind == SegmentKind::Story)
 }
 
 /// Ends the way to a stop once playback has paused, and makes *Play* wait at captions. A scenario or a presentation
 /// waits until the next press. An embed or any other story waits long enough to read them.
-pub fn sync(model: &mut Model) {
-    if is_under_way(model) && !model.run.playback.is_advancing() {
-        model.run.segment = None;
+pub fn sync(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    if is_under_way(run) && !run.playback.is_advancing() {
+        run.segment = None;
     }
     // The visitor has captioned a "what if", or has deleted the story's own branch.
-    if model.activity().is_built_in_story() && !model.is_prepared() && notes::are_told(model) {
-        model.go(Move::Become(Activity::Story(Story::Demo)));
+    if role.is_built_in_story() && !cx.page(run, role).is_prepared() && notes::are_told(&cx.page(run, role)) {
+        *role = Role::Story(Story::Demo);
     }
-    model.run.playback.is_scenario = notes::are_told(model);
-    if model.run.playback.is_scenario {
-        sync_captions(model);
+    run.playback.is_scenario = notes::are_told(&cx.page(run, role));
+    if run.playback.is_scenario {
+        sync_captions(run, role, cx);
     }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn sync_captions(model: &mut Model) {
-    demo::update_marks(&mut model.run.demo, &model.run.player);
-    notes::update_ending(model);
-    if std::mem::take(&mut model.run.playback.has_reached_note) {
-        model.navigator().on_caption();
-        let is_last =
-            model.activity().scenario().is_none() && notes::find(model, Direction::Onward).is_none();
-        if model.screen.present || is_last {
-            model.run.playback.pause(Pause::Chosen);
-        } else if model.activity().scenario().is_some() && !model.screen.embedded {
-            model.run.playback.pause(Pause::Waiting);
+fn sync_captions(run: &mut Run, role: &Role, cx: &mut Context) {
+    demo::update_marks(&mut run.demo, &run.player);
+    notes::update_ending(run, role, cx);
+    if std::mem::take(&mut run.playback.has_reached_note) {
+        Navigator::new(run, role, cx).on_caption();
+        let is_last = role.scenario().is_none() && notes::find(run, Direction::Onward).is_none();
+        if cx.surface.is_presenting || is_last {
+            run.playback.pause(Pause::Chosen);
+        } else if role.scenario().is_some() && !cx.surface.is_embedded {
+            run.playback.pause(Pause::Waiting);
         }
     }
 }

@@ -4,10 +4,13 @@
 //! records further statements, right after the one that brings the server.
 
 use crate::facts::Connection;
-use crate::model::Model;
+use crate::model::activity::Role;
+use crate::model::context::Context;
+use crate::model::run::Run;
 use crate::raft::ServerId;
 use crate::recording::{Author, CommandLine};
 use crate::run::{branches, rewiring};
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::story::sides::{Side, is_gone, sides};
@@ -53,19 +56,18 @@ impl Newcomers {
 
     /// Changes the newcomers' links, after their statement has run. *Undo* takes both back in one step.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn place(self, model: &mut Model) {
-        let statements = rewiring::join_side(&model.run.player.checked().cluster, &self.servers, &self.side);
-        if !model.policy().allows_all(&statements) {
+    pub fn place(self, run: &mut Run, role: &Role, cx: &mut Context) {
+        let statements = rewiring::join_side(&run.player.checked().cluster, &self.servers, &self.side);
+        if !cx.page(run, role).policy().allows_all(&statements) {
             return;
         }
         for statement in statements {
             // The links only change between servers that exist, so the cluster refuses none.
-            _ = model
-                .run
+            _ = run
                 .player
                 .act_as(statement, CommandLine { continues: true, ..CommandLine::by(Author::Page) });
         }
-        branches::record_playhead(model);
-        model.run.sync();
+        branches::record_playhead(run);
+        run.sync();
     }
 }

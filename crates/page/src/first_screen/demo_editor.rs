@@ -3,13 +3,16 @@
 mod insertion;
 
 use crate::base::clock;
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::branches::BranchAction;
+use crate::model::context::Context;
 use crate::model::demo::{Backdrop, DemoAction, Draft, Mark, hash_last_line};
 use crate::model::event_list::EventListAction;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::model::runs::show_name;
 use crate::model::stops::Control;
 use crate::raft::{Micros, ServerId, Time};
@@ -17,6 +20,7 @@ use crate::run::autosave;
 use crate::run::branches;
 use crate::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
 use crate::run::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner};
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::time::notes;
 use crate::tools::console::{command, mistakes};
@@ -39,60 +43,56 @@ pub struct Row {
 }
 
 /// Returns whether *Edit* is offered.
-pub fn can_open(model: &Model) -> bool {
-    model.policy().allows_editing() && notes::exist(model)
+pub fn can_open(page: &RunPage) -> bool {
+    page.policy().allows_editing() && notes::exist(page.run)
 }
 
 /// Returns whether the list of stops is the list of a demo's lines.
-pub fn is_offered(model: &Model) -> bool {
-    model.policy().allows_editing() && notes::are_told(model) && demo::is_short(&model.run.player)
+pub fn is_offered(page: &RunPage) -> bool {
+    page.policy().allows_editing() && notes::are_told(page) && demo::is_short(&page.run.player)
 }
 
 /// Returns whether the open demo came from a link, and isn't among the saved runs yet.
-pub fn can_keep(model: &Model) -> bool {
-    let is_kept = model.runs.kept.iter().any(|run| run.name == model.runs.name);
-    !is_kept
-        && !model.effects.contains(&Effect::SaveRun)
-        && model.runs.trouble.is_none()
-        && model.policy().allows_editing()
-        && notes::are_told(model)
+pub fn can_keep(page: &RunPage) -> bool {
+    let is_kept = page.visitor.saved_runs.all.iter().any(|run| run.name == page.run.name);
+    !is_kept && page.run.save_error.is_none() && page.policy().allows_editing() && notes::are_told(page)
 }
 
 /// Returns the control that asks for the caption with which a "what if" joins the visitor's demo; `None` unless the
 /// screen shows such a "what if".
-pub fn offer_to_keep_what_if(model: &Model) -> Option<Control<Action>> {
-    notes::find_what_if(model)?;
+pub fn offer_to_keep_what_if(page: &RunPage) -> Option<Control<Action>> {
+    notes::find_what_if(page)?;
     let keep = Control::new(phrase!("demo.keep_what_if").text(), Action::Events(EventListAction::Write));
-    (model.policy().allows_editing() && model.comparison_shown().is_none()).then_some(keep)
+    (page.policy().allows_editing() && page.comparison_shown().is_none()).then_some(keep)
 }
 
 /// Returns the position of each stop that plays a marked line, from 0.
-pub fn list_marked_stops(model: &Model) -> impl Iterator<Item = usize> {
-    model.run.demo.marks.keys().map(move |line| {
-        let earlier = model.run.player.recording().acts.iter().take(*line);
+pub fn list_marked_stops(run: &Run) -> impl Iterator<Item = usize> {
+    run.demo.marks.keys().map(move |line| {
+        let earlier = run.player.recording().acts.iter().take(*line);
         earlier.filter(|act| matches!(act.statement, Statement::Note(_))).count()
     })
 }
 
-pub fn list_rows(model: &Model) -> Vec<Row> {
-    let played = model.run.player.executed_statement_count();
+pub fn list_rows(run: &Run) -> Vec<Row> {
+    let played = run.player.executed_statement_count();
     let mut rows = Vec::new();
-    for (position, act) in model.run.player.recording().acts.iter().enumerate() {
+    for (position, act) in run.player.recording().acts.iter().enumerate() {
         let caption = if let Statement::Note(text) = &act.statement { Some(text.clone()) } else { None };
         rows.push(Row {
             is_caption: caption.is_some(),
             text: caption.unwrap_or_else(|| act.statement.to_string()),
             time: clock::seconds(act.at),
             is_current: position + 1 == played,
-            mark: model.run.demo.marks.get(&position).map(describe_mark),
-            earlier_leader: find_earlier_leader(model, position),
+            mark: run.demo.marks.get(&position).map(describe_mark),
+            earlier_leader: find_earlier_leader(run, position),
         });
     }
     rows
 }
 
-fn find_earlier_leader(model: &Model, position: usize) -> Option<ServerId> {
-    let Mark::Changed { before, now, .. } = model.run.demo.marks.get(&position)? else { return None };
+fn find_earlier_leader(run: &Run, position: usize) -> Option<ServerId> {
+    let Mark::Changed { before, now, .. } = run.demo.marks.get(&position)? else { return None };
     before.leader.filter(|_| before.leader != now.leader)
 }
 
@@ -122,111 +122,113 @@ fn describe_change(before: &Backdrop, now: &Backdrop) -> String {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: DemoAction) {
-    if !is_offered(model) && !matches!(msg, DemoAction::Keep | DemoAction::Open | DemoAction::Opened) {
+pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: DemoAction) {
+    if !is_offered(&cx.page(run, role))
+        && !matches!(msg, DemoAction::Keep | DemoAction::Open | DemoAction::Opened)
+    {
         return;
     }
     match msg {
-        DemoAction::Open if !demo::is_short(&model.run.player) => {
-            model.notice = Some(Notice { text: describe_limits(), offer: None });
+        DemoAction::Open if !demo::is_short(&run.player) => {
+            cx.screen.notice = Some(Notice { text: describe_limits(), offer: None });
         }
         DemoAction::Open => {
             // While a lecture is presented, the list has its items instead of the demo's lines.
-            if model.lecture.is_on() {
-                model.screen.set_presenting(false);
-                model.effects.push(Effect::Paint);
+            if cx.lecture.is_on() {
+                cx.request(crate::model::context::Request::EndPresenting);
+                cx.effects.push(Effect::Paint);
             }
-            model.run.guide.extends_demo = false;
-            notes::show_as_story(model);
-            model.run.demo.is_list_requested = is_offered(model);
+            run.guide.extends_demo = false;
+            notes::show_as_story(run, role, cx);
+            run.demo.is_list_requested = is_offered(&cx.page(run, role));
         }
-        DemoAction::Opened => model.run.demo.is_list_requested = false,
-        DemoAction::KeepWinner(position) => keep_winner(model, position),
-        DemoAction::Write(draft) => model.run.demo.draft = draft,
-        DemoAction::Submit(text) => submit(model, text.trim()),
+        DemoAction::Opened => run.demo.is_list_requested = false,
+        DemoAction::KeepWinner(position) => keep_winner(run, role, cx, position),
+        DemoAction::Write(draft) => run.demo.draft = draft,
+        DemoAction::Submit(text) => submit(run, role, cx, text.trim()),
         DemoAction::Delete(position) => {
-            model.run.demo.draft = None;
-            if let Err(text) = edit(model, position, &|before, _| Ok(delete_line(before, position))) {
-                model.notice = Some(Notice { text, offer: None });
+            run.demo.draft = None;
+            if let Err(text) = edit(run, role, cx, position, &|before, _| Ok(delete_line(before, position))) {
+                cx.screen.notice = Some(Notice { text, offer: None });
             }
         }
         DemoAction::DeleteEnding => {
-            branches::push_step(model);
-            omit_ending(model);
-            let last_caption = notes::in_run(&model.run.player).count();
-            notes::go_to_number(&mut model.run, last_caption);
-            branches::record_playhead(model);
+            branches::push_step(run, role, cx);
+            omit_ending(run, cx);
+            let last_caption = notes::in_run(&run.player).count();
+            notes::go_to_number(run, last_caption);
+            branches::record_playhead(run);
         }
         DemoAction::Confirm(position) => {
-            if let Some(Mark::Changed { caption, now, .. }) = model.run.demo.marks.remove(&position) {
-                model.run.demo.backdrops.insert(caption, now);
-                autosave::schedule_save(model);
+            if let Some(Mark::Changed { caption, now, .. }) = run.demo.marks.remove(&position) {
+                run.demo.backdrops.insert(caption, now);
+                cx.save();
             }
         }
         DemoAction::Show(position) => {
-            if let Some(moment) = model.run.player.recording().acts.get(position).map(moment_after) {
-                model.run.go_to_event(moment);
-                model.run.guide.extends_demo = false;
-                model.run.guide.shows_events = false;
+            if let Some(moment) = run.player.recording().acts.get(position).map(moment_after) {
+                run.go_to_event(moment);
+                run.guide.extends_demo = false;
+                run.guide.shows_events = false;
             }
         }
         DemoAction::Keep => {
-            autosave::schedule_save(model);
-            model.notice = Some(announce_kept(&model.runs.name));
+            cx.save();
+            cx.screen.notice = Some(announce_kept(&run.name));
         }
     }
 }
 
-fn submit(model: &mut Model, text: &str) {
-    let Some(draft) = model.run.demo.draft.take() else { return };
+fn submit(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
+    let Some(draft) = run.demo.draft.take() else { return };
     let action = Draft { is_caption: false, ..draft.clone() };
     let may_be_action = draft.is_caption && !draft.replaces && !draft.is_kind_chosen;
-    if may_be_action && can_insert(model, &action, text) {
-        model.run.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
+    if may_be_action && can_insert(run, &action, text) {
+        run.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
     } else if may_be_action
-        && let Some(line) = correct_typo(model, text).filter(|line| can_insert(model, &action, line))
+        && let Some(line) = correct_typo(run, text).filter(|line| can_insert(run, &action, line))
     {
-        model.run.demo.draft =
+        run.demo.draft =
             Some(Draft { mistake: phrase!("demo.is_mistyped", line = line).to_string(), ..action });
     } else if let Err(mistake) =
-        edit(model, draft.position, &|before, latest| write_line(before, &draft, text, latest))
+        edit(run, role, cx, draft.position, &|before, latest| write_line(before, &draft, text, latest))
     {
-        model.run.demo.draft = Some(Draft { mistake, ..draft });
+        run.demo.draft = Some(Draft { mistake, ..draft });
     }
 }
 
 /// Returns the command that differs from a text only in its first word, as `kill S2` does from `kil S2`; `None` if the
 /// parser suggests no such command.
-fn correct_typo(model: &Model, text: &str) -> Option<String> {
-    let cluster = &model.run.frame.cluster;
+fn correct_typo(run: &Run, text: &str) -> Option<String> {
+    let cluster = &run.frame.cluster;
     let error = command::parse(cluster, text).err()?;
     let offer = mistakes::of_syntax_without_help(cluster, text, &error).offer?;
     (offer.split_once(' ')?.1 == text.split_once(' ')?.1).then_some(offer)
 }
 
 /// Returns whether a text is valid at the draft's place, and adds a line or a wait. A script's comment adds neither.
-fn can_insert(model: &Model, draft: &Draft, text: &str) -> bool {
-    let Some(before) = Take::of_recording(model.run.player.recording()) else { return false };
-    write_line(&before, draft, text, model.run.latest)
+fn can_insert(run: &Run, draft: &Draft, text: &str) -> bool {
+    let Some(before) = Take::of_recording(run.player.recording()) else { return false };
+    write_line(&before, draft, text, run.latest)
         .is_ok_and(|(lines, added)| lines.len() > before.lines.len() || added > Micros(0))
 }
 
 /// Lets the demo end at its last caption.
-fn omit_ending(model: &mut Model) {
-    model.run.demo.no_ending_after = hash_last_line(model.run.player.recording());
-    model.run.guide.ending = None;
-    autosave::schedule_save(model);
+fn omit_ending(run: &mut Run, cx: &mut Context) {
+    run.demo.no_ending_after = hash_last_line(run.player.recording());
+    run.guide.ending = None;
+    cx.save();
 }
 
-fn keep_winner(model: &mut Model, position: usize) {
-    let Some(id) = find_earlier_leader(model, position) else { return };
+fn keep_winner(run: &mut Run, role: &mut Role, cx: &mut Context, position: usize) {
+    let Some(id) = find_earlier_leader(run, position) else { return };
     let change = |before: &Take, _| match winner::restore(before, position, id) {
         Some(lines) => Ok((lines, Micros(0))),
         None => Err(phrase!("demo.keep_winner.failed", s = id).to_string()),
     };
-    model.run.demo.draft = None;
-    if let Err(text) = edit(model, position + 1, &change) {
-        model.notice = Some(Notice { text, offer: None });
+    run.demo.draft = None;
+    if let Err(text) = edit(run, role, cx, position + 1, &change) {
+        cx.screen.notice = Some(Notice { text, offer: None });
     }
 }
 
@@ -240,41 +242,45 @@ type Edited = (Vec<Line>, Micros);
 /// Replaces the demo's lines by what `change` makes of them and of the run's end, and goes to the caption at or before
 /// `position`. On an error, nothing changes.
 fn edit(
-    model: &mut Model,
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
     position: usize,
     change: &dyn Fn(&Take, Time) -> Result<Edited, String>,
 ) -> Result<(), String> {
-    let before = Take::of_recording(model.run.player.recording()).ok_or_else(describe_limits)?;
-    let (lines, added) = change(&before, model.run.latest)?;
-    let take = Take::of_lines(&model.run.player.recording().setup, &lines)
-        .filter(|_| lines.len() <= MAX_EDITED_LINES);
+    let before = Take::of_recording(run.player.recording()).ok_or_else(describe_limits)?;
+    let (lines, added) = change(&before, run.latest)?;
+    let take =
+        Take::of_lines(&run.player.recording().setup, &lines).filter(|_| lines.len() <= MAX_EDITED_LINES);
     let take = take.ok_or_else(describe_limits)?;
-    let is_from_link = can_keep(model);
-    let had_ending = model.run.guide.ending.is_some();
+    let is_from_link = can_keep(&cx.page(run, role)) && !cx.effects.contains(&Effect::SaveRun);
+    let had_ending = run.guide.ending.is_some();
     let last_statement = |take: &Take| take.lines.last().map(|line| line.statement.clone());
     let ends_with_new_action = last_statement(&take) != last_statement(&before)
         && !matches!(last_statement(&take), Some(Statement::Note(_)));
-    branches::push_step(model);
-    remember_backdrops(&mut model.run.demo, &before);
+    branches::push_step(run, role, cx);
+    remember_backdrops(&mut run.demo, &before);
     let caption = take.captions.range(..=position).next_back().or(take.captions.first_key_value());
     replace_run(
-        model,
+        run,
+        role,
+        cx,
         &take,
-        model.run.latest + added,
+        run.latest + added,
         caption.map(|(position, _)| *position).or(lines.len().checked_sub(1)),
     );
     // An edit adds no stop that the author didn't ask for, unless only that stop would play the new action.
-    if model.run.guide.ending.is_some() && !had_ending && !ends_with_new_action {
-        omit_ending(model);
+    if run.guide.ending.is_some() && !had_ending && !ends_with_new_action {
+        omit_ending(run, cx);
     }
     if take.captions.is_empty() {
         // Without captions there is no list, and so no button for Undo.
         let text = phrase!("demo.no_captions").to_string();
-        model.notice =
+        cx.screen.notice =
             Some(Notice::new(text, phrase!("branches.undo").text(), Action::Branch(BranchAction::Undo)));
     } else if is_from_link {
         // The edit saves the demo, and so *Keep* disappears.
-        model.notice = Some(announce_kept(&model.runs.name));
+        cx.screen.notice = Some(announce_kept(&run.name));
     }
     Ok(())
 }

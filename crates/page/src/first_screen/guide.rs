@@ -11,19 +11,22 @@ use crate::activities::lesson::slide;
 use crate::activities::live;
 use crate::commands;
 use crate::first_screen::guide::alarm::Alarm;
-use crate::model::Model;
 use crate::model::activity::Activity;
+use crate::model::activity::Role;
+use crate::model::context::Context;
 use crate::model::explain::ExplainAction;
 use crate::model::guide::Guide;
 use crate::model::layout::{Narrator, Tool};
 use crate::model::lesson::requests::fit_to_task;
 use crate::model::msg::Effect;
+use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::segment::is_note;
 use crate::model::time::playback::{Pause, Playback};
 use crate::raft::{ServerId, Time};
 use crate::recording::Player;
 use crate::recording::{Author, CommandLine};
+use crate::shell::model::Model;
 use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
@@ -42,13 +45,13 @@ const IDLE_TIME_BEFORE_SUGGESTION: f64 = 25_000_000.0;
 const MAX_FRAME_DURATION: f64 = 120_000.0;
 
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
-pub fn adapt_offer(model: &Model, offer: Offer) -> Offer {
-    let offer = story::write_after(model.run.stage.queue.statements(), offer);
-    let mut offer = fit_to_task(
-        &model.lesson,
-        story::redirect_write(&model.run.frame.cluster, offer, model.run.stage.target),
-    );
-    if !model.policy().allows_all(&offer.statements) {
+pub fn adapt_offer(page: &RunPage, offer: Offer) -> Offer {
+    let offer = story::write_after(page.run.stage.queue.statements(), offer);
+    let mut offer = story::redirect_write(&page.run.frame.cluster, offer, page.run.stage.target);
+    if let Some(lesson) = page.lesson() {
+        offer = fit_to_task(lesson, offer);
+    }
+    if !page.policy().allows_all(&offer.statements) {
         offer.statements.clear();
     }
     offer
@@ -59,104 +62,108 @@ pub fn adapt_offer(model: &Model, offer: Offer) -> Offer {
 /// If `servers` is `None`, the cluster has as many servers as the open run began with. Outside free play, and after a
 /// run of real servers, it has the default number.
 pub fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
-    let run = model.run.player.recording();
-    let usual = Model::first_setup();
-    let is_own = model.activity() == Activity::FreePlay && !run.is_real();
-    let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
+    let usual = crate::model::run::first_setup();
+    let own = model
+        .page()
+        .with_run()
+        .filter(|page| matches!(page.role, Role::FreePlay))
+        .map(|page| page.run.player.recording());
+    let servers =
+        servers.or(own.filter(|run| !run.is_real()).map(|run| run.setup.servers)).unwrap_or(usual.servers);
     if runs::start_new_run(model, Setup { servers, ..usual }, pace) {
-        model.run.guide.idle_time = Some(0.0);
-        model.run.guide.writes_example = false;
+        model.with_run(|run, _, _| {
+            run.guide.idle_time = Some(0.0);
+            run.guide.writes_example = false;
+        });
         model.effects.push(Effect::OpenNoRun);
     } else {
         // The dialog would hide the notice that says why.
-        model.screen.dialog = None;
+        model.place.screen.dialog = None;
     }
 }
 
 /// Shows the short answer to *Why?*, or explains the selected message. A simulated run waits meanwhile, so that the answer
 /// can be read.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn explain(model: &mut Model) {
-    if let Some(message) = explain::selected_message(model) {
-        return explain::update(model, ExplainAction::Of(message));
+pub fn explain(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    if let Some(message) = explain::selected_message(&cx.page(run, role)) {
+        return explain::update(run, role, cx, ExplainAction::Of(message));
     }
-    model.run.explanation = None;
-    model.screen.open_tool(Tool::Why);
-    if !model.is_live() {
-        model.run.playback.pause(Pause::Why);
+    run.explanation = None;
+    cx.screen.open_tool(Tool::Why);
+    if !run.is_live() {
+        run.playback.pause(Pause::Why);
     }
 }
 
 /// Runs the statements that fix the cluster's problem, and resumes playback.
-pub fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
-    model.screen.dialog = None;
-    model.screen.close_if_open(Tool::Why);
-    commands::press(model, statements);
-    model.run.playback.resume();
+pub fn apply_remedy(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
+    cx.screen.dialog = None;
+    cx.screen.close_if_open(Tool::Why);
+    commands::press(run, role, cx, statements);
+    run.playback.resume();
 }
 
 /// Returns whether the user has paused and then done something that has no result until playback resumes.
-pub fn awaits_play(model: &Model) -> bool {
+pub fn awaits_play(run: &Run) -> bool {
     let is_action =
         |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
-    let has_acted = model.run.now >= model.run.latest
-        && model.run.player.events().last().is_none_or(|event| is_action(&event.trigger))
-        && model.run.player.next_at().is_some();
-    model.run.playback.is_pause_chosen() && (has_acted || !model.run.stage.queue.is_empty())
+    let has_acted = run.now >= run.latest
+        && run.player.events().last().is_none_or(|event| is_action(&event.trigger))
+        && run.player.next_at().is_some();
+    run.playback.is_pause_chosen() && (has_acted || !run.stage.queue.is_empty())
 }
 
 /// Returns the tour's next step and the card about the user's last action; `None` where the page doesn't guide.
-pub fn advise(model: &Model) -> Option<(Step, Option<Card>)> {
-    let cluster = &model.run.frame.cluster;
-    if model.layout().narrator != Some(Narrator::Card) || cluster.rules.are_modified() {
+pub fn advise(page: &RunPage) -> Option<(Step, Option<Card>)> {
+    let cluster = &page.run.frame.cluster;
+    if page.layout().narrator != Some(Narrator::Card) || cluster.rules.are_modified() {
         return None;
     }
-    let next = live::adapt_suggestion(model, story::next(cluster, &model.run.guide.tried));
-    let card = card(model, &next);
+    let next = live::adapt_suggestion(page, story::next(cluster, &page.run.guide.tried));
+    let card = card(page, &next);
     Some((if card.as_ref().is_some_and(|card| card.is_under_way) { Step::Wait } else { next.step }, card))
 }
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.
-pub fn card(model: &Model, next: &Suggestion) -> Option<Card> {
-    let cluster = &model.run.frame.cluster;
+pub fn card(page: &RunPage, next: &Suggestion) -> Option<Card> {
+    let cluster = &page.run.frame.cluster;
     // A lesson's set-up isn't the learner's doing, and the card might answer its question.
-    if model.lesson.link.is_some() && (model.run.guide.is_untouched() || model.lesson.is_asking()) {
+    if page.lesson().is_some() && (page.run.guide.is_untouched() || page.is_asking()) {
         return None;
     }
     if cluster.is_replay() {
-        return Some(Card::of(cluster, &LastAction::of_button(cluster, model.run.guide.tried.latest?), next));
+        return Some(Card::of(cluster, &LastAction::of_button(cluster, page.run.guide.tried.latest?), next));
     }
-    let acts = &model.run.player.recording().acts;
+    let acts = &page.run.player.recording().acts;
     // Neither the page's first write nor a story's script is the user's doing.
-    let story = notes::find_what_if(model).and_then(|(branch, _)| model.run.branches.get(branch));
+    let story = notes::find_what_if(page).and_then(|(branch, _)| page.run.branches.get(branch));
     let scripted =
         story.map(|story| story.run.acts.iter().zip(acts.iter()).take_while(|(a, b)| a == b).count());
-    let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(model)));
-    let executed = first..model.run.player.executed_statement_count();
+    let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(page.run)));
+    let executed = first..page.run.player.executed_statement_count();
     let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
     let statements: Vec<_> = latest.map(|act| (act.at, &act.statement)).collect();
-    Some(Card::of(cluster, &LastAction::find(cluster, &statements, model.run.player.events())?, next))
+    Some(Card::of(cluster, &LastAction::find(cluster, &statements, page.run.player.events())?, next))
 }
 
 /// Returns whether the page made the run's first statement by itself. A recording doesn't say so, but the user is
 /// unlikely to begin with the same write.
-pub fn begins_with_idle_write(model: &Model) -> bool {
-    let acts = &model.run.player.recording().acts;
+pub fn begins_with_idle_write(run: &Run) -> bool {
+    let acts = &run.player.recording().acts;
     let Some(first @ Statement::Ask { operation, .. }) = acts.get(0).map(|act| &act.statement) else {
         return false;
     };
-    (model.run.guide.has_only_auto_write || acts.len() > 1)
+    (run.guide.has_only_auto_write || acts.len() > 1)
         && operation.at.is_some_and(|leader| *first == story::first_write(leader))
 }
 
 /// Returns the leader beside which a suggestion is shown; `None` unless the visitor has only watched for a while.
-pub fn suggestion(model: &Model) -> Option<ServerId> {
-    model
-        .run
-        .guide
+pub fn suggestion(run: &Run) -> Option<ServerId> {
+    run.guide
         .idle_time
         .filter(|idle| *idle >= IDLE_TIME_BEFORE_SUGGESTION)
-        .and_then(|_| model.run.frame.cluster.leader())
+        .and_then(|_| run.frame.cluster.leader())
 }
 
 /// Advances the guide by `wall` real microseconds. Returns whether it has added a statement that must be saved.
@@ -201,14 +208,14 @@ pub fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, is_conn
 }
 
 /// Returns the sentence that describes the whole cluster.
-pub fn write_headline(model: &Model, narration: &Narration) -> String {
-    let cluster = &model.run.frame.cluster;
-    let alarm = Alarm::of(model);
-    if model.lesson.is_asking() {
+pub fn write_headline(page: &RunPage, narration: &Narration) -> String {
+    let cluster = &page.run.frame.cluster;
+    let alarm = Alarm::of(page);
+    if page.is_asking() {
         phrase!("story.question").to_string()
-    } else if is_about_harm(model) && !alarm.reports_loss(model) {
-        describe_harm(model).unwrap_or_default()
-    } else if cluster.rules.are_modified() && !alarm.reports_loss(model) {
+    } else if is_about_harm(page) && !alarm.reports_loss(page.run) {
+        describe_harm(page).unwrap_or_default()
+    } else if cluster.rules.are_modified() && !alarm.reports_loss(page.run) {
         story::describe_modified(cluster)
     } else {
         narration.headline.clone()
@@ -218,53 +225,56 @@ pub fn write_headline(model: &Model, narration: &Narration) -> String {
 /// Returns a lesson's headline about harm. A lesson for beginners hasn't introduced the guarantees' names, even if the
 /// visitor has chosen the paper's words.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn describe_harm(model: &Model) -> Option<String> {
-    let frame = &model.run.frame;
-    let events = model.run.player.events();
-    if model.lesson.is_lesson_for_beginners() {
+fn describe_harm(page: &RunPage) -> Option<String> {
+    let frame = &page.run.frame;
+    let events = page.run.player.events();
+    if page.lesson().is_some_and(|lesson| lesson.is_lesson_for_beginners()) {
         return harm::describe_for_beginners(&frame.cluster, &frame.violations, events);
     }
     harm::list_sentences(&frame.cluster, &frame.violations, events, Time(0)).into_iter().next()
 }
 
 /// Returns whether a lesson's headline has to report harm. A lesson may hide the red line, which reports harm elsewhere.
-pub fn is_about_harm(model: &Model) -> bool {
-    model.lesson.link.is_some() && !model.lesson.is_asking() && Alarm::of(model) != Alarm::None
+pub fn is_about_harm(page: &RunPage) -> bool {
+    page.lesson().is_some() && !page.is_asking() && Alarm::of(page) != Alarm::None
 }
 
 /// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
-pub fn shows_headline(model: &Model) -> bool {
-    let shown = &model.run.throttled_frame.told;
+pub fn shows_headline(page: &RunPage) -> bool {
+    let shown = &page.run.throttled_frame.told;
     let is_remark = shown.at.is_some() && shown.event.is_none();
     // The guide has the captions, so the headline doesn't repeat them.
-    if model.lesson.link.is_none() && !is_remark && notes::are_told(model) {
-        return !model.run.guide.shows_events || model.run.player.events().last().is_some_and(is_note);
+    if page.lesson().is_none() && !is_remark && notes::are_told(page) {
+        return !page.run.guide.shows_events || page.run.player.events().last().is_some_and(is_note);
     }
-    if model.screen.present && !is_remark && slide::has_caption_as_text(model) {
+    if page.surface.is_presenting && !is_remark && slide::has_caption_as_text(page) {
         return true;
     }
     // Later events must not make a cluster look healthy that has lost a saved entry.
-    let alarm = Alarm::of(model);
-    let has_loss = alarm.reports_loss(model) && !shown.broken;
+    let alarm = Alarm::of(page);
+    let has_loss = alarm.reports_loss(page.run) && !shown.broken;
     let is_old_harm = shown.broken && alarm == Alarm::Shrunk;
-    let keeps_harm = is_about_harm(model) && !shown.broken && !model.run.playback.playing;
-    if (model.lesson.is_for_beginners() || has_loss || is_old_harm || keeps_harm)
-        && !model.run.guide.shows_events
+    let keeps_harm = is_about_harm(page) && !shown.broken && !page.run.playback.playing;
+    if (page.lesson().is_some_and(|lesson| lesson.is_for_beginners())
+        || has_loss
+        || is_old_harm
+        || keeps_harm)
+        && !page.run.guide.shows_events
     {
         return !is_remark;
     }
     // Before a task's first action, the latest event is only a leftover of its set-up.
-    let at = &model.lesson.at;
-    let is_untouched =
-        model.lesson.is_staged() && model.lesson.task().is_some() && at.shown && at.actions == 0;
+    let is_untouched = page.lesson().is_some_and(|lesson| {
+        lesson.is_staged() && lesson.task().is_some() && lesson.at.shown && lesson.at.actions == 0
+    });
     // With a rule off, the headline can say little, so it describes the events while the run plays.
-    let is_expert = (model.lesson.link.is_some() && !is_untouched)
-        || model.run.frame.cluster.rules.are_modified() && model.run.playback.playing;
+    let is_expert = (page.lesson().is_some() && !is_untouched)
+        || page.run.frame.cluster.rules.are_modified() && page.run.playback.playing;
     let is_latest =
-        model.run.playback.playing || shown.event == model.run.frame.event.as_ref().map(|event| event.id);
-    let is_echo = shown.event.is_some() && shown.event == model.run.guide.statement_event && is_latest;
-    let is_alarm = shown.broken && model.unmodified_scenario().is_none();
+        page.run.playback.playing || shown.event == page.run.frame.event.as_ref().map(|event| event.id);
+    let is_echo = shown.event.is_some() && shown.event == page.run.guide.statement_event && is_latest;
+    let is_alarm = shown.broken && page.unmodified_scenario().is_none();
     // The sentence about an event might answer a lesson's question.
-    (model.lesson.is_asking() && !is_remark)
-        || !(is_expert || model.run.guide.shows_events || is_remark || is_echo || is_alarm)
+    (page.is_asking() && !is_remark)
+        || !(is_expert || page.run.guide.shows_events || is_remark || is_echo || is_alarm)
 }

@@ -17,11 +17,16 @@ pub mod transcript;
 
 use crate::facts::{highest_index, seated_servers};
 use crate::first_screen::guide;
-use crate::model::Model;
 use crate::model::action::{Action, Command, SeekAction};
+use crate::model::activity::Role;
+use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
+use crate::model::page::Page;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::raft::ServerId;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::settings::Setting;
@@ -37,15 +42,15 @@ use crate::words::language::phrase;
 const MAX_SEATED_SERVERS: usize = 9;
 
 /// Returns the server that the seat adds; `None` if there is no room for one.
-pub fn next_server(model: &Model) -> Option<ServerId> {
-    let next = model.run.stage.unused_server(&model.run.frame.cluster);
-    let drawn = seated_servers(&model.run.frame.cluster).count() + model.run.stage.waiting_servers().count();
+pub fn next_server(run: &Run) -> Option<ServerId> {
+    let next = run.stage.unused_server(&run.frame.cluster);
+    let drawn = seated_servers(&run.frame.cluster).count() + run.stage.waiting_servers().count();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
 }
 
 /// Returns the learners that lack a part of the log, each with the percentage that it has.
-pub fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
-    let cluster = &model.run.frame.cluster;
+pub fn filling_servers(run: &Run) -> Vec<(ServerId, u64)> {
+    let cluster = &run.frame.cluster;
     let percent = |id: &ServerId| {
         let held = cluster.machines.get(id)?.host.as_ref()?.server.log.last_index();
         Some((*id, 100 * held.0 / highest_index(cluster).0.max(1))).filter(|(_, percent)| *percent < 100)
@@ -54,30 +59,30 @@ pub fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
 }
 
 /// Returns whether the stage shows the user's own run, outside lessons, scenarios and embeds.
-pub fn is_free_play(model: &Model) -> bool {
-    model.policy().offers_setup() && model.unmodified_scenario().is_none()
+pub fn is_free_play(page: &Page) -> bool {
+    page.policy().offers_setup() && page.unmodified_scenario().is_none()
 }
 
 /// Returns whether the page shows the past of the user's own run, and so offers the way back to now.
-pub fn is_in_own_past(model: &Model) -> bool {
-    model.run.now < model.run.latest
-        && way_on(model).is_some_and(|(_, msg)| msg == Action::Seek(SeekAction::Latest))
+pub fn is_in_own_past(page: &RunPage) -> bool {
+    page.run.now < page.run.latest
+        && way_on(page).is_some_and(|(_, msg)| msg == Action::Seek(SeekAction::Latest))
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
 /// `None` otherwise, and where a lesson, a scenario or a script leads the way.
-pub fn way_on(model: &Model) -> Option<(&'static str, Action)> {
-    let (learning, cluster) = (&model.lesson, &model.run.frame.cluster);
-    let has_lines_left = model.run.script.as_ref().is_some_and(|script| script.next().is_some());
-    let is_led = notes::are_told(model) || has_lines_left;
-    if is_led || model.screen.embedded || model.live.is_some() {
+pub fn way_on(page: &RunPage) -> Option<(&'static str, Action)> {
+    let cluster = &page.run.frame.cluster;
+    let has_lines_left = page.run.script.as_ref().is_some_and(|script| script.next().is_some());
+    let is_led = notes::are_told(page) || has_lines_left;
+    if is_led || page.surface.is_embedded || page.services.live.is_some() {
         None
-    } else if model.run.now < model.run.latest && learning.link.is_none() {
+    } else if page.run.now < page.run.latest && page.lesson().is_none() {
         Some((phrase!("stage.back_to_now").text(), Action::Seek(SeekAction::Latest)))
     } else {
         let lacks_timers = !cluster.settings.timers && needs_timers(cluster);
         let start = Action::Command(Command::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]));
-        (lacks_timers && !learning.is_staged() && model.policy().allows(&start))
+        (lacks_timers && !page.is_staged() && page.policy().allows(&start))
             .then(|| (phrase!("stage.start_timers").text(), start))
     }
 }
@@ -93,19 +98,19 @@ fn needs_timers(cluster: &Cluster) -> bool {
     cluster.network.in_flight.is_empty() && cluster.machines.iter().any(lags)
 }
 
-pub fn open_tool(model: &mut Model, tool: Tool) {
+pub fn open_tool(run: &mut Run, role: &mut Role, cx: &mut Context, tool: Tool) {
     if tool == Tool::Commands {
-        screen::go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
+        screen::go_to_console(role, cx);
         return;
     }
-    if model.screen.tool() != Some(tool) {
-        model.effects.push(Effect::FocusRail);
+    if cx.screen.tool() != Some(tool) {
+        cx.effects.push(Effect::FocusRail);
     }
     if tool == Tool::Editor {
-        log_editor::open(model);
-    } else if tool == Tool::Why && model.screen.tool() != Some(tool) {
-        guide::explain(model);
+        log_editor::open(run, cx);
+    } else if tool == Tool::Why && cx.screen.tool() != Some(tool) {
+        guide::explain(run, role, cx);
     } else {
-        model.screen.open_tool(tool);
+        cx.screen.open_tool(tool);
     }
 }

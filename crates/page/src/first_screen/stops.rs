@@ -9,14 +9,16 @@ use crate::base::direction::Direction;
 use crate::examples::Example;
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::first_screen::demo_editor as editor;
-use crate::model::Model;
 use crate::model::action::{Action, LeaveAction, OpenAction, StoryAction};
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Story};
 use crate::model::compare_runs::CompareAction;
 use crate::model::decide::Round;
 use crate::model::event_list::EventListAction;
 use crate::model::layout::Narrator;
 use crate::model::lesson::LessonAction;
+use crate::model::page::Page;
+use crate::model::page::RunPage;
 use crate::model::puzzles::{Disclosure, Mode, Puzzles};
 use crate::model::runs::show_name;
 use crate::model::script_runner::{ScriptAction, ScriptRunner};
@@ -24,6 +26,7 @@ use crate::model::segment::is_note;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::raft::rules::Rule;
 use crate::recording::link::locks::{Lock, Locks};
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::time::notes;
 use crate::tools::scenario::is_figure_8;
@@ -31,15 +34,20 @@ use crate::words::language::{phrase, scenario_text};
 use crate::words::with_gap;
 
 /// Returns the stops of the open activity; `None` in free play and in a story's "what if".
-pub fn current(model: &Model) -> Option<Stops<Action>> {
-    match model.layout().narrator? {
+pub fn current(page: &Page) -> Option<Stops<Action>> {
+    match page.layout().narrator? {
         Narrator::Card => None,
-        Narrator::Notes => Some(of_notes(model).0),
-        Narrator::Script => model.run.script.as_deref().map(of_script),
-        Narrator::Lesson => Some(lesson::of(&model.lesson, show::is_under_way(model), model.screen.present)),
-        Narrator::Case => model.practice.as_deref().map(of_round),
-        Narrator::Puzzle => model.puzzles.as_ref().map(|puzzles| {
-            of_puzzles(puzzles, shows_all_answers(puzzles, model.screen.present, model.locks))
+        Narrator::Notes => Some(of_notes(&page.with_run()?).0),
+        Narrator::Script => {
+            page.run().and_then(|run| Some(of_script(run.script.as_ref()?, run.runs_script())))
+        }
+        Narrator::Lesson => {
+            let is_playing = page.run().is_some_and(show::is_under_way);
+            Some(lesson::of(page.lesson()?, &page.visitor.course, is_playing, page.surface.is_presenting))
+        }
+        Narrator::Case => page.practice().map(|round| of_round(round)),
+        Narrator::Puzzle => page.puzzles().map(|puzzles| {
+            of_puzzles(puzzles, shows_all_answers(puzzles, page.surface.is_presenting, page.visitor.locks))
         }),
     }
 }
@@ -60,55 +68,55 @@ fn untitled(leave: Action) -> Stops<Action> {
 }
 
 /// Returns the stops of a scenario, a situation or a run with captions, and the sentence of the current stop.
-pub fn of_notes(model: &Model) -> (Stops<Action>, String) {
-    let slide = notes::slide(model);
+pub fn of_notes(page: &RunPage) -> (Stops<Action>, String) {
+    let slide = notes::slide(page.run);
     let mut stops = untitled(Action::Leave(LeaveAction::Scenario));
-    let first = notes::first_stop(model);
+    let first = notes::first_stop(page);
     stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
-    let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
+    let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(page.run));
     for (number, title) in titles.enumerate().skip(first) {
         let open = Action::Story(StoryAction::GoTo(number));
         stops.list.push(Stop { title, result: ("", ""), is_current: number == slide.number, open });
     }
-    let item = model.lecture.position().filter(|_| !model.activity().is_mistake());
+    let item = page.lecture_position().filter(|_| !page.role.is_mistake());
     let is_last = slide.number == slide.count;
-    let has_earlier = slide.number > first || notes::find(model, Direction::Back).is_some();
+    let has_earlier = slide.number > first || notes::find(page.run, Direction::Back).is_some();
     stops.back = stops.back.only_if(has_earlier || item.is_some_and(|position| position > 0));
     stops.next = stops.next.only_if(!is_last);
-    if let Some(scenario) = model.unmodified_scenario() {
+    if let Some(scenario) = page.unmodified_scenario() {
         add_scenario(&mut stops, scenario);
         if is_last {
             stops.next =
-                if model.screen.embedded { stops.extras[0].clone() } else { after_scenario(scenario) };
+                if page.surface.is_embedded { stops.extras[0].clone() } else { after_scenario(scenario) };
         }
-    } else if let Activity::Story(Story::Situation(example)) = model.activity() {
+    } else if let Role::Story(Story::Situation(example)) = page.role {
         add_situation(&mut stops, example);
-    } else if let Activity::Story(Story::Mistake(number)) = model.activity() {
-        stops.title = phrase!("decide.story", n = number).to_string();
+    } else if let Role::Story(Story::Mistake(number)) = page.role {
+        stops.title = phrase!("decide.story", n = *number).to_string();
         stops.leave.label = phrase!("decide.back").text();
         if is_last {
             stops.next = stops.leave.clone();
         }
-    } else if model.activity().is_solution() {
-        stops.title.clone_from(&model.runs.name);
+    } else if page.role.is_solution() {
+        stops.title.clone_from(&page.run.name);
         if is_last {
             stops.next = Control::new(phrase!("codes.back").text(), Action::Leave(LeaveAction::Scenario));
         }
-    } else if model.is_run_of_figure_2() {
-        stops.title = show_name(&model.runs.name);
+    } else if page.is_run_of_figure_2() {
+        stops.title = show_name(&page.run.name);
         if is_last {
             stops.next = Control::new(phrase!("back.figure_2").text(), Action::Leave(LeaveAction::Scenario));
         }
     } else {
-        add_own_run(&mut stops, model);
+        add_own_run(&mut stops, page);
     }
     if is_last && let Some(position) = item {
-        let has_next = position + 1 < model.lecture.list().len();
+        let has_next = position + 1 < page.lecture_list().len();
         let label = if has_next { phrase!("playlist.next") } else { phrase!("dock.next") };
         stops.next = Control::new(label.text(), Action::GoToStop(Direction::Onward));
     }
     // A scenario's summary isn't true yet of the cluster at its beginning.
-    let sentence = slide.text.unwrap_or_else(|| match model.unmodified_scenario() {
+    let sentence = slide.text.unwrap_or_else(|| match page.unmodified_scenario() {
         Some(_) => phrase!("scenarios.preview", summary = &stops.summary).to_string(),
         None => stops.summary.clone(),
     });
@@ -140,8 +148,8 @@ fn compare_figure_8() -> Control<Action> {
 /// Returns the buttons under the captions of Figure 8: its other ending, and the comparison for the ending that the rule
 /// decides. Empty for any other run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn offer_figure_8(model: &Model) -> Vec<Control<Action>> {
-    let shown = model.unmodified_scenario().filter(|_| !model.screen.embedded);
+pub fn offer_figure_8(page: &Page) -> Vec<Control<Action>> {
+    let shown = page.unmodified_scenario().filter(|_| !page.surface.is_embedded);
     let [lost, kept] = figure_8_endings();
     match FIGURE_8_ENDINGS.iter().position(|ending| shown == Some(ending)) {
         Some(0) => vec![compare_figure_8(), kept],
@@ -150,19 +158,19 @@ pub fn offer_figure_8(model: &Model) -> Vec<Control<Action>> {
     }
 }
 
-fn add_own_run(stops: &mut Stops<Action>, model: &Model) {
-    stops.title = show_name(&model.runs.name);
+fn add_own_run(stops: &mut Stops<Action>, page: &RunPage) {
+    stops.title = show_name(&page.run.name);
     stops.summary = phrase!("notes.keys").to_string();
     stops.leave = Control::new(phrase!("notes.hide").text(), Action::Leave(LeaveAction::Scenario))
-        .only_if(!model.screen.present);
-    if model.screen.embedded || editor::is_offered(model) {
+        .only_if(!page.surface.is_presenting);
+    if page.surface.is_embedded || editor::is_offered(page) {
         return;
     }
-    if model.policy().allows_editing() {
+    if page.policy().allows_editing() {
         stops.summary = with_gap(&stops.summary) + &editor::describe_limits();
     }
     if let Some(note) =
-        model.run.player.events().last().filter(|event| is_note(event) && event.at == model.run.now)
+        page.run.player.events().last().filter(|event| is_note(event) && event.at == page.run.now)
     {
         stops
             .extras
@@ -216,14 +224,14 @@ pub fn open_situation(example: &Example) -> Action {
 }
 
 /// Returns the stops of a script. Its lines are counted, and the list has the file's runs.
-pub fn of_script(script: &ScriptRunner) -> Stops<Action> {
+pub fn of_script(script: &ScriptRunner, is_running: bool) -> Stops<Action> {
     let mut stops = untitled(Action::Script(ScriptAction::Close));
     stops.title = phrase!("script.title").to_string();
     stops.position = Some((script.said, script.lines.len()));
     stops.leave.label = phrase!("script.close").text();
     stops.back = stops.back.only_if(script.said > 0);
     stops.next = Control::new(phrase!("script.next").text(), Action::GoToStop(Direction::Onward))
-        .only_if(script.next().is_some() && !script.goes);
+        .only_if(script.next().is_some() && !is_running);
     if let Some((cases, current)) = &script.cases {
         stops.title = phrase!(
             "script.case.name",

@@ -2,22 +2,36 @@
 
 use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
+use crate::model::context::Context;
+use crate::model::decide::Round;
+use crate::model::lesson::LessonState;
+use crate::model::page::ActivityRef;
+use crate::model::puzzles::Puzzles;
+use crate::model::run::Run;
+use std::rc::Rc;
 
 pub use crate::stored::tab::{HistoryEntry, PlaceId};
 
-/// What the visitor is doing. The activity's own state, such as the open lesson, is in its feature's part of the model.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+/// What the visitor is doing, with all the data that this needs. Only one of the variants has a run.
+#[derive(Clone)]
 pub enum Activity {
+    Run(Box<Run>, Role),
+    /// A lesson or a challenge whose file hasn't arrived, or can't be played.
+    Loading(Rc<LessonState>),
+    Puzzle(Rc<Puzzles>),
+    /// *Be a server*.
+    Practice(Rc<Round>),
+}
+
+/// What a run is for.
+#[derive(Clone, Debug)]
+pub enum Role {
     /// The visitor's own run, with or without a script.
-    #[default]
     FreePlay,
     Story(Story),
     /// A lesson, a challenge, homework, or the run that shows a puzzle's answer.
-    Course,
-    Puzzles,
-    /// *Be a server*.
-    Decide,
-    /// Real servers.
+    Lesson(Rc<LessonState>),
+    /// What real servers do.
     Live,
 }
 
@@ -35,38 +49,109 @@ pub enum Story {
 }
 
 impl Activity {
-    /// Returns whether the run is the visitor's own, rather than one that the page provides.
-    pub fn is_own(self) -> bool {
-        matches!(self, Activity::FreePlay | Activity::Story(Story::Demo))
+    /// Creates an activity with a new run of the usual five servers.
+    pub fn fresh(role: Role) -> Activity {
+        Activity::Run(Box::new(Run::fresh()), role)
     }
 
-    /// Returns whether the activity is a scenario, a situation, the mistake in a case or a student's solution.
-    pub fn is_built_in_story(self) -> bool {
-        matches!(
-            self,
-            Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution)
-        )
+    pub fn borrow(&self) -> ActivityRef<'_> {
+        match self {
+            Activity::Run(run, role) => ActivityRef::Run(run, role),
+            Activity::Loading(lesson) => ActivityRef::Loading(lesson),
+            Activity::Puzzle(puzzles) => ActivityRef::Puzzle(puzzles),
+            Activity::Practice(round) => ActivityRef::Practice(round),
+        }
     }
 
-    pub fn is_mistake(self) -> bool {
-        matches!(self, Activity::Story(Story::Mistake(_)))
+    pub fn run(&self) -> Option<&Run> {
+        if let Activity::Run(run, _) = self { Some(run) } else { None }
     }
 
-    pub fn is_solution(self) -> bool {
-        matches!(self, Activity::Story(Story::Solution))
+    pub fn run_mut(&mut self) -> Option<&mut Run> {
+        if let Activity::Run(run, _) = self { Some(run) } else { None }
     }
 
-    pub fn scenario(self) -> Option<&'static Scenario> {
-        if let Activity::Story(Story::Scenario(scenario)) = self { Some(scenario) } else { None }
+    pub fn lesson_mut(&mut self) -> Option<&mut LessonState> {
+        match self {
+            Activity::Run(_, Role::Lesson(lesson)) | Activity::Loading(lesson) => Some(Rc::make_mut(lesson)),
+            Activity::Run(_, Role::FreePlay | Role::Story(_) | Role::Live)
+            | Activity::Puzzle(_)
+            | Activity::Practice(_) => None,
+        }
+    }
+
+    pub fn is_own(&self) -> bool {
+        matches!(self, Activity::Run(_, role) if role.is_own())
+    }
+
+    /// Gives a lesson that is loading a run. Returns `false`, and does nothing, for any other activity.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn begin_lesson(&mut self, cx: &Context) -> bool {
+        let Activity::Loading(lesson) = self else { return false };
+        let mut run = Box::new(Run::fresh());
+        run.fit(cx.visitor, cx.surface, cx.services);
+        *self = Activity::Run(run, Role::Lesson(lesson.clone()));
+        true
     }
 }
 
-/// A change of what the visitor is doing.
+impl Role {
+    pub fn lesson(&self) -> Option<&Rc<LessonState>> {
+        if let Role::Lesson(lesson) = self { Some(lesson) } else { None }
+    }
+
+    /// Returns whether the run belongs to a lesson's step or a challenge, and the learner hasn't taken it over.
+    pub fn is_staged(&self) -> bool {
+        self.lesson().is_some_and(|lesson| lesson.is_staged())
+    }
+
+    /// Returns whether the learner has taken over the run of a lesson's step.
+    pub fn is_away(&self) -> bool {
+        self.lesson().is_some_and(|lesson| lesson.at.away)
+    }
+
+    /// Returns whether a lesson's question is open, whose answer the page must not give away.
+    pub fn is_asking(&self) -> bool {
+        self.lesson().is_some_and(|lesson| lesson.is_asking())
+    }
+
+    /// Goes on with a story's run as free play, which shows no captions.
+    pub fn end_story(&mut self) {
+        if matches!(self, Role::Story(_)) {
+            *self = Role::FreePlay;
+        }
+    }
+
+    /// Returns whether the run is the visitor's own, rather than one that the page provides.
+    pub fn is_own(&self) -> bool {
+        matches!(self, Role::FreePlay | Role::Story(Story::Demo))
+    }
+
+    /// Returns whether the run is a scenario, a situation, the mistake in a case or a student's solution.
+    pub fn is_built_in_story(&self) -> bool {
+        matches!(
+            self,
+            Role::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution)
+        )
+    }
+
+    pub fn is_mistake(&self) -> bool {
+        matches!(self, Role::Story(Story::Mistake(_)))
+    }
+
+    pub fn is_solution(&self) -> bool {
+        matches!(self, Role::Story(Story::Solution))
+    }
+
+    pub fn scenario(&self) -> Option<&'static Scenario> {
+        if let Role::Story(Story::Scenario(scenario)) = self { Some(scenario) } else { None }
+    }
+}
+
+/// A move to a place that the visitor knows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Move {
-    /// Goes to a new place with a fresh cluster. The caller then loads the activity's run, lesson or puzzle.
-    Open(Activity),
-    /// Returns to the place from which the activity was opened.
+    ///  Returns to the place from which the activity was opened.
     Leave,
     /// Like `Leave`, for an activity that has failed to open. The browser's Back button doesn't lead there again.
     Abandon,
@@ -78,8 +163,6 @@ pub enum Move {
     Undo,
     /// Takes back the latest `Undo`.
     Redo,
-    /// Stays at the same place, which is now another activity. For example, a scenario that gets a caption becomes a demo.
-    Become(Activity),
 }
 
 /// A change that the browser layer makes to the browser's history. An address of `None` keeps the current address.

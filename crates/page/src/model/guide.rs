@@ -31,8 +31,6 @@ pub struct Guide {
     pub ending_edition: Option<u32>,
     /// The sentence of the automatic stop to which *Next* is playing; `None` for other stops.
     pub upcoming_sentence: Option<String>,
-    /// The press whose automatic stop is still being searched for, if any.
-    pub waiting_press: Option<WaitingPress>,
     /// The player's edition and position at which the page has said that *Next* leaves the "what if".
     pub announced_return: Option<(u32, Position)>,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.

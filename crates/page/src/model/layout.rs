@@ -147,8 +147,9 @@ pub enum Sheet {
 }
 
 /// A tab of the library.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Shelf {
+    #[default]
     Scenarios,
     Lessons,
     Challenges,

@@ -11,18 +11,25 @@ use crate::model::lecture::item::Item;
 use crate::model::plan;
 use crate::raft::Time;
 
-/// The visitor's lecture, and the open place's part in a lecture.
-///
-/// An activity knows only its own stops. When it has none left, it calls [`Lecture::pass_on`], and
-/// `tools/lecture/playing.rs` then opens the neighbouring item.
+/// The visitor's own lecture.
 #[derive(Clone, Debug, Default)]
-pub struct Lecture {
+pub struct OwnLecture {
     /// The visitor's own list. No two items have the same [key](Item::key).
     pub items: Vec<Item>,
     /// Whether the storage has been asked for `items`. A first visit doesn't ask until it needs them.
     pub is_requested: bool,
     /// The title of each step and challenge, by its address; empty until the list of lessons has loaded.
     pub titles: Rc<BTreeMap<String, String>>,
+    /// What *Undo* can take back. The latest removal is the last.
+    pub removals: Vec<Removal>,
+}
+
+/// The open place's part in a lecture, and what it edits of the visitor's own.
+///
+/// An activity knows only its own stops. When it has none left, it calls [`Lecture::pass_on`], and
+/// `tools/lecture/playing.rs` then opens the neighbouring item.
+#[derive(Clone, Debug, Default)]
+pub struct Lecture {
     /// `None` unless the open place belongs to a lecture.
     pub cursor: Option<Cursor>,
     /// A press for which the open activity had no stop.
@@ -39,8 +46,6 @@ pub struct Lecture {
     pub replacement: Option<u8>,
     /// The items that are ticked in the editor.
     pub ticked: Vec<Item>,
-    /// What *Undo* can take back. The latest removal is the last.
-    pub removals: Vec<Removal>,
     /// The outcome of the latest attempt to share or keep a lecture.
     pub status: String,
 }
@@ -158,22 +163,22 @@ impl Lecture {
     }
 
     /// Returns the items of the plan that is being given, or else the visitor's own.
-    pub fn list(&self) -> Cow<'_, [Item]> {
-        self.plan().map_or(Cow::Borrowed(&self.items[..]), |minutes| plan::list_items(minutes).into())
+    pub fn list<'a>(&self, own: &'a OwnLecture) -> Cow<'a, [Item]> {
+        self.plan().map_or(Cow::Borrowed(&own.items[..]), |minutes| plan::list_items(minutes).into())
     }
 
     /// Returns the current item's position in [`Lecture::list`]; `None` outside a lecture.
-    pub fn position(&self) -> Option<usize> {
-        self.cursor.as_ref()?.item.find_in(&self.list())
+    pub fn position(&self, own: &OwnLecture) -> Option<usize> {
+        self.cursor.as_ref()?.item.find_in(&self.list(own))
     }
 
     /// Takes the list that the storage has. If the current item's run has another name there, the cursor goes with it. If
     /// the item was removed, the lecture ends.
-    pub fn replace_items(&mut self, items: Vec<Item>) {
-        let position = self.position();
-        let before = std::mem::replace(&mut self.items, items);
-        if self.position().is_none() {
-            let successor = position.and_then(|position| self.items.get(position));
+    pub fn replace_items(&mut self, own: &mut OwnLecture, items: Vec<Item>) {
+        let position = self.position(own);
+        let before = std::mem::replace(&mut own.items, items);
+        if self.position(own).is_none() {
+            let successor = position.and_then(|position| own.items.get(position));
             let renamed =
                 successor.filter(|item| item.run_name().is_some() && item.find_in(&before).is_none());
             self.cursor =

@@ -1,4 +1,4 @@
-//! The state and messages of the Learn panel.
+//! The state and messages of an open lesson or challenge.
 
 pub mod data;
 pub mod effects;
@@ -26,19 +26,17 @@ use crate::model::lesson::data::{Definitions, Index};
 use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, StepState};
 use crate::model::lesson::progress::{Practice, Progress};
+use crate::model::puzzles::Puzzles;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 
-/// The loaded parts of the course, the open lesson and the learner's progress.
-#[derive(Clone, Debug, Default)]
+/// The open lesson or challenge.
+#[derive(Clone, Debug)]
 pub struct LessonState {
-    /// Whether the library opens with *Set homework* unfolded.
-    pub shows_homework_form: bool,
-    pub index: LoadState<Index>,
-    pub glossary: LoadState<Definitions>,
-    pub misconceptions: LoadState<Definitions>,
-    /// What is open or loading, or `None` for the list.
-    pub link: Option<Link>,
+    /// What is open or loading.
+    pub link: Link,
+    /// The log puzzle whose answer this lesson shows; `None` for a lesson of the course.
+    pub puzzle: Option<Rc<Puzzles>>,
     /// The lesson, if one is open.
     pub lesson: Option<Rc<Lesson>>,
     /// The open challenge, alone or as a lesson's step.
@@ -46,91 +44,14 @@ pub struct LessonState {
     /// Why the lesson or step can't be shown.
     pub trouble: Option<String>,
     pub at: StepState,
-    /// The open explanation: `glossary` or `misconceptions`, and the entry's name.
-    pub aside: Option<(&'static str, String)>,
-    pub progress: Progress,
-    /// The outcome of the last import of progress.
-    pub said: String,
-    pub review_state: ReviewState,
     /// Whether the open lesson is only there to ask a missed question again.
     pub is_review: bool,
-    /// Every edition of every challenge, to judge result codes by.
-    pub editions: LoadState<Vec<Sheet>>,
-    /// The table of result codes, or `None` if it is closed.
-    pub results: Option<Rc<Results>>,
-    /// The table that was closed, which opens again as it was.
-    pub closed_results: Option<Rc<Results>>,
     /// Whether the open step or challenge is an item of a lecture, so that *Next* leads to the next item.
     pub is_in_lecture: bool,
     /// Whether it is the last item of a plan.
     pub ends_plan: bool,
     /// The challenges of the homework link that was opened, in its order. Empty if there is no homework.
     pub homework: Vec<String>,
-    /// Whether this site has its owner's lessons in place of the course.
-    pub is_own_course: bool,
-    /// The progress in the course, while other lessons are open. Their names may be the same as ours.
-    pub course_progress: Option<Progress>,
-    /// The cases of *Be a server*.
-    pub bank: LoadState<Bank>,
-}
-
-/// What a returning learner is offered.
-#[derive(Clone, Debug, Default)]
-pub struct ReviewState {
-    /// Whether there was progress when the page opened.
-    pub is_returning: bool,
-    /// The local date, in days since 1970. `None` until the browser has reported it.
-    pub today: Option<u32>,
-    /// Lesson and step of the missed questions to choose from. The lesson of the last one is being loaded.
-    pub candidates: Vec<(String, String)>,
-    pub review: Option<Review>,
-    /// Whether today's challenge opens as soon as the date and the index are known.
-    pub wants_daily: bool,
-    /// The day and the id of the latest daily challenge, as they are stored: `20819 elect-s3`. `None` before the first.
-    pub daily: Option<String>,
-    pub is_daily_unsaved: bool,
-    /// The lessons in which questions were missed, by their ids. They are loaded for the list of those questions.
-    pub lessons: BTreeMap<String, LoadState<Lesson>>,
-}
-
-/// A question that was missed in an earlier visit.
-#[derive(Clone, Debug)]
-pub struct Review {
-    /// Its lesson, with the servers renamed if possible.
-    pub lesson: Rc<Lesson>,
-    pub step: usize,
-}
-
-impl Review {
-    pub fn ask_again(&self) -> PracticeAction {
-        PracticeAction::AskAgain(self.lesson.id.clone(), self.lesson.steps[self.step].id.clone())
-    }
-}
-
-/// Pasted result codes and their verdicts.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Results {
-    pub text: String,
-    /// The homework's link or its challenges, as they were typed.
-    pub homework: String,
-    /// The ids of the columns that the teacher has ticked to identify a student; `None` for the usual ones.
-    pub student_columns: Option<Vec<String>>,
-    pub submissions: Vec<Submission>,
-    pub authors: Vec<Author>,
-    /// The lines that got no verdict, each with its number.
-    pub skipped: Vec<(usize, String)>,
-    /// The lines whose codes have no name because of unpaired quotes, each with its number.
-    pub unclear: Vec<(usize, String)>,
-    /// The credited records that could also be read as several rows, each with the number of its first line.
-    pub doubtful: Vec<(usize, String)>,
-    /// The verdicts so far, in the order of `submissions`.
-    pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
-    /// For each verdict, why today's challenge wouldn't accept a valid code.
-    pub concerns: Vec<Option<Concern>>,
-    /// The marks, or what is wrong with `homework`; `None` until there are codes, and all of them are judged.
-    pub marks: Option<Result<Marks, String>>,
-    /// The position of the submission whose solution was opened last.
-    pub opened: Option<usize>,
 }
 
 /// An action in the list of marks.
@@ -145,41 +66,35 @@ pub enum MarksAction {
 }
 
 impl LessonState {
-    /// Creates the state from the saved progress.
-    pub fn new(progress: &str) -> LessonState {
-        let mut learning = LessonState::default();
-        // Unreadable progress counts as none.
-        let _ = learning.progress.take(progress);
-        learning.review_state.is_returning = !learning.progress.is_empty();
-        learning.review_state.candidates = learning.progress.missed().cloned().collect();
-        learning
-    }
-
-    /// Returns the results of practice. They are kept with the course's progress, also while other lessons are open.
-    pub fn practice(&self) -> &Practice {
-        &self.course_progress.as_ref().unwrap_or(&self.progress).practice
-    }
-
-    pub fn practice_mut(&mut self) -> &mut Practice {
-        &mut self.course_progress.as_mut().unwrap_or(&mut self.progress).practice
-    }
-
-    /// Returns the missed questions of the lessons that have loaded, in the order of the course.
-    pub fn list_missed(&self) -> Vec<Review> {
-        let mut missed = Vec::new();
-        for (lesson, step) in self.progress.missed() {
-            let Some(LoadState::Here(lesson)) = self.review_state.lessons.get(lesson) else { continue };
-            let step = lesson.steps.iter().position(|it| it.id == *step && matches!(it.part, Part::Ask(_)));
-            missed.extend(step.map(|step| Review { lesson: lesson.clone(), step }));
+    /// Creates the state of a lesson or challenge that has yet to load.
+    pub fn new(link: Link) -> LessonState {
+        LessonState {
+            link,
+            puzzle: None,
+            lesson: None,
+            sheet: None,
+            trouble: None,
+            at: StepState::default(),
+            is_review: false,
+            is_in_lecture: false,
+            ends_plan: false,
+            homework: Vec::new(),
         }
-        missed.sort_by(|a, b| (&a.lesson.id, a.step).cmp(&(&b.lesson.id, b.step)));
-        missed
     }
 
-    /// Returns the missed question after the open one.
-    pub fn find_next_missed(&self) -> Option<Review> {
-        let open = (&self.lesson.as_ref()?.id, self.at.step);
-        self.list_missed().into_iter().find(|it| (&it.lesson.id, it.step) > open)
+    /// Creates the state of a lesson that needn't load, at one of its steps.
+    pub fn at_step(lesson: Rc<Lesson>, step: usize) -> LessonState {
+        let link = Link::lesson(&lesson.id, Some(&lesson.steps[step].id));
+        LessonState {
+            lesson: Some(lesson),
+            at: StepState { step, ..StepState::default() },
+            ..LessonState::new(link)
+        }
+    }
+
+    /// Returns whether the lesson or the challenge has arrived.
+    pub fn is_loaded(&self) -> bool {
+        self.lesson.is_some() || self.sheet.is_some()
     }
 
     /// Returns the open step.
@@ -194,11 +109,6 @@ impl LessonState {
             (None, Some(Part::Do(task))) => Some(task),
             _ => None,
         }
-    }
-
-    /// Closes the table of result codes, and keeps what was pasted.
-    pub fn close_results(&mut self) {
-        self.closed_results = self.results.take().or(self.closed_results.take());
     }
 
     /// Returns whether a task or challenge is open whose solution can be shown. A teacher's site may withhold it.
@@ -268,30 +178,10 @@ impl LessonState {
         matches!(self.step()?.part, Part::Ask(_) | Part::Challenge(_)).then_some(server)
     }
 
-    /// Returns the challenge to try after the open one, in the order of the lessons: the next that isn't solved, or
-    /// else simply the next.
-    pub fn next_challenge(&self) -> Option<&data::IndexEntry> {
-        let (LoadState::Here(index), Some(sheet)) = (&self.index, &self.sheet) else { return None };
-        let mut all: Vec<&data::IndexEntry> = index.challenges.iter().collect();
-        all.sort_by_key(|listed| index.lessons.iter().position(|it| Some(&it.id) == listed.lesson.as_ref()));
-        let position = all.iter().position(|listed| listed.id == sheet.challenge.id)?;
-        let others = || all[position + 1..].iter().chain(&all[..position]).copied();
-        others().find(|listed| self.progress.solution(&listed.id).is_none()).or_else(|| others().next())
-    }
-
     /// Returns the open challenge's position in the homework, from 0; `None` if it isn't part of any homework.
     pub fn homework_position(&self) -> Option<usize> {
-        let open = self.link.as_ref()?.to_challenge()?;
+        let open = self.link.to_challenge()?;
         self.homework.iter().position(|id| id == open)
-    }
-
-    /// Returns today's challenge, once the date and the index are known.
-    pub fn daily_challenge(&self) -> Option<&data::IndexEntry> {
-        let LoadState::Here(index) = &self.index else { return None };
-        let today = self.review_state.today?;
-        let chosen = self.review_state.daily.as_ref().and_then(|it| it.strip_prefix(&format!("{today} ")));
-        let chosen = index.challenges.iter().find(|listed| Some(listed.id.as_str()) == chosen);
-        chosen.or_else(|| index.fitting_challenge(today, &self.progress))
     }
 
     /// Returns whether the open lesson is shown in everyday words.
@@ -328,7 +218,7 @@ impl LessonState {
 
     /// Returns whether the run on screen belongs to a step or challenge.
     pub fn is_staged(&self) -> bool {
-        (self.lesson.is_some() || self.sheet.is_some()) && !self.at.away
+        self.is_loaded() && !self.at.away
     }
 }
 

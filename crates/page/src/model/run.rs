@@ -13,20 +13,31 @@ use crate::model::event_list::found::EventMatches;
 use crate::model::explain::OpenExplanation;
 use crate::model::guide::Guide;
 use crate::model::inside::Inside;
+use crate::model::job::Job;
 use crate::model::last_statement::LastStatement;
+use crate::model::layout::Tool;
 use crate::model::live::Tracking;
 use crate::model::operation_log;
 use crate::model::reads::Comparison;
+use crate::model::runs::TextHash;
+use crate::model::screen::Screen;
 use crate::model::script_runner::{ScriptProgress, ScriptRunner};
 use crate::model::segment::Segment;
+use crate::model::services::Services;
 use crate::model::stage::Stage;
+use crate::model::surface::Surface;
 use crate::model::time::lost::LostMark;
+use crate::model::time::playback::DEFAULT_SPEED;
 use crate::model::time::playback::Playback;
+use crate::model::time::playback::REAL_TIME;
 use crate::model::time::throttled_frame::ThrottledFrame;
 use crate::model::time::viewport::Viewport;
 use crate::model::transcript::Transcript;
+use crate::model::visitor::Visitor;
 use crate::raft::{ServerId, Time};
 use crate::recording::{Frame, Moment, Player};
+use crate::sim::statement::Setup;
+use crate::story::TriedActions;
 use std::rc::Rc;
 
 /// A run with its playhead, its branches, and the state of the tools that look into it.
@@ -34,6 +45,12 @@ use std::rc::Rc;
 /// The methods that move the playhead, in `time/seek.rs`, keep `frame`, `now` and the captions in step with `player`.
 #[derive(Clone)]
 pub struct Run {
+    pub name: String,
+    /// The hash of the run as this tab last read or wrote it, which shows changes by another tab; `None` if the run was
+    /// never saved.
+    pub seen: Option<TextHash>,
+    /// Why the latest save has failed; `None` if it hasn't.
+    pub save_error: Option<String>,
     /// The run.
     pub player: Player,
     /// The cluster at the playhead. The `Rc` changes only when an event happens.
@@ -84,8 +101,7 @@ pub struct Run {
     pub script_progress: Rc<ScriptProgress>,
     /// Whether a script is running a batch. The views are refreshed after its last line.
     pub is_batching: bool,
-    /// The target of a seek that takes several frames.
-    pub goal: Option<Time>,
+    pub job: Option<Job>,
     /// Whether the user has been warned that this version plays the run differently.
     pub told_of_origin: bool,
     /// Whether the user has been warned about the run's memory use.
@@ -101,13 +117,34 @@ pub struct Run {
     pub is_in_lesson: bool,
 }
 
+/// Returns the setup of a new run: five servers with default settings.
+pub fn first_setup() -> Setup {
+    Setup { servers: 5, ..Setup::default() }
+}
+
 impl Run {
+    /// Creates the run of the opening screen.
+    pub fn fresh() -> Run {
+        Run::new(Player::new(first_setup()).expect("the usual five servers are a valid cluster"))
+    }
+
+    /// Adapts a run that is about to be shown to its surroundings.
+    pub fn fit(&mut self, visitor: &Visitor, surface: &Surface, services: &Services) {
+        self.playback.still = surface.reduces_motion;
+        self.guide.tried.scenarios.clone_from(&visitor.seen_scenarios);
+        surface.history_size.into_iter().for_each(|(width, height)| self.viewport.measure(width, height));
+        services.memory_limit.into_iter().for_each(|limit| self.player.set_memory_limit(limit));
+    }
+
     /// Creates a run whose playhead is where the player is.
     pub fn new(player: Player) -> Run {
         let frame = player.frame();
         let mut caption = CaptionState::default();
         caption.update(&frame, &[], true);
         Run {
+            name: String::new(),
+            seen: None,
+            save_error: None,
             playback: Playback::new(&player, false),
             caption,
             output: Rc::default(),
@@ -129,7 +166,7 @@ impl Run {
             script_progress: Rc::default(),
             is_batching: false,
             step_scope: StepScope::default(),
-            goal: None,
+            job: None,
             is_large: false,
             told_of_origin: false,
             guide: Guide::default(),
@@ -147,20 +184,62 @@ impl Run {
         }
     }
 
+    /// Goes on with another player in the same place. All starts afresh but the name, and what the visitor has chosen.
+    pub fn replace(&mut self, player: Player, screen: &mut Screen) {
+        let old = std::mem::replace(self, Run::new(player));
+        let bound = old.player.bound();
+        let leaves_real_run = old.player.recording().is_real();
+        // The limit of memory reserves some, so the old player has to go first.
+        drop(old.player);
+        bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
+        self.name = old.name;
+        self.seen = old.seen;
+        self.save_error = old.save_error;
+        self.playback = old.playback;
+        self.playback.restart(&self.player);
+        if leaves_real_run {
+            self.playback.choose_speed(DEFAULT_SPEED);
+        }
+        self.guide.tried = TriedActions { latest: None, ..old.guide.tried };
+
+        self.inside = Inside { valid_at: None, shown: None, ..old.inside };
+        self.demo = Demo { no_ending_after: None, ..old.demo };
+        Rc::make_mut(&mut self.read_comparison).key.clone_from(&old.read_comparison.key);
+        self.branches = old.branches;
+        self.branches.begin();
+        self.output = old.output;
+        self.transcript = old.transcript;
+        self.clear_transcript();
+        self.transcript.source = None;
+        self.step_scope = old.step_scope;
+        self.is_batching = old.is_batching;
+        // The next step of a lesson often continues the same run. Check the History's layout again instead of clearing
+        // it, so that the picture doesn't jump.
+        self.viewport = old.viewport;
+        self.viewport.doubt();
+        // The answer and the notice were about the previous run.
+        screen.close_if_open(Tool::Why);
+        screen.notice = None;
+    }
+
+    /// Returns whether the page shows the present of real servers. Only then do statements go to them.
+    pub fn is_live(&self) -> bool {
+        self.tracking == Tracking::At(self.player.now())
+            && self.playback.playing
+            && self.playback.stop == REAL_TIME
+            && self.player.checked().cluster.is_replay()
+            && self.seek_goal().is_none()
+    }
+
     /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
     /// playhead moves with the player instead.
     pub fn dragged_to(&self) -> Option<Time> {
-        self.goal.filter(|goal| *goal <= self.player.timeline().until())
+        self.seek_goal().filter(|goal| *goal <= self.player.timeline().until())
     }
 
     /// Returns the playhead's exact position, even if the player has not caught up with a drag yet.
     pub fn moment(&self) -> Moment {
         self.dragged_to().map_or_else(|| self.player.moment(), Moment::end_of)
-    }
-
-    /// Returns whether the open script is running its remaining lines.
-    pub fn runs_script(&self) -> bool {
-        self.script.as_ref().is_some_and(|script| script.goes)
     }
 
     /// Returns whether the page is live, or about to be.

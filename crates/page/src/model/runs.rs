@@ -22,22 +22,19 @@ pub fn show_name(name: &str) -> String {
 
 pub use crate::stored::TextHash;
 
-/// The saved runs and the status of the open one.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Runs {
-    /// The name of the open run.
+/// A run that is no longer open, on its way to the storage.
+#[derive(Clone, Debug)]
+pub struct ClosedRun {
     pub name: String,
-    /// The saved runs.
-    pub kept: Vec<SavedRunInfo>,
-    /// The error of the last save, if it failed.
-    pub trouble: Option<String>,
-    /// Whether the open run could only be saved as a file when the dialog opened.
-    pub is_too_large: bool,
-    /// The status message of the latest action.
-    pub said: String,
-    /// Hash of the open run as this tab last read or wrote it, used to detect changes by another tab. It is `None`
-    /// if the run was never saved.
+    pub text: String,
+    /// The version that it replaces; `None` if it was never saved.
     pub seen: Option<TextHash>,
+}
+
+/// The runs in the browser's storage.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SavedRuns {
+    pub all: Vec<SavedRunInfo>,
 }
 
 /// Hashes a text with FNV-1a.
@@ -102,7 +99,7 @@ pub fn is_numbered(name: &str, stem: &str) -> bool {
     name.rsplit_once(' ').is_some_and(|(start, number)| start == stem && number.parse::<u32>().is_ok())
 }
 
-impl Runs {
+impl SavedRuns {
     /// Returns `wanted`, with a number appended if a saved run already has that name.
     pub fn unique_name(&self, wanted: &str) -> String {
         // The stored lecture gives line ends and tabs a meaning.
@@ -111,11 +108,15 @@ impl Runs {
     }
 
     pub fn has(&self, name: &str) -> bool {
-        self.kept.iter().any(|kept| kept.name == name)
+        self.all.iter().any(|kept| kept.name == name)
     }
 
-    /// Returns an unused name for a new run.
-    pub fn new_name(&self) -> String {
-        free_name(&format!("{RUN} 1"), RUN, |name| name == self.name || self.has(name))
+    /// Returns an unused name for a new run. `open` is the name of the open run, which may not be saved yet.
+    pub fn new_name(&self, open: Option<&str>) -> String {
+        name_new_run(|name| Some(name) == open || self.has(name))
     }
+}
+
+pub fn name_new_run(is_taken: impl Fn(&str) -> bool) -> String {
+    free_name(&format!("{RUN} 1"), RUN, is_taken)
 }

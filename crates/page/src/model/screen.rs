@@ -2,22 +2,43 @@
 
 use crate::base::selection::Selection;
 use crate::lesson::view::View;
+use crate::model::console::ConsoleState;
 use crate::model::layout::{Section, Sheet, Shelf, Tool};
+use crate::model::notice::Notice;
+use crate::model::palette::items::Palette;
 use crate::model::panes::{Pane, Panes};
+use crate::model::script_runner::ScriptDraft;
+use crate::model::sharing::Sharing;
+use crate::model::surface::Surface;
+use std::rc::Rc;
 
-/// Which tool and dialog are open, and how the page looks.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// What a place shows around its activity: the open tool and dialog with their state, and the notice.
+#[derive(Clone, Default)]
 pub struct Screen {
-    /// The user's preferences.
-    pub look: Preferences,
-    /// Whether the system uses a dark theme.
-    pub dark_system: bool,
+    pub notice: Option<Notice>,
+    /// The outcome of the latest action in a dialog.
+    pub status: String,
+    /// The outcome of saving or opening a backup.
+    pub backup_status: String,
+    /// Whether the open run could only be saved as a file when the dialog opened.
+    pub is_run_too_large: bool,
+    pub palette: Rc<Palette>,
+    pub sharing: Sharing,
+    /// The latest file that didn't open, as the visitor has corrected it so far.
+    pub script_draft: Option<ScriptDraft>,
+
+    /// The command field.
+    pub field: Rc<ConsoleState>,
+    /// Whether the library opens with *Set homework* unfolded.
+    pub shows_homework_form: bool,
+    /// The open explanation: `glossary` or `misconceptions`, and the entry's name.
+    pub aside: Option<(&'static str, String)>,
+    /// A name among the locks of this place's link that is no lock.
+    pub unknown_lock: Option<String>,
+    /// Whether a clicker's key has blanked the presenter view.
+    pub is_blank: bool,
     /// Whether the open tool is hidden.
     pub folded: bool,
-    /// Whether the presenter view is on.
-    pub present: bool,
-    /// Whether the page is embedded in another page.
-    pub embedded: bool,
     pub dialog: Option<Dialog>,
     /// Whether servers are being put into groups, for a partition.
     pub parting: bool,
@@ -32,26 +53,12 @@ pub struct Screen {
     tool_before_presenting: Option<Tool>,
     /// Whether a small screen shows the logs beside a tool, rather than the ring.
     pub prefers_logs: bool,
-    /// Whether the command field runs each line exactly as it is written.
-    pub runs_lines_exactly: bool,
     /// Whether the selection's menu has given way to a tool.
     pub hides_menu: bool,
     /// The server or link whose menu shows all its actions; `None` if no menu does.
     pub expanded_menu: Option<Selection>,
     /// The view that the open lesson chose last; `None` outside lessons.
     pub lesson_view: Option<View>,
-    /// Whether an embedded page has loaded the code for its strip of the whole run.
-    pub has_strip: bool,
-    /// Whether the visitor has chosen the paper's words; `None` until they choose. It is saved between visits.
-    pub wants_paper_words: Option<bool>,
-    /// Whether the visitor has switched them off in a lesson that chose them.
-    pub overrules_lessons: bool,
-    /// The size of the text while presenting. It is saved between visits.
-    pub text_size: TextSize,
-    /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
-    pub is_small: bool,
-    /// The site's languages; empty until the palette has been opened.
-    pub languages: Vec<LanguageChoice>,
 }
 
 /// A language of the site.
@@ -136,49 +143,6 @@ pub enum Dialog {
 }
 
 impl Screen {
-    pub fn new(look: Preferences, dark_system: bool) -> Screen {
-        Screen {
-            look,
-            dark_system,
-            folded: false,
-            present: false,
-            embedded: false,
-            dialog: None,
-            parting: false,
-            open: Panes::default(),
-            tool: None,
-            section: None,
-            shelf: Shelf::Scenarios,
-            tool_before_presenting: None,
-            prefers_logs: false,
-            runs_lines_exactly: false,
-            hides_menu: false,
-            expanded_menu: None,
-            lesson_view: None,
-            has_strip: false,
-            wants_paper_words: None,
-            overrules_lessons: false,
-            text_size: TextSize::Normal,
-            is_small: false,
-            languages: Vec::new(),
-        }
-    }
-
-    /// Takes over what belongs to the visitor or the browser from the screen of another activity.
-    pub fn keep_choices_of(&mut self, other: &Screen) {
-        self.look = other.look;
-        self.dark_system = other.dark_system;
-        self.present = other.present;
-        self.embedded = other.embedded;
-        self.runs_lines_exactly = other.runs_lines_exactly;
-        self.has_strip = other.has_strip;
-        self.wants_paper_words = other.wants_paper_words;
-        self.overrules_lessons = other.overrules_lessons;
-        self.text_size = other.text_size;
-        self.is_small = other.is_small;
-        self.languages.clone_from(&other.languages);
-    }
-
     pub fn tool(&self) -> Option<Tool> {
         self.tool.filter(|_| !self.folded)
     }
@@ -251,34 +215,25 @@ impl Screen {
 
     /// Starts or ends the presenter view. Starting it closes the tool, and ending it restores that tool. *Inside*
     /// stays open, because it is made for lectures.
-    pub fn set_presenting(&mut self, present: bool) {
-        if self.present == present {
+    pub fn set_presenting(&mut self, surface: &mut Surface, present: bool) {
+        if surface.is_presenting == present {
             return;
         }
         let before = std::mem::replace(&mut self.tool_before_presenting, self.tool.filter(|_| present));
         let close_up = self.tool.filter(|tool| *tool == Tool::Inside);
         self.close_tool();
         self.tool = close_up.or(before);
-        self.present = present;
+        surface.is_presenting = present;
     }
 
     /// Returns the tool to reopen at the next visit, as a set of panes. Only the tools of the time bar are remembered.
-    pub fn panes_to_save(&self) -> Panes {
-        let tool = if self.present { self.tool_before_presenting } else { self.tool };
+    pub fn panes_to_save(&self, surface: &Surface) -> Panes {
+        let tool = if surface.is_presenting { self.tool_before_presenting } else { self.tool };
         let mut panes = Panes::default();
         for pane in Pane::ALL {
             panes.set(pane, tool.is_some() && pane.tool() == tool);
         }
         panes
-    }
-
-    /// Returns whether the dark theme applies. The presenter view ignores the system's theme, because dark
-    /// pages project badly in a lit room.
-    pub fn is_dark(&self) -> bool {
-        match self.look.theme {
-            Theme::System => self.dark_system && !self.present,
-            theme => theme == Theme::Dark,
-        }
     }
 }
 

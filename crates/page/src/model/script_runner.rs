@@ -15,8 +15,6 @@ pub struct ScriptRunner {
     pub lines: Rc<[(usize, String)]>,
     /// Number of lines run so far. Only a new run lowers it, so no run has a line twice.
     pub said: usize,
-    /// Whether the remaining lines are running.
-    pub goes: bool,
     /// The number and error message of the first line that failed.
     pub failed: Option<(usize, String)>,
     /// If the file has several runs, all of them and the index of this one.
@@ -39,8 +37,6 @@ pub struct ScriptProgress {
     pub failures: Vec<(usize, String)>,
     /// Whether the run opens as a story after the last line, if it has captions.
     pub opens_story: bool,
-    /// The latest file that didn't open, as the visitor has corrected it so far.
-    pub draft: Option<ScriptDraft>,
 }
 
 /// A script with wrong lines.
@@ -83,7 +79,7 @@ pub enum ScriptAction {
 impl ScriptRunner {
     /// Creates a script positioned before its first line.
     pub fn of(setup: Setup, lines: Vec<(usize, String)>) -> ScriptRunner {
-        ScriptRunner { setup, said: 0, goes: false, failed: None, cases: None, lines: lines.into() }
+        ScriptRunner { setup, said: 0, failed: None, cases: None, lines: lines.into() }
     }
 
     /// Returns the next line and its number.

@@ -28,8 +28,6 @@ pub struct Stage {
     pub target: Option<ServerId>,
     /// The state of the tool *Edit the logs*; `None` until it is opened.
     pub log_editor: Option<Rc<LogEditor>>,
-    /// The skip that goes on in the next frame; `None` if none is under way.
-    pub skip: Option<Skip>,
 }
 
 /// A skip that takes several frames.

@@ -1,8 +1,7 @@
 //! Where the visitor is, and the places that they have left.
 //!
-//! [`Model::go`], in `shell/visit/moves.rs`, is the only function that changes the activity. It keeps the whole model as a
-//! snapshot and continues with a fresh one, to which `shell/visit/visitor.rs` copies only what belongs to the visitor. So an
-//! activity can't inherit anything from the one before, and no feature has to tidy up after another.
+//! A move, in `shell/visit/moves.rs`, exchanges the whole [`Place`]. So an activity can't inherit anything from the one
+//! before, and no feature has to tidy up after another.
 //!
 //! `shell/visit/address.rs` derives the address and the browser's history from the place. `shell/visit/bookmark.rs` describes a
 //! place in a few values, and `shell/visit/reload.rs` keeps those over a reload.
@@ -10,16 +9,18 @@
 use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId, Story};
 use crate::model::lecture::Cursor;
+use crate::model::lecture::Lecture;
 use crate::model::screen::Dialog;
+use crate::model::screen::Screen;
 use crate::stored::bookmark::{Bookmark, Kind};
 
 /// The visitor's way through the page. Only this file and `shell/visit/` may use the fields.
 #[derive(Clone, Default)]
 pub struct Visit {
-    pub here: Place,
+    pub here: PlaceInfo,
     /// The places that were left, oldest first. None of them has the id of `here`.
     pub left: Vec<Snapshot>,
     /// The highest id that was given to a place.
@@ -29,10 +30,24 @@ pub struct Visit {
     pub bar: AddressBar,
 }
 
-#[derive(Clone, Default)]
+/// An activity, with all that the page shows around it.
+#[derive(Clone)]
 pub struct Place {
-    pub id: PlaceId,
     pub activity: Activity,
+    pub screen: Screen,
+    pub lecture: Lecture,
+}
+
+impl Place {
+    pub fn new(activity: Activity) -> Place {
+        Place { activity, screen: Screen::default(), lecture: Lecture::default() }
+    }
+}
+
+/// What the visit knows about a place.
+#[derive(Clone, Default)]
+pub struct PlaceInfo {
+    pub id: PlaceId,
     /// The place to which *Leave* returns; `None` if the visit began here.
     pub came_from: Option<PlaceId>,
     /// The fragment from which the visitor's run was opened; empty if the run didn't come from a link.
@@ -49,9 +64,9 @@ pub struct Place {
 #[derive(Clone)]
 pub struct Snapshot {
     pub bookmark: Rc<Bookmark>,
-    /// The model as it was left. It is `None` after a reload, and for a run that is too long to keep in memory. The
+    /// The place as it was left. It is `None` after a reload, and for a run that is too long to keep in memory. The
     /// place is then opened again from its bookmark, as it is if its saved run has changed meanwhile.
-    pub model: Option<Rc<Model>>,
+    pub place: Option<Rc<(PlaceInfo, Place)>>,
 }
 
 /// What the browser's history has, as far as the page knows.
@@ -74,7 +89,7 @@ impl Visit {
     pub fn new(id: PlaceId) -> Visit {
         let entry = HistoryEntry::new(id, 0);
         let bar = AddressBar { entry, is_unmarked: true, ..AddressBar::default() };
-        Visit { here: Place { id, ..Place::default() }, latest_id: id, bar, ..Visit::default() }
+        Visit { here: PlaceInfo { id, ..PlaceInfo::default() }, latest_id: id, bar, ..Visit::default() }
     }
 
     /// Returns the changes that the browser has yet to make to its history.
@@ -104,8 +119,8 @@ impl Visit {
     }
 
     /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.
-    pub fn undo_target(&self) -> Option<PlaceId> {
-        self.here.came_from.filter(|id| self.here.activity.is_own() && self.find(*id).is_some())
+    pub fn undo_target(&self, is_own_run: bool) -> Option<PlaceId> {
+        self.here.came_from.filter(|id| is_own_run && self.find(*id).is_some())
     }
 
     /// Returns the place that Redo opens again; `None` unless Undo has just left one.
@@ -114,12 +129,17 @@ impl Visit {
     }
 
     /// Returns whether Undo and Redo lead to another place when the run has no step for them.
-    pub fn can_undo_and_redo(&self) -> (bool, bool) {
-        (self.undo_target().is_some(), self.redo_target().is_some())
+    pub fn can_undo_and_redo(&self, is_own_run: bool) -> (bool, bool) {
+        (self.undo_target(is_own_run).is_some(), self.redo_target().is_some())
     }
 
     pub fn place(&self) -> PlaceId {
         self.here.id
+    }
+
+    /// Returns the id that the next new place gets.
+    pub fn next_place(&self) -> PlaceId {
+        PlaceId(self.latest_id.0 + 1)
     }
 
     pub fn forget_redo(&mut self) {
@@ -141,8 +161,8 @@ impl Visit {
     }
 
     /// Returns whether the visitor's open run has taken the place of this saved run. Going from link to link doesn't count.
-    pub fn has_replaced(&self, run_name: &str) -> bool {
-        self.undo_target().and_then(|id| self.find(id)).is_some_and(|left| {
+    pub fn has_replaced(&self, run_name: &str, is_own_run: bool) -> bool {
+        self.undo_target(is_own_run).and_then(|id| self.find(id)).is_some_and(|left| {
             left.bookmark.has_saved_run(run_name)
                 && (left.bookmark.link.is_empty() || self.here.link.is_empty())
         })
@@ -176,7 +196,7 @@ impl Visit {
     /// Makes the lessons that were left load again on return, because other lessons have replaced the course.
     pub fn unload_lessons(&mut self) {
         for left in &mut self.left {
-            left.model.take_if(|model| model.activity() == Activity::Course);
+            left.place.take_if(|_| left.bookmark.kind == Kind::Course);
         }
     }
 
@@ -187,26 +207,5 @@ impl Visit {
     /// Returns the latest place with a run of the visitor's own, among those that were left.
     pub fn find_home(&self) -> Option<PlaceId> {
         self.left.iter().rfind(|left| left.bookmark.kind.is_own()).map(|left| left.bookmark.id)
-    }
-}
-
-impl Model {
-    pub fn activity(&self) -> Activity {
-        self.visit.here.activity
-    }
-
-    /// Returns whether the run is a scenario or a situation as we wrote it. A "what if" is always on another branch.
-    pub fn is_prepared(&self) -> bool {
-        self.activity().is_built_in_story() && self.run.branches.open == 0
-    }
-
-    /// Returns whether the run shows what goes wrong without a rule of *Figure 2*.
-    pub fn is_run_of_figure_2(&self) -> bool {
-        self.activity() == Activity::Story(Story::Demo) && self.visit.figure_2_row().is_some()
-    }
-
-    /// Returns the open scenario, unless the visitor is in a "what if".
-    pub fn unmodified_scenario(&self) -> Option<&'static Scenario> {
-        self.activity().scenario().filter(|_| self.is_prepared())
     }
 }

@@ -1,14 +1,17 @@
 //! Applies a statement to the simulated run, and returns what it changed.
 
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::branches::{StepScope, UndoStep};
 use crate::model::console::line::{Position, Unrecorded};
 use crate::model::console::spelling;
+use crate::model::context::Context;
 use crate::model::last_statement::last_event_id;
+use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::recording::CommandLine;
 use crate::run::autosave;
 use crate::run::{branches, notes};
+use crate::shell::model::Model;
 use crate::sim::event::{EventId, Trigger};
 use crate::sim::real::RealEvent;
 use crate::sim::statement::Statement;
@@ -36,31 +39,37 @@ pub struct Fork {
 /// # Errors
 ///
 /// Why the statement was refused.
-pub fn simulate(model: &mut Model, statement: &Statement, line: CommandLine) -> Result<RunChange, String> {
-    model.run.finish_seek();
-    let was_real = model.run.player.checked().cluster.is_replay();
+pub fn simulate(
+    run: &mut Run,
+    role: &Role,
+    cx: &mut Context,
+    statement: &Statement,
+    line: CommandLine,
+) -> Result<RunChange, String> {
+    run.finish_seek();
+    let was_real = run.player.checked().cluster.is_replay();
     if was_real
-        && model.run.script.is_none()
+        && run.script.is_none()
         && matches!(statement, Statement::Real(event) if **event != RealEvent::Off)
     {
         return Err("only real servers write `real` lines".into());
     }
-    let departure = Departure::of(model, statement);
-    branches::push_step(model);
-    let before = last_event_id(&model.run.player);
+    let departure = Departure::of(&cx.page(run, role), statement);
+    branches::push_step(run, role, cx);
+    let before = last_event_id(&run.player);
     let done = match statement {
-        Statement::Note(text) => notes::insert(&mut model.run, text),
-        _ => model.run.player.act(statement.clone()),
+        Statement::Note(text) => notes::insert(run, text),
+        _ => run.player.act(statement.clone()),
     };
-    model.notice = None;
+    cx.screen.notice = None;
     if let Err(why) = done {
-        branches::discard_step(model);
-        autosave::schedule_save(model);
+        branches::discard_step(run, role);
+        cx.save();
         return Err(why.to_string());
     }
-    let fork = departure.map(|departure| departure.fork(model, statement));
-    record_line(&mut model.run, line);
-    branches::record_playhead(model);
+    let fork = departure.map(|departure| departure.fork(run, role, cx, statement));
+    record_line(run, line);
+    branches::record_playhead(run);
     Ok(RunChange { before, fork })
 }
 
@@ -79,30 +88,36 @@ fn record_line(run: &mut Run, mut line: CommandLine) {
 
 /// Lets a statement wait at the playhead. Where running it would begin a branch, so does this, because waiting commands only
 /// continue their own branch. Returns the branch that was left, if any.
-pub fn enqueue(model: &mut Model, statement: &Statement, line: CommandLine) -> Option<Fork> {
-    let departure = Departure::of(model, statement);
-    branches::push_step(model);
+pub fn enqueue(
+    run: &mut Run,
+    role: &Role,
+    cx: &mut Context,
+    statement: &Statement,
+    line: CommandLine,
+) -> Option<Fork> {
+    let departure = Departure::of(&cx.page(run, role), statement);
+    branches::push_step(run, role, cx);
     let fork = departure.map(|departure| {
-        model.run.player.end_here();
-        model.notice = None;
-        departure.fork(model, statement)
+        run.player.end_here();
+        cx.screen.notice = None;
+        departure.fork(run, role, cx, statement)
     });
-    model.run.stage.queue.push(statement.clone(), line, model.run.now);
-    branches::record_playhead(model);
+    run.stage.queue.push(statement.clone(), line, run.now);
+    branches::record_playhead(run);
     fork
 }
 
 /// Returns whether an action at the playhead begins a new branch.
-pub fn begins_branch(model: &Model) -> bool {
+pub fn begins_branch(page: &RunPage) -> bool {
     // A story stays as it was prepared, even at its end, unless the visitor is recording it.
     let leaves_story = || {
-        are_told(model) && !model.run.guide.extends_demo
-            || model.screen.present && is_item_without_captions(model)
+        are_told(page) && !page.run.guide.extends_demo
+            || page.surface.is_presenting && is_item_without_captions(page)
     };
-    model.run.step_scope != StepScope::Releasing
-        && (model.run.script.is_none() && (model.run.player.checked().cluster.is_replay() || leaves_story())
-            || model.run.now < model.run.latest
-            || has_simultaneous_statement_ahead(model))
+    page.run.step_scope != StepScope::Releasing
+        && (page.run.script.is_none() && (page.run.player.checked().cluster.is_replay() || leaves_story())
+            || page.run.now < page.run.latest
+            || has_simultaneous_statement_ahead(page.run))
 }
 
 /// The branch that a statement is about to leave.
@@ -118,24 +133,24 @@ struct Departure {
 
 impl Departure {
     /// Returns `None` if the statement continues the open branch.
-    fn of(model: &Model, statement: &Statement) -> Option<Departure> {
-        (!matches!(statement, Statement::Note(_)) && begins_branch(model)).then(|| Departure {
-            state: UndoStep::of(model),
-            playhead: model.run.listing().playhead,
-            later_lines: (!are_told(model) && !is_item_without_captions(model))
-                .then(|| model.run.listing().copy_later_lines()),
-            was_real: model.run.player.checked().cluster.is_replay(),
-            story: find_story_to_keep(model),
+    fn of(page: &RunPage, statement: &Statement) -> Option<Departure> {
+        (!matches!(statement, Statement::Note(_)) && begins_branch(page)).then(|| Departure {
+            state: UndoStep::of(page.run, page.is_staged()),
+            playhead: page.run.listing().playhead,
+            later_lines: (!are_told(page) && !is_item_without_captions(page))
+                .then(|| page.run.listing().copy_later_lines()),
+            was_real: page.run.player.checked().cluster.is_replay(),
+            story: find_story_to_keep(page),
         })
     }
 
-    fn fork(self, model: &mut Model, statement: &Statement) -> Fork {
-        let name = branches::fork_from(model, &self.state, statement);
+    fn fork(self, run: &mut Run, role: &Role, cx: &mut Context, statement: &Statement) -> Fork {
+        let name = branches::fork_from(run, role, cx, &self.state, statement);
         if let Some(story) = self.story {
-            model.run.branches.mark_what_if(story);
+            run.branches.mark_what_if(story);
         }
-        model.run.latest = model.run.now;
-        let output = model.run.output_mut();
+        run.latest = run.now;
+        let output = run.output_mut();
         match self.later_lines {
             Some(lines) => output.strike_out_after(self.playhead, lines),
             None => output.remove_after(self.playhead),
@@ -146,9 +161,9 @@ impl Departure {
 }
 
 /// Returns whether the next event is a statement with the same timestamp as the playhead.
-fn has_simultaneous_statement_ahead(model: &Model) -> bool {
-    let next = model.run.player.kept_events().get(model.run.player.events().len());
-    next.is_some_and(|next| next.at == model.run.now && matches!(next.trigger, Trigger::Act(_)))
+fn has_simultaneous_statement_ahead(run: &Run) -> bool {
+    let next = run.player.kept_events().get(run.player.events().len());
+    next.is_some_and(|next| next.at == run.now && matches!(next.trigger, Trigger::Act(_)))
 }
 
 /// Shows in the caption why a statement was refused, and returns that reason.

@@ -1,14 +1,23 @@
 //! Saves the open run automatically and prevents closing it unsaved.
 
-use crate::model::Model;
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Activity;
+use crate::model::activity::Role;
+use crate::model::context::Context;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::runs::{Runs, RunsAction, SavedRunInfo, show_name};
+use crate::model::page::Page;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
+use crate::model::runs::RunsAction;
+use crate::model::runs::show_name;
+use crate::model::runs::{ClosedRun, SavedRunInfo};
+use crate::model::screen::Screen;
+use crate::model::services::Services;
 use crate::model::storage::Request;
 use crate::recording::{Recording, saved};
 use crate::run::saved_run;
+use crate::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
@@ -19,17 +28,18 @@ const REAL_LINE_BYTES: usize = 45;
 /// Schedules a save after a change. A running script is saved only when it stops.
 pub fn schedule_save(model: &mut Model) {
     claim_if_listed(model);
-    if is_disposable(model) {
+    let Some(page) = model.page().with_run() else { return };
+    if is_disposable(&page) {
         withdraw_what_if(model);
-    } else if !model.run.runs_script() && !model.effects.contains(&Effect::SaveRun) && needs_saving(model) {
+    } else if !page.run.runs_script() && !model.effects.contains(&Effect::SaveRun) && needs_saving(&page) {
         model.effects.push(Effect::SaveRun);
     }
 }
 
 /// Protects the open run from Undo if the lecture has it.
 pub fn claim_if_listed(model: &mut Model) {
-    let Runs { name, seen, .. } = &model.runs;
-    if seen.is_some() && model.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
+    let Some(Run { name, seen, .. }) = model.place.activity.run() else { return };
+    if seen.is_some() && model.visitor.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
         model.visit.claim_run(name);
     }
 }
@@ -38,99 +48,126 @@ pub fn claim_if_listed(model: &mut Model) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn withdraw_what_if(model: &mut Model) {
     model.effects.retain(|effect| *effect != Effect::SaveRun);
-    if let Some(seen) = model.runs.seen.take() {
-        model.request_storage(Request::Withdraw { name: model.runs.name.clone(), seen });
+    if let Some(run) = model.place.activity.run_mut()
+        && let Some(seen) = run.seen.take()
+    {
+        let name = run.name.clone();
+        model.request_storage(Request::Withdraw { name, seen });
     }
 }
 
 /// Returns whether the run is a built-in story with no other branch, or a step whose "what if" has been undone. A run
 /// that the visitor has named or put into the lecture doesn't count.
-fn is_disposable(model: &Model) -> bool {
-    model.run.branches.all.len() <= 1
-        && (model.is_prepared() || model.run.branches.is_step_again)
-        && !model.visit.is_claimed(&model.runs.name)
+fn is_disposable(page: &RunPage) -> bool {
+    page.run.branches.all.len() <= 1
+        && (page.is_prepared() || page.run.branches.is_step_again)
+        && !page.visit.is_claimed(&page.run.name)
 }
 
 /// Returns whether the run has changes worth saving. A lesson's run is not saved until the user takes it
 /// over.
-pub fn needs_saving(model: &Model) -> bool {
-    let is_loading_lesson = model.lesson.link.is_some() && !model.lesson.at.away;
-    !model.lesson.is_staged() && !is_loading_lesson && is_touched(model)
+pub fn needs_saving(page: &Page) -> bool {
+    (page.lesson().is_none() || page.is_away()) && page.with_run().is_some_and(|page| is_touched(&page))
 }
 
-fn is_touched(model: &Model) -> bool {
+fn is_touched(page: &RunPage) -> bool {
     // A run that was saved once is saved again when its last statement is taken back.
-    (has_changes(model) || model.runs.seen.is_some()) && !is_disposable(model) && is_storable(model)
+    (has_changes(page) || page.run.seen.is_some()) && !is_disposable(page) && is_storable(page)
 }
 
 /// Returns whether the run differs from that of the opening screen.
-pub fn has_changes(model: &Model) -> bool {
-    has_own_statements(model) || model.run.player.recording().setup != Model::first_setup()
+pub fn has_changes(page: &RunPage) -> bool {
+    has_own_statements(page) || page.run.player.recording().setup != crate::model::run::first_setup()
 }
 
-pub fn has_own_statements(model: &Model) -> bool {
+pub fn has_own_statements(page: &RunPage) -> bool {
     // Until real servers have answered, the open run is only a placeholder, and so isn't worth saving.
-    let has_waiting = !model.run.stage.queue.is_empty() && model.activity() != Activity::Live;
-    has_waiting || model.run.player.recording().acts.len() > usize::from(model.run.guide.has_only_auto_write)
+    let has_waiting = !page.run.stage.queue.is_empty() && !matches!(page.role, Role::Live);
+    has_waiting || page.run.player.recording().acts.len() > usize::from(page.run.guide.has_only_auto_write)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.
-pub fn is_storable(model: &Model) -> bool {
+pub fn is_storable(page: &RunPage) -> bool {
     let is_small = |run: &Recording| {
         let saved: usize = run.setup.saved.iter().map(|saved| saved.bytes.len()).sum();
         saved + run.acts.len() * REAL_LINE_BYTES <= MAX_REAL_RUN_BYTES
     };
-    let run = model.run.player.recording();
+    let run = page.run.player.recording();
     !run.is_real()
-        || model.live.is_none()
+        || page.services.live.is_none()
             && is_small(run)
-            && model.run.branches.all.iter().all(|branch| is_small(&branch.run))
+            && page.run.branches.all.iter().all(|branch| is_small(&branch.run))
 }
 
 /// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
-pub fn may_leave(runs: &mut Runs) -> bool {
-    if runs.trouble.is_some() {
-        runs.said = phrase!("storage.must_export", name = show_name(&runs.name)).to_string();
+pub fn may_leave(model: &mut Model) -> bool {
+    model.place.activity.run().is_none_or(|run| check_saved(run, &mut model.place.screen))
+}
+
+fn check_saved(run: &Run, screen: &mut Screen) -> bool {
+    if run.save_error.is_some() {
+        screen.status = phrase!("storage.must_export", name = show_name(&run.name)).to_string();
     }
-    runs.trouble.is_none()
+    run.save_error.is_none()
 }
 
 /// Saves the run and continues with a copy whose name ends in `how`. Returns false if the run cannot be
 /// closed.
-pub fn branch_off(model: &mut Model, how: &str) -> bool {
-    if !may_leave(&mut model.runs) {
-        model.run.caption.refuse(model.run.now, &model.runs.said.clone());
+pub fn branch_off(run: &mut Run, cx: &mut Context, how: &str) -> bool {
+    if !check_saved(run, cx.screen) {
+        run.caption.refuse(run.now, &cx.screen.status);
         return false;
     }
-    let name = model.runs.name.clone();
-    save_closed_run(model, &saved_run::write(&model.run));
-    model.runs.seen = None;
-    model.runs.name = model.runs.unique_name(&format!("{name} {how}"));
+    cx.request(crate::model::context::Request::SaveClosed(close(run)));
+    run.name = cx.visitor.saved_runs.unique_name(&format!("{} {how}", run.name));
     true
 }
 
-/// Saves the open run's text, because another run is about to take its place.
-pub fn save_closed_run(model: &mut Model, text: &str) {
-    let Model { runs, effects, pending, .. } = model;
+/// Returns the run for the storage. What is open afterwards counts as never saved.
+fn close(run: &mut Run) -> ClosedRun {
+    ClosedRun { seen: run.seen.take(), ..copy_for_storage(run) }
+}
+
+pub fn copy_for_storage(run: &Run) -> ClosedRun {
+    ClosedRun { name: run.name.clone(), text: saved_run::write(run), seen: run.seen }
+}
+
+/// Saves the open run if it is worth saving, because another run is about to take its place.
+pub fn set_aside(model: &mut Model) {
+    if needs_saving(&model.page())
+        && let Some(closed) = model.place.activity.run_mut().map(close)
+    {
+        model.effects.retain(|effect| *effect != Effect::SaveRun);
+        save_closed_run(model, closed);
+    }
+}
+
+/// Saves a run whose place another run takes.
+pub fn save_closed_run(model: &mut Model, ClosedRun { name, text, mut seen }: ClosedRun) {
     // A renaming that is still to come would rename the next run. This run is saved as a copy instead.
     let is_renaming = |effect: &Effect| matches!(effect, Effect::RenameRun(_));
-    if effects.iter().any(is_renaming) {
-        effects.retain(|effect| !is_renaming(effect));
-        runs.seen = None;
+    if model.effects.iter().any(is_renaming) {
+        model.effects.retain(|effect| !is_renaming(effect));
+        seen = None;
     }
-    let name = runs.name.clone();
-    pending.closing.push((name.clone(), runs.seen));
-    pending.texts_mut().insert(name.clone(), text.into());
+    let pending = &mut model.services.pending;
+    pending.closing.push((name.clone(), seen));
+    pending.texts_mut().insert(name.clone(), text.clone());
     // The browser reports the new list only later, and the next run must not take this name meanwhile.
-    runs.kept.retain(|kept| kept.name != name);
-    runs.kept.push(SavedRunInfo { name: name.clone(), size: text.len(), modified: saved::is_modified(text) });
-    runs.kept.sort();
-    effects.push(Effect::SaveClosedRun { name, text: text.into() });
+    let saved_runs = &mut model.visitor.saved_runs.all;
+    saved_runs.retain(|other| other.name != name);
+    saved_runs.push(SavedRunInfo {
+        name: name.clone(),
+        size: text.len(),
+        modified: saved::is_modified(&text),
+    });
+    saved_runs.sort();
+    model.effects.push(Effect::SaveClosedRun { name, text });
 }
 
 /// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
-pub fn warn_if_unsaved(model: &Model, name: &str) -> Option<Notice> {
-    model.pending.runs.get(name)?;
+pub fn warn_if_unsaved(services: &Services, name: &str) -> Option<Notice> {
+    services.pending.runs.get(name)?;
     let text = phrase!("storage.left_unsaved", name = show_name(name)).to_string();
     let save = Action::Runs(RunsAction::SaveBackup);
     Some(Notice::new(text, phrase!("backup.save").text(), save))
@@ -149,35 +186,40 @@ pub fn announce_set_aside(name: &str) -> Notice {
 
 /// Gives a fresh cluster another name if it has none, or if a saved run has taken its name meanwhile.
 pub fn give_up_taken_name(model: &mut Model) {
-    let runs = &model.runs;
-    let is_fresh = model.activity().is_own() && runs.seen.is_none() && !has_changes(model);
-    if is_fresh && (runs.name.is_empty() || runs.has(&runs.name)) {
-        let name = runs.new_name();
-        model.run.branches.renamed(&model.runs.name, &name);
-        model.runs.name = name;
+    let is_fresh = model
+        .page()
+        .with_run()
+        .is_some_and(|page| page.role.is_own() && page.run.seen.is_none() && !has_changes(&page));
+    let saved_runs = &model.visitor.saved_runs;
+    if let Some(run) = model
+        .place
+        .activity
+        .run_mut()
+        .filter(|run| is_fresh && (run.name.is_empty() || saved_runs.has(&run.name)))
+    {
+        let name = saved_runs.new_name(Some(&run.name));
+        run.branches.renamed(&run.name, &name);
+        run.name = name;
     }
 }
 
-impl Model {
-    /// Asks the page to do something with the storage after its next render.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn request_storage(&mut self, request: Request) {
-        self.pending.requests.push(request);
-    }
-
+impl Page<'_> {
     /// Returns whether closing the page would lose a run, a change to the lecture or a result code.
     pub fn has_unsaved_work(&self) -> bool {
-        let pending = &self.pending;
-        let has_code = pending.has_code && !self.screen.embedded;
-        self.runs.trouble.is_some() || !pending.runs.is_empty() || pending.has_refused_edits || has_code
+        let pending = &self.services.pending;
+        let has_code = pending.has_code && !self.surface.is_embedded;
+        self.run().is_some_and(|run| run.save_error.is_some())
+            || !pending.runs.is_empty()
+            || pending.has_refused_edits
+            || has_code
     }
 
     /// Returns the name of the most important thing that isn't saved, given that [`Model::has_unsaved_work`] holds.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn name_unsaved_work(&self) -> String {
-        let pending = &self.pending;
+        let pending = &self.services.pending;
         match pending.runs.keys().next() {
-            _ if self.runs.trouble.is_some() => self.runs.name.clone(),
+            _ if let Some(run) = self.run().filter(|run| run.save_error.is_some()) => run.name.clone(),
             Some(name) => name.clone(),
             None if !pending.has_refused_edits => phrase!("course.progress").to_string(),
             None => phrase!("playlist.title").to_string(),

@@ -12,14 +12,18 @@ pub use crate::run::branches::undo::{discard_step, push_step, record_playhead, r
 
 use crate::base::clock;
 use crate::facts;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::compare_runs::OtherRun;
 use crate::model::console::line::LineContent;
+use crate::model::context::Context;
+use crate::model::page::RunPage;
 use crate::model::queue::Queue;
+use crate::model::run::Run;
 use crate::model::runs::{MAIN_BRANCH, show_name};
 use crate::raft::{ServerId, Time};
 use crate::run::autosave;
 use crate::run::branches::undo::{load_state, redo, undo};
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 
 use crate::model::branches::{Branch, BranchAction, Branches};
@@ -27,43 +31,49 @@ use crate::model::branches::{UndoStep, branch, unique_name};
 use crate::words::language::phrase;
 
 /// Applies a user action to the branches.
-pub fn change(model: &mut Model, fork: BranchAction) {
+pub fn change(run: &mut Run, role: &Role, cx: &mut Context, fork: BranchAction) {
     match fork {
-        BranchAction::Undo => undo(model),
-        BranchAction::Redo => redo(model),
-        BranchAction::Open(id) => open(model, id),
-        BranchAction::Name(id, name) => replace_all(model, with_name(&model.run.branches, id, name.trim())),
-        BranchAction::Delete(id) => replace_all(model, without(&model.run.branches, id)),
+        BranchAction::Undo => undo(run, role, cx),
+        BranchAction::Redo => redo(run, role, cx),
+        BranchAction::Open(id) => open(run, role, cx, id),
+        BranchAction::Name(id, name) => replace_all(run, role, cx, with_name(&run.branches, id, name.trim())),
+        BranchAction::Delete(id) => replace_all(run, role, cx, without(&run.branches, id)),
     }
 }
 
 /// Like [`fork`], with the state that the old branch keeps. The waiting commands stay with that branch.
-pub fn fork_from(model: &mut Model, before: &UndoStep, statement: &Statement) -> String {
-    model.run.stage.queue = Queue::default();
-    model.run.stage.queue.leaving = list_leaving(model, before);
-    if model.run.branches.all.is_empty() {
+pub fn fork_from(
+    run: &mut Run,
+    role: &Role,
+    cx: &mut Context,
+    before: &UndoStep,
+    statement: &Statement,
+) -> String {
+    run.stage.queue = Queue::default();
+    run.stage.queue.leaving = list_leaving(run, before);
+    if run.branches.all.is_empty() {
         let trunk = branch(before, 0, MAIN_BRANCH.into(), None);
-        model.run.branches.all = Rc::new(vec![trunk]);
-        model.run.branches.open = 0;
+        run.branches.all = Rc::new(vec![trunk]);
+        run.branches.open = 0;
     }
-    let open = model.run.branches.open;
-    save_branch(&mut model.run.branches, before, open);
-    let from = model.run.branches.parent_for(open, model.run.player.recording(), model.run.now);
-    let old = model.run.branches.name().to_string();
-    let id = find_free_id(model);
-    let name = unique_name(model.run.branches.all.iter(), &statement.to_string());
-    let new = branch(before, id, name, Some((from, model.run.now)));
-    Rc::make_mut(&mut model.run.branches.all).push(new);
-    model.run.branches.open = id;
+    let open = run.branches.open;
+    save_branch(&mut run.branches, before, open);
+    let from = run.branches.parent_for(open, run.player.recording(), run.now);
+    let old = run.branches.name().to_string();
+    let id = find_free_id(&cx.page(run, role));
+    let name = unique_name(run.branches.all.iter(), &statement.to_string());
+    let new = branch(before, id, name, Some((from, run.now)));
+    Rc::make_mut(&mut run.branches.all).push(new);
+    run.branches.open = id;
     old
 }
 
 /// Returns the servers whose removal is under way at the playhead, and that the branch `before` switches off afterwards.
-fn list_leaving(model: &Model, before: &UndoStep) -> Vec<ServerId> {
-    let cluster = &model.run.player.checked().cluster;
+fn list_leaving(run: &Run, before: &UndoStep) -> Vec<ServerId> {
+    let cluster = &run.player.checked().cluster;
     let is_under_way = |id: ServerId| facts::latest_removal(cluster, id).is_some_and(|it| it.state.is_open());
     let is_switched_off = |id: ServerId| {
-        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= model.run.now);
+        let mut later = before.run.acts.iter().rev().take_while(|act| act.at >= run.now);
         before.queue.reopened_at.is_some()
             || before.queue.leaving.contains(&id)
             || later.any(|act| act.statement == Statement::Kill(id))
@@ -72,9 +82,9 @@ fn list_leaving(model: &Model, before: &UndoStep) -> Vec<ServerId> {
 }
 
 /// Returns the id for a new branch. A deleted branch's id stays taken while an item of the lecture names it.
-fn find_free_id(model: &Model) -> u32 {
-    let items = model.lecture.items.iter().filter(|item| item.run_name() == Some(&model.runs.name));
-    let mut taken: Vec<u32> = model.run.branches.all.iter().map(|branch| branch.id).collect();
+fn find_free_id(page: &RunPage) -> u32 {
+    let items = page.visitor.lecture.items.iter().filter(|item| item.run_name() == Some(&page.run.name));
+    let mut taken: Vec<u32> = page.run.branches.all.iter().map(|branch| branch.id).collect();
     let mut id = taken.iter().copied().max().unwrap_or(0);
     for item in items {
         if let OtherRun::Branches(one, other) = OtherRun::from_change(&item.change) {
@@ -97,30 +107,41 @@ fn save_branch(branches: &mut Branches, state: &UndoStep, open: u32) {
     }
 }
 
-fn open(model: &mut Model, id: u32) {
-    let Some(wanted) = model.run.branches.get(id).cloned().filter(|_| id != model.run.branches.open) else {
+fn open(run: &mut Run, role: &Role, cx: &mut Context, id: u32) {
+    let Some(wanted) = run.branches.get(id).cloned().filter(|_| id != run.branches.open) else {
         return;
     };
-    push_step(model);
-    let before = UndoStep::of(model);
-    let old = model.run.branches.open;
-    save_branch(&mut model.run.branches, &before, old);
-    model.run.branches.open = id;
-    let Branch { run, now, latest, origin, console: talk, queue, name, .. } = wanted;
-    let all = model.run.branches.all.clone();
+    push_step(run, role, cx);
+    let before = UndoStep::of(run, role.is_staged());
+    let old = run.branches.open;
+    save_branch(&mut run.branches, &before, old);
+    run.branches.open = id;
+    let Branch { run: recording, now, latest, origin, console: talk, queue, name, .. } = wanted;
+    let all = run.branches.all.clone();
     load_state(
-        model,
-        &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, queue, ..before },
+        run,
+        cx,
+        &UndoStep {
+            branches: all,
+            open: id,
+            run: recording,
+            now,
+            latest,
+            origin,
+            console: talk,
+            queue,
+            ..before
+        },
     );
-    model.run.print(LineContent::Remark(phrase!("message.open", run = show_name(&name)).to_string()));
+    run.print(LineContent::Remark(phrase!("message.open", run = show_name(&name)).to_string()));
 }
 
 /// Replaces the list of branches, as a step that can be undone. `None` changes nothing.
-fn replace_all(model: &mut Model, all: Option<Vec<Branch>>) {
+fn replace_all(run: &mut Run, role: &Role, cx: &mut Context, all: Option<Vec<Branch>>) {
     let Some(all) = all else { return };
-    push_step(model);
-    model.run.branches.all = Rc::new(all);
-    autosave::schedule_save(model);
+    push_step(run, role, cx);
+    run.branches.all = Rc::new(all);
+    cx.save();
 }
 
 /// Returns the branches with one of them renamed; `None` if the name is empty or changes nothing.

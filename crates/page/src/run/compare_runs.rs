@@ -9,14 +9,18 @@ use std::mem::discriminant;
 use std::rc::Rc;
 
 use crate::compare::{self};
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::compare_runs::{ComparedStop, ComparedView, OtherRun};
+use crate::model::context::Context;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
 use crate::raft::rules::Rule;
 use crate::raft::{Micros, Time};
 use crate::recording::Recording;
 use crate::script::{self, Line};
+use crate::shell::model::Model;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, Slot, phrase};
@@ -30,30 +34,26 @@ const MAX_COMPARED_EVENTS: usize = 300_000;
 const MIN_AFTERMATH: Micros = Micros::millis(1_000);
 
 /// Applies a user action to the comparison.
-pub fn update(model: &mut Model, msg: CompareAction) {
+pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: CompareAction) {
     let other = match msg {
         CompareAction::Branch(id) => OtherRun::Branch(id),
         CompareAction::With(line) => OtherRun::Changed(line.trim().into()),
         CompareAction::Step(_) | CompareAction::Seek(_) | CompareAction::First => {
-            return model
-                .run
-                .run_comparison
-                .iter_mut()
-                .for_each(|both| Rc::make_mut(both).move_playhead(&msg));
+            return run.run_comparison.iter_mut().for_each(|both| Rc::make_mut(both).move_playhead(&msg));
         }
     };
-    match compare(model, other) {
-        Ok(Some(both)) => show(model, both),
+    match compare(&cx.page(run, role), other) {
+        Ok(Some(both)) => show(run, cx, both),
         Ok(None) => {}
-        Err(why) => model.run.comparison_error = why,
+        Err(why) => run.comparison_error = why,
     }
 }
 
-fn show(model: &mut Model, both: RunComparison) {
-    model.run.playback.pause(Pause::Waiting);
-    model.run.run_comparison = Some(Rc::new(both));
-    model.run.comparison_error.clear();
-    model.screen.dialog = Some(Dialog::Beside);
+fn show(run: &mut Run, cx: &mut Context, both: RunComparison) {
+    run.playback.pause(Pause::Waiting);
+    run.run_comparison = Some(Rc::new(both));
+    run.comparison_error.clear();
+    cx.screen.dialog = Some(Dialog::Beside);
 }
 
 /// Returns whether a line is a setting, a rule or a seed that this release knows.
@@ -151,34 +151,28 @@ struct ComparedRun {
     latest: Time,
 }
 
-fn find_branch(model: &Model, id: u32) -> Option<ComparedRun> {
-    if id == model.run.branches.open {
-        let recording = model.run.player.recording().clone();
-        return Some(ComparedRun {
-            name: model.run.branches.name().into(),
-            recording,
-            latest: model.run.latest,
-        });
+fn find_branch(run: &Run, id: u32) -> Option<ComparedRun> {
+    if id == run.branches.open {
+        let recording = run.player.recording().clone();
+        return Some(ComparedRun { name: run.branches.name().into(), recording, latest: run.latest });
     }
-    let branch = model.run.branches.get(id)?;
+    let branch = run.branches.get(id)?;
     Some(ComparedRun { name: branch.name.clone(), recording: (*branch.run).clone(), latest: branch.latest })
 }
 
 /// Returns the runs to compare; `None` if a branch doesn't exist.
-fn find_runs(model: &Model, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, String> {
-    let find_pair = |one, other| Some([find_branch(model, one)?, find_branch(model, other)?]);
+fn find_runs(run: &Run, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, String> {
+    let find_pair = |one, other| Some([find_branch(run, one)?, find_branch(run, other)?]);
     match other {
-        OtherRun::Branch(id) => {
-            Ok(model.run.branches.get(*id).and_then(|_| find_pair(model.run.branches.open, *id)))
-        }
+        OtherRun::Branch(id) => Ok(run.branches.get(*id).and_then(|_| find_pair(run.branches.open, *id))),
         OtherRun::Branches(one, other) => Ok(find_pair(*one, *other)),
         OtherRun::Changed(line) => {
-            let own = model.run.player.recording();
+            let own = run.player.recording();
             let (changed, [own_title, title]) = with_change(own, line)?;
             let titled = |title: Phrase, recording| ComparedRun {
                 name: title.to_string(),
                 recording,
-                latest: model.run.latest,
+                latest: run.latest,
             };
             Ok(Some([titled(own_title, own.clone()), titled(title, changed)]))
         }
@@ -186,8 +180,8 @@ fn find_runs(model: &Model, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>
 }
 
 /// Compares the open run with another, and goes to their first difference. Returns `None` if there is no such branch.
-fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, String> {
-    let Some([own, second]) = find_runs(model, &other)? else { return Ok(None) };
+fn compare(page: &RunPage, other: OtherRun) -> Result<Option<RunComparison>, String> {
+    let Some([own, second]) = find_runs(page.run, &other)? else { return Ok(None) };
     let ComparedRun { name: own_name, recording: own, latest: own_latest } = own;
     let ComparedRun { name, recording: run, latest } = second;
     let last_statement = own.acts.iter().chain(run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
@@ -198,13 +192,13 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
     let comparison = compare::recordings((&own, until), (&run, until), MAX_COMPARED_EVENTS)
         .map_err(|why| why.to_string())?;
     let modified = [&own, &run].map(broken_rules_label);
-    let mut players = [model.run.player.clone(), model.run.player.clone()];
+    let mut players = [page.run.player.clone(), page.run.player.clone()];
     for (player, run) in players.iter_mut().zip([own, run]) {
         if *player.recording() != run {
             player.switch_recording(run).map_err(|why| why.to_string())?;
         }
     }
-    let at = comparison.first.as_ref().map_or(model.run.now, |first| first.at);
+    let at = comparison.first.as_ref().map_or(page.run.now, |first| first.at);
     let mut both = RunComparison {
         names: [own_name, name],
         players,
@@ -213,7 +207,7 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
         until,
         at,
         comparison,
-        view: if model.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
+        view: if page.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
         stop: ComparedStop::Beginning,
         searches: None,
         leg: None,

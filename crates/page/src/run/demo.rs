@@ -9,17 +9,20 @@ pub mod winner;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::branches::BranchAction;
 use crate::model::branches::Branches;
 use crate::model::branches::UndoStep;
+use crate::model::context::Context;
 use crate::model::demo::{Demo, Mark};
 use crate::model::notice::Notice;
+use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Player, Timed};
 use crate::run::branches::{self, tree, undo};
 use crate::run::demo::lines::{MAX_EDITED_EVENTS, Take};
+use crate::shell::model::Model;
 use crate::time::notes;
 use crate::words::language::phrase;
 
@@ -64,7 +67,14 @@ pub fn remember_backdrops(demo: &mut Demo, before: &Take) {
 }
 
 /// Makes `take` the run, and goes to the moment after the line at `position`. The caller has pushed the undo step.
-pub fn replace_run(model: &mut Model, take: &Take, latest: Time, position: Option<usize>) {
+pub fn replace_run(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    take: &Take,
+    latest: Time,
+    position: Option<usize>,
+) {
     let now = position
         .and_then(|position| take.acts.get(position))
         .map_or(Moment { at: Time(0), after: Some(0) }, moment_after);
@@ -76,15 +86,15 @@ pub fn replace_run(model: &mut Model, take: &Take, latest: Time, position: Optio
         origin: Origin::current(),
         // What the console has printed is about the run before the edit.
         console: Rc::default(),
-        ..UndoStep::of(model)
+        ..UndoStep::of(run, role.is_staged())
     };
     // The marks come first, because loading the run also saves it.
-    model.run.demo.marks = find_marks(&model.run.demo, take);
-    undo::load_state(model, &state);
-    model.run.demo.marks_edition = Some(model.run.player.edition());
-    model.run.guide.extends_demo = false;
-    notes::show_as_story(model);
-    branches::record_playhead(model);
+    run.demo.marks = find_marks(&run.demo, take);
+    undo::load_state(run, cx, &state);
+    run.demo.marks_edition = Some(run.player.edition());
+    run.guide.extends_demo = false;
+    notes::show_as_story(run, role, cx);
+    branches::record_playhead(run);
 }
 
 pub fn moment_after(act: &Timed) -> Moment {
@@ -94,15 +104,15 @@ pub fn moment_after(act: &Timed) -> Moment {
 /// Makes a "what if" that has just got a caption part of the demo, which is the branch `story`. The visitor left that
 /// branch at `left_at`. The demo's later lines follow the new ones, delayed by the time that those take.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn adopt_what_if(model: &mut Model, story: u32, left_at: Time) {
-    let Some(branch) = model.run.branches.get(story).cloned() else { return };
-    let own = model.run.player.recording();
+pub fn adopt_what_if(run: &mut Run, role: &mut Role, cx: &mut Context, story: u32, left_at: Time) {
+    let Some(branch) = run.branches.get(story).cloned() else { return };
+    let own = run.player.recording();
     let shared = own.acts.iter().zip(branch.run.acts.iter()).take_while(|(own, other)| own == other).count();
     let later_count = branch.run.acts.len() - shared;
     if later_count == 0 {
-        return close_what_if(&mut model.run.branches, story);
+        return close_what_if(&mut run.branches, story);
     }
-    let caption = model.run.player.executed_statement_count().checked_sub(1);
+    let caption = run.player.executed_statement_count().checked_sub(1);
     let before = Take::of_recording(&branch.run).filter(|_| branch.run.acts.len() <= MAX_EDITED_LINES);
     let joined = before.as_ref().zip(Take::of_recording(own)).and_then(|(before, mut take)| {
         let delay = take.player.now().max(left_at) - left_at;
@@ -114,18 +124,18 @@ pub fn adopt_what_if(model: &mut Model, story: u32, left_at: Time) {
     });
     let Some((before, (take, delay))) = before.zip(joined) else {
         let text = phrase!("demo.left_in_branch", n = later_count, name = branch.name).to_string();
-        model.notice =
+        cx.screen.notice =
             Some(Notice::new(text, phrase!("branches.undo").text(), Action::Branch(BranchAction::Undo)));
         return;
     };
-    close_what_if(&mut model.run.branches, story);
-    remember_backdrops(&mut model.run.demo, &before);
-    replace_run(model, &take, branch.latest + delay, caption);
-    let text = match model.run.demo.marks.len() {
+    close_what_if(&mut run.branches, story);
+    remember_backdrops(&mut run.demo, &before);
+    replace_run(run, role, cx, &take, branch.latest + delay, caption);
+    let text = match run.demo.marks.len() {
         0 => phrase!("demo.inserted", n = later_count),
         marked => phrase!("demo.inserted.marked", n = marked),
     };
-    model.notice = Some(Notice::new(
+    cx.screen.notice = Some(Notice::new(
         text.to_string(),
         phrase!("branches.undo").text(),
         Action::Branch(BranchAction::Undo),

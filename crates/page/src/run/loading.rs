@@ -1,48 +1,86 @@
 //! Replaces the run with a recording from storage, a file or a link.
 
 use crate::base::clock;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::console::line::LineContent;
+use crate::model::context::Context;
 use crate::model::demo::Demo;
 use crate::model::notice::Notice;
+use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
 use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::run::demo::update_marks;
 use crate::run::saved_run::{self, unsent};
+use crate::shell::model::Model;
+use crate::sim::statement::Refused;
+use crate::sim::statement::Setup;
 use crate::words::language::phrase;
+use std::rc::Rc;
 
 /// Opens a run, paused at its playhead.
-pub fn open_saved_run(model: &mut Model, saved: &SavedRun) -> Result<(), String> {
+pub fn open_saved_run(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    saved: &SavedRun,
+) -> Result<(), String> {
     let SavedBranch { recording, end, now, origin, .. } = &saved.open;
     let mut player = Player::open(recording.clone()).map_err(|refused| refused.to_string())?;
     player.set_origin(origin.clone());
-    model.load_run(player);
-    model.run.output_mut().clear(0);
-    model.run.playback.pause(Pause::Waiting);
-    saved.speed.into_iter().for_each(|stop| model.run.playback.choose_speed(stop));
-    model.run.restore(*now, *end);
-    model.run.sync();
-    model.run.stage.queue = saved_run::restore_queue(&saved.open);
-    model.run.branches = saved_run::restore_branches(saved);
-    let talk = phrase!("open.continues", n = model.run.player.recording().acts.len()).to_string();
-    model.run.print(LineContent::Remark(talk));
-    if let Some((at, statement, why)) = &model.run.player.timeline().refused
-        && !model.run.player.is_foreign()
+    load_run(run, role, cx, player);
+    run.output_mut().clear(0);
+    run.playback.pause(Pause::Waiting);
+    saved.speed.into_iter().for_each(|stop| run.playback.choose_speed(stop));
+    run.restore(*now, *end);
+    run.sync();
+    run.stage.queue = saved_run::restore_queue(&saved.open);
+    run.branches = saved_run::restore_branches(saved);
+    let talk = phrase!("open.continues", n = run.player.recording().acts.len()).to_string();
+    run.print(LineContent::Remark(talk));
+    if let Some((at, statement, why)) = &run.player.timeline().refused
+        && !run.player.is_foreign()
     {
         let when = clock::seconds(*at);
         let text = phrase!("open.altered", line = statement.to_string(), time = when, why = why.phrase())
             .to_string();
-        model.notice = Some(Notice { text: text.clone(), offer: None });
-        model.run.print(LineContent::Refused(text));
+        cx.screen.notice = Some(Notice { text: text.clone(), offer: None });
+        run.print(LineContent::Refused(text));
     }
     if let Some(text) = unsent::describe(saved) {
-        model.run.print(LineContent::Remark(text.clone()));
-        model.notice.get_or_insert(Notice { text, offer: None });
+        run.print(LineContent::Remark(text.clone()));
+        cx.screen.notice.get_or_insert(Notice { text, offer: None });
     }
-    model.run.demo = Demo::read(&saved.comments);
-    model.run.guide.ending_edition = None;
+    run.demo = Demo::read(&saved.comments);
+    run.guide.ending_edition = None;
     // The run may be saved before the next message, and only the marks that were found are saved.
-    update_marks(&mut model.run.demo, &model.run.player);
+    update_marks(&mut run.demo, &run.player);
     Ok(())
+}
+
+/// Replaces the run with a new one.
+///
+/// # Errors
+///
+/// If the setup is invalid. The run is then unchanged.
+pub fn begin(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup) -> Result<(), Refused> {
+    begin_with(run, role, cx, Player::new(setup)?);
+    Ok(())
+}
+
+/// Replaces the run with `player`'s. A story ends, and so does the watching of real servers.
+pub fn begin_with(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
+    if matches!(role, Role::Story(_) | Role::Live) {
+        *role = Role::FreePlay;
+    }
+    load_run(run, role, cx, player);
+}
+
+/// Like [`begin_with`], for a run that belongs to the open activity. A lesson's step waits for the learner's return.
+pub fn load_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
+    run.replace(player, cx.screen);
+    if let Role::Lesson(lesson) = role {
+        run.is_in_lesson = true;
+        Rc::make_mut(lesson).at.away |= lesson.is_loaded();
+    }
 }

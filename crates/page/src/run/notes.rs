@@ -1,14 +1,16 @@
 //! The user's notes. They are stored in the recording but do not change what happens after them.
 
 use crate::base::selection::Selection;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::branches::BranchAction;
 use crate::model::caption::CaptionState;
+use crate::model::context::Context;
 use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::recording::Moment;
 use crate::run::autosave;
 use crate::run::branches;
+use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Refused;
 use crate::time::notes::find_story;
@@ -28,33 +30,33 @@ pub fn insert(run: &mut Run, text: &str) -> Result<(), Refused> {
 }
 
 /// Deletes a note.
-pub fn delete(model: &mut Model, event: EventId) {
-    model.run.playback.pause(Pause::Waiting);
-    branches::push_step(model);
-    let mut now = model.run.player.moment();
-    model.run.player.seek_event(event);
-    let (at, count) = model.run.player.time_and_event_count();
-    let was_removed = model.run.player.remove_note(event);
+pub fn delete(run: &mut Run, role: &Role, cx: &mut Context, event: EventId) {
+    run.playback.pause(Pause::Waiting);
+    branches::push_step(run, role, cx);
+    let mut now = run.player.moment();
+    run.player.seek_event(event);
+    let (at, count) = run.player.time_and_event_count();
+    let was_removed = run.player.remove_note(event);
     if was_removed {
         now.after = now.after.map(|after| if at == now.at && count <= after { after - 1 } else { after });
-        model.run.caption = CaptionState::default();
-        let position = model.run.player.executed_statement_count();
-        model.run.output_mut().shift_after(position, -1);
+        run.caption = CaptionState::default();
+        let position = run.player.executed_statement_count();
+        run.output_mut().shift_after(position, -1);
     } else {
-        branches::discard_step(model);
+        branches::discard_step(run, role);
     }
-    refresh_after_renumbering(&mut model.run, now);
-    autosave::schedule_save(model);
-    model.run.sync();
+    refresh_after_renumbering(run, now);
+    cx.save();
+    run.sync();
     if was_removed {
-        branches::record_playhead(model);
+        branches::record_playhead(run);
     }
 }
 
 /// Leaves a "what if" for the branch with the story, where the user left that branch.
-pub fn open_story(model: &mut Model) {
-    if let Some((id, _)) = find_story(model) {
-        branches::change(model, BranchAction::Open(id));
+pub fn open_story(run: &mut Run, role: &Role, cx: &mut Context) {
+    if let Some((id, _)) = find_story(run) {
+        branches::change(run, role, cx, BranchAction::Open(id));
     }
 }
 

@@ -2,8 +2,9 @@
 //! the playhead, so it accounts for the console, automatic clients and seeking.
 
 use crate::base::selection::Selection;
-use crate::model::Model;
 use crate::model::lesson::requests::task_write;
+use crate::model::page::RunPage;
+use crate::shell::model::Model;
 use crate::sim::client::Client;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
@@ -28,15 +29,18 @@ impl NextSetCommand {
     pub const FIRST: NextSetCommand = NextSetCommand { client: ClientId(1), value: 1, waits: false };
 
     /// Returns the next request at the playhead.
-    pub fn of(model: &Model) -> NextSetCommand {
-        let clients = &model.run.frame.cluster.clients;
-        let client = match model.run.selection {
+    pub fn of(page: &RunPage) -> NextSetCommand {
+        let clients = &page.run.frame.cluster.clients;
+        let client = match page.run.selection {
             Some(Selection::Client(id)) => id,
             _ => NextSetCommand::FIRST.client,
         };
         let latest = clients.values().filter_map(largest_recent_value).max().unwrap_or(0);
         let waits = clients.get(&client).is_some_and(|client| client.open.is_some());
-        let wanted = task_write(&model.lesson).and_then(|(_, command)| number_for_x(&command));
+        let wanted = page
+            .lesson()
+            .and_then(|lesson| task_write(lesson))
+            .and_then(|(_, command)| number_for_x(&command));
         NextSetCommand { client, value: wanted.unwrap_or(latest.saturating_add(1)), waits }
     }
 

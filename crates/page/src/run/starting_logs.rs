@@ -1,11 +1,13 @@
 //! Starts a new run from the present logs, after the user has changed some of them.
 
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move};
 use crate::model::branches::BranchAction;
 use crate::model::log_editor::StartingLogs;
 use crate::model::notice::Notice;
+use crate::model::page::Page;
+use crate::model::run::Run;
 use crate::model::runs::show_name;
 use crate::model::time::playback::Pause;
 use crate::puzzle::{Table, find_earliest_term};
@@ -13,6 +15,7 @@ use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Term};
 use crate::recording::Player;
 use crate::run::autosave;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
@@ -86,8 +89,8 @@ pub fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Given {
 
 /// Returns the set-up of a run with these logs and the present settings. `given` replaces one server's state.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn setup(model: &Model, logs: &StartingLogs, mut given: Option<Given>) -> Setup {
-    let (cluster, Table { logs: rows, .. }) = (&model.run.frame.cluster, &logs.table);
+pub fn setup(run: Option<&Run>, logs: &StartingLogs, mut given: Option<Given>) -> Setup {
+    let rows = &logs.table.logs;
     // The servers start in the highest term that occurs anywhere. If they started in a lower term, one of them could be
     // elected for a term that already has entries, which can't happen in Raft. Some logs need an even later term, whose
     // leader only copied old entries.
@@ -118,9 +121,10 @@ pub fn setup(model: &Model, logs: &StartingLogs, mut given: Option<Given>) -> Se
     all.extend(given);
     let mut setup = Setup { servers: rows.len() as u16, given: all, ..Setup::default() };
     // Keep the seed, settings and rules, unless they come from real servers, whose settings don't suit a simulated run.
-    if !model.run.player.recording().is_real() {
+    if let Some(run) = run.filter(|run| !run.player.recording().is_real()) {
+        let cluster = &run.frame.cluster;
         (setup.seed, setup.settings, setup.rules) =
-            (model.run.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
+            (run.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
     }
     setup
 }
@@ -133,25 +137,37 @@ pub fn setup(model: &Model, logs: &StartingLogs, mut given: Option<Given>) -> Se
 /// If the set-up contradicts itself, or the open run can't be saved. In both cases the open run stays open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), String> {
+    let player = begin(setup, down)?;
+    let notice = announce(&model.page());
+    let mut run = Box::new(Run::new(player));
+    run.playback.pause(Pause::Chosen);
+    run.sync();
+    if !model.open(Activity::Run(run, Role::FreePlay)) {
+        return Err(model.place.screen.status.clone());
+    }
+    model.place.screen.notice = Some(notice);
+    autosave::schedule_save(model);
+    Ok(())
+}
+
+/// Creates the player of a run in which the servers of `down` have crashed.
+///
+/// # Errors
+///
+/// If the set-up contradicts itself.
+pub fn begin(setup: Setup, down: &[usize]) -> Result<Player, String> {
     let mut player = Player::new(setup).map_err(|refused| refused.to_string())?;
     for server in down {
         player.act(Statement::Kill(ServerId(*server as u16 + 1))).map_err(|refused| refused.to_string())?;
     }
-    let text = match autosave::needs_saving(model) {
-        true => phrase!("editor.started.kept", name = show_name(&model.runs.name)),
-        false => phrase!("editor.started"),
+    Ok(player)
+}
+
+/// Returns the notice for a run that starts from logs, in place of the open one.
+pub fn announce(page: &Page) -> Notice {
+    let text = match page.run().filter(|_| autosave::needs_saving(page)) {
+        Some(open) => phrase!("editor.started.kept", name = show_name(&open.name)),
+        None => phrase!("editor.started"),
     };
-    if !model.go(Move::Open(Activity::FreePlay)) {
-        return Err(model.runs.said.clone());
-    }
-    model.load_run(player);
-    model.run.playback.pause(Pause::Chosen);
-    model.run.sync();
-    model.notice = Some(Notice::new(
-        text.to_string(),
-        phrase!("message.undo").text(),
-        Action::Branch(BranchAction::Undo),
-    ));
-    autosave::schedule_save(model);
-    Ok(())
+    Notice::new(text.to_string(), phrase!("message.undo").text(), Action::Branch(BranchAction::Undo))
 }

@@ -4,19 +4,22 @@ use std::rc::Rc;
 
 use crate::base::direction::Direction;
 use crate::first_screen::stage::controls;
-use crate::model::Model;
 use crate::model::action::{Action, HistoryAction, OpenAction, PageAction, SeekAction, TimeAction};
 use crate::model::activity::Move;
+use crate::model::context::Context;
 use crate::model::inside::InsideAction;
 use crate::model::lesson::LessonAction;
 use crate::model::msg::Effect;
+use crate::model::page::Page;
 use crate::model::panes::Pane;
 use crate::model::policy::{Delivery, Refusal};
+use crate::model::run::Run;
 use crate::model::runs::RunsAction;
 use crate::recording::link::locks::Lock;
 use crate::run::storage::backup;
 use crate::run::{assignment, compare_runs};
 use crate::shell::dispatch::dispatch;
+use crate::shell::model::Model;
 use crate::shell::update::finish;
 use crate::tools::console::script_runner;
 use crate::tools::history;
@@ -24,7 +27,7 @@ use crate::tools::history;
 /// Carries out an action, unless it is refused.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn act(model: &mut Model, action: Action) {
-    let action = interpret(model, action);
+    let action = interpret(&model.page(), action);
     // The class must see a picture before anything changes it.
     let ends_blank = matches!(
         action,
@@ -33,23 +36,23 @@ pub(super) fn act(model: &mut Model, action: Action) {
             | Action::Escape
             | Action::Time(TimeAction::PlayOrPause)
     );
-    if model.is_blank && ends_blank {
-        model.is_blank = false;
+    if model.place.screen.is_blank && ends_blank {
+        model.place.screen.is_blank = false;
         return;
     }
-    let has_run = model.policy().has_run();
-    let resolved = model.policy().resolve(&action);
+    let has_run = model.page().policy().has_run();
+    let resolved = model.page().policy().resolve(&action);
     match resolved {
         Ok(Delivery::Now | Delivery::InTurn | Delivery::ToRealServers) => {}
         Ok(Delivery::ToComparison) => {
-            if let Some(both) = &mut model.run.run_comparison {
-                compare_runs::steer(Rc::make_mut(both), &model.run.playback, &action);
+            if let Some(Run { run_comparison: Some(both), playback, .. }) = model.place.activity.run_mut() {
+                compare_runs::steer(Rc::make_mut(both), playback, &action);
             }
             return;
         }
         Ok(Delivery::AfterGoingHome) => {
             model.go(Move::Home);
-            model.screen.close_library();
+            model.place.screen.close_library();
             return act(model, action);
         }
         // Each statement is resolved again when it is run, so that *Commands* lists the refusal under its line.
@@ -59,12 +62,16 @@ pub(super) fn act(model: &mut Model, action: Action) {
         Err(refusal) => {
             // The view has emptied the field at Enter.
             model.effects.extend(matches!(action, Action::Command(_)).then_some(Effect::FillLine));
-            return assignment::show_refusal(&mut model.notice, refusal);
+            return assignment::show_refusal(&mut model.place.screen.notice, refusal);
         }
     }
     let time_use = TimeUse::of(&action);
-    // For *Pause*, stopping a script or a skip is all.
-    if time_use != TimeUse::None && stop_job(model) && action == Action::Time(TimeAction::PlayOrPause) {
+    // While the run is paused, stopping a script or a skip is all that the button does.
+    if time_use != TimeUse::None
+        && model.try_with_run(|run, _, cx| stop_job(run, cx)).unwrap_or_default()
+        && action == Action::Time(TimeAction::PlayOrPause)
+        && !model.page().is_playing()
+    {
         return;
     }
     prepare(model, &action, time_use);
@@ -73,12 +80,12 @@ pub(super) fn act(model: &mut Model, action: Action) {
 }
 
 /// Replaces an action that means something else here, or with this content.
-fn interpret(model: &Model, action: Action) -> Action {
+fn interpret(page: &Page, action: Action) -> Action {
     match action {
         // In a round, the arrows act as a clicker.
-        Action::Seek(SeekAction::Step(direction)) if model.practice.is_some() => Action::GoToStop(direction),
-        Action::Lesson(LessonAction::Next) if model.shows_puzzles() => Action::GoToStop(Direction::Onward),
-        Action::Lesson(LessonAction::Back) if model.shows_puzzles() => Action::GoToStop(Direction::Back),
+        Action::Seek(SeekAction::Step(direction)) if page.practice().is_some() => Action::GoToStop(direction),
+        Action::Lesson(LessonAction::Next) if page.shows_puzzles() => Action::GoToStop(Direction::Onward),
+        Action::Lesson(LessonAction::Back) if page.shows_puzzles() => Action::GoToStop(Direction::Back),
         Action::Open(
             OpenAction::Text { name, text: Ok(text) } | OpenAction::File { name, text: Ok(text) },
         ) if backup::has_header(&text) => RunsAction::MergeBackup { name, text }.into(),
@@ -118,17 +125,17 @@ impl TimeUse {
 }
 
 /// Stops a script or a skip. Returns whether one was under way.
-pub(super) fn stop_job(model: &mut Model) -> bool {
-    let was_under_way = script_runner::is_running(model) || model.run.stage.skip.take().is_some();
+pub(super) fn stop_job(run: &mut Run, cx: &mut Context) -> bool {
+    let was_under_way = run.runs_script() || run.take_skip().is_some();
     if was_under_way {
-        script_runner::stop(model);
+        script_runner::stop(run, cx);
     }
     was_under_way
 }
 
 /// Records that the visitor has done something, which ends the idle time and any word that they were typing.
 pub(super) fn note_visitor(model: &mut Model) {
-    model.run.guide.idle_time = None;
+    model.with_run(|run, _, _| run.guide.idle_time = None);
     model.last_key = None;
 }
 
@@ -136,16 +143,18 @@ pub(super) fn note_visitor(model: &mut Model) {
 fn prepare(model: &mut Model, action: &Action, time_use: TimeUse) {
     note_visitor(model);
     if matches!(time_use, TimeUse::GoesToEvent | TimeUse::Jumps) {
-        model.run.guide.shows_events = time_use == TimeUse::GoesToEvent;
-        model.run.viewport.is_panned = false;
+        model.with_run(|run, _, _| {
+            run.guide.shows_events = time_use == TimeUse::GoesToEvent;
+            run.viewport.is_panned = false;
+        });
     }
     if matches!(
         action,
         Action::History(HistoryAction::Zoom { .. } | HistoryAction::Pan(_) | HistoryAction::Whole)
-    ) && !model.shows_history()
+    ) && !model.page().shows_history()
     {
-        model.screen.open.set(Pane::History, true);
-        history::sync(model, None);
+        model.place.screen.open.set(Pane::History, true);
+        model.with_run(|run, role, cx| history::sync(run, role, cx, None));
     }
-    controls::before_action(&mut model.run.stage, action);
+    model.with_run(|run, _, _| controls::before_action(&mut run.stage, action));
 }

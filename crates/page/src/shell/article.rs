@@ -8,18 +8,23 @@ use crate::activities::lesson::steps;
 use crate::activities::story;
 use crate::base::direction::Direction;
 use crate::commands;
-use crate::model::Model;
 use crate::model::action::Command;
+use crate::model::activity::Role;
 use crate::model::article::{Article, ArticleMsg};
+use crate::model::context::Context;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
+use crate::model::page::Page;
+use crate::model::page::RunPage;
 use crate::model::policy::Refusal;
+use crate::model::run::Run;
 use crate::model::screen::Theme;
 use crate::model::stage::Mistake;
 use crate::model::time::playback::Pause;
 use crate::recording::Author;
 use crate::recording::{Frame, Player};
 use crate::run::assignment;
+use crate::shell::model::Model;
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
 use crate::time::notes;
@@ -29,47 +34,55 @@ use crate::tools::console::command::Entrance;
 /// The number of events after a seek among which answers are looked for.
 const MAX_REPORTED_EVENTS: usize = 2_000;
 
+const NO_RUN: &str = "The page shows no cluster at the moment.";
+
 /// Carries out a request.
 pub fn update(model: &mut Model, request: ArticleMsg) {
     match request {
         ArticleMsg::Run(id, lines) => {
-            let error = lines.lines().try_for_each(|line| run_line(model, line)).err();
-            post(&mut model.article, "done", json!({ "id": id, "error": error }));
+            let error = lines
+                .lines()
+                .try_for_each(|line| {
+                    model
+                        .try_with_run(|run, role, cx| run_line(run, role, cx, line))
+                        .unwrap_or_else(|| Err(NO_RUN.into()))
+                })
+                .err();
+            post(&mut model.surface.article, "done", json!({ "id": id, "error": error }));
         }
-        ArticleMsg::Play | ArticleMsg::Pause if !model.policy().has_run() => {}
+        ArticleMsg::Play | ArticleMsg::Pause if !model.page().policy().has_run() => {}
         ArticleMsg::Play | ArticleMsg::Pause
-            if model.run.playback.playing != (request == ArticleMsg::Play) =>
+            if model.page().is_playing() != (request == ArticleMsg::Play) =>
         {
-            model.run.play_or_pause();
+            model.with_run(|run, _, _| run.play_or_pause());
         }
-        ArticleMsg::Pause => model.run.playback.pause(Pause::Chosen),
+        ArticleMsg::Pause => model.with_run(|run, _, _| run.playback.pause(Pause::Chosen)),
         ArticleMsg::Play => {}
         ArticleMsg::Theme(name) => {
-            model.screen.look.theme = Theme::named(&name);
+            model.visitor.preferences.theme = Theme::named(&name);
             model.effects.push(Effect::Paint);
         }
     }
 }
 
 /// Returns the page key to pass on to the article; `None` while a note or a step is left in that direction.
-pub fn find_unused_page_key(model: &Model, direction: Direction) -> Option<&'static str> {
-    let (is_used, key) = match (direction, model.lesson.link.is_some()) {
-        _ if !model.screen.embedded || story::find_way_back(model).is_some() => return None,
-        (Direction::Onward, true) => (steps::has_more(model), "PageDown"),
-        (Direction::Back, true) => (
-            model.lesson.at.step > 0 || model.lecture.position().is_some_and(|position| position > 0),
-            "PageUp",
-        ),
-        (Direction::Onward, false) => (notes::find(model, direction).is_some(), "PageDown"),
-        (Direction::Back, false) => (notes::find(model, direction).is_some(), "PageUp"),
+pub fn find_unused_page_key(page: &RunPage, direction: Direction) -> Option<&'static str> {
+    let (is_used, key) = match (direction, page.lesson()) {
+        _ if !page.surface.is_embedded || story::find_way_back(page).is_some() => return None,
+        (Direction::Onward, Some(learning)) => (steps::has_more(learning), "PageDown"),
+        (Direction::Back, Some(lesson)) => {
+            (lesson.at.step > 0 || page.lecture_position().is_some_and(|position| position > 0), "PageUp")
+        }
+        (Direction::Onward, None) => (notes::find(page.run, direction).is_some(), "PageDown"),
+        (Direction::Back, None) => (notes::find(page.run, direction).is_some(), "PageUp"),
     };
     (!is_used).then_some(key)
 }
 
 /// Returns whether Escape is for the article, because the embed has nothing to close.
-pub fn takes_escape(model: &Model) -> bool {
-    let has_selection = model.run.selection.is_some() || model.run.explanation.is_some();
-    model.screen.embedded && !has_selection && model.screen.sheet().is_none()
+pub fn takes_escape(page: &Page) -> bool {
+    let has_selection = page.run().is_some_and(|run| run.selection.is_some() || run.explanation.is_some());
+    page.surface.is_embedded && !has_selection && page.screen.sheet().is_none()
 }
 
 /// Passes a key on to the article.
@@ -77,10 +90,10 @@ pub fn pass_key(article: &mut Article, key: &str) {
     post(article, "key", json!({ "key": key }));
 }
 
-fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
-    let policy = model.policy();
+fn run_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str) -> Result<(), String> {
+    let policy = cx.page(run, role).policy();
     if let Err(refusal) = policy.resolve(&Command::Submit.into()) {
-        assignment::show_refusal(&mut model.notice, refusal);
+        assignment::show_refusal(&mut cx.screen.notice, refusal);
         let is_locked = matches!(refusal, Refusal::Lock(_));
         return Err(refusal
             .describe()
@@ -91,10 +104,10 @@ fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
         return Err("A puzzle has no run.".into());
     }
     // Commands of the page, such as those that save files, don't parse as a script.
-    command::parse(&model.run.frame.cluster, line).map_err(|error| error.message())?;
-    command::run_line(model, line, line, Entrance::exact(Author::Script))
+    command::parse(&run.frame.cluster, line).map_err(|error| error.message())?;
+    command::run_line(run, role, cx, line, line, Entrance::exact(Author::Script))
         .map_err(|it| Mistake::from(it).reason)?;
-    commands::keep_watching(&mut model.run);
+    commands::keep_watching(run);
     Ok(())
 }
 

@@ -3,16 +3,18 @@
 use std::rc::Rc;
 
 use crate::activities::lesson::{self, preview};
+use crate::activities::story::Navigator;
 use crate::activities::{decide, live, puzzles, story};
 use crate::base::selection::Selection;
 use crate::first_screen::stage::{self, comparison, log_editor, repair, skip};
 use crate::first_screen::{demo_editor, guide};
-use crate::model::Model;
 use crate::model::action::{
     Action, DownloadAction, FieldAction, HistoryAction, LeaveAction, OpenAction, PageAction, QueueAction,
     RingAction, SeekAction, StoryAction, TimeAction, ToolAction,
 };
 use crate::model::activity::Move;
+use crate::model::activity::Role;
+use crate::model::context::Context;
 use crate::model::editing::Edit;
 use crate::model::explain::ExplainAction;
 use crate::model::lesson::LessonAction;
@@ -20,11 +22,15 @@ use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::palette::PaletteAction;
 use crate::model::reads;
+use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::sharing::ShareAction;
 use crate::model::stage::SkipTarget;
+use crate::raft::ServerId;
 use crate::run::{assignment, autosave, branches, compare_runs};
 use crate::shell::actions::act;
+use crate::shell::model::Model;
+use crate::shell::typing;
 use crate::shell::{article, next};
 use crate::time::{inside, scrubbing};
 use crate::tools::console::{editing, script_runner};
@@ -40,44 +46,68 @@ use crate::{commands, figures};
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn dispatch(model: &mut Model, action: Action) {
     match action {
-        Action::Command(command) => stage::controls::run_command(model, command),
-        Action::Queue(action) => update_queue(model, action),
-        Action::Seek(action) => seek(model, action),
-        Action::Time(action) => update_time(model, action),
+        Action::Command(command) => {
+            model.with_run(|run, role, cx| stage::controls::run_command(run, role, cx, command))
+        }
+        Action::Queue(action) => model.with_run(|run, role, cx| update_queue(run, role, cx, action)),
+        Action::Seek(SeekAction::Latest) if model.services.live.is_some() && live::go_to_present(model) => {}
+        Action::Time(TimeAction::PlayOrPause)
+            if model.services.live.is_some() && !model.page().is_playing() && live::catch_up(model) => {}
+        Action::Seek(action) => model.with_run(|run, role, cx| seek(run, role, cx, action)),
+        Action::Time(action) => model.with_run(|run, role, cx| update_time(run, role, cx, action)),
         Action::GoToStop(direction) => {
             if let Some(action) = next::turn(model, direction) {
                 act(model, action);
             }
         }
-        Action::Story(StoryAction::GoTo(stop)) => story::go_to_stop(model, stop),
-        Action::Story(StoryAction::Resume) => story::resume(model),
-        Action::Branch(action) => branches::change(model, action),
-        Action::History(HistoryAction::Zoom { factor, x }) => scrubbing::zoom(&mut model.run, factor, x),
-        Action::History(HistoryAction::Pan(pixels)) => scrubbing::pan(&mut model.run, pixels),
-        Action::History(HistoryAction::LookAt(part)) => scrubbing::center_on(&mut model.run, part),
-        Action::History(HistoryAction::Whole) => scrubbing::toggle_whole_run(&mut model.run),
-        Action::Select(Some(Selection::Server(id))) if lesson::answers::press_server(model, id) => {}
-        Action::Select(selection) => select(&mut model.run, &mut model.screen, selection),
-        Action::Ring(action) => update_ring(model, action),
-        Action::Edit(edit) => editing::edit(model, edit),
+        Action::Story(StoryAction::GoTo(stop)) => {
+            model.with_run(|run, role, cx| story::go_to_stop(run, role, cx, stop))
+        }
+        Action::Story(StoryAction::Resume) => model.with_run(|run, role, cx| story::resume(run, role, cx)),
+        Action::Branch(action) => model.with_run(|run, role, cx| branches::change(run, role, cx, action)),
+        Action::History(HistoryAction::Zoom { factor, x }) => {
+            model.with_run(|run, _, _| scrubbing::zoom(run, factor, x))
+        }
+        Action::History(HistoryAction::Pan(pixels)) => {
+            model.with_run(|run, _, _| scrubbing::pan(run, pixels))
+        }
+        Action::History(HistoryAction::LookAt(part)) => {
+            model.with_run(|run, _, _| scrubbing::center_on(run, part))
+        }
+        Action::History(HistoryAction::Whole) => model.with_run(|run, _, _| scrubbing::toggle_whole_run(run)),
+        Action::Select(Some(Selection::Server(id))) if answers_with_server(model, id) => {}
+        Action::Select(selection) => model.with_run(|run, _, cx| select(run, cx, selection)),
+        Action::Ring(action) => model.with_run(|run, _, cx| update_ring(run, cx, action)),
+        Action::Edit(edit) => typing::edit(model, edit),
         Action::Field(action) => update_field(model, action),
-        Action::Tool(action) => update_tool(model, action),
-        Action::Events(action) => event_list::update(model, action),
-        Action::Explain(action) => explain::update(model, action),
-        Action::Inside(action) => inside::update(model, action),
+        Action::Tool(ToolAction::Close) => {
+            with_selection(model, |selection, cx| screen::close_tool(cx.screen, selection))
+        }
+        Action::Tool(action) => model.with_run(|run, role, cx| update_tool(run, role, cx, action)),
+        Action::Events(action) => model.with_run(|run, role, cx| event_list::update(run, role, cx, action)),
+        Action::Explain(action) => model.with_run(|run, role, cx| explain::update(run, role, cx, action)),
+        Action::Inside(action) => model.with_run(|run, _, cx| inside::update(run, cx, action)),
         Action::LogEditor(action) => log_editor::update(model, action),
-        Action::Compare(action) => compare_runs::update(model, action),
-        Action::WhatIf(action) => comparison::update(model, *action),
-        Action::Demo(action) => demo_editor::update(model, action),
-        Action::Script(action) => script_runner::update(model, action),
+        Action::Compare(action) => {
+            model.with_run(|run, role, cx| compare_runs::update(run, role, cx, action))
+        }
+        Action::WhatIf(action) => model.with_run(|run, role, cx| comparison::update(run, role, cx, *action)),
+        Action::Demo(action) => model.with_run(|run, role, cx| demo_editor::update(run, role, cx, action)),
+        Action::Script(action) => {
+            model.with_run(|run, role, cx| script_runner::update(run, role, cx, action))
+        }
         Action::Live(action) => {
             if let Some(event) = live::press(model, action) {
-                explain::update(model, ExplainAction::Of(Subject::Event(event)));
+                model.with_run(|run, role, cx| {
+                    explain::update(run, role, cx, ExplainAction::Of(Subject::Event(event)))
+                });
             }
         }
-        Action::Download(DownloadAction::Figures) => model.effects.push(export_figures(model)),
+        Action::Download(DownloadAction::Figures) => {
+            model.effects.extend(model.place.activity.run().map(export_figures))
+        }
         Action::Download(DownloadAction::Picture(view, format)) => {
-            model.runs.said.clear();
+            model.place.screen.status.clear();
             model.effects.push(Effect::SavePicture(view, format));
         }
         Action::Open(action) => open(model, action),
@@ -89,8 +119,8 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Marks(action) => lesson::results::update(model, action),
         Action::Lesson(LessonAction::Leave) => lesson::opening::return_to_list(model),
         Action::Lesson(action) => update_course(model, |model| lesson::update(model, action)),
-        Action::Puzzle(action) => puzzles::update(model, action),
-        Action::Practice(action) => decide::controls::update(model, action),
+        Action::Puzzle(action) => crate::shell::exercises::update_puzzle(model, action),
+        Action::Practice(action) => crate::shell::exercises::update_practice(model, action),
         Action::Palette(action) => update_palette(model, action),
         Action::Show(Dialog::Palette) => palette::open(model),
         Action::Show(Dialog::Picture) => {
@@ -99,103 +129,111 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         }
         Action::Show(dialog) => screen::open_dialog(model, dialog),
         Action::Escape => {
-            if article::takes_escape(model) {
-                article::pass_key(&mut model.article, "Escape");
+            if article::takes_escape(&model.page()) {
+                article::pass_key(&mut model.surface.article, "Escape");
             }
-            screen::escape(&mut model.screen, &mut model.run.selection, &mut model.effects);
+            with_selection(model, |selection, cx| screen::escape(cx.screen, selection, cx.effects));
         }
         Action::Page(action) => update_page(model, action),
     }
 }
 
-fn update_queue(model: &mut Model, action: QueueAction) {
+/// Runs a handler that works with and without a run.
+fn with_selection(model: &mut Model, handle: impl FnOnce(&mut Option<Selection>, &mut Context)) {
+    model.with_activity(|activity, cx| {
+        handle(activity.run_mut().map_or(&mut None, |run| &mut run.selection), cx)
+    });
+}
+
+fn update_queue(run: &mut Run, role: &mut Role, cx: &mut Context, action: QueueAction) {
     match action {
-        QueueAction::Cancel(id) => commands::cancel(model, id),
+        QueueAction::Cancel(id) => commands::cancel(run, role, cx, id),
         QueueAction::SendNow(id) => {
-            commands::send_now(model, id);
-            screen::watch_command(&mut model.run, &mut model.screen);
+            commands::send_now(run, role, cx, id);
+            screen::watch_command(run, cx.screen);
         }
-        QueueAction::Target(leader) => model.run.stage.target = Some(leader),
+        QueueAction::Target(leader) => run.stage.target = Some(leader),
     }
 }
 
-fn seek(model: &mut Model, action: SeekAction) {
+fn seek(run: &mut Run, role: &Role, cx: &mut Context, action: SeekAction) {
     match action {
-        SeekAction::Step(direction) => model.run.step(direction),
-        SeekAction::GoToTurningPoint(direction) => model.navigator().go_to_automatic_stop(direction),
-        SeekAction::Start => model.run.go_to_start(),
-        SeekAction::Latest if model.live.is_some() && live::go_to_present(model) => {}
-        SeekAction::Latest => story::go_to_end(model),
-        SeekAction::ToTime(time) => model.run.seek(time),
-        SeekAction::GoTo(target) => model.run.go_to(target),
-        SeekAction::BeforeViolation => model.run.go_before_violation(),
+        SeekAction::Step(direction) => run.step(direction),
+        SeekAction::GoToTurningPoint(direction) => {
+            Navigator::new(run, role, cx).go_to_automatic_stop(direction)
+        }
+        SeekAction::Start => run.go_to_start(),
+
+        SeekAction::Latest => story::go_to_end(run, role, cx),
+        SeekAction::ToTime(time) => run.seek(time),
+        SeekAction::GoTo(target) => run.go_to(target),
+        SeekAction::BeforeViolation => run.go_before_violation(),
     }
 }
 
-fn update_time(model: &mut Model, action: TimeAction) {
+fn update_time(run: &mut Run, role: &mut Role, cx: &mut Context, action: TimeAction) {
     match action {
-        TimeAction::PlayOrPause
-            if model.live.is_some() && !model.run.playback.playing && live::catch_up(model) => {}
-        TimeAction::PlayOrPause => model.run.play_or_pause(),
-        TimeAction::Slower => model.run.playback.slower(),
-        TimeAction::Faster => model.run.playback.faster(),
-        TimeAction::Speed(stop) => model.run.playback.choose_speed(stop),
-        TimeAction::SkipToAnswers => skip::start(model, SkipTarget::Answers),
-        TimeAction::SkipToDeadline(deadline) => skip::start(model, SkipTarget::Deadline(deadline)),
-        TimeAction::StopSkip => model.run.stage.skip = None,
+        TimeAction::PlayOrPause => run.play_or_pause(),
+        TimeAction::Slower => run.playback.slower(),
+        TimeAction::Faster => run.playback.faster(),
+        TimeAction::Speed(stop) => run.playback.choose_speed(stop),
+        TimeAction::SkipToAnswers => skip::start(run, role, cx, SkipTarget::Answers),
+        TimeAction::SkipToDeadline(deadline) => skip::start(run, role, cx, SkipTarget::Deadline(deadline)),
+        TimeAction::StopSkip => _ = run.take_skip(),
     }
 }
 
-fn update_ring(model: &mut Model, action: RingAction) {
+fn update_ring(run: &mut Run, cx: &mut Context, action: RingAction) {
     match action {
-        RingAction::SelectNth(position) => select_nth(&mut model.run, &mut model.screen, position),
-        RingAction::SelectNext(kind) => select_next(model, kind),
-        RingAction::ExpandMenu(expands) => {
-            model.screen.expanded_menu = model.run.selection.filter(|_| expands)
-        }
-        RingAction::StartGrouping => model.screen.parting = true,
-        RingAction::ReopenAlarm => {
-            model.run.guide.alarm_reopened_at = Some(model.run.player.executed_statement_count())
-        }
-        RingAction::SwapPicture => model.screen.prefers_logs ^= true,
+        RingAction::SelectNth(position) => select_nth(run, cx, position),
+        RingAction::SelectNext(kind) => select_next(run, cx, kind),
+        RingAction::ExpandMenu(expands) => cx.screen.expanded_menu = run.selection.filter(|_| expands),
+        RingAction::StartGrouping => cx.screen.parting = true,
+        RingAction::ReopenAlarm => run.guide.alarm_reopened_at = Some(run.player.executed_statement_count()),
+        RingAction::SwapPicture => cx.screen.prefers_logs ^= true,
     }
 }
 
 fn update_field(model: &mut Model, action: FieldAction) {
     match action {
-        FieldAction::Focus => screen::go_to_command(&mut model.effects, &model.screen, &model.lesson),
+        FieldAction::Focus => model.with_run(|_, role, cx| screen::go_to_command(role, cx)),
         FieldAction::AskName => {
-            editing::edit(model, Edit::Draft(stage::controls::NAME_COMMAND.into()));
-            model.run.stage.asks_name = true;
+            model.with_run(|run, role, cx| {
+                editing::edit(run, role, cx, Edit::Draft(stage::controls::NAME_COMMAND.into()))
+            });
+            model.with_run(|run, _, _| run.stage.asks_name = true);
         }
-        FieldAction::SwitchExactness => model.screen.runs_lines_exactly ^= true,
+        FieldAction::SwitchExactness => model.visitor.runs_lines_exactly ^= true,
     }
 }
 
-fn update_tool(model: &mut Model, action: ToolAction) {
+fn update_tool(run: &mut Run, role: &mut Role, cx: &mut Context, action: ToolAction) {
     match action {
-        ToolAction::Open(tool) => stage::open_tool(model, tool),
+        ToolAction::Open(tool) => stage::open_tool(run, role, cx, tool),
         ToolAction::OpenSection(section) => {
-            model.runs.said.clear();
-            model.screen.open_section(section);
+            cx.screen.status.clear();
+            cx.screen.open_section(section);
         }
-        ToolAction::Toggle(pane) => panes::toggle(&mut model.screen, &mut model.run.selection, pane),
-        ToolAction::Explain => guide::explain(model),
-        ToolAction::EditLogs => log_editor::open(model),
-        ToolAction::Close => screen::close_tool(&mut model.screen, &mut model.run.selection),
-        ToolAction::Fold => model.screen.folded ^= true,
-        ToolAction::ReadKey(key) => Rc::make_mut(&mut model.run.read_comparison).key = key,
+        ToolAction::Toggle(pane) => panes::toggle(cx.screen, cx.surface, &mut run.selection, pane),
+        ToolAction::Explain => guide::explain(run, role, cx),
+        ToolAction::EditLogs => log_editor::open(run, cx),
+        // It needs no run, so `dispatch` handles it.
+        ToolAction::Close => {}
+        ToolAction::Fold => cx.screen.folded ^= true,
+        ToolAction::ReadKey(key) => Rc::make_mut(&mut run.read_comparison).key = key,
         ToolAction::CompareReads => {
-            let comparison = Rc::make_mut(&mut model.run.read_comparison);
-            comparison.at = model.run.now;
-            comparison.tried = reads::compare(&model.run.frame.cluster, &comparison.key.trim().into());
+            let comparison = Rc::make_mut(&mut run.read_comparison);
+            comparison.at = run.now;
+            comparison.tried = reads::compare(&run.frame.cluster, &comparison.key.trim().into());
         }
     }
 }
 
 fn open(model: &mut Model, action: OpenAction) {
     match action {
-        OpenAction::New => _ = runs::start_new_run(model, Model::first_setup(), NewPace::AsBefore),
+        OpenAction::New => {
+            _ = runs::start_new_run(model, crate::model::run::first_setup(), NewPace::AsBefore)
+        }
         OpenAction::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
         OpenAction::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
         OpenAction::Begin { name, script, play } => {
@@ -204,17 +242,17 @@ fn open(model: &mut Model, action: OpenAction) {
         OpenAction::Scenario(id) => _ = scenario::open(model, id),
         OpenAction::Ending(id) => scenario::open_ending(model, id),
         OpenAction::RunWithout(rule, script) => missing_rule::open(model, rule, script),
-        OpenAction::RepairByEntry => repair::replay_by_entry(model),
+        OpenAction::RepairByEntry => model.with_run(|run, role, cx| repair::replay_by_entry(run, role, cx)),
         OpenAction::Saved(name) => {
-            if autosave::may_leave(&mut model.runs) {
+            if autosave::may_leave(model) {
                 autosave::schedule_save(model);
                 model.effects.push(Effect::FetchRun(name));
             }
         }
         OpenAction::Text { name, text } => opening::on_text_loaded(model, &name, text),
         OpenAction::File { name, text } => {
-            model.pending.opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
-            opening::on_text_loaded(model, &model.runs.unique_name(&name), text);
+            model.services.pending.opened_file = Some(name.strip_suffix(".raft").unwrap_or(&name).into());
+            opening::on_text_loaded(model, &model.visitor.saved_runs.unique_name(&name), text);
         }
     }
 }
@@ -222,7 +260,7 @@ fn open(model: &mut Model, action: OpenAction) {
 fn leave(model: &mut Model, action: LeaveAction) {
     match action {
         LeaveAction::Scenario => scenario::leave(model),
-        LeaveAction::Course if model.shows_puzzles() => _ = model.go(Move::Leave),
+        LeaveAction::Course if model.page().shows_puzzles() => _ = model.go(Move::Leave),
         LeaveAction::Course => lesson::opening::leave(model),
         LeaveAction::Drafts => update_course(model, |model| {
             preview::close(model);
@@ -233,25 +271,27 @@ fn leave(model: &mut Model, action: LeaveAction) {
 
 fn update_page(model: &mut Model, action: PageAction) {
     match action {
-        PageAction::CloseDialog => model.screen.dialog = None,
+        PageAction::CloseDialog => model.place.screen.dialog = None,
         PageAction::OpenLibrary(shelf) => screen::open_library(model, shelf),
         PageAction::SetHomework => screen::open_homework_form(model),
         PageAction::Present => screen::toggle_presenting(model),
-        PageAction::Blank => model.is_blank ^= true,
+        PageAction::Blank => model.place.screen.is_blank ^= true,
         PageAction::OpenNotes => model.effects.push(Effect::OpenNotes),
-        PageAction::SwitchProse => Rc::make_mut(&mut model.lesson).at.is_prose_switched ^= true,
-        PageAction::UnfoldLogs => Rc::make_mut(&mut model.lesson).at.shows_logs = true,
-        PageAction::ChangeTheme => screen::change_theme(&mut model.screen, &mut model.effects),
-        PageAction::SetPreferences(chosen) => {
-            screen::apply_preferences(&mut model.screen, &mut model.effects, chosen)
+        PageAction::SwitchProse => {
+            model.place.activity.lesson_mut().into_iter().for_each(|open| open.at.is_prose_switched ^= true)
         }
+        PageAction::UnfoldLogs => {
+            model.place.activity.lesson_mut().into_iter().for_each(|open| open.at.shows_logs = true)
+        }
+        PageAction::ChangeTheme => screen::change_theme(model),
+        PageAction::SetPreferences(chosen) => screen::apply_preferences(model, chosen),
         PageAction::SwitchWords => screen::toggle_paper_words(model),
         PageAction::SetTextSize(size) => screen::set_text_size(model, size),
-        PageAction::EnlargeText => screen::set_text_size(model, model.screen.text_size.larger()),
-        PageAction::ShrinkText => screen::set_text_size(model, model.screen.text_size.smaller()),
-        PageAction::ShowLocks => assignment::show_locks(model),
-        PageAction::Define(text) => model.notice = Some(Notice { text, offer: None }),
-        PageAction::Dismiss => model.notice = None,
+        PageAction::EnlargeText => screen::set_text_size(model, model.visitor.text_size.larger()),
+        PageAction::ShrinkText => screen::set_text_size(model, model.visitor.text_size.smaller()),
+        PageAction::ShowLocks => model.with_context(|cx| assignment::show_locks(cx)),
+        PageAction::Define(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
+        PageAction::Dismiss => model.place.screen.notice = None,
         // The views carry these out.
         PageAction::ChooseLanguage(_) | PageAction::Visit(_) => {}
     }
@@ -259,29 +299,34 @@ fn update_page(model: &mut Model, action: PageAction) {
 
 /// Runs `handle`, which may load the list of lessons or the glossary. If either has changed, rebuilds the open palette.
 pub(super) fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
-    let (index, glossary) = (model.lesson.index.clone(), model.lesson.glossary.clone());
+    let (index, glossary) = (model.visitor.course.index.clone(), model.visitor.course.glossary.clone());
     handle(model);
-    if model.lesson.index != index || model.lesson.glossary != glossary {
+    if model.visitor.course.index != index || model.visitor.course.glossary != glossary {
         palette::rebuild(model);
     }
 }
 
 /// Applies input to the palette and then runs the chosen action, if any.
 fn update_palette(model: &mut Model, action: PaletteAction) {
-    if let Some(ChosenAction { msg, focus }) =
-        palette::apply_input(&mut model.palette, &mut model.screen, action)
-    {
+    if let Some(ChosenAction { msg, focus }) = palette::apply_input(&mut model.place.screen, action) {
         act(model, msg);
         model.effects.extend(focus);
     }
 }
 
 /// Returns the download of the figures as CSV. The file name shows whether rules are switched off.
-fn export_figures(model: &Model) -> Effect {
-    let figures = model.run.frame.figures.up_to(model.run.now);
+fn export_figures(run: &Run) -> Effect {
+    let figures = run.frame.figures.up_to(run.now);
     let rows = figures::rows(&figures).map(|row| row + "\n");
-    let modified = if model.run.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
-    let name = format!("{}{modified} figures.csv", model.runs.name);
+    let modified = if run.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
+    let name = format!("{}{modified} figures.csv", run.name);
     let text = format!("{}\n{}", figures::CSV_HEADER, rows.collect::<String>());
     Effect::Download { name, text }
+}
+
+/// Takes a pressed server as the answer to a lesson's question. Returns `false` if no question asks for one.
+fn answers_with_server(model: &mut Model, id: ServerId) -> bool {
+    let mut is_answer = false;
+    model.with_lesson(|open, run, cx| is_answer = lesson::answers::press_server(open, run, cx, id));
+    is_answer
 }

@@ -8,10 +8,14 @@ use std::task::Poll;
 use crate::activities::story;
 use crate::base::direction::Direction;
 use crate::first_screen::stops;
-use crate::model::Model;
+use crate::model::activity::Activity;
 use crate::model::msg::Msg;
+use crate::model::page::RunPage;
 use crate::model::segment::Segment;
+use crate::model::services::Services;
+use crate::model::visit::Place;
 use crate::raft::Time;
+use crate::shell::model::Model;
 use crate::shell::update::apply;
 use crate::time::notes;
 
@@ -57,7 +61,7 @@ pub struct Shot {
 }
 
 pub struct Film {
-    model: Model,
+    story: Story,
     /// The stops that are still to be reached.
     stops: RangeInclusive<usize>,
     medium: Medium,
@@ -68,52 +72,59 @@ pub struct Film {
 }
 
 /// Returns the number of stops of the open story; zero if the run is no story.
-pub fn count_stops(model: &Model) -> usize {
-    let is_story = notes::exist(model) && !model.lesson.is_staged() && notes::find_story(model).is_none();
-    if is_story { stops::of_notes(model).0.list.len() } else { 0 }
+pub fn count_stops(page: &RunPage) -> usize {
+    let is_story = notes::exist(page.run) && !page.is_staged() && notes::find_story(page.run).is_none();
+    if is_story { stops::of_notes(page).0.list.len() } else { 0 }
 }
 
 /// Returns the caption of the stop at which a story stands; `None` outside stories, and before the first caption.
-pub fn find_caption(model: &Model) -> Option<String> {
-    let has_caption = count_stops(model) > 0 && notes::slide(model).number >= notes::first_stop(model);
-    has_caption.then(|| stops::of_notes(model).1).filter(|caption| !caption.is_empty())
+pub fn find_caption(page: &RunPage) -> Option<String> {
+    let has_caption = count_stops(page) > 0 && notes::slide(page.run).number >= notes::first_stop(page);
+    has_caption.then(|| stops::of_notes(page).1).filter(|caption| !caption.is_empty())
 }
 
 /// Returns a copy of the model that plays its story and nothing else.
-pub fn copy_story(model: &Model) -> Model {
-    let mut copy = model.clone();
-    copy.run.operation_log = Default::default();
-    copy.lecture = Default::default();
-    copy.run.stage = Default::default();
-    copy.run.script = None;
-    copy.run.goal = None;
-    copy.live = None;
-    copy.run.run_comparison = None;
-    copy.is_blank = false;
-    copy.screen.dialog = None;
-    copy.screen.close_tool();
-    notes::show_as_story(&mut copy);
-    copy
+pub fn copy_story(page: &RunPage) -> Story {
+    let mut run = Box::new(page.run.clone());
+    run.operation_log = Default::default();
+    run.stage = Default::default();
+    run.script = None;
+    run.set_seek_goal(None);
+    run.run_comparison = None;
+    run.playback.still = false;
+    let mut place = Place::new(Activity::Run(run, page.role.clone()));
+    place.screen.open = page.screen.open;
+    let mut model = Model {
+        visitor: page.visitor.clone(),
+        surface: page.surface.clone(),
+        services: Services { live: None, ..page.services.clone() },
+        place,
+        visit: page.visit.clone(),
+        effects: Vec::new(),
+        requests: Vec::new(),
+        last_key: None,
+    };
+    model.with_run(notes::show_as_story);
+    Story(model)
 }
 
 impl Film {
     /// Begins a film of a story from [`copy_story`]. The stops are positions in its list of stops, from 1.
-    pub fn new(story: &Model, stops: RangeInclusive<usize>, medium: Medium) -> Film {
-        let mut model = story.clone();
-        model.run.playback.still = false;
-        Film { model, stops, medium, is_playing: false, frames_moved: 0 }
+    pub fn new(story: &Story, stops: RangeInclusive<usize>, medium: Medium) -> Film {
+        Film { story: story.clone(), stops, medium, is_playing: false, frames_moved: 0 }
     }
 
     /// Returns the story at the latest shot.
-    pub fn model(&self) -> &Model {
-        &self.model
+    pub fn page(&self) -> RunPage<'_> {
+        self.story.page()
     }
 
     /// Moves on to the next picture; `None` after the last. The way to a far stop takes many calls, which return `Pending`.
     pub fn next_shot(&mut self) -> Option<Poll<Shot>> {
         let stop = self.stops.clone().next()?;
-        let number = stop - 1 + notes::first_stop(&self.model);
-        let time = notes::moment_of_number(&self.model.run.player, &self.model.run.guide, number).at;
+        let page = self.page();
+        let number = stop - 1 + notes::first_stop(&page);
+        let time = notes::moment_of_number(&page.run.player, &page.run.guide, number).at;
         self.is_playing = self.is_playing && self.move_one_frame(time);
         if self.is_playing {
             let caption = self.caption();
@@ -124,11 +135,14 @@ impl Film {
                 duration: FRAME_TIME,
             }));
         }
-        self.model.navigator().arrive_at_once();
-        if !self.model.run.player.seek_towards(time, MAX_EVENTS_AT_ONCE) {
+        let has_arrived = self.story.0.try_with_run(|run, role, cx| {
+            story::Navigator::new(run, role, cx).arrive_at_once();
+            run.player.seek_towards(time, MAX_EVENTS_AT_ONCE)
+        })?;
+        if !has_arrived {
             return Some(Poll::Pending);
         }
-        story::go_to_stop(&mut self.model, number);
+        self.story.0.with_run(|run, role, cx| story::go_to_stop(run, role, cx, number));
         self.stops.next();
         self.frames_moved = 0;
         self.is_playing = self.medium == Medium::Animation;
@@ -141,21 +155,30 @@ impl Film {
     fn move_one_frame(&mut self, end: Time) -> bool {
         if self.frames_moved == 0 {
             // *Next* would jump too, but without giving the browser a turn.
-            if Segment::to_stop(&self.model.run.player, (end, 0), self.model.run.playback.slowdown())
-                .is_none()
-            {
+            let run = self.page().run;
+            if Segment::to_stop(&run.player, (end, 0), run.playback.slowdown()).is_none() {
                 return false;
             }
-            story::go(&mut self.model, Direction::Onward);
+            self.story.0.with_run(|run, role, cx| story::go(run, role, cx, Direction::Onward));
         }
         self.frames_moved += 1;
-        if story::is_under_way(&self.model) {
-            apply(&mut self.model, Msg::Frame(f64::from(FRAME_TIME) * 10_000.0));
+        if story::is_under_way(self.page().run) {
+            apply(&mut self.story.0, Msg::Frame(f64::from(FRAME_TIME) * 10_000.0));
         }
-        story::is_under_way(&self.model) && self.frames_moved < MAX_FRAMES_TO_A_STOP
+        story::is_under_way(self.page().run) && self.frames_moved < MAX_FRAMES_TO_A_STOP
     }
 
     fn caption(&self) -> String {
-        stops::of_notes(&self.model).1
+        stops::of_notes(&self.page()).1
+    }
+}
+
+/// A copy of the page that shows only a story.
+#[derive(Clone)]
+pub struct Story(Model);
+
+impl Story {
+    pub fn page(&self) -> RunPage<'_> {
+        self.0.page().with_run().expect("a story was copied from a run, and only time moves in it")
     }
 }

@@ -3,7 +3,6 @@
 use crate::activities::decide;
 use crate::activities::lesson::{preview, results, review};
 use crate::base::direction::Direction;
-use crate::model::Model;
 use crate::model::action::{Action, TimeAction};
 use crate::model::input::Input;
 use crate::model::keys;
@@ -13,6 +12,7 @@ use crate::model::press::KeyPress;
 use crate::model::storage::Request;
 use crate::shell::actions::{act, note_visitor, stop_job};
 use crate::shell::dispatch::update_course;
+use crate::shell::model::Model;
 use crate::shell::update::{changes_panels, finish};
 use crate::shell::visit::address;
 use crate::shell::{article, typing};
@@ -25,10 +25,10 @@ use crate::tools::screen;
 /// The inputs that are handled right here may come before the last part of the WebAssembly has loaded.
 pub(super) fn receive(model: &mut Model, input: Input) -> bool {
     let hovered = match input {
-        Input::PointAt(at) => find_by_attribute(model, at),
-        Input::Hover { x, y } => find_in_history(model, x, y),
+        Input::PointAt(at) => model.activity().run().and_then(|run| find_by_attribute(run, at)),
+        Input::Hover { x, y } => model.activity().run().and_then(|run| find_in_history(run, x, y)),
         Input::SmallScreen(is_small) => {
-            model.screen.is_small = is_small;
+            model.surface.is_small = is_small;
             return false;
         }
         Input::StorageChanged => {
@@ -41,7 +41,11 @@ pub(super) fn receive(model: &mut Model, input: Input) -> bool {
             return true;
         }
     };
-    changes_highlights(std::mem::replace(&mut model.run.hovered, hovered), hovered)
+    model
+        .place
+        .activity
+        .run_mut()
+        .is_some_and(|run| changes_highlights(std::mem::replace(&mut run.hovered, hovered), hovered))
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -53,7 +57,7 @@ fn update(model: &mut Model, input: Input) {
         | Input::Pinch { .. }
         | Input::Dragging(true)
         | Input::Grouping(true)
-            if !model.policy().has_run() => {}
+            if !model.page().policy().has_run() => {}
         Input::Key { press, at } => return press_key(model, &press, at),
         Input::Notes(PresenterMsg::Next) => return act(model, Action::GoToStop(Direction::Onward)),
         Input::Notes(PresenterMsg::Back) => return act(model, Action::GoToStop(Direction::Back)),
@@ -65,35 +69,42 @@ fn update(model: &mut Model, input: Input) {
             article::update(model, request);
         }
         Input::PointerDown { x, y } => {
-            stop_job(model);
+            model.try_with_run(|run, _, cx| stop_job(run, cx));
             note_visitor(model);
-            scrubbing::press(&mut model.run.viewport, x, y);
+            model.with_run(|run, _, _| scrubbing::press(&mut run.viewport, x, y));
         }
-        Input::PointerMove(x) => scrubbing::drag(&mut model.run, x),
-        Input::PointerUp => {
-            if let Some(pressed) = scrubbing::release(&mut model.run) {
-                select(&mut model.run, &mut model.screen, Some(pressed));
+        Input::PointerMove(x) => model.with_run(|run, _, _| scrubbing::drag(run, x)),
+        Input::PointerUp => model.with_run(|run, _, cx| {
+            if let Some(pressed) = scrubbing::release(run) {
+                select(run, cx, Some(pressed));
             }
-        }
-        Input::PointerCancel => scrubbing::cancel_press(&mut model.run.viewport),
-        Input::Pinch { apart, x } => scrubbing::pinch(&mut model.run, apart, x),
+        }),
+        Input::PointerCancel => model.with_run(|run, _, _| scrubbing::cancel_press(&mut run.viewport)),
+        Input::Pinch { apart, x } => model.with_run(|run, _, _| scrubbing::pinch(run, apart, x)),
         Input::Dragging(is_dragging) => {
-            model.run.playback.held = is_dragging;
+            model.with_run(|run, _, _| run.playback.held = is_dragging);
             if is_dragging {
                 note_visitor(model);
             }
         }
         Input::Grouping(is_grouping) => {
-            model.screen.parting = is_grouping;
+            model.place.screen.parting = is_grouping;
             if is_grouping {
                 note_visitor(model);
             }
         }
-        Input::Measured { width, height } => model.run.viewport.measure(width, height),
-        Input::DarkSystem(is_dark) => model.screen.dark_system = is_dark,
-        Input::ReducedMotion(is_reduced) => model.run.playback.still = is_reduced,
-        Input::FullyLoaded => model.screen.has_strip = true,
-        Input::DialogClosed(dialog) => screen::on_dialog_closed(&mut model.screen, dialog),
+        Input::Measured { width, height } => {
+            model.surface.history_size =
+                Some((width, height)).filter(|_| width > 0.0 && height > 0.0).or(model.surface.history_size);
+            model.with_run(|run, _, _| run.viewport.measure(width, height));
+        }
+        Input::DarkSystem(is_dark) => model.surface.has_dark_system = is_dark,
+        Input::ReducedMotion(is_reduced) => {
+            model.surface.reduces_motion = is_reduced;
+            model.with_run(|run, _, _| run.playback.still = is_reduced);
+        }
+        Input::FullyLoaded => model.surface.has_strip = true,
+        Input::DialogClosed(dialog) => screen::on_dialog_closed(&mut model.place.screen, dialog),
         Input::Arrive(fragment, entry) => {
             // Both the place that is left and the one that opens have seen the visitor.
             note_visitor(model);
@@ -102,7 +113,7 @@ fn update(model: &mut Model, input: Input) {
         }
         Input::FolderRead(report) => update_course(model, |model| preview::on_folder_read(model, &report)),
         Input::Today(day) => update_course(model, |model| review::begin_day(model, day)),
-        Input::JudgeNext => results::judge_next(&mut model.lesson),
+        Input::JudgeNext => results::judge_next(&mut model.visitor.course),
         // `receive` handles these.
         Input::PointAt(_) | Input::Hover { .. } | Input::SmallScreen(_) | Input::StorageChanged => {}
     }
@@ -111,25 +122,29 @@ fn update(model: &mut Model, input: Input) {
 
 fn press_key(model: &mut Model, press: &KeyPress, at: f64) {
     if press.key == "Escape" {
-        return act(model, screen::message_for_escape(model, press.on));
+        return act(model, screen::message_for_escape(&model.page(), press.on));
     }
     if let Some(action) =
-        model.practice.as_ref().and_then(|round| decide::controls::translate_key(press, round))
+        model.page().practice().and_then(|round| decide::controls::translate_key(press, round))
     {
         return act(model, action);
     }
     // A puzzle has no field for words, and a stray key must not leave it.
-    if model.policy().owner() == Owner::NoRun {
-        let has_clicker = model.screen.present || model.is_blank;
+    if model.page().policy().owner() == Owner::NoRun {
+        let has_clicker = model.surface.is_presenting || model.place.screen.is_blank;
         let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker);
         let shortcut = presented.or_else(|| keys::message_for(press));
-        if let Some(action) = shortcut.filter(|action| model.policy().resolve(action) == Ok(Delivery::Now)) {
+        if let Some(action) =
+            shortcut.filter(|action| model.page().policy().resolve(action) == Ok(Delivery::Now))
+        {
             act(model, action);
         }
         return;
     }
-    model.run.guide.idle_time = None;
-    model.run.stage.mistake = None;
+    model.with_run(|run, _, _| {
+        run.guide.idle_time = None;
+        run.stage.mistake = None;
+    });
     typing::press(model, press, at, act);
     finish(model, None);
 }

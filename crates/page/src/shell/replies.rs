@@ -5,7 +5,6 @@ use std::rc::Rc;
 use crate::activities::lesson::{loading, preview, progress_file};
 use crate::activities::{decide, live, puzzles};
 use crate::commands::statements;
-use crate::model::Model;
 use crate::model::action::OpenAction;
 use crate::model::live::LiveReport;
 use crate::model::notice::Notice;
@@ -13,6 +12,8 @@ use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
 use crate::shell::actions::act;
 use crate::shell::dispatch::update_course;
+use crate::shell::exercises;
+use crate::shell::model::Model;
 use crate::shell::update::finish;
 use crate::time::origins;
 use crate::tools::find::{palette, search};
@@ -23,7 +24,7 @@ use crate::tools::{screen, sharing};
 ///
 /// The storage reports before the last part of the WebAssembly has loaded.
 pub(super) fn deliver(model: &mut Model, ticket: Ticket, reply: Reply) -> bool {
-    if !tickets::is_held(model, ticket) {
+    if !tickets::is_held(&model.page(), ticket) {
         return false;
     }
     match reply {
@@ -33,7 +34,7 @@ pub(super) fn deliver(model: &mut Model, ticket: Ticket, reply: Reply) -> bool {
             }
         }
         Reply::Live(LiveReport::More(text)) => {
-            return model.live.as_mut().is_some_and(|live| live.receive(&text));
+            return model.services.live.as_mut().is_some_and(|live| live.receive(&text));
         }
         _ => update(model, reply),
     }
@@ -47,45 +48,43 @@ fn update(model: &mut Model, reply: Reply) {
         Reply::Storage(_) => {}
         Reply::Live(report) => {
             for statement in live::update(model, report).unwrap_or_default() {
-                statements::simulate_instead(model, statement);
+                model.with_run(|run, role, cx| statements::simulate_instead(run, role, cx, statement));
             }
         }
         Reply::Search(report) => search::on_worker_message(model, report),
         Reply::CourseFile { file, text } => {
             update_course(model, |model| loading::on_fetched(model, &file, text))
         }
-        Reply::Cases(text) => {
-            Rc::make_mut(&mut model.lesson).bank = decide::read_bank(text);
-            if let Some(round) = &mut model.practice {
-                Rc::make_mut(round).sync(&model.lesson);
-            }
-        }
+        Reply::Cases(text) => exercises::receive_bank(model, text),
         Reply::DraftsJudged(report) => {
             update_course(model, |model| preview::show_preview(model, report.as_deref()))
         }
         Reply::PuzzleSolved(solution) => {
-            if let Some(open) = &mut model.puzzles {
-                puzzles::accept(Rc::make_mut(open), *solution);
-            }
+            exercises::with_puzzle(model, |open, _| puzzles::accept(open, *solution))
         }
         Reply::Languages(languages) => {
-            model.screen.languages = languages;
+            model.services.languages = languages;
             palette::rebuild(model);
         }
         Reply::SavedRun { name, text } => return act(model, OpenAction::Text { name, text }.into()),
         Reply::File { name, text } => return act(model, OpenAction::File { name, text }.into()),
         Reply::ProgressFile(text) => progress_file::import(model, &text),
-        Reply::FileSaved(status) => model.runs.said = status,
-        Reply::LectureStatus(status) => model.lecture.status = status,
-        Reply::Copied(is_done) if model.lesson.at.copy_status == Some("") => {
-            Rc::make_mut(&mut model.lesson).at.copy_status = Some(sharing::describe_copy(is_done))
+        Reply::FileSaved(status) => model.place.screen.status = status,
+        Reply::LectureStatus(status) => model.place.lecture.status = status,
+        Reply::Copied(is_done)
+            if let Some(open) =
+                model.place.activity.lesson_mut().filter(|open| open.at.copy_status == Some("")) =>
+        {
+            open.at.copy_status = Some(sharing::describe_copy(is_done))
         }
-        Reply::Copied(is_done) => model.sharing.said = sharing::describe_copy(is_done).into(),
-        Reply::ReleaseFound(address) => origins::add_release_button(&model.run, &mut model.notice, address),
+        Reply::Copied(is_done) => model.place.screen.sharing.said = sharing::describe_copy(is_done).into(),
+        Reply::ReleaseFound(address) => {
+            model.with_run(|run, _, cx| origins::add_release_button(run, &mut cx.screen.notice, address))
+        }
         Reply::PictureFailed(why) => {
-            screen::report_unsaved_picture(&mut model.run, &mut model.runs, &model.screen, &why)
+            model.with_run(|run, _, cx| screen::report_unsaved_picture(run, cx.screen, &why))
         }
-        Reply::Failed(text) => model.notice = Some(Notice { text, offer: None }),
+        Reply::Failed(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
     }
     finish(model, None);
 }

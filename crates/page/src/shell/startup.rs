@@ -1,13 +1,15 @@
-//! Creates the model when the page loads, and resets it when another run replaces the open one.
+//! Creates the model when the page loads.
 
 use std::rc::Rc;
 
 use crate::activities::lesson;
 use crate::lesson::view::View;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move, PlaceId};
 use crate::model::article::Article;
 use crate::model::caption::CaptionState;
 use crate::model::console::InputHistory;
+use crate::model::course::Course;
 use crate::model::event_list::found::EventMatches;
 use crate::model::guide::Guide;
 use crate::model::last_statement::LastStatement;
@@ -18,16 +20,20 @@ use crate::model::live::Tracking;
 use crate::model::operation_log;
 use crate::model::panes::Pane;
 use crate::model::run::Run;
-use crate::model::runs::Runs;
+use crate::model::runs::SavedRuns;
 use crate::model::screen::{Preferences, Screen};
+use crate::model::services::Services;
 use crate::model::sharing::Sharing;
 use crate::model::stage::Stage;
 use crate::model::storage::Request;
+use crate::model::surface::Surface;
 use crate::model::time::playback::DEFAULT_SPEED;
+use crate::model::visit::Place;
 use crate::model::visit::Visit;
-use crate::model::{Model, StartupInput};
+use crate::model::visitor::Visitor;
 use crate::recording::Player;
 use crate::recording::link::locks::Locks;
+use crate::shell::model::{Model, StartupInput};
 use crate::shell::visit::address;
 use crate::shell::visit::reload::{self, TabMemory};
 use crate::sim::statement::{Refused, Setup};
@@ -42,25 +48,24 @@ impl Model {
     ///
     /// The places of this visit get ids from `first_place` on.
     pub fn start(input: StartupInput, first_place: PlaceId, memory: Option<&TabMemory>) -> Model {
-        let mut model = Model::blank();
-        model.visit = Visit::new(first_place);
-        model.run.playback.still = input.still;
-        model.input_history.lines = input.history;
-        model.lesson = Rc::new(LessonState::new(&input.progress));
-        model.screen = Screen::new(input.look, input.dark_system);
-        model.screen.embedded = input.embedded;
-        model.runs.kept = input.runs;
+        let mut model = Model::blank(first_place, &input);
         if memory.is_some_and(|memory| reload::restore(&mut model, memory)) {
             address::accept(&mut model, &input.fragment);
         } else {
-            model.run.guide.idle_time = input.fragment.is_empty().then_some(0.0);
-            model.run.guide.writes_example =
-                model.runs.kept.is_empty() && !model.lesson.review_state.is_returning;
-            input.panes.iter().find_map(Pane::tool).into_iter().for_each(|tool| model.screen.open_tool(tool));
-            let kept = std::mem::take(&mut model.runs.kept);
-            runs::resume(&mut model, kept, input.left_open);
-            if !input.returns && !model.run.branches.all.is_empty() {
-                runs::opening::leave_abandoned_what_if(&mut model);
+            let is_first_visit = input.runs.is_empty() && !model.visitor.course.review_state.is_returning;
+            model.with_run(|run, _, _| {
+                run.guide.idle_time = input.fragment.is_empty().then_some(0.0);
+                run.guide.writes_example = is_first_visit && !input.has_seen_example;
+            });
+            input
+                .panes
+                .iter()
+                .find_map(Pane::tool)
+                .into_iter()
+                .for_each(|tool| model.place.screen.open_tool(tool));
+            model.with_run(|run, role, cx| runs::resume(run, role, cx, input.left_open));
+            if !input.returns && model.activity().run().is_some_and(|run| !run.branches.all.is_empty()) {
+                model.with_run(|run, role, cx| runs::opening::leave_abandoned_what_if(run, role, cx));
             }
             if !input.fragment.is_empty() {
                 address::open_first(&mut model, &input.fragment, input.returns);
@@ -70,118 +75,56 @@ impl Model {
                 model.show_requested_history();
             }
         }
-        if !model.screen.embedded && (memory.is_some() || !model.runs.kept.is_empty()) {
+        if !model.surface.is_embedded && (memory.is_some() || !model.visitor.saved_runs.all.is_empty()) {
             model.request_storage(Request::Refresh);
         }
-        origins::warn(&mut model.run, &mut model.notice, &mut model.effects);
-        history::sync(&mut model, None);
-        inside::sync(&mut model, None);
+        Rc::make_mut(&mut model.visitor.course).review_state.daily = input.daily_challenge;
+        model.with_run(|run, role, cx| {
+            input.close_up.into_iter().for_each(|server| inside::open(run, cx.screen, server));
+            origins::warn(run, &mut cx.screen.notice, cx.effects);
+            history::sync(run, role, cx, None);
+            inside::sync(run, role, cx, None);
+        });
         model
     }
 
     fn show_requested_history(&mut self) {
-        self.screen.open.set(Pane::History, true);
+        self.place.screen.open.set(Pane::History, true);
         // Act as if a lesson had already chosen the ring. The History then stays until the lesson chooses another view.
-        if self.lesson.link.is_some() {
-            self.screen.lesson_view = Some(View::Ring);
+        if self.page().lesson().is_some() {
+            self.place.screen.lesson_view = Some(View::Ring);
         }
     }
 
-    /// Creates a model with a fresh cluster, and with nothing that belongs to a visitor.
-    pub fn blank() -> Model {
-        let player = Player::new(Model::first_setup()).expect("a fresh cluster can always be had");
+    /// Creates the model of a fresh cluster.
+    fn blank(first_place: PlaceId, input: &StartupInput) -> Model {
+        let visitor = Visitor {
+            preferences: input.look,
+            course: Rc::new(Course::new(&input.progress)),
+            saved_runs: SavedRuns { all: input.runs.clone() },
+            input_history: InputHistory { lines: input.history.clone() },
+            wants_paper_words: input.wants_paper_words,
+            text_size: input.text_size,
+            ..Visitor::default()
+        };
+        let surface = Surface {
+            is_embedded: input.embedded,
+            has_dark_system: input.dark_system,
+            reduces_motion: input.still,
+            ..Surface::default()
+        };
+        let services = input.services.clone();
+        let mut run = Box::new(Run::fresh());
+        run.fit(&visitor, &surface, &services);
         Model {
-            run: Run::new(player),
-            search: Rc::default(),
-            palette: Rc::default(),
-            field: Rc::default(),
-            input_history: InputHistory::default(),
-            sharing: Sharing::default(),
-            locks: Locks::default(),
-            unknown_lock: None,
-            lesson: Rc::default(),
-            drafts: None,
-            notice: None,
-            screen: Screen::new(Preferences::default(), false),
-            runs: Runs::default(),
+            visitor,
+            surface,
+            services,
+            place: Place::new(Activity::Run(run, Role::FreePlay)),
+            visit: Visit::new(first_place),
             effects: Vec::new(),
-            visit: Visit::default(),
-            lecture: Lecture::default(),
-            pending: Default::default(),
-            is_blank: false,
-            article: Article::default(),
-            puzzles: None,
-            practice: None,
-            live: None,
-            stopwatch: || 0.0,
+            requests: Vec::new(),
             last_key: None,
         }
-    }
-
-    /// Replaces the run with a new one.
-    ///
-    /// # Errors
-    ///
-    /// If the setup is invalid. The model is then unchanged.
-    pub fn begin(&mut self, setup: Setup) -> Result<(), Refused> {
-        self.begin_with(Player::new(setup)?);
-        Ok(())
-    }
-
-    /// Replaces the run with `player`'s and resets everything that is derived from it.
-    pub fn begin_with(&mut self, player: Player) {
-        if matches!(self.activity(), Activity::Story(_) | Activity::Live) {
-            self.go(Move::Become(Activity::FreePlay));
-        }
-        self.load_run(player);
-    }
-
-    /// Like [`Model::begin_with`], for a run that belongs to the open activity, such as the run of a lesson's next step.
-    pub fn load_run(&mut self, player: Player) {
-        let bound = self.run.player.bound();
-        let leaves_real_run = self.run.player.recording().is_real();
-        self.run.player = player;
-        self.run.tracking = Tracking::Off;
-        self.run.is_in_lesson = self.lesson.link.is_some();
-        if let Some(live) = &mut self.live {
-            live.highlight = None;
-        }
-        bound.into_iter().for_each(|bound| self.run.player.set_memory_limit(bound));
-        lesson::on_run_replaced(self);
-        let tried = TriedActions { latest: None, ..std::mem::take(&mut self.run.guide.tried) };
-        self.run.guide = Guide { tried, ..Guide::default() };
-        // The answer was about the previous run.
-        self.screen.close_if_open(Tool::Why);
-        self.run.stage = Stage::default();
-        self.run.inside.valid_at = None;
-        self.run.inside.shown = None;
-        self.run.branches.begin();
-        self.run.demo.no_ending_after = None;
-        self.run.script = None;
-        self.run.script_progress = Rc::default();
-        (self.run.run_comparison, self.notice, self.run.goal, self.run.is_large) = (None, None, None, false);
-        self.run.frame = self.run.player.frame();
-        self.run.playback.restart(&self.run.player);
-        if leaves_real_run {
-            self.run.playback.choose_speed(DEFAULT_SPEED);
-        }
-        self.run.caption = CaptionState::default();
-        self.run.caption.update(&self.run.frame, &[], true);
-        self.run.last_statement = LastStatement::default();
-        self.run.clear_transcript();
-        self.run.transcript.source = None;
-        self.run.selection = None;
-        self.run.told_of_origin = false;
-        self.run.event_matches = EventMatches::default();
-        self.run.hovered = None;
-        self.run.explanation = None;
-        self.run.event_list = Rc::default();
-        self.run.lost = Rc::default();
-        self.run.operation_log = operation_log::SharedOperationLog::default();
-        Rc::make_mut(&mut self.run.read_comparison).tried.clear();
-        // The next step of a lesson often continues the same run. Check the History's layout again instead of clearing
-        // it, so that the picture doesn't jump.
-        self.run.viewport.doubt();
-        (self.run.now, self.run.latest) = (self.run.player.now(), self.run.player.now());
     }
 }

@@ -8,12 +8,14 @@ use crate::model::editing::Edit;
 use crate::model::keys;
 use crate::model::msg::Effect;
 use crate::model::press::KeyPress;
-use crate::model::{LastKey, Model};
+use crate::model::run::Run;
 use crate::run::autosave;
 use crate::run::autosave::{needs_saving, schedule_save};
 use crate::script::{self, KnownNames};
+use crate::shell::model::{LastKey, Model};
 use crate::tools::console::command::page_commands;
 use crate::tools::console::editing;
+use std::rc::Rc;
 
 /// Longest pause between two letters of a word, in milliseconds.
 const MAX_PAUSE: f64 = 500.0;
@@ -47,12 +49,12 @@ impl WordTracker {
 /// Handles a character that was typed at this time of the page. `run_shortcut` carries out a shortcut.
 pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Action)) {
     let key = &press.key;
-    model.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
-    let has_clicker = model.screen.present || model.is_blank;
+    model.services.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
+    let has_clicker = model.surface.is_presenting || model.place.screen.is_blank;
     // While the History is shown, + and - zoom the History, and don't change the size of the text.
     let shortcut = keys::message_for(press);
     let zooms =
-        model.shows_history() && matches!(shortcut, Some(Action::History(HistoryAction::Zoom { .. })));
+        model.page().shows_history() && matches!(shortcut, Some(Action::History(HistoryAction::Zoom { .. })));
     let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker && !zooms);
     match (model.last_key.take(), presented.or(shortcut)) {
         (Some(LastKey::Typed { .. }), _) if key == "Enter" => {
@@ -61,14 +63,19 @@ pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mu
         _ if key == "Enter" => {}
         (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
         (Some(LastKey::Shortcut { letter, at, before }), _)
-            if now - at <= MAX_PAUSE && is_command_prefix(model, &format!("{letter}{key}")) =>
+            if now - at <= MAX_PAUSE
+                && model
+                    .activity()
+                    .run()
+                    .is_some_and(|run| is_command_prefix(run, &format!("{letter}{key}"))) =>
         {
             undo_shortcut(model, *before);
             type_text(model, &format!("{letter}{key}"), now);
         }
         (_, Some(Action::Field(FieldAction::Focus))) => type_text(model, "", now),
         (_, Some(shortcut)) => {
-            let may_be_word = key.chars().all(char::is_alphabetic) && is_command_prefix(model, key);
+            let may_be_word = key.chars().all(char::is_alphabetic)
+                && model.activity().run().is_some_and(|run| is_command_prefix(run, key));
             let before = may_be_word.then(|| Box::new(model.clone()));
             run_shortcut(model, shortcut);
             model.last_key = before.map(|before| LastKey::Shortcut { letter: key.clone(), at: now, before });
@@ -78,8 +85,8 @@ pub fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mu
 }
 
 /// Returns whether a line of the console can begin with these letters.
-fn is_command_prefix(model: &Model, letters: &str) -> bool {
-    let (cluster, letters) = (&model.run.frame.cluster, letters.to_lowercase());
+fn is_command_prefix(run: &Run, letters: &str) -> bool {
+    let (cluster, letters) = (&run.frame.cluster, letters.to_lowercase());
     let begins = |word: &str| word.to_lowercase().starts_with(&letters);
     let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
     is_client
@@ -88,9 +95,20 @@ fn is_command_prefix(model: &Model, letters: &str) -> bool {
         || script::complete("", &KnownNames::of(cluster)).words.iter().any(|word| begins(word))
 }
 
+/// Edits the command line. While its run loads, it only takes text.
+pub(super) fn edit(model: &mut Model, edit: Edit) {
+    match edit {
+        Edit::Type(text) | Edit::Draft(text) if model.activity().run().is_none() => {
+            Rc::make_mut(&mut model.place.screen.field).type_in(text)
+        }
+        _ => model.with_run(|run, role, cx| editing::edit(run, role, cx, edit)),
+    }
+}
+
 /// Appends text to the command line, and opens it.
 fn type_text(model: &mut Model, text: &str, now: f64) {
-    editing::edit(model, Edit::Draft(format!("{}{text}", model.field.input)));
+    let draft = format!("{}{text}", model.place.screen.field.input);
+    edit(model, Edit::Draft(draft));
     model.effects.push(Effect::FillLine);
     model.last_key = Some(LastKey::Typed { at: now });
 }
@@ -98,32 +116,35 @@ fn type_text(model: &mut Model, text: &str, now: f64) {
 /// Undoes a shortcut, including its side effects in the browser.
 fn undo_shortcut(model: &mut Model, before: Model) {
     let mut after = std::mem::replace(model, before);
-    // If only the shortcut made the run worth saving, the saved copy goes too.
-    let is_saved_by_mistake = needs_saving(&after)
-        && !model.runs.has(&after.runs.name)
-        && !(needs_saving(model) && autosave::has_changes(model));
     // What the storage has done meanwhile can't be rolled back.
-    model.pending = std::mem::take(&mut after.pending);
-    if is_saved_by_mistake {
-        model.runs.seen = None;
-    } else if (after.visit.place(), &after.runs.name) == (model.visit.place(), &model.runs.name) {
-        model.runs.seen = after.runs.seen;
+    model.services.pending = std::mem::take(&mut after.services.pending);
+    // If only the shortcut made the run worth saving, the saved copy goes too.
+    let was_worth_saving =
+        model.page().with_run().is_some_and(|page| needs_saving(&page) && autosave::has_changes(&page));
+    let is_mistake =
+        |name: &&str| needs_saving(&after.page()) && !model.visitor.saved_runs.has(name) && !was_worth_saving;
+    let saved_by_mistake = after.page().run_name().filter(is_mistake).map(String::from);
+    let is_same_place = after.visit.place() == model.visit.place();
+    if let Some(run) = model.place.activity.run_mut() {
+        match after.place.activity.run() {
+            _ if saved_by_mistake.is_some() => run.seen = None,
+            Some(later) if is_same_place && later.name == run.name => run.seen = later.seen,
+            Some(_) | None => {}
+        }
+        if let Some(mut live) = after.services.live.take() {
+            orders::take_back_shortcut(&mut live, model.services.live.take(), run);
+            model.services.live = Some(live);
+        }
+        // Both models share the operation log, so it still contains the undone events. Rebuild it.
+        run.operation_log = Default::default();
+        run.operation_log.0.borrow_mut().sync(run.player.events());
     }
-    if let Some(mut live) = after.live.take() {
-        orders::take_back_shortcut(&mut live, model.live.take(), &model.run);
-        model.live = Some(live);
-    }
-    model.run.throttled_frame.edition = after.run.throttled_frame.edition;
-    model.runs.kept.clone_from(&after.runs.kept);
-    // Both models share the operation log, so it still contains the undone events. Rebuild it.
-    model.run.operation_log = Default::default();
-    model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
+    model.surface.revision = after.surface.revision;
+    model.visitor.saved_runs = after.visitor.saved_runs;
     model.effects.extend([Effect::Paint, Effect::SavePreferences]);
     model.visit.keep_browser_of(after.visit);
     schedule_save(model);
-    if is_saved_by_mistake {
-        model.effects.push(Effect::DeleteRun(after.runs.name));
-    }
+    model.effects.extend(saved_by_mistake.map(Effect::DeleteRun));
 }
 
 #[cfg(test)]

@@ -9,26 +9,36 @@ use crate::activities::lesson::{self};
 use crate::activities::live::banner::Banner;
 use crate::activities::live::{self, orders, tracking};
 use crate::activities::story;
+use crate::activities::story::Navigator;
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::commands;
 use crate::facts;
 use crate::first_screen::{guide, stage};
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::branches::StepScope;
+use crate::model::caption::CaptionText;
+use crate::model::context::Context;
+use crate::model::course::Course;
 use crate::model::event_list::EventList;
 use crate::model::input::Input;
+use crate::model::job::Job;
 use crate::model::layout::{Sheet, Tool};
 use crate::model::lesson::LessonState;
 use crate::model::msg::{Effect, Msg};
+use crate::model::page::Page;
+use crate::model::page::RunPage;
 use crate::model::presenter::PresenterMsg;
+use crate::model::run::Run;
 use crate::model::stage::Skip;
 use crate::model::time::playback::Pause;
+use crate::model::time::viewport::Scene;
 use crate::recording::Frame;
 use crate::run::autosave::schedule_save;
 use crate::shell::article;
+use crate::shell::model::Model;
 use crate::shell::visit::{address, reload};
 use crate::shell::{actions, inputs, replies};
 use crate::sim::event::EventId;
@@ -48,58 +58,81 @@ pub fn apply(model: &mut Model, msg: impl Into<Msg>) -> bool {
 }
 
 fn apply_message(model: &mut Model, msg: Msg) -> bool {
-    let (frame, told) = (model.run.frame.clone(), model.run.throttled_frame.told.clone());
-    let (saved_panes, scene) = (model.screen.panes_to_save(), model.run.viewport.scene.clone());
+    let picture = model.activity().run().map(PictureKey::of);
+    let saved_panes = model.place.screen.panes_to_save(&model.surface);
     let effects = model.effects.len();
-    let countdown = countdown_step(model);
+
     let may_change_address = match &msg {
         Msg::Input(input) => input.may_change_address(),
         other => !other.is_continuous(),
-    } || model.run.guide.waiting_press.is_some();
-    let had_commands = model.screen.tool() == Some(Tool::Commands);
-    model.run.step_scope = StepScope::Empty;
+    } || model.activity().run().is_some_and(Run::is_finding_stop);
+    let had_commands = model.place.screen.tool() == Some(Tool::Commands);
+    model.with_run(|run, _, _| run.step_scope = StepScope::Empty);
     let mut needs_full_render = change(model, msg);
-    model.run.step_scope = StepScope::Off;
+    model.with_run(|run, _, _| run.step_scope = StepScope::Off);
     // On a small screen, a field that kept the focus would lie over the ring.
-    if had_commands && model.screen.tool().is_none() && model.screen.is_small {
+    if had_commands && model.place.screen.tool().is_none() && model.surface.is_small {
         model.effects.push(Effect::LeaveLine);
     }
     if may_change_address || model.visit.has_moved() {
         address::sync(model);
     }
-    let is_live = model.is_live();
-    if let Some(live) = &mut model.live {
+    let is_live = model.activity().run().is_some_and(Run::is_live);
+    if let Some(live) = &mut model.services.live {
         model.effects.extend(orders::take_due(live, &mut model.last_key, is_live).map(Effect::Order));
         // Side effects run after a render.
         needs_full_render |= model.effects.len() > effects;
     }
-    if model.screen.panes_to_save() != saved_panes && !model.screen.embedded {
+    if model.place.screen.panes_to_save(&model.surface) != saved_panes && !model.surface.is_embedded {
         model.effects.push(Effect::SavePanes);
     }
 
-    if model.screen.embedded {
+    if let Some(run) = model.place.activity.run().filter(|_| model.surface.is_embedded) {
         article::report_changes(
-            &mut model.article,
-            &model.run.frame,
-            &model.run.player,
-            model.notice.as_ref(),
+            &mut model.surface.article,
+            &run.frame,
+            &run.player,
+            model.place.screen.notice.as_ref(),
         );
     }
-    model.run.throttled_frame.edition += u32::from(needs_full_render);
-    let has_new_scene = model.run.viewport.scene.as_ref().map(Rc::as_ptr) != scene.as_ref().map(Rc::as_ptr);
-    needs_full_render
-        || has_new_scene
-        || countdown != countdown_step(model)
-        || !Rc::ptr_eq(&frame, &model.run.frame)
-        || !Rc::ptr_eq(&told, &model.run.throttled_frame.told)
+    model.surface.revision += u32::from(needs_full_render);
+    needs_full_render || picture != model.activity().run().map(PictureKey::of)
+}
+
+/// What the ring, the History and the caption are drawn from. They re-render when this changes.
+struct PictureKey {
+    frame: Rc<Frame>,
+    told: Rc<CaptionText>,
+    scene: Option<Rc<Scene>>,
+    countdown: u64,
+}
+
+impl PictureKey {
+    fn of(run: &Run) -> PictureKey {
+        PictureKey {
+            frame: run.frame.clone(),
+            told: run.throttled_frame.told.clone(),
+            scene: run.viewport.scene.clone(),
+            countdown: countdown_step(run),
+        }
+    }
+}
+
+impl PartialEq for PictureKey {
+    fn eq(&self, other: &PictureKey) -> bool {
+        Rc::ptr_eq(&self.frame, &other.frame)
+            && Rc::ptr_eq(&self.told, &other.told)
+            && self.scene.as_ref().map(Rc::as_ptr) == other.scene.as_ref().map(Rc::as_ptr)
+            && self.countdown == other.countdown
+    }
 }
 
 /// Returns a number that changes whenever the ring must redraw the time that is left of leases and stickiness.
-fn countdown_step(model: &Model) -> u64 {
+fn countdown_step(run: &Run) -> u64 {
     const STEP_MICROS: u64 = 5_000;
-    let options = &model.run.frame.cluster.settings.server;
-    if (options.lease || options.stickiness) && model.min_visible_flight().0 == 0 {
-        model.run.now.0 / STEP_MICROS
+    let options = &run.frame.cluster.settings.server;
+    if (options.lease || options.stickiness) && run.min_visible_flight().0 == 0 {
+        run.now.0 / STEP_MICROS
     } else {
         0
     }
@@ -123,9 +156,9 @@ fn change(model: &mut Model, msg: Msg) -> bool {
 
 /// Runs `move_time`, and returns whether the views around the stage must be re-rendered for it.
 pub(super) fn changes_panels(model: &mut Model, move_time: impl FnOnce(&mut Model)) -> bool {
-    let before = RenderKey::of(model);
+    let before = model.page().with_run().map(|page| RenderKey::of(&page));
     move_time(model);
-    before != RenderKey::of(model)
+    before != model.page().with_run().map(|page| RenderKey::of(&page))
 }
 
 /// What the guide's text must have shown before a message counts. Until then, the message only turns the text's page.
@@ -136,27 +169,28 @@ pub enum PageTurn {
 }
 
 /// Returns what must have been in sight before this message is applied, if anything.
-pub fn find_page_turn(model: &Model, msg: &Msg) -> Option<PageTurn> {
+pub fn find_page_turn(page: &Page, msg: &Msg) -> Option<PageTurn> {
     match msg {
         Msg::Action(Action::GoToStop(Direction::Onward)) | Msg::Input(Input::Notes(PresenterMsg::Next)) => {
-            let is_covered = model.is_blank || model.comparison_shown().is_some();
-            let is_reading =
-                model.run.inside.uncovered.is_none() && !is_covered && !story::is_under_way(model);
+            let is_covered = page.screen.is_blank || page.comparison_shown().is_some();
+            let is_reading = page.run().is_none_or(|run| run.inside.uncovered.is_none())
+                && !is_covered
+                && !page.run().is_some_and(|run| story::is_under_way(run));
             is_reading.then_some(PageTurn::ToEnd)
         }
-        Msg::Action(Action::Select(Some(Selection::Server(_)))) => {
-            (model.lesson.link.is_some() && model.lesson.asks_for_servers()).then_some(PageTurn::ToQuestion)
-        }
+        Msg::Action(Action::Select(Some(Selection::Server(_)))) => (page.lesson().is_some()
+            && page.lesson().is_some_and(|lesson| lesson.asks_for_servers()))
+        .then_some(PageTurn::ToQuestion),
         _ => None,
     }
 }
 
 /// Returns the real time to count towards the next text update while time is moving, or `None` to update text
 /// at once.
-fn throttle_elapsed(model: &Model, wall: Option<f64>) -> Option<f64> {
-    match model.run.viewport.is_scrubbing() {
+fn throttle_elapsed(run: &Run, wall: Option<f64>) -> Option<f64> {
+    match run.viewport.is_scrubbing() {
         true => Some(wall.unwrap_or(0.0)),
-        false => wall.filter(|_| model.run.playback.playing || model.run.goal.is_some()),
+        false => wall.filter(|_| run.playback.playing || run.seek_goal().is_some()),
     }
 }
 
@@ -171,7 +205,8 @@ struct RenderKey {
     skip: Option<Skip>,
     shows_suggestion: bool,
     banner: Option<Banner>,
-    lesson: Rc<LessonState>,
+    lesson: Option<Rc<LessonState>>,
+    course: Rc<Course>,
     event_list: Rc<EventList>,
     /// The event of the close-up, which may change some time after that event.
     decision: Option<EventId>,
@@ -179,23 +214,24 @@ struct RenderKey {
 }
 
 impl RenderKey {
-    fn of(model: &Model) -> RenderKey {
+    fn of(page: &RunPage) -> RenderKey {
         RenderKey {
-            frame: model.run.throttled_frame.frame.clone(),
-            playing: model.run.playback.playing,
-            script_progress: model.run.script.as_ref().map(|script| (script.said, script.goes)),
-            digits: clock::digits(model.run.now).len(),
-            countdown: match facts::has_deadlines(&model.run.frame.cluster) {
-                true => (model.run.now - model.run.frame.cluster.now).0 / 100_000,
+            frame: page.run.throttled_frame.frame.clone(),
+            playing: page.run.playback.playing,
+            script_progress: page.run.script.as_ref().map(|script| (script.said, page.run.runs_script())),
+            digits: clock::digits(page.run.now).len(),
+            countdown: match facts::has_deadlines(&page.run.frame.cluster) {
+                true => (page.run.now - page.run.frame.cluster.now).0 / 100_000,
                 false => 0,
             },
-            skip: model.run.stage.skip,
-            shows_suggestion: guide::suggestion(model).is_some(),
-            banner: Banner::of(model),
-            lesson: model.lesson.clone(),
-            event_list: model.run.event_list.clone(),
-            comparison: model.run.run_comparison.as_ref().map(|it| it.edition),
-            decision: model.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
+            skip: page.run.skip(),
+            shows_suggestion: guide::suggestion(page.run).is_some(),
+            banner: Banner::of(page),
+            lesson: page.lesson().cloned(),
+            course: page.visitor.course.clone(),
+            event_list: page.run.event_list.clone(),
+            comparison: page.run.run_comparison.as_ref().map(|it| it.edition),
+            decision: page.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
 }
@@ -209,7 +245,8 @@ impl PartialEq for RenderKey {
             && self.banner == other.banner
             && self.decision == other.decision
             && self.comparison == other.comparison
-            && Rc::ptr_eq(&self.lesson, &other.lesson)
+            && self.lesson.as_ref().map(Rc::as_ptr) == other.lesson.as_ref().map(Rc::as_ptr)
+            && Rc::ptr_eq(&self.course, &other.course)
             && Rc::ptr_eq(&self.event_list, &other.event_list)
             && (self.playing, self.script_progress, self.digits)
                 == (other.playing, other.script_progress, other.digits)
@@ -218,15 +255,15 @@ impl PartialEq for RenderKey {
 
 /// Brings all features up to date after a handler. `wall` is the real time that has passed, if the message was a tick.
 pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
-    model.run.stage.help.take_if(|_| model.screen.tool() != Some(Tool::Commands));
-    if model.screen.sheet() != Some(Sheet::Share)
-        && model.run.playback.lift(Pause::Share)
-        && model.live.is_some()
+    model.with_run(|run, _, cx| _ = run.stage.help.take_if(|_| cx.screen.tool() != Some(Tool::Commands)));
+    if model.place.screen.sheet() != Some(Sheet::Share)
+        && model.place.activity.run_mut().is_some_and(|run| run.playback.lift(Pause::Share))
+        && model.services.live.is_some()
     {
         live::catch_up(model);
     }
-    commands::release_due(model);
-    if model.live.is_some() {
+    model.try_with_run(commands::release_due);
+    if model.services.live.is_some() {
         tracking::sync(model);
     }
     reload::finish(model);
@@ -235,75 +272,81 @@ pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
 
 /// Updates all derived state for the current playhead.
 fn sync_views(model: &mut Model, wall: Option<f64>) {
-    origins::warn(&mut model.run, &mut model.notice, &mut model.effects);
-    if wall.is_none() || model.lecture.passed_press.is_some() {
+    model.with_run(|run, _, cx| origins::warn(run, &mut cx.screen.notice, cx.effects));
+    if wall.is_none() || model.place.lecture.passed_press.is_some() {
         playing::sync(model);
     }
-    lesson::sync::sync_step(model);
-    story::sync(model);
-    resume_after_message(&mut model.run);
-    guide::sync(&mut model.run.guide, &mut model.run.playback, &model.run.player, model.live.is_some());
-    screen::sync(&mut model.run, &mut model.screen);
-    let is_real_time = model.min_visible_flight().0 > 0;
-    let is_dragged = model.run.viewport.is_scrubbing();
+    model.with_run(|run, role, cx| sync_run(run, role, cx, wall));
+}
+
+fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>) {
+    lesson::sync::sync_step(run, role, cx);
+    story::sync(run, role, cx);
+    resume_after_message(run);
+    guide::sync(&mut run.guide, &mut run.playback, &run.player, cx.services.live.is_some());
+    screen::sync(run, cx.screen);
+    let is_real_time = run.min_visible_flight().0 > 0;
+    let is_dragged = run.viewport.is_scrubbing();
     if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
-        model.run.throttled_frame.postpone_after(wall);
+        run.throttled_frame.postpone_after(wall);
     }
-    if !is_real_time && !is_dragged && !model.run.frame.cluster.loads.is_empty() {
-        model.run.throttled_frame.postpone_for_load();
+    if !is_real_time && !is_dragged && !run.frame.cluster.loads.is_empty() {
+        run.throttled_frame.postpone_for_load();
     }
-    model.run.throttled_frame.update(&model.run.frame, throttle_elapsed(model, wall), is_dragged);
-    if !(is_dragged || is_real_time) || Rc::ptr_eq(&model.run.throttled_frame.frame, &model.run.frame) {
-        model.run.throttled_frame.told = model.run.caption.told.clone();
+    run.throttled_frame.update(&run.frame, throttle_elapsed(run, wall), is_dragged);
+    if !(is_dragged || is_real_time) || Rc::ptr_eq(&run.throttled_frame.frame, &run.frame) {
+        run.throttled_frame.told = run.caption.told.clone();
     }
-    history::sync(model, wall);
-    inside::sync(model, wall);
-    if Rc::ptr_eq(&model.run.throttled_frame.frame, &model.run.frame) {
-        event_list::sync(model);
-        stage::transcript::sync(model, wall.is_some());
+    history::sync(run, role, cx, wall);
+    inside::sync(run, role, cx, wall);
+    if Rc::ptr_eq(&run.throttled_frame.frame, &run.frame) {
+        event_list::sync(run, cx);
+        stage::transcript::sync(run, role, cx, wall.is_some());
     }
 }
 
 fn tick(model: &mut Model, wall: f64) {
-    if model.is_blank && !model.run.tracks_real_time() {
-        return;
+    if model.try_with_run(|run, role, cx| advance_run(run, role, cx, wall)).unwrap_or_default() {
+        tracking::tick(model, wall);
     }
-    if model.comparison_shown().is_some() {
-        return model
-            .run
-            .run_comparison
-            .iter_mut()
-            .for_each(|both| Rc::make_mut(both).advance(wall, &model.run.playback));
+}
+
+/// Gives a frame to the comparison, the job or playback. Returns `true` if the frame is for the run of real servers instead.
+fn advance_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: f64) -> bool {
+    if cx.screen.is_blank && !run.tracks_real_time() {
+        return false;
     }
-    if model.run.guide.waiting_press.is_some() {
-        return story::waiting_press::repeat(model);
+
+    if cx.page(run, role).comparison_shown().is_some() {
+        run.run_comparison.iter_mut().for_each(|both| Rc::make_mut(both).advance(wall, &run.playback));
+        return false;
     }
-    if model.run.stage.skip.is_some() {
-        return stage::skip::run_slice(model);
-    }
-    if let Some(goal) = model.run.goal {
-        model.run.playback.pause(Pause::Waiting);
-        return model.run.continue_seek(goal);
-    }
-    if script_runner::is_running(model) {
-        return script_runner::run_batch(model);
-    }
-    if model.run.playback.is_advancing() {
-        if model.run.tracks_real_time() {
-            return tracking::advance(model, wall);
+    if let Some(job) = &run.job {
+        match *job {
+            Job::FindStop(_) => story::waiting_press::repeat(run, role, cx),
+            Job::Skip(_) => stage::skip::run_slice(run, role, cx),
+            Job::Seek(goal) | Job::Script { seek: Some(goal) } => {
+                run.playback.pause(Pause::Waiting);
+                run.continue_seek(goal);
+            }
+            Job::Script { seek: None } => script_runner::run_batch(run, role, cx),
         }
-        if model.run.player.checked().cluster.is_replay() && !story::is_under_way(model) {
-            return tracking::play_past(model, wall);
-        }
-        if !lesson::show::advance(model, wall) {
-            model.run.playback.advance(&mut model.run.player, wall);
-        } else if !model.run.playback.playing {
-            model.navigator().arrive_at_once();
-        }
-        model.run.caption.age(wall);
-        if guide::tick(&mut model.run, wall) {
-            schedule_save(model);
-        }
-        model.run.sync();
+        return false;
     }
+    if run.playback.is_advancing() {
+        if run.tracks_real_time() || run.player.checked().cluster.is_replay() && !story::is_under_way(run) {
+            return true;
+        }
+        if !lesson::show::advance(run, wall) {
+            run.playback.advance(&mut run.player, wall);
+        } else if !run.playback.playing {
+            Navigator::new(run, role, cx).arrive_at_once();
+        }
+        run.caption.age(wall);
+        if guide::tick(run, wall) {
+            cx.save();
+        }
+        run.sync();
+    }
+    false
 }

@@ -6,4 +6,3 @@ mod first_bookmark;
 mod moves;
 mod named_run;
 pub mod reload;
-mod visitor;

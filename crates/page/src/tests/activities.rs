@@ -5,7 +5,7 @@ mod history;
 mod language;
 mod lecture;
 mod marks;
-mod memory_storage;
+pub(super) mod memory_storage;
 mod next;
 mod pairs;
 mod policy;
@@ -25,6 +25,7 @@ use crate::examples::EXAMPLES;
 use crate::first_screen::stage::answers;
 use crate::first_screen::stops;
 use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Story};
 use crate::model::compare_runs::CompareAction;
 use crate::model::layout::{Narrator, Tool};
@@ -81,18 +82,42 @@ fn link_to_a_run() -> String {
         run_command_line(&mut model, line);
     }
     update(&mut model, ShareAction::Show);
-    model.sharing.fragment
+    model.place.screen.sharing.fragment
 }
 
-/// Returns the ways into one kind of activity. A new activity doesn't compile until it has one.
-fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
-    match activity {
-        Activity::FreePlay => vec![
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    FreePlay,
+    Story,
+    Lesson,
+    Puzzle,
+    Practice,
+    Live,
+}
+
+impl Kind {
+    /// A new activity doesn't compile until it has a kind, and that kind an entrance.
+    fn of(model: &Model) -> Kind {
+        match model.activity() {
+            Activity::Run(_, Role::FreePlay) => Kind::FreePlay,
+            Activity::Run(_, Role::Story(_)) => Kind::Story,
+            Activity::Run(_, Role::Lesson(_)) | Activity::Loading(_) => Kind::Lesson,
+            Activity::Run(_, Role::Live) => Kind::Live,
+            Activity::Puzzle(_) => Kind::Puzzle,
+            Activity::Practice(_) => Kind::Practice,
+        }
+    }
+}
+
+/// Returns the ways into one kind of activity. Only the list of marks leads to a student's solution, so `marks.rs` tests that.
+fn list_entrances_to(kind: Kind) -> Vec<Entrance> {
+    match kind {
+        Kind::FreePlay => vec![
             Entrance::button("Start over", Action::Open(OpenAction::OpeningScreen)),
             Entrance::link("a shared run", &link_to_a_run()),
             Entrance::button("a script", open_file("a.raft", "cluster 5\nrun 300ms\nexpect safe\n".into())),
         ],
-        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Demo) => vec![
+        Kind::Story => vec![
             Entrance { presses: vec![NEXT, NEXT], ..Entrance::link("a mistake", &decide::link_to_story()) },
             Entrance::button("a scenario", Action::Open(OpenAction::Scenario("crash"))),
             Entrance::link("a scenario's link", "#scenario=figure-8"),
@@ -103,9 +128,8 @@ fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
                 ..Entrance::link("a comparison", "#scenario=split-brain")
             },
         ],
-        // Only the list of marks leads there, so `marks.rs` tests its ways in and out.
-        Activity::Story(Story::Solution) => Vec::new(),
-        Activity::Course => vec![
+
+        Kind::Lesson => vec![
             Entrance::link("a question", QUESTION),
             Entrance::button("a challenge", Action::Lesson(LessonAction::Open(Link::challenge("elect-s3")))),
             Entrance::link("a plan", "#plan=45&lesson=02-leader-election&step=nobody-leads-yet"),
@@ -115,21 +139,14 @@ fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
                 ..Entrance::link("a puzzle's run", "#logs=1,1/1/1")
             },
         ],
-        Activity::Puzzles => vec![Entrance::link("a puzzle", "#puzzle=4")],
-        Activity::Decide => vec![Entrance::link("a round", "#decide=7")],
-        Activity::Live => vec![Entrance::link("real servers", "#live")],
+        Kind::Puzzle => vec![Entrance::link("a puzzle", "#puzzle=4")],
+        Kind::Practice => vec![Entrance::link("a round", "#decide=7")],
+        Kind::Live => vec![Entrance::link("real servers", "#live")],
     }
 }
 
 fn list_entrances() -> Vec<Entrance> {
-    let kinds = [
-        Activity::FreePlay,
-        Activity::Story(Story::Demo),
-        Activity::Course,
-        Activity::Puzzles,
-        Activity::Decide,
-        Activity::Live,
-    ];
+    let kinds = [Kind::FreePlay, Kind::Story, Kind::Lesson, Kind::Puzzle, Kind::Practice, Kind::Live];
     kinds.into_iter().flat_map(list_entrances_to).collect()
 }
 
@@ -153,10 +170,10 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
             _ => NEXT,
         };
         // A comparison hides the run's buttons and its command field. A puzzle also hides the controls of time.
-        let is_puzzle = tab.model.shows_puzzles();
+        let is_puzzle = tab.model.page().shows_puzzles();
         let is_hidden = match msg {
             Action::Command(Command::Button(_)) | Action::Command(Command::Offered(_)) => {
-                is_puzzle || tab.model.comparison_shown().is_some()
+                is_puzzle || tab.model.page().comparison_shown().is_some()
             }
             Action::Time(TimeAction::Speed(_)) | Action::Time(TimeAction::PlayOrPause) => is_puzzle,
             _ => false,
@@ -166,7 +183,9 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
         }
         let before = tab.clone();
         tab.send(msg);
-        if tab.place() != before.place() || tab.model.screen.sheet() != before.model.screen.sheet() {
+        if tab.place() != before.place()
+            || tab.model.place.screen.sheet() != before.model.place.screen.sheet()
+        {
             *tab = before;
         }
     }
@@ -174,32 +193,41 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
 
 /// Describes what must come back after a reload: the run, the stop, the answer, the tool and the speed.
 fn describe(model: &Model) -> String {
-    let layout = model.layout();
+    let layout = model.page().layout();
     let narration = match layout.narrator {
-        _ if let Some(both) = model.comparison_shown() => format!("{:?}", (both.at, both.view)),
-        Some(Narrator::Notes) => stops::of_notes(model).1,
+        _ if let Some(both) = model.page().comparison_shown() => format!("{:?}", (both.at, both.view)),
+        Some(Narrator::Notes) => stops::of_notes(&model.run_page()).1,
         Some(Narrator::Lesson) => {
-            let at = &model.lesson.at;
-            format!("{:?}", (&model.lesson.link, &at.answer, at.away, at.actions, at.reached.is_some()))
+            let at = &model.open_lesson().at;
+            format!(
+                "{:?}",
+                (&model.open_lesson().link, &at.answer, at.away, at.actions, at.reached.is_some())
+            )
         }
-        Some(Narrator::Script) => format!("{:?}", model.run.script),
+        Some(Narrator::Script) => format!("{:?}", model.run().script),
         Some(Narrator::Puzzle) => {
-            format!("{:?}", model.puzzles.as_ref().map(|it| (it.question, it.progress)))
+            format!("{:?}", model.page().puzzles().map(|it| (it.question, it.progress)))
         }
         Some(Narrator::Case) => {
-            format!("{:?}", model.practice.as_ref().map(|it| (&it.state, it.shown.is_some())))
+            format!("{:?}", model.page().practice().map(|it| (&it.state, it.shown.is_some())))
         }
         Some(Narrator::Card) | None => String::new(),
     };
+    let run = model.activity().run().map(|run| {
+        format!(
+            "{:?} at {:?}, waiting {:?}\nspeed 1/{}, playing {}",
+            statements(model),
+            run.player.time_and_event_count(),
+            run.stage.queue.print(),
+            run.playback.slowdown(),
+            run.playback.playing
+        )
+    });
     format!(
-        "{:?} at {}\n{layout:?}\n{narration}\n{:?} at {:?}, waiting {:?}\nspeed 1/{}, playing {}",
-        std::mem::discriminant(&model.activity()),
-        address::derive(model),
-        statements(model),
-        model.run.player.time_and_event_count(),
-        model.run.stage.queue.print(),
-        model.run.playback.slowdown(),
-        model.run.playback.playing,
+        "{:?} at {}\n{layout:?}\n{narration}\n{}",
+        Kind::of(model),
+        address::derive(&model.page()),
+        run.unwrap_or_default()
     )
 }
 
@@ -214,12 +242,14 @@ fn describe_fully(tab: &Tab) -> String {
         Msg::Frame(90_000.0),
     ] {
         // A command would leave a puzzle for the visitor's own run.
-        if !(tab.model.shows_puzzles() && matches!(msg, Msg::Action(Action::Command(_)))) {
+        if !(tab.model.page().shows_puzzles() && matches!(msg, Msg::Action(Action::Command(_)))) {
             tab.send(msg);
         }
         let model = &tab.model;
-        let answers: Vec<_> = answers::latest(model).into_iter().map(|it| it.result).collect();
-        let seen = (&model.run.caption.told.text, answers, model.run.selection, &model.field.input);
+        let seen = model.page().with_run().map(|page| {
+            let answers: Vec<_> = answers::latest(&page).into_iter().map(|it| it.result).collect();
+            (&page.run.caption.told.text, answers, page.run.selection, &page.screen.field.input)
+        });
         text += &format!("{}\n{seen:?}\n\n", describe(model));
     }
     text

@@ -31,12 +31,14 @@ pub(super) fn after(servers: u16, lines: &str) -> Model {
 }
 
 pub(super) fn diagnose(model: &Model) -> Diagnosis {
-    ShortAnswer::of(model, &[]).diagnosis.expect("something is explained")
+    ShortAnswer::of(&model.run_page(), &[]).diagnosis.expect("something is explained")
 }
 
 fn list_repairs(model: &Model) -> Vec<Repair> {
-    let diagnosis = ShortAnswer::of(model, &[]).diagnosis;
-    diagnosis.map_or_else(Vec::new, |it| propose_repairs(model, &it).try_on(&model.run.frame.cluster))
+    let diagnosis = ShortAnswer::of(&model.run_page(), &[]).diagnosis;
+    diagnosis.map_or_else(Vec::new, |it| {
+        propose_repairs(&model.run_page(), &it).try_on(&model.run().frame.cluster)
+    })
 }
 
 /// Returns the statements of each button.
@@ -48,7 +50,7 @@ pub(super) fn list_buttons(model: &Model) -> Vec<String> {
 
 fn is_answered(model: &Model, client: u32) -> bool {
     matches!(
-        Reply::of(model.run.frame.cluster.clients[&ClientId(client)].latest().unwrap()),
+        Reply::of(model.run().frame.cluster.clients[&ClientId(client)].latest().unwrap()),
         Reply::Answered(..)
     )
 }
@@ -66,7 +68,7 @@ fn every_forecast_comes_true_for_pairs_of_faults() {
         "hold AppendEntries",
     ];
     let find_leader = |model: &Model| {
-        let cluster = &model.run.frame.cluster;
+        let cluster = &model.run().frame.cluster;
         facts::running_server(cluster, cluster.leader()?).map(|server| (server.id, server.current_term))
     };
     let mut counts = [0; 3];
@@ -145,7 +147,7 @@ fn elections_from_before_a_change_of_settings_are_no_evidence() {
     let reason = diagnose(&model).reason;
     assert_eq!(reason.cause, "Messages are being lost.");
     assert!(reason.consequence.starts_with("The leader lasts"), "{reason:?}");
-    assert_eq!(ShortAnswer::of(&model, &[]).action[0], "You changed 2 settings.");
+    assert_eq!(ShortAnswer::of(&model.run_page(), &[]).action[0], "You changed 2 settings.");
 }
 
 #[test]
@@ -165,7 +167,7 @@ fn health_settings_and_why_agree_on_timing() {
         ("clock S2 400%", false),
     ] {
         let mut model = after(3, lines);
-        let cluster = &model.run.frame.cluster;
+        let cluster = &model.run().frame.cluster;
         let warning = words::concerns(cluster).into_iter().find(|concern| concern.grave);
         assert_eq!(
             [Doubt::of(cluster).is_none(), warning.is_none(), list_buttons(&model).is_empty()],
@@ -177,14 +179,14 @@ fn health_settings_and_why_agree_on_timing() {
             let repair = list_buttons(&model).remove(0);
             run_lines(&mut model, &repair);
         }
-        assert_eq!(Doubt::of(&model.run.frame.cluster), None, "{lines}");
+        assert_eq!(Doubt::of(&model.run().frame.cluster), None, "{lines}");
     }
 }
 
 #[test]
 fn a_challenge_gets_no_repair_that_it_forbids() {
     let mut model = lesson::open(Link::challenge("break-the-restriction"));
-    let solution = model.lesson.task().unwrap().solution.clone();
+    let solution = model.open_lesson().task().unwrap().solution.clone();
     solution.lines().for_each(|line| _ = run_command_line(&mut model, line));
     watch(&mut model, 30);
     assert!(matches!(diagnose(&model).reason.remedy[..], [Statement::Mend(_)]));
@@ -195,15 +197,15 @@ fn a_challenge_gets_no_repair_that_it_forbids() {
 fn a_challenge_waits_while_its_settings_are_chosen() {
     let mut model = lesson::open(Link::challenge("keep-the-leader"));
     watch(&mut model, 30);
-    let start = model.run.now;
+    let start = model.run().now;
     update(&mut model, ToolAction::OpenSection(Section::AllSettings));
     update(
         &mut model,
         Command::Pressed(Statement::Set(vec![crate::sim::settings::Setting::Checkquorum(true)])),
     );
     watch(&mut model, 2);
-    assert!(model.run.frame.cluster.settings.server.checkquorum);
-    assert_eq!(model.run.now, start);
+    assert!(model.run().frame.cluster.settings.server.checkquorum);
+    assert_eq!(model.run().now, start);
 }
 
 #[test]
@@ -217,14 +219,14 @@ fn no_leader_is_promised_while_a_change_waits_for_the_repair() {
 
 /// Returns the answer under the field to the newest command.
 fn newest_answer(model: &Model) -> Answer {
-    answers::latest(model).remove(0)
+    answers::latest(&model.run_page()).remove(0)
 }
 
 #[test]
 fn a_followers_menu_sends_it_a_write_and_the_answer_names_the_leader() {
     let mut model = after(3, "run 10ms");
     let find_write = |model: &Model, id| {
-        let menu = menu::of_part(&model.run.frame.cluster, Selection::Server(ServerId(id)))?;
+        let menu = menu::of_part(&model.run().frame.cluster, Selection::Server(ServerId(id)))?;
         menu.items.into_iter().find(|item| item.label == "Send it a write")
     };
     assert_eq!(find_write(&model, 1), None);
@@ -233,7 +235,10 @@ fn a_followers_menu_sends_it_a_write_and_the_answer_names_the_leader() {
     run_lines(&mut model, "run 100ms");
     assert_eq!(newest_answer(&model).detail, "S2 doesn't lead, and says that S1 does.");
     for query in ["write to a follower", "redirect"] {
-        assert!(palette::best_match(&model, query).is_some_and(|it| it.starts_with("Write to S")), "{query}");
+        assert!(
+            palette::best_match(&model.page(), query).is_some_and(|it| it.starts_with("Write to S")),
+            "{query}"
+        );
     }
 }
 
@@ -261,7 +266,7 @@ fn the_menu_of_a_link_explains_the_vote_that_was_refused_on_it() {
         after(3, "set timers=off; partition S1 S2 | S3; SET x 1; run 100ms; heal; timeout S3; run 50ms");
     let explain = |one, other| {
         let ends = Ends { from: ServerId(one).into(), to: ServerId(other).into(), both: true };
-        menu::explain_refused_votes(&model, ends)
+        menu::explain_refused_votes(&model.run_page(), ends)
     };
     assert!(explain(1, 3).is_some_and(|it| it.contains("log is too short")));
     assert_eq!(explain(1, 2), None);

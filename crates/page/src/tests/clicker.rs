@@ -33,10 +33,10 @@ fn a_key_in_the_notes_window_does_what_it_does_in_the_presentation() {
         let mut model = start.clone();
         update(&mut model, msg);
         (
-            model.run.player.time_and_event_count(),
-            model.run.playback.playing,
-            model.is_blank,
-            model.screen.present,
+            model.run().player.time_and_event_count(),
+            model.run().playback.playing,
+            model.place.screen.is_blank,
+            model.surface.is_presenting,
         )
     };
     let names =
@@ -69,10 +69,10 @@ fn b_blanks_a_comparison_and_shows_it_again() {
     let mut model = new_model();
     update(&mut model, CompareAction::With("prevote=on".into()));
     update(&mut model, message_in_comparison(&key("b", Focus::Button)).unwrap());
-    assert!(model.is_blank);
+    assert!(model.place.screen.is_blank);
     // The blank screen replaces the dialog, so the key is now the page's.
     update(&mut model, Input::Key { press: key("b", Focus::Page), at: 0.0 });
-    assert!(!model.is_blank && model.comparison_shown().is_some());
+    assert!(!model.place.screen.is_blank && model.page().comparison_shown().is_some());
     let space = [Focus::Slider, Focus::Button].map(|on| message_in_comparison(&key(" ", on)));
     assert_eq!(space, [Some(Action::Time(TimeAction::PlayOrPause)), None]);
 }
@@ -83,7 +83,7 @@ fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
         [(true, "SET a 1", true), (true, "SET", false), (false, "SET a 1", false)]
     {
         let mut model = new_model();
-        model.screen.set_presenting(presents);
+        model.set_presenting(presents);
         update(&mut model, Edit::Type(line.into()));
         update(&mut model, Command::Submit);
         assert_eq!(model.effects.contains(&Effect::LeaveLine), releases, "{line}");
@@ -93,12 +93,12 @@ fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
 #[test]
 fn enter_sends_a_word_that_was_typed_before_the_field_got_the_focus() {
     let mut model = new_model();
-    model.screen.set_presenting(true);
+    model.set_presenting(true);
     for name in "kill S2".chars().map(String::from).chain(["Enter".into()]) {
         update(&mut model, Input::Key { press: key(&name, Focus::Page), at: 0.0 });
     }
-    assert_eq!(model.field.input, "");
-    assert!(model.run.frame.cluster.machines[&ServerId(2)].host.is_none());
+    assert_eq!(model.place.screen.field.input, "");
+    assert!(model.run().frame.cluster.machines[&ServerId(2)].host.is_none());
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn the_blank_keys_work_under_every_layout() {
         update(&mut model, PageAction::Present);
         let press = name_blank_key(key(name, Focus::Page), code, false);
         update(&mut model, Input::Key { press, at: 0.0 });
-        assert!(model.is_blank, "{name}");
+        assert!(model.place.screen.is_blank, "{name}");
     }
 }
 
@@ -134,7 +134,7 @@ fn plus_and_minus_size_the_presented_text_unless_they_zoom_the_history() {
     let mut model = new_model();
     let size_after = |model: &mut Model, name| {
         update(model, Input::Key { press: key(name, Focus::Page), at: 0.0 });
-        model.screen.text_size
+        model.visitor.text_size
     };
     update(&mut model, PageAction::Present);
     let sizes = ["-", "+", "=", "+", "-"].map(|name| size_after(&mut model, name));
@@ -144,11 +144,11 @@ fn plus_and_minus_size_the_presented_text_unless_they_zoom_the_history() {
     );
 
     update(&mut model, OpenAction::Scenario("crash"));
-    assert_eq!(model.screen.text_size, TextSize::Large, "the next item keeps the size");
+    assert_eq!(model.visitor.text_size, TextSize::Large, "the next item keeps the size");
     update(&mut model, ToolAction::Toggle(Pane::History));
     assert_eq!(size_after(&mut model, "+"), TextSize::Large);
 
     let from_notes = word_for_key(&key("-", Focus::Page)).and_then(message_for_word).unwrap();
     update(&mut model, from_notes);
-    assert_eq!(model.screen.text_size, TextSize::Normal);
+    assert_eq!(model.visitor.text_size, TextSize::Normal);
 }

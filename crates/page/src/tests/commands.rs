@@ -53,7 +53,7 @@ fn three_servers(has_leader: bool) -> Model {
 /// Returns a copy that shares no state with the original.
 pub(super) fn copy(model: &Model) -> Model {
     let mut copy = model.clone();
-    copy.run.operation_log = Default::default();
+    copy.run_mut().operation_log = Default::default();
     copy
 }
 
@@ -63,37 +63,37 @@ pub(super) fn paste(model: &mut Model, lines: &[&str]) {
 
 /// Types a line, and returns whether it was accepted.
 fn try_typing(model: &mut Model, line: &str) -> bool {
-    let first = model.run.output.next_id();
-    model.run.last_statement.refused = None;
+    let first = model.run().output.next_id();
+    model.run_mut().last_statement.refused = None;
     enter(model, line);
     // A waiting command that is refused while time passes is not this line's fault.
     let is_refused = if FAULTS.contains(&line) {
         !list_errors(model, first).is_empty()
     } else {
-        model.run.last_statement.refused.is_some()
+        model.run().last_statement.refused.is_some()
     };
-    model.run.stage.mistake.is_none() && !is_refused
+    model.run().stage.mistake.is_none() && !is_refused
 }
 
 fn acts(model: &Model) -> Vec<Timed> {
-    model.run.player.recording().acts.iter().cloned().collect()
+    model.run().player.recording().acts.iter().cloned().collect()
 }
 
 /// Returns what commands may have changed.
 fn outcome(model: &Model) -> (Vec<Timed>, Vec<String>, Time, bool, Vec<Answer>) {
     (
         acts(model),
-        model.run.stage.queue.print(),
-        model.run.now,
-        model.run.playback.playing,
-        answers::latest(model),
+        model.run().stage.queue.print(),
+        model.run().now,
+        model.run().playback.playing,
+        answers::latest(&model.run_page()),
     )
 }
 
 /// Returns the answers under the field and in the transcript.
 fn all_answers(model: &Model) -> (Vec<Answer>, Vec<String>) {
-    let answers = model.run.transcript.items.iter().filter_map(|item| item.answer());
-    (answers::latest(model), answers.map(Answer::to_line).collect())
+    let answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
+    (answers::latest(&model.run_page()), answers.map(Answer::to_line).collect())
 }
 
 fn add_caption(model: &mut Model) {
@@ -102,9 +102,9 @@ fn add_caption(model: &mut Model) {
 
 /// Adds or deletes a caption, or adds one and undoes that, at a percentage of the run. Then returns to the present.
 fn edit_captions(model: &mut Model, (edit, percent): (u8, u64)) {
-    update(model, SeekAction::ToTime(Time(model.run.latest.0 * percent.min(100) / 100)));
+    update(model, SeekAction::ToTime(Time(model.run().latest.0 * percent.min(100) / 100)));
     let caption =
-        model.run.player.events().iter().find(|event| note_of(event).is_some()).map(|event| event.id);
+        model.run().player.events().iter().find(|event| note_of(event).is_some()).map(|event| event.id);
     match (edit, caption) {
         (0, Some(event)) => _ = update(model, EventListAction::Forget(event)),
         (1, _) => {
@@ -124,7 +124,10 @@ fn write_next(model: &mut Model, way: usize, number: usize) -> Vec<String> {
         1 => paste(model, &[&lines[0], &lines[1]]),
         2 => _ = update(model, Command::Offered(lines.join("\n"))),
         _ => {
-            let offer = guide::adapt_offer(model, story::offer(&model.run.frame.cluster, Button::Write));
+            let offer = guide::adapt_offer(
+                &model.run_page(),
+                story::offer(&model.run().frame.cluster, Button::Write),
+            );
             update(model, Command::Button(Button::Write));
             return vec![offer.title.replace("Write x =", "SET x")];
         }
@@ -170,7 +173,7 @@ proptest! {
             update(&mut model, Msg::Frame(50_000.0));
         }
         enter(&mut model, "run 600ms");
-        let calls = model.run.frame.cluster.clients.values().flat_map(|client| client.closed.iter());
+        let calls = model.run().frame.cluster.clients.values().flat_map(|client| client.closed.iter());
         let mut writes: Vec<_> = calls.filter(|call| !call.operation.command.reads_only()).collect();
         writes.sort_by_key(|call| call.applied.expect("nothing fails"));
         prop_assert_eq!(Vec::from_iter(writes.iter().map(|call| call.operation.command.to_string())), entered);
@@ -195,7 +198,7 @@ proptest! {
             edit_captions(&mut captioned, edit);
             prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
         }
-        let middle = Action::Seek(SeekAction::ToTime(Time(plain.run.latest.0 / 2)));
+        let middle = Action::Seek(SeekAction::ToTime(Time(plain.run().latest.0 / 2)));
         update(&mut plain, middle.clone());
         update(&mut captioned, middle);
         prop_assert_eq!(all_answers(&captioned), all_answers(&plain));
@@ -207,14 +210,14 @@ fn waiting_commands_go_on_after_a_reload() {
     let mut model = three_servers(false);
     let lines = ["SET x \"a\\nb c\"", "GET x", "SET y 2 @S2", "add S4", "remove leader"];
     paste(&mut model, &lines);
-    assert_eq!(model.run.stage.queue.len(), lines.len());
-    let left_open = Some(("Run".into(), saved_run::write(&model.run)));
+    assert_eq!(model.run().stage.queue.len(), lines.len());
+    let left_open = Some(("Run".into(), saved_run::write(model.run())));
     let mut reloaded =
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
-    assert!(reloaded.run.stage.queue.statements().eq(model.run.stage.queue.statements()));
+    assert!(reloaded.run().stage.queue.statements().eq(model.run().stage.queue.statements()));
     enter(&mut model, "run 1s");
     enter(&mut reloaded, "run 1s");
-    assert_eq!((acts(&reloaded), reloaded.run.stage.queue.len()), (acts(&model), 0));
+    assert_eq!((acts(&reloaded), reloaded.run().stage.queue.len()), (acts(&model), 0));
 }
 
 #[test]
@@ -223,26 +226,26 @@ fn a_caption_says_that_waiting_commands_are_not_recorded() {
     paste(&mut model, &["INCR n", "INCR n"]);
     for expected in ["2 commands are still waiting", "1 command is still waiting"] {
         add_caption(&mut model);
-        assert!(model.notice.as_ref().unwrap().text.starts_with(expected), "{expected}");
-        let (_, cancel) = answers::latest(&model).remove(0).offer.unwrap();
+        assert!(model.place.screen.notice.as_ref().unwrap().text.starts_with(expected), "{expected}");
+        let (_, cancel) = answers::latest(&model.run_page()).remove(0).offer.unwrap();
         update(&mut model, cancel);
-        assert!(model.notice.is_none());
+        assert!(model.place.screen.notice.is_none());
     }
     add_caption(&mut model);
-    assert!(model.notice.is_none());
+    assert!(model.place.screen.notice.is_none());
 }
 
 #[test]
 fn an_undone_command_loses_its_answer_until_it_is_redone() {
     let mut model = three_servers(true);
     for line in ["kill S3", "SET x 1", "add S4"] {
-        let before = answers::latest(&model);
+        let before = answers::latest(&model.run_page());
         enter(&mut model, line);
-        let after = answers::latest(&model);
+        let after = answers::latest(&model.run_page());
         update(&mut model, BranchAction::Undo);
-        assert_eq!(answers::latest(&model), before, "{line}");
+        assert_eq!(answers::latest(&model.run_page()), before, "{line}");
         update(&mut model, BranchAction::Redo);
-        assert_eq!(answers::latest(&model), after, "{line}");
+        assert_eq!(answers::latest(&model.run_page()), after, "{line}");
     }
 }
 
@@ -265,6 +268,6 @@ fn a_pasted_script_finds_its_waiting_commands_done() {
     for wait in ["run 100ms", "settle", "run until reply 3", "step 100", "at 200ms heal"] {
         let mut model = three_servers(true);
         paste(&mut model, &["INCR n", "INCR n", "INCR n", wait, "expect reply 3"]);
-        assert_eq!(model.run.stage.mistake, None, "{wait}");
+        assert_eq!(model.run().stage.mistake, None, "{wait}");
     }
 }

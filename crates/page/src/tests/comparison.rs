@@ -36,11 +36,11 @@ fn open_script(script: &str) -> Model {
 
 fn compare(model: &mut Model, change: &str) {
     update(model, CompareAction::With(change.into()));
-    assert_eq!(model.run.comparison_error, "");
+    assert_eq!(model.run().comparison_error, "");
 }
 
 fn shown(model: &Model) -> &RunComparison {
-    model.comparison_shown().expect("the comparison is open")
+    model.page().comparison_shown().expect("the comparison is open")
 }
 
 /// Returns the text of the caption that is the player's latest event.
@@ -52,7 +52,7 @@ fn latest_caption(player: &Player) -> Option<String> {
 /// Goes through all captions in both directions, and checks each against the single run.
 fn check_captions(mut model: Model, change: &str) {
     let mut single = model.clone();
-    let count = notes::in_run(&model.run.player).count();
+    let count = notes::in_run(&model.run().player).count();
     update(&mut model, Input::ReducedMotion(true));
     compare(&mut model, change);
     update(&mut model, CompareAction::Seek(Time(0)));
@@ -68,12 +68,12 @@ fn check_captions(mut model: Model, change: &str) {
             assert_eq!(both.at, both.end);
             continue;
         };
-        notes::go_to_number(&mut single.run, number);
-        let context = format!("{}, caption {number}", single.runs.name);
-        assert_eq!(Some(&both.told[0]), notes::slide(&single).text.as_ref(), "{context}");
-        assert_eq!(both.players[0].events().last(), single.run.player.events().last(), "{context}");
-        assert_eq!(latest_caption(&both.players[1]), latest_caption(&single.run.player), "{context}");
-        assert_eq!(both.players.each_ref().map(Player::now), [single.run.now; 2], "{context}");
+        notes::go_to_number(single.run_mut(), number);
+        let context = format!("{}, caption {number}", single.run().name);
+        assert_eq!(Some(&both.told[0]), notes::slide(single.run()).text.as_ref(), "{context}");
+        assert_eq!(both.players[0].events().last(), single.run().player.events().last(), "{context}");
+        assert_eq!(latest_caption(&both.players[1]), latest_caption(&single.run().player), "{context}");
+        assert_eq!(both.players.each_ref().map(Player::now), [single.run().now; 2], "{context}");
     }
 }
 
@@ -127,7 +127,9 @@ fn a_reload_keeps_the_comparison_at_its_stop_and_view() {
         // The reload comes while the runs are on their way.
         let text = serde_json::to_string(&bookmark::write(shown(&model))).unwrap();
         update(&mut model, NEXT);
-        bookmark::restore(&mut reloaded, &serde_json::from_str(&text).unwrap());
+        reloaded.with_run(|run, role, cx| {
+            bookmark::restore(run, role, cx, &serde_json::from_str(&text).unwrap())
+        });
         let [before, after] = [&model, &reloaded].map(shown).map(|both| {
             (&both.names, &both.told, both.view, both.players.each_ref().map(Player::time_and_event_count))
         });
@@ -147,22 +149,29 @@ fn a_damaged_bookmark_opens_what_it_can() {
     ] {
         let mut model = open_script(CROWDED);
         let text = format!(r#"{{"other":{other},"stop":{stop},"view":"Rings"}}"#);
-        bookmark::restore(&mut model, &serde_json::from_str(&text).unwrap());
-        assert_eq!(model.comparison_shown().map(|both| both.at <= both.end), opens.then_some(true), "{text}");
-        assert_eq!(model.run.comparison_error, "");
+        model.with_run(|run, role, cx| {
+            bookmark::restore(run, role, cx, &serde_json::from_str(&text).unwrap())
+        });
+        assert_eq!(
+            model.page().comparison_shown().map(|both| both.at <= both.end),
+            opens.then_some(true),
+            "{text}"
+        );
+        assert_eq!(model.run().comparison_error, "");
     }
 }
 
 #[test]
 fn figure_8_loses_a_saved_write_only_without_the_rule() {
     let mut model = open_scenario("figure-8");
-    let labels = |model: &Model| Vec::from_iter(offer_figure_8(model).iter().map(|offer| offer.label));
+    let labels =
+        |model: &Model| Vec::from_iter(offer_figure_8(&model.page()).iter().map(|offer| offer.label));
     assert_eq!(labels(&model), ["Compare with and without the rule", "Ending (e): kept"]);
     assert_eq!(labels(&open_scenario("figure-8-e")), ["Ending (d): lost"]);
     assert!(labels(&open_scenario("crash")).is_empty());
-    let last = notes::slide(&model).count;
-    notes::go_to_number(&mut model.run, last);
-    let press = offer_figure_8(&model).remove(0).msg.unwrap();
+    let last = notes::slide(model.run()).count;
+    notes::go_to_number(model.run_mut(), last);
+    let press = offer_figure_8(&model.page()).remove(0).msg.unwrap();
     update(&mut model, press);
     update(&mut model, Input::ReducedMotion(true));
     for _ in 0..=last {
@@ -235,7 +244,7 @@ fn play_what_if(model: &mut Model) -> Model {
 #[test]
 fn a_presented_what_if_without_a_leader_starts_the_timers_of_both_runs() {
     let mut model = open_script("cluster 3\nset timers=off\ntimeout S1\nrun 100ms\nnote \"a\"");
-    model.screen.present = true;
+    model.surface.is_presenting = true;
     compare(&mut model, "prevote=on");
     update(&mut model, Input::ReducedMotion(true));
     update(&mut model, NEXT);
@@ -249,7 +258,7 @@ fn a_presented_what_if_without_a_leader_starts_the_timers_of_both_runs() {
 #[test]
 fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     let mut model = compare_different_leaders();
-    let recording = model.run.player.recording().clone();
+    let recording = model.run().player.recording().clone();
     let leaders = list_leaders(&model);
     let results = shown(&model).comparison.table();
     submit(&mut model, "kill leader");
@@ -258,7 +267,7 @@ fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     let successors = list_leaders(&play_what_if(&mut model));
     assert!((0..2).all(|side| successors[side].is_some() && successors[side] != leaders[side]));
     assert_eq!((shown(&model).told[0].as_str(), list_leaders(&model)), ("a", leaders));
-    assert!(shown(&model).comparison.table() == results && *model.run.player.recording() == recording);
+    assert!(shown(&model).comparison.table() == results && *model.run().player.recording() == recording);
 
     // Without a majority, the clusters never settle.
     submit(&mut model, "partition S1 | S2 | S3 | S4 | S5");
@@ -295,7 +304,7 @@ fn a_request_goes_to_each_runs_own_leader_and_a_message_is_dropped_in_its_own_ru
 #[test]
 fn an_action_that_both_runs_refuse_changes_nothing() {
     let mut model = compare_different_leaders();
-    model.locks = Locks::read("settings");
+    model.visitor.locks = Locks::read("settings");
     for (line, reason) in [
         ("start S1", "Nothing changed: S1"),
         ("kil S1", "kill"),
@@ -324,7 +333,8 @@ fn a_reload_keeps_a_what_if_and_its_way_back() {
         update(&mut model, NEXT);
     }
     let text = serde_json::to_string(&bookmark::write(shown(&model))).unwrap();
-    bookmark::restore(&mut reloaded, &serde_json::from_str(&text).unwrap());
+    reloaded
+        .with_run(|run, role, cx| bookmark::restore(run, role, cx, &serde_json::from_str(&text).unwrap()));
     let [before, after] = [&model, &reloaded]
         .map(shown)
         .map(|both| (both.at, both.end, &both.told, both.players.each_ref().map(Player::recording)));

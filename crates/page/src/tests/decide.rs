@@ -74,17 +74,17 @@ fn find_saved_progress(model: &Model) -> Option<String> {
 fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
     let mut model = open(&link_to_story());
     practise(&mut model, PracticeAction::Watch);
-    assert!(model.practice.is_some(), "the story would give the answer away");
+    assert!(model.page().practice().is_some(), "the story would give the answer away");
     answer(&mut model, true);
     answer(&mut model, false);
     assert_eq!(asked(&model).given.map(|it| (it.answer, it.is_right)), Some((true, false)));
 
     update(&mut model, Input::ReducedMotion(true));
     practise(&mut model, PracticeAction::Watch);
-    assert_eq!(address::derive(&model), link_to_story() + "&watch");
+    assert_eq!(address::derive(&model.page()), link_to_story() + "&watch");
     let mut sentences = Vec::new();
-    while model.practice.is_none() && sentences.len() < 20 {
-        sentences.push(stops::of_notes(&model).1);
+    while model.page().practice().is_none() && sentences.len() < 20 {
+        sentences.push(stops::of_notes(&model.run_page()).1);
         update(&mut model, NEXT);
     }
     assert!(sentences[0].starts_with("This is your case"), "{sentences:#?}");
@@ -92,8 +92,11 @@ fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
         sentences[1].contains("S2 votes for S1") && sentences.concat().contains("lost"),
         "{sentences:#?}"
     );
-    assert_eq!((address::derive(&model), asked(&model).disclosure), (link_to_story(), Disclosure::Played));
-    assert_eq!(model.lesson.practice().mastery.of(Topic::LastTerm).answers, 1);
+    assert_eq!(
+        (address::derive(&model.page()), asked(&model).disclosure),
+        (link_to_story(), Disclosure::Played)
+    );
+    assert_eq!(model.visitor.course.practice().mastery.of(Topic::LastTerm).answers, 1);
 }
 
 #[test]
@@ -152,7 +155,7 @@ fn a_slip_that_does_no_damage_in_its_case_is_played_in_another_run() {
     let mut model = open("#case=137");
     answer(&mut model, false);
     update(&mut model, NEXT);
-    assert_eq!(address::derive(&model), "#case=137&watch");
+    assert_eq!(address::derive(&model.page()), "#case=137&watch");
 }
 
 #[test]
@@ -177,24 +180,27 @@ fn a_story_names_the_wrong_step_and_no_correct_one_beside_it() {
 fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_help() {
     let mut model = open_at_mistake(940);
     let read_disk = |model: &Model| {
-        let disk = model.run.inside.shown.as_ref()?.after.disk.after_a_crash();
+        let disk = model.run().inside.shown.as_ref()?.after.disk.after_a_crash();
         Some((disk.current_term.0, disk.voted_for))
     };
     assert_eq!(
-        (read_disk(&model), model.run.inside.mistake),
+        (read_disk(&model), model.run().inside.mistake),
         (Some((0, Some(SENDER))), Some(Rule::PersistTerm))
     );
     update(&mut model, NEXT);
     assert_eq!(read_disk(&model), None);
     update(&mut model, NEXT);
-    assert_eq!(stops::of_notes(&model).1, "S2 crashes.");
+    assert_eq!(stops::of_notes(&model.run_page()).1, "S2 crashes.");
     update(&mut model, NEXT);
-    assert_eq!(stops::of_notes(&model).1, "S2 restarts. Its disk has the vote for S1, but still term 0.");
-    assert_eq!((read_disk(&model), model.run.inside.mistake), (Some((0, Some(SENDER))), None));
+    assert_eq!(
+        stops::of_notes(&model.run_page()).1,
+        "S2 restarts. Its disk has the vote for S1, but still term 0."
+    );
+    assert_eq!((read_disk(&model), model.run().inside.mistake), (Some((0, Some(SENDER))), None));
     update(&mut model, NEXT);
-    assert!(stops::of_notes(&model).1.contains("a new term clears the stored vote for S1"));
+    assert!(stops::of_notes(&model.run_page()).1.contains("a new term clears the stored vote for S1"));
     assert!(
-        model.run.inside.shown.as_ref().unwrap().rows.iter().find(|row| row.decides).unwrap().adopts_term()
+        model.run().inside.shown.as_ref().unwrap().rows.iter().find(|row| row.decides).unwrap().adopts_term()
     );
     assert!(tell(940).concat().contains("S2 confirms SET x 2 to S3 without storing it"));
 }
@@ -209,7 +215,7 @@ fn the_story_of_match_index_names_the_copy_that_does_not_exist() {
 
 #[test]
 fn the_value_is_asked_before_the_verdict_and_a_guessed_no_alone_counts_for_nothing() {
-    let count = |model: &Model| model.lesson.practice().mastery.of(Topic::ReplyReach).level();
+    let count = |model: &Model| model.visitor.course.practice().mastery.of(Topic::ReplyReach).level();
     for (digit, wrong_value, level) in [("6", Some(6), 0), ("5", None, 1)] {
         let mut model = open("#case=649");
         press_key(&mut model, digit);
@@ -222,7 +228,7 @@ fn the_value_is_asked_before_the_verdict_and_a_guessed_no_alone_counts_for_nothi
         assert_eq!(asked(&model).given, Some(Given { answer: false, is_right: true, wrong_value }));
         assert_eq!((asked(&model).disclosure, count(&model)), (Disclosure::Revealed, level));
         press_key(&mut model, "Enter");
-        assert_eq!(address::derive(&model), "#decide");
+        assert_eq!(address::derive(&model.page()), "#decide");
     }
 }
 
@@ -236,7 +242,7 @@ fn a_wrong_value_counts_against_the_rule_that_sets_it() {
     let right = show_case(number).right_answer();
     practise(&mut model, PracticeAction::Answer(right));
     practise(&mut model, PracticeAction::Value(0));
-    let mastery = &model.lesson.practice().mastery;
+    let mastery = &model.visitor.course.practice().mastery;
     assert_eq!(
         [Topic::LastTerm, Topic::NewerTerm].map(|it| (mastery.of(it).answers, mastery.of(it).level())),
         [(1, 1), (3, 0)]
@@ -266,7 +272,7 @@ fn a_round_ends_after_ten_cases_and_the_next_has_others() {
     }
     assert!(round(&model).is_over() && round(&model).state.cases.iter().all(|it| it.given.unwrap().is_right));
     update(&mut model, NEXT);
-    assert_eq!(address::derive(&model), "#decide=committing");
+    assert_eq!(address::derive(&model.page()), "#decide=committing");
     assert!(list_numbers(&model).len() == 10 && list_numbers(&model) != first);
 }
 
@@ -288,10 +294,10 @@ fn a_missed_case_opens_from_the_end_of_its_round_and_leads_back_there() {
 #[test]
 fn practice_has_the_papers_words_until_the_visitor_switches_them_off() {
     let mut model = open("#case=1");
-    assert!(model.has_paper_words() && !new_model().has_paper_words());
+    assert!(model.page().has_paper_words() && !new_model().page().has_paper_words());
     update(&mut model, PageAction::SwitchWords);
     practise(&mut model, PracticeAction::Start(None));
-    assert!(!model.has_paper_words());
+    assert!(!model.page().has_paper_words());
 }
 
 #[test]
@@ -306,16 +312,22 @@ fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
     practise(&mut model, PracticeAction::Answer(true));
     let mut stories = BTreeSet::new();
     for _ in 0..100 {
-        if model.practice.as_ref().is_some_and(|round| round.is_over()) {
+        if model.page().practice().is_some_and(|round| round.is_over()) {
             break;
         }
         update(&mut model, NEXT);
-        stories.extend(model.activity().is_mistake().then(|| address::derive(&model)));
+        stories.extend(
+            model
+                .page()
+                .role()
+                .is_some_and(crate::model::activity::Role::is_mistake)
+                .then(|| address::derive(&model.page())),
+        );
     }
     let is_dangerous = |case: &Case| case.rule_at_stake(&case.decide().unwrap()).is_some();
     let harmful = list_numbers(&model).into_iter().filter(|number| is_dangerous(BANK.get(*number).unwrap()));
     assert_eq!(stories, harmful.map(|number| format!("#case={number}&watch")).collect());
-    assert!(round(&model).is_over() && model.lesson.progress.is_empty());
+    assert!(round(&model).is_over() && model.visitor.course.progress.is_empty());
 }
 
 #[test]
@@ -331,7 +343,7 @@ fn the_twin_and_the_lesson_lead_back_to_the_answered_case() {
     update(&mut model, LessonAction::Open(Link::lesson("08-repairing-logs", None)));
     update(&mut model, LessonAction::Leave);
     assert_eq!((shown(&model), asked(&model).given.map(|it| it.answer)), (1, Some(false)));
-    assert_eq!(model.screen.sheet(), None);
+    assert_eq!(model.place.screen.sheet(), None);
 }
 
 #[test]
@@ -340,7 +352,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
         let mut model = open(fragment);
         practise(&mut model, PracticeAction::Answer(true));
         assert!(round(&model).shown.is_none() && !round(&model).is_over(), "{fragment}");
-        assert_eq!(address::derive(&model), fragment);
+        assert_eq!(address::derive(&model.page()), fragment);
         update(&mut model, NEXT);
         assert_eq!(list_numbers(&model).len(), 10, "{fragment}");
     }
@@ -348,7 +360,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
     for text in ["", "<html>"] {
         practise(&mut model, Reply::Cases(Ok(text.into())));
         update(&mut model, NEXT);
-        assert_eq!(model.lesson.bank, LoadState::Failed("line 1 of the file is damaged".into()));
+        assert_eq!(model.visitor.course.bank, LoadState::Failed("line 1 of the file is damaged".into()));
     }
     update(&mut model, deliver_bank());
     assert_eq!(list_numbers(&model), [88]);
@@ -357,7 +369,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
 #[test]
 fn the_search_field_finds_it() {
     for words in ["guess", "be a server"] {
-        let found = palette::best_match(&new_model(), words).unwrap();
+        let found = palette::best_match(&new_model().page(), words).unwrap();
         assert!(found.starts_with("Be a server"), "{words}: {found}");
     }
 }

@@ -12,6 +12,8 @@ use crate::model::event_list::EventListAction;
 use crate::model::sharing::ShareAction;
 use crate::page_fixture;
 use crate::recording::{Player, Recording};
+use crate::run::storage::effects;
+use crate::tests::activities::memory_storage::MemoryStorage;
 use crate::time::notes::{self, slide};
 
 const SCRIPT: [&str; 9] = [
@@ -35,7 +37,7 @@ fn open(text: String) -> Model {
 fn record(script: &[&str]) -> Model {
     let mut model = new_model();
     script.iter().for_each(|line| _ = run_command_line(&mut model, line));
-    open(saved_run::write(&model.run))
+    open(saved_run::write(model.run()))
 }
 
 fn send(model: &mut Model, msg: DemoAction) {
@@ -46,7 +48,7 @@ fn send(model: &mut Model, msg: DemoAction) {
 fn write(model: &mut Model, draft: Draft, text: &str) -> String {
     send(model, DemoAction::Write(Some(draft)));
     send(model, DemoAction::Submit(text.into()));
-    model.run.demo.draft.take().map(|draft| draft.mistake).unwrap_or_default()
+    model.run_mut().demo.draft.take().map(|draft| draft.mistake).unwrap_or_default()
 }
 
 fn action_at(position: usize) -> Draft {
@@ -59,14 +61,14 @@ fn caption_at(position: usize) -> Draft {
 
 /// Returns the lines of the list. A marked line ends with `!`.
 fn list(model: &Model) -> Vec<String> {
-    editor::list_rows(model)
+    editor::list_rows(model.run())
         .into_iter()
         .map(|row| row.text + if row.mark.is_some() { "!" } else { "" })
         .collect()
 }
 
 fn mark(model: &Model, position: usize) -> String {
-    editor::list_rows(model).remove(position).mark.unwrap_or_default()
+    editor::list_rows(model.run()).remove(position).mark.unwrap_or_default()
 }
 
 /// Returns the write's line, as it is recorded.
@@ -79,8 +81,8 @@ fn rewording_and_inserting_captions_changes_nothing_else() {
     let mut model = record(&SCRIPT);
     let set = write_of(&model);
     let ending = |model: &Model| {
-        let mut player = model.run.player.clone();
-        player.seek(model.run.latest);
+        let mut player = model.run().player.clone();
+        player.seek(model.run().latest);
         let machines = player.checked().cluster.machines.values();
         machines
             .map(|machine| (machine.log().clone(), machine.timer.as_ref().map(|timer| timer.at)))
@@ -88,9 +90,9 @@ fn rewording_and_inserting_captions_changes_nothing_else() {
     };
     let before = ending(&model);
     assert_eq!(write(&mut model, Draft { replaces: true, ..caption_at(2) }, " <b>\"2\" "), "");
-    assert_eq!(slide(&model).text.as_deref(), Some("<b>\"2\""));
+    assert_eq!(slide(model.run()).text.as_deref(), Some("<b>\"2\""));
     write(&mut model, caption_at(4), "S4 is down");
-    assert!(model.run.frame.cluster.machines[&ServerId(4)].host.is_none());
+    assert!(model.run().frame.cluster.machines[&ServerId(4)].host.is_none());
     assert_eq!(list(&model), ["one", &set, "<b>\"2\"", "kill S4", "S4 is down", "start S4", "three"]);
     assert_eq!(ending(&model), before);
 }
@@ -102,7 +104,7 @@ fn deleting_an_action_marks_the_action_that_needed_it() {
     assert_eq!(list(&model), ["one", &write_of(&model), "two", "start S4!", "three"]);
     assert!(mark(&model, 3).contains("impossible"), "{}", mark(&model, 3));
     write(&mut model, action_at(3), "kill S4");
-    assert!(model.run.demo.marks.is_empty(), "{:?}", list(&model));
+    assert!(model.run().demo.marks.is_empty(), "{:?}", list(&model));
 }
 
 #[test]
@@ -112,13 +114,13 @@ fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed()
     assert_eq!(mark(&model, 2), "At this caption, the servers now have other entries than before.");
     assert_eq!(mark(&model, 0), "");
 
-    let leader = model.run.frame.cluster.leader().unwrap();
+    let leader = model.run().frame.cluster.leader().unwrap();
     write(&mut model, action_at(1), "kill leader; run 1s");
     assert_eq!(list(&model)[1], format!("kill {leader}"));
     assert!(mark(&model, 3).contains(&format!("Before: {leader}. Now: S")), "{}", mark(&model, 3));
 
     send(&mut model, DemoAction::Confirm(3));
-    let reopened = open(saved_run::write(&model.run));
+    let reopened = open(saved_run::write(model.run()));
     assert_eq!(list(&reopened)[3..], ["two", "kill S4", "start S4", "three!"]);
     assert_eq!(list(&reopened), list(&model));
 }
@@ -130,7 +132,7 @@ fn a_mark_says_that_the_term_has_changed_though_the_leader_has_not() {
     let timeout = list(&model).len() - 2;
     assert_eq!(write(&mut model, action_at(timeout), "timeout S3; run 100ms"), "");
     assert_eq!(mark(&model, timeout + 2), "The term here is now 2, and was 1 before.");
-    assert_eq!(mark(&open(saved_run::write(&model.run)), timeout + 2), mark(&model, timeout + 2));
+    assert_eq!(mark(&open(saved_run::write(model.run())), timeout + 2), mark(&model, timeout + 2));
 
     send(&mut model, DemoAction::Confirm(timeout + 2));
     send(&mut model, DemoAction::Delete(timeout + 1));
@@ -144,17 +146,17 @@ fn a_caption_that_is_a_command_is_offered_as_an_action() {
     let before = list(&model);
     send(&mut model, DemoAction::Write(Some(caption_at(2))));
     send(&mut model, DemoAction::Submit("kill S5".into()));
-    assert!(model.run.demo.draft.as_ref().is_some_and(|draft| draft.mistake.contains("is a command")));
+    assert!(model.run().demo.draft.as_ref().is_some_and(|draft| draft.mistake.contains("is a command")));
     assert_eq!(list(&model), before);
     send(&mut model, DemoAction::Submit("kill S5".into()));
-    assert!(!editor::list_rows(&model)[2].is_caption && list(&model)[2] == "kill S5");
+    assert!(!editor::list_rows(model.run())[2].is_caption && list(&model)[2] == "kill S5");
 
     let chosen = Draft { is_kind_chosen: true, ..caption_at(1) };
     for (draft, text) in
         [(chosen, "SET y 2"), (caption_at(1), "# 1 of 3"), (caption_at(1), "Kill the leader now")]
     {
         assert_eq!(write(&mut model, draft, text), "", "{text}");
-        assert!(editor::list_rows(&model)[1].is_caption && list(&model)[1] == text);
+        assert!(editor::list_rows(model.run())[1].is_caption && list(&model)[1] == text);
     }
 }
 
@@ -168,7 +170,7 @@ fn a_mistyped_command_does_not_become_a_caption_unasked() {
 }
 
 fn has_ending(model: &Model) -> bool {
-    notes::texts(model).last().is_some_and(|text| text == "This is how the run ends.")
+    notes::texts(model.run()).last().is_some_and(|text| text == "This is how the run ends.")
 }
 
 #[test]
@@ -176,7 +178,7 @@ fn the_stop_at_the_runs_end_can_be_deleted() {
     let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "note \"two\""]);
     assert!(has_ending(&model));
     send(&mut model, DemoAction::DeleteEnding);
-    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model.run))));
+    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(model.run()))));
     update(&mut model, BranchAction::Undo);
     assert!(has_ending(&model));
     update(&mut model, BranchAction::Redo);
@@ -191,13 +193,13 @@ fn an_edit_in_the_middle_adds_no_stop_at_the_end() {
     let mut model = record(&["run 400ms", "note \"one\"", "run 100ms", "note \"two\""]);
     assert!(!has_ending(&model));
     assert_eq!(write(&mut model, action_at(1), "kill leader"), "");
-    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model.run))));
+    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(model.run()))));
 }
 
 #[test]
 fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
     let mut model = record(&SCRIPT);
-    let (before, length) = (list(&model), model.run.latest);
+    let (before, length) = (list(&model), model.run().latest);
     enter(&mut model, "kill S5");
     enter(&mut model, "run 50ms");
     update(&mut model, EventListAction::Note("S5 is down".into()));
@@ -205,9 +207,11 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
         list(&model),
         ["one", "kill S5", "S5 is down", &before[1], "two!", "kill S4", "start S4", "three!"]
     );
-    assert_eq!(slide(&model).text.as_deref(), Some("S5 is down"));
-    assert!(model.run.latest.0 == length.0 + 50_000 && notes::are_told(&model));
-    assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("check 2 later lines")));
+    assert_eq!(slide(model.run()).text.as_deref(), Some("S5 is down"));
+    assert!(model.run().latest.0 == length.0 + 50_000 && notes::are_told(&model.run_page()));
+    assert!(
+        model.place.screen.notice.as_ref().is_some_and(|notice| notice.text.contains("check 2 later lines"))
+    );
 
     update(&mut model, BranchAction::Undo);
     update(&mut model, StoryAction::Resume);
@@ -217,7 +221,7 @@ fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
 #[test]
 fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
     let mut model = record(&SCRIPT);
-    let before = (model.run.player.recording().clone(), model.run.branches.can_undo_and_redo());
+    let before = (model.run().player.recording().clone(), model.run().branches.can_undo_and_redo());
     for (text, cause) in [
         (" ", "Type"),
         ("kil S5", "kill"),
@@ -228,7 +232,10 @@ fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
     ] {
         let mistake = write(&mut model, action_at(1), text);
         assert!(mistake.contains(cause), "{text}: {mistake}");
-        assert_eq!((model.run.player.recording().clone(), model.run.branches.can_undo_and_redo()), before);
+        assert_eq!(
+            (model.run().player.recording().clone(), model.run().branches.can_undo_and_redo()),
+            before
+        );
     }
 }
 
@@ -239,29 +246,42 @@ fn only_ones_own_demo_can_be_edited() {
     let before = statements(&scenario);
     send(&mut scenario, DemoAction::Delete(0));
     assert_eq!(statements(&scenario), before);
-    assert!(editor::is_offered(&record(&SCRIPT)) && !editor::is_offered(&scenario));
+    assert!(editor::is_offered(&record(&SCRIPT).run_page()) && !editor::is_offered(&scenario.run_page()));
 }
 
 #[test]
 fn a_demo_from_a_link_is_kept_with_one_press() {
     let mut model = record(&SCRIPT);
     update(&mut model, ShareAction::Show);
-    let mut linked = page_fixture::at_address(&model.sharing.fragment);
-    assert!(editor::can_keep(&linked));
+    let mut linked = page_fixture::at_address(&model.place.screen.sharing.fragment);
+    assert!(editor::can_keep(&linked.run_page()));
     send(&mut linked, DemoAction::Keep);
-    assert!(linked.effects.contains(&Effect::SaveRun) && !editor::can_keep(&linked));
+    let storage = MemoryStorage::default();
+    for effect in linked.take_effects() {
+        effects::run_effect(&storage, &mut linked, &effect)
+            .into_iter()
+            .for_each(|reply| _ = update(&mut linked, reply));
+    }
+    assert!(!editor::can_keep(&linked.run_page()));
 }
 
 #[test]
 fn the_first_edit_of_a_demo_from_a_link_says_that_it_is_kept() {
     let mut model = record(&SCRIPT);
     update(&mut model, ShareAction::Show);
-    let mut linked = page_fixture::at_address(&model.sharing.fragment);
+    let mut linked = page_fixture::at_address(&model.place.screen.sharing.fragment);
     send(&mut linked, DemoAction::Delete(1));
     assert!(linked.effects.contains(&Effect::SaveRun));
-    assert!(linked.notice.take().is_some_and(|notice| notice.text.ends_with("is now among your runs.")));
+    assert!(
+        linked
+            .place
+            .screen
+            .notice
+            .take()
+            .is_some_and(|notice| notice.text.ends_with("is now among your runs."))
+    );
     send(&mut linked, DemoAction::Delete(2));
-    assert!(linked.notice.is_none());
+    assert!(linked.place.screen.notice.is_none());
 }
 
 /// Asserts that each caption is the latest event at the position that the recording gives it.
@@ -282,7 +302,7 @@ proptest! {
         let mut model = record(&["set timers=off", "note \"a\"", "timeout S1", "settle", "note \"b\"", "kill S2", "note \"c\"", "start S2", "note \"d\""]);
         let mut versions = Vec::new();
         for (kind, position) in edits {
-            let (before, mut expected) = (model.run.player.recording().clone(), statements(&model));
+            let (before, mut expected) = (model.run().player.recording().clone(), statements(&model));
             let text = ["kill S2", "timeout S3", "settle", "note \"new\""].get(kind);
             match text {
                 None => {
@@ -293,12 +313,12 @@ proptest! {
                 Some(_) => continue,
             }
             prop_assert_eq!(statements(&model), expected);
-            assert_captions_are_in_place(model.run.player.recording());
+            assert_captions_are_in_place(model.run().player.recording());
             versions.push(before);
         }
         while let Some(version) = versions.pop() {
             update(&mut model, BranchAction::Undo);
-            prop_assert_eq!(model.run.player.recording(), &version);
+            prop_assert_eq!(model.run().player.recording(), &version);
         }
         prop_assert_eq!(list(&model).iter().filter(|line| line.ends_with('!')).count(), 0);
     }
@@ -310,14 +330,14 @@ fn an_election_that_an_edit_has_changed_can_go_to_its_earlier_winner_again() {
     for wait in ["40ms", "110ms", "170ms", "260ms"] {
         let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "run 800ms", "note \"two\""]);
         send(&mut model, DemoAction::Show(2));
-        let winner = model.run.frame.cluster.leader();
+        let winner = model.run().frame.cluster.leader();
         assert_eq!(write(&mut model, action_at(1), &format!("run {wait}")), "");
-        let Some(offered) = editor::list_rows(&model)[2].earlier_leader else { continue };
+        let Some(offered) = editor::list_rows(model.run())[2].earlier_leader else { continue };
         changed += 1;
         send(&mut model, DemoAction::KeepWinner(2));
         assert_eq!(list(&model)[2], format!("timeout {offered}"));
-        assert_eq!(editor::list_rows(&model)[3].earlier_leader, None);
-        assert_eq!(model.run.frame.cluster.leader(), winner);
+        assert_eq!(editor::list_rows(model.run())[3].earlier_leader, None);
+        assert_eq!(model.run().frame.cluster.leader(), winner);
     }
     assert!(changed > 0);
 }
@@ -329,15 +349,15 @@ fn a_winner_that_has_crashed_is_not_kept_and_the_demo_stays_as_it_is() {
     let before = list(&model);
     send(&mut model, DemoAction::KeepWinner(2));
     assert_eq!(list(&model), before);
-    assert!(model.notice.unwrap().text.contains("can't win"));
+    assert!(model.place.screen.notice.unwrap().text.contains("can't win"));
 }
 
 #[test]
 fn a_run_can_be_edited_right_after_its_first_caption() {
     let mut model = new_model();
     enter(&mut model, "run 400ms");
-    assert!(!editor::can_open(&model));
+    assert!(!editor::can_open(&model.run_page()));
     enter(&mut model, "note \"one\"");
     send(&mut model, DemoAction::Open);
-    assert!(editor::is_offered(&model) && model.run.demo.is_list_requested);
+    assert!(editor::is_offered(&model.run_page()) && model.run().demo.is_list_requested);
 }

@@ -134,7 +134,7 @@ impl Visitor {
     }
 
     fn edit_logs(&mut self, model: &Model) -> Option<Msg> {
-        let logs = &model.run.stage.log_editor.as_ref()?.logs.table.logs;
+        let logs = &model.activity().run()?.stage.log_editor.as_ref()?.logs.table.logs;
         let server = self.below(logs.len());
         let index = 1 + self.below(logs[server].len() + 2);
         let edit = match self.below(10) {
@@ -148,7 +148,7 @@ impl Visitor {
     }
 
     fn solve_puzzle(&mut self, model: &Model) -> Option<Msg> {
-        let open = model.puzzles.as_ref()?;
+        let open = model.page().puzzles()?;
         let server = self.below(open.solution().table.logs.len());
         let guess = self.pick([Guess::Happens(true), Guess::Safe(server), Guess::Electable(vec![server])]);
         let own = [
@@ -168,9 +168,14 @@ impl Visitor {
     }
 
     fn change_network(&mut self, model: &Model) -> Option<Msg> {
-        self.pick(network::rows(model).into_iter().flat_map(|row| row.choices).chain(faults::list(model)))?
-            .msg
-            .map(Msg::from)
+        self.pick(
+            network::rows(&model.run_page())
+                .into_iter()
+                .flat_map(|row| row.choices)
+                .chain(faults::list(&model.run_page())),
+        )?
+        .msg
+        .map(Msg::from)
     }
 
     fn change_setting(&mut self, _: &Model) -> Option<Msg> {
@@ -202,7 +207,7 @@ impl Visitor {
     }
 
     fn browse_events(&mut self, model: &Model) -> Option<Msg> {
-        let event = EventId(self.below(model.run.player.kept_events().len() + 1) as u64);
+        let event = EventId(self.below(model.activity().run()?.player.kept_events().len() + 1) as u64);
         let text = self.type_text(LINES);
         let list = [
             EventListAction::Filter(Filter { text: text.clone(), ..Filter::default() }),
@@ -244,7 +249,7 @@ impl Visitor {
     }
 
     fn press_menu(&mut self, model: &Model) -> Option<Msg> {
-        match menu::open(model) {
+        match menu::open(&model.run_page()) {
             Some(menu) => Some(self.pick(menu.items)?.action.into()),
             None => self.pick(
                 (0..5)
@@ -261,13 +266,13 @@ impl Visitor {
             PaletteAction::Take(None),
             PaletteAction::Take(Some(self.below(9))),
         ];
-        let item = self.pick(&model.palette.all).map(|item| item.does.clone().into());
+        let item = self.pick(&model.place.screen.palette.all).map(|item| item.does.clone().into());
         self.pick(own.map(Msg::from).into_iter().chain(item))
     }
 
     fn change_run(&mut self, model: &Model) -> Option<Msg> {
         let name = self.type_text(LINES);
-        let saved = saved_run::write(&model.run);
+        let saved = saved_run::write(model.activity().run()?);
         let plan = Plan {
             servers: self.pick([1, 3, 9])?,
             clients: self.pick([0, 2])?,
@@ -282,7 +287,7 @@ impl Visitor {
             OpenAction::Text { name: name.clone(), text: Ok(self.type_text(LINES)) }.into(),
             RunsAction::Name(name.clone()).into(),
             OpenAction::Saved(name.clone()).into(),
-            RunsAction::Delete(model.runs.name.clone()).into(),
+            RunsAction::Delete(model.run().name.clone()).into(),
             Reply::FileSaved(name).into(),
             RunsAction::ExportTrace(self.pick([Form::JsonLines, Form::ShiViz, Form::Tla])?).into(),
         ];
@@ -309,7 +314,7 @@ impl Visitor {
             CompareAction::Branch(id),
             CompareAction::With(self.type_text(LINES)),
             CompareAction::Step(self.pick_direction()),
-            CompareAction::Seek(model.run.now),
+            CompareAction::Seek(model.activity().run()?.now),
             CompareAction::First,
         ];
         self.pick(branches.map(Msg::from).into_iter().chain(comparisons.map(Msg::from)))
@@ -336,18 +341,24 @@ impl Visitor {
             ShareAction::SaveLesson,
             ShareAction::SaveOpenBranch,
         ];
-        let link = Msg::linked(self.type_text(&[&model.sharing.fragment]));
+        let link = Msg::linked(self.type_text(&[&model.place.screen.sharing.fragment]));
         self.pick(own.map(Msg::from).into_iter().chain([link]))
     }
 
     /// Chooses what happens between two dialogs, so that they open on many different runs.
     fn play_on(&mut self, model: &Model) -> Option<Msg> {
-        let offer = model.notice.clone().and_then(|notice| notice.offer).map(|(_, action)| action.into());
+        let offer = model
+            .place
+            .screen
+            .notice
+            .clone()
+            .and_then(|notice| notice.offer)
+            .map(|(_, action)| action.into());
         let others = [
             Msg::Frame(100_000.0),
             Command::Scripted("run 300ms".into()).into(),
             Command::Scripted(self.type_text(LINES)).into(),
-            SeekAction::ToTime(Time(model.run.now.0 / 2)).into(),
+            SeekAction::ToTime(Time(model.activity().run()?.now.0 / 2)).into(),
             Command::Button(self.pick([
                 Button::Write,
                 Button::Crash,
@@ -364,12 +375,14 @@ impl Visitor {
 
 /// Works out what the views would show, which may panic too.
 fn prepare_views(model: &Model) {
-    if let Some(Ok(table)) = model.run.stage.log_editor.as_deref().map(log_editor::puzzle_table) {
+    if let Some(Ok(table)) =
+        model.activity().run().and_then(|run| run.stage.log_editor.as_deref()).map(log_editor::puzzle_table)
+    {
         Solution::of(table).answers();
     }
-    answers::latest(model);
+    answers::latest(&model.run_page());
     for &(view, _) in VIEWS {
-        picture::drawing(model, view, &LIGHT);
+        picture::drawing(&model.run_page(), view, &LIGHT);
     }
 }
 

@@ -22,7 +22,11 @@ use raftarium_sim::host::system_command;
 fn enter_all(model: &mut Model, lines: &[&str]) {
     for line in lines {
         enter(model, line);
-        assert_eq!((&model.run.stage.mistake, &model.run.last_statement.refused), (&None, &None), "{line}");
+        assert_eq!(
+            (&model.run().stage.mistake, &model.run().last_statement.refused),
+            (&None, &None),
+            "{line}"
+        );
     }
 }
 
@@ -30,20 +34,20 @@ fn enter_all(model: &mut Model, lines: &[&str]) {
 fn with_lock(ttl: &str) -> (Model, Time) {
     let mut model = paused_cluster(3, true);
     enter_all(&mut model, &[&format!("SET lock me TTL {ttl}"), "run 150ms"]);
-    let Some(TimeLeft::Until(deadline)) = TimeLeft::of_key(&model.run.frame.cluster, b"lock") else {
+    let Some(TimeLeft::Until(deadline)) = TimeLeft::of_key(&model.run().frame.cluster, b"lock") else {
         panic!()
     };
     (model, deadline)
 }
 
 fn count_holders(model: &Model) -> usize {
-    let hosts = model.run.frame.cluster.machines.values().flat_map(|machine| &machine.host);
+    let hosts = model.run().frame.cluster.machines.values().flat_map(|machine| &machine.host);
     hosts.filter(|host| host.store.get(b"lock").is_some()).count()
 }
 
 /// Returns the times of the entries that S1 has appended to let keys expire.
 fn list_proposals(model: &Model) -> Vec<Time> {
-    let entries = model.run.frame.cluster.machines[&ServerId(1)].log().iter().map(|(_, entry)| entry);
+    let entries = model.run().frame.cluster.machines[&ServerId(1)].log().iter().map(|(_, entry)| entry);
     entries.filter(|entry| system_command(&entry.payload).is_some()).map(|entry| entry.stamp).collect()
 }
 
@@ -75,8 +79,8 @@ fn the_leader_proposes_at_the_deadline_however_time_passes() {
         let mut model = copy(&start);
         pass_time(&mut model);
         assert_eq!((list_proposals(&model), count_holders(&model)), (vec![deadline], 0), "way {nth}");
-        assert_eq!(model.run.branches.all.len(), start.run.branches.all.len());
-        assert_eq!(model.run.branches.undo_stack.len(), start.run.branches.undo_stack.len());
+        assert_eq!(model.run().branches.all.len(), start.run().branches.all.len());
+        assert_eq!(model.run().branches.undo_stack.len(), start.run().branches.undo_stack.len());
         assert_eq!(statements(&model), ["timeout S1", "SET lock me TTL 300ms @S1"]);
     }
 }
@@ -86,9 +90,9 @@ fn an_expiry_is_replayed_from_a_saved_run_and_after_undo() {
     let (mut model, deadline) = with_lock("300ms");
     enter_all(&mut model, &["run 1s", "GET lock", "run 100ms", "kill S3", "undo", "go 100 ms", "run 2s"]);
     assert_eq!(list_proposals(&model), [deadline]);
-    assert!(model.run.frame.violations.is_empty());
-    let reopened = open_file(saved_run::write(&model.run));
-    assert_eq!((reopened.run.player.digest(), count_holders(&reopened)), (model.run.player.digest(), 0));
+    assert!(model.run().frame.violations.is_empty());
+    let reopened = open_file(saved_run::write(model.run()));
+    assert_eq!((reopened.run().player.digest(), count_holders(&reopened)), (model.run().player.digest(), 0));
 }
 
 #[test]
@@ -97,7 +101,7 @@ fn a_key_expires_in_a_script_unless_the_script_forbids_it() {
         let model =
             open_file(format!("cluster 3\n{setting}\ntimeout S1\nrun 1s\nSET lock me TTL 100ms\nrun 1s"));
         assert_eq!(count_holders(&model), holders, "{setting}");
-        assert_eq!(count_holders(&open_file(saved_run::write(&model.run))), holders, "{setting}");
+        assert_eq!(count_holders(&open_file(saved_run::write(model.run()))), holders, "{setting}");
     }
 }
 
@@ -105,20 +109,20 @@ fn a_key_expires_in_a_script_unless_the_script_forbids_it() {
 fn an_expiry_names_its_key_and_is_no_fault() {
     let (mut model, deadline) = with_lock("300ms");
     let label = |model: &Model| {
-        let cluster = &model.run.frame.cluster;
+        let cluster = &model.run().frame.cluster;
         let (index, entry) = cluster.machines[&ServerId(1)].log().iter().last().unwrap();
         crate::facts::find_expiring_keys(cluster, index, entry)
     };
     enter(&mut model, &format!("at {}us", deadline.0));
     assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
-    assert!(!model.run.transcript.to_text().contains("expired"));
+    assert!(!model.run().transcript.to_text().contains("expired"));
     enter(&mut model, "run 1s");
     assert_eq!(label(&model), Some((b"lock".to_vec(), 1)));
-    let text = model.run.transcript.to_text();
+    let text = model.run().transcript.to_text();
     assert!(text.ends_with("# lock has expired.\n"), "{text}");
-    assert_eq!(faults::list(&model), []);
+    assert_eq!(faults::list(&model.run_page()), []);
     enter(&mut model, "go 300 ms");
-    assert!(!model.run.transcript.to_text().contains("expired"));
+    assert!(!model.run().transcript.to_text().contains("expired"));
 }
 
 proptest! {
@@ -136,8 +140,8 @@ proptest! {
         let run = format!("run {wait}ms");
         enter_all(&mut model, &[&set_latency, &set, &run, "TTL lock", "run 900ms", "GET lock", "run 200ms"]);
         update(&mut model, CompareAction::With(format!("set latency={}..26ms", latencies[1])));
-        for mut player in model.run.run_comparison.as_ref().unwrap().players.clone() {
-            player.seek(model.run.latest);
+        for mut player in model.run().run_comparison.as_ref().unwrap().players.clone() {
+            player.seek(model.run().latest);
             let clients = player.checked().cluster.clients.values();
             let mut calls = Vec::from_iter(clients.flat_map(|client| client.closed.iter()));
             calls.sort_by_key(|call| call.invoked_at);
@@ -154,13 +158,13 @@ proptest! {
 #[test]
 fn without_a_majority_the_leader_proposes_once_and_nothing_expires() {
     let (mut model, deadline) = with_lock("2s");
-    assert_eq!(describe_time_left(&model.run.frame.cluster, "lock").unwrap(), "1.9 s left");
+    assert_eq!(describe_time_left(&model.run().frame.cluster, "lock").unwrap(), "1.9 s left");
     enter_all(&mut model, &["kill S2 S3", "run 3s"]);
     assert_eq!((list_proposals(&model), count_holders(&model)), (vec![deadline], 1));
-    let reason = describe_time_left(&model.run.frame.cluster, "lock");
+    let reason = describe_time_left(&model.run().frame.cluster, "lock");
     assert_eq!(reason.unwrap(), "can't expire without a majority");
     enter_all(&mut model, &["start S2", "run 1s"]);
-    assert_eq!((describe_time_left(&model.run.frame.cluster, "lock"), count_holders(&model)), (None, 0));
+    assert_eq!((describe_time_left(&model.run().frame.cluster, "lock"), count_holders(&model)), (None, 0));
 }
 
 #[test]
@@ -169,8 +173,13 @@ fn the_answer_of_ttl_is_what_was_left_and_stays() {
         let (mut model, _) = with_lock("5s");
         enter_all(&mut model, &["run 3s", read, "run 100ms"]);
         for line in ["run 3s", "SET lock bob TTL 600s", "run 200ms", "heal"] {
-            let answer =
-                model.run.transcript.items.iter().filter_map(|it| it.answer()).find(|it| it.command == read);
+            let answer = model
+                .run()
+                .transcript
+                .items
+                .iter()
+                .filter_map(|it| it.answer())
+                .find(|it| it.command == read);
             assert_eq!(answer.unwrap().to_line(), "1.9s left.", "{read} before {line}");
             enter(&mut model, line);
         }
@@ -199,12 +208,12 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
         let (mut model, deadline) = with_lock("60s");
         enter(&mut model, line);
         update(&mut model, TimeAction::SkipToDeadline(deadline));
-        play_until(&mut model, |model| model.run.stage.skip.is_none());
+        play_until(&mut model, |model| model.run().skip().is_none());
         assert_eq!(
-            (model.run.now, list_proposals(&model), count_holders(&model)),
+            (model.run().now, list_proposals(&model), count_holders(&model)),
             (deadline, vec![deadline], 3)
         );
-        assert_eq!(model.run.playback.playing, is_playing);
+        assert_eq!(model.run().playback.playing, is_playing);
     }
 }
 
@@ -212,12 +221,12 @@ fn a_skip_ends_at_the_proposal_and_keeps_a_pause() {
 fn a_long_skip_can_be_stopped() {
     let (mut skipping, deadline) = with_lock("3600s");
     update(&mut skipping, TimeAction::SkipToDeadline(deadline));
-    assert!(skipping.run.stage.skip.is_some());
-    for stop in [message_for_escape(&skipping, Focus::Text), Action::Time(TimeAction::PlayOrPause)] {
+    assert!(skipping.run().skip().is_some());
+    for stop in [message_for_escape(&skipping.page(), Focus::Text), Action::Time(TimeAction::PlayOrPause)] {
         let mut model = copy(&skipping);
         update(&mut model, stop);
         update(&mut model, Msg::Frame(16_000.0));
-        assert!(model.run.stage.skip.is_none() && model.run.now < skipping.run.now + Micros::millis(100));
+        assert!(model.run().skip().is_none() && model.run().now < skipping.run().now + Micros::millis(100));
     }
 }
 
@@ -228,8 +237,8 @@ fn an_expiry_and_the_kill_after_a_slow_removal_are_not_the_visitors_actions() {
         &mut model,
         &["run 200ms", "pause S2", "remove S3", "run 200ms", "resume S2", "run 1s", "kill S2"],
     );
-    let acts = model.run.player.recording().acts.iter();
-    let automatic = acts.filter(|act| is_automatic(&model.run.frame.cluster, act.at, &act.statement, &[]));
+    let acts = model.run().player.recording().acts.iter();
+    let automatic = acts.filter(|act| is_automatic(&model.run().frame.cluster, act.at, &act.statement, &[]));
     assert_eq!(Vec::from_iter(automatic.map(|act| act.statement.to_string())), ["kill S3"]);
 }
 
@@ -237,7 +246,7 @@ fn an_expiry_and_the_kill_after_a_slow_removal_are_not_the_visitors_actions() {
 fn a_read_names_an_entry_only_if_it_took_one() {
     let (mut model, _) = with_lock("5s");
     enter_all(&mut model, &["GET lock", "run 100ms", "TTL lock", "run 100ms"]);
-    let answers = model.run.transcript.items.iter().filter_map(|it| it.answer());
+    let answers = model.run().transcript.items.iter().filter_map(|it| it.answer());
     let reads = answers.filter(|it| ["GET lock", "TTL lock"].contains(&it.command.as_str()));
     assert_eq!(Vec::from_iter(reads.map(|it| it.entry.map(|index| index.0))), [None, Some(3)]);
 }
@@ -246,7 +255,7 @@ fn a_read_names_an_entry_only_if_it_took_one() {
 fn a_lock_that_cannot_expire_exists_for_ttl_as_it_does_for_get() {
     let (mut model, _) = with_lock("1s");
     enter_all(&mut model, &["kill S2 S3", "run 2s", "TTL lock @S1 local", "run 100ms"]);
-    let mut answers = model.run.transcript.items.iter().filter_map(|it| it.answer());
+    let mut answers = model.run().transcript.items.iter().filter_map(|it| it.answer());
     let answer = answers.find(|it| it.command.starts_with("TTL")).unwrap().to_line();
     assert!(answer.starts_with("0ms left."), "{answer}");
 }

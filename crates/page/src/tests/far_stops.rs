@@ -17,7 +17,14 @@ const CRASH_TIME: Time = Time(70_000_000);
 fn before_a_long_wait() -> Model {
     let mut model = new_model();
     let script = "cluster 5\ntimeout S1\nrun 70s\nkill S1\nrun 1s";
-    model.begin_with(Player::open(Recording::of_text(script).unwrap().0).unwrap());
+    model.with_run(|run, role, cx| {
+        crate::run::loading::begin_with(
+            run,
+            role,
+            cx,
+            Player::open(Recording::of_text(script).unwrap().0).unwrap(),
+        )
+    });
     update(&mut model, Input::ReducedMotion(true));
     update(&mut model, SeekAction::ToTime(Time(200_000)));
     model
@@ -26,8 +33,8 @@ fn before_a_long_wait() -> Model {
 /// Lets a search finish, and returns the position.
 fn wait(model: &mut Model) -> Position {
     for _ in 0..100 {
-        if !model.needs_frames() {
-            return model.run.player.time_and_event_count();
+        if !model.page().needs_frames() {
+            return model.run().player.time_and_event_count();
         }
         update(model, Msg::Frame(16_000.0));
     }
@@ -41,19 +48,19 @@ fn next_and_back_cross_a_long_wait_over_several_frames() {
     update(&mut jumped, BACK);
     update(&mut model, NEXT);
     assert_eq!(
-        (model.run.now, &*model.run.throttled_frame.told.text),
+        (model.run().now, &*model.run().throttled_frame.told.text),
         (Time(200_000), "Looking for the stop…")
     );
     update(&mut model, NEXT);
     assert_eq!(wait(&mut model), (CRASH_TIME, 1));
     assert!(
-        model.run.throttled_frame.told.text.contains("S1 crashes"),
+        model.run().throttled_frame.told.text.contains("S1 crashes"),
         "{:?}",
-        model.run.throttled_frame.told
+        model.run().throttled_frame.told
     );
 
     update(&mut model, SeekAction::GoToTurningPoint(Direction::Back));
-    assert_eq!(model.run.now, CRASH_TIME);
+    assert_eq!(model.run().now, CRASH_TIME);
     assert_eq!(wait(&mut model), wait(&mut jumped));
 }
 
@@ -79,7 +86,7 @@ fn a_comparison_crosses_a_long_wait_too() {
     update(&mut model, CompareAction::With("seed 7".into()));
     update(&mut model, CompareAction::Seek(Time(40_000_000)));
     update(&mut model, NEXT);
-    assert!(model.needs_frames());
+    assert!(model.page().needs_frames());
     wait(&mut model);
-    assert_eq!(model.run.run_comparison.as_ref().unwrap().at, CRASH_TIME);
+    assert_eq!(model.run().run_comparison.as_ref().unwrap().at, CRASH_TIME);
 }

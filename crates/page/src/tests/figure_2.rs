@@ -52,21 +52,21 @@ fn the_page_has_an_address_and_covers_a_case_without_leaving_it() {
     for (typed, shown) in
         [("#figure-2.", "#figure-2"), ("#figure-2=x", "#figure-2"), ("#figure-2=vote-2", "#figure-2=vote-2")]
     {
-        assert_eq!(address::derive(&open_at(typed)), shown);
+        assert_eq!(address::derive(&open_at(typed).page()), shown);
     }
     let mut model = open_at("#case=1");
     update(&mut model, PageAction::OpenLibrary(find_shelf("append-3")));
-    assert_eq!(address::derive(&model), "#figure-2=append-3");
+    assert_eq!(address::derive(&model.page()), "#figure-2=append-3");
     update(&mut model, PageAction::CloseDialog);
-    assert_eq!(address::derive(&model), "#case=1");
-    assert!(palette::best_match(&new_model(), "figure 2").unwrap().starts_with("Figure 2"));
+    assert_eq!(address::derive(&model.page()), "#case=1");
+    assert!(palette::best_match(&new_model().page(), "figure 2").unwrap().starts_with("Figure 2"));
 }
 
 #[test]
 fn a_rule_leads_to_its_own_cases() {
     let model = open_at("#decide=append-5");
-    assert_eq!(model.practice.as_ref().unwrap().shown.as_ref().unwrap().case.topic, Topic::CheckedPrefix);
-    assert!(open_at("#decide=all-apply").practice.as_ref().unwrap().state.cases.is_empty());
+    assert_eq!(model.page().practice().unwrap().shown.as_ref().unwrap().case.topic, Topic::CheckedPrefix);
+    assert!(open_at("#decide=all-apply").page().practice().as_ref().unwrap().state.cases.is_empty());
 }
 
 #[test]
@@ -77,12 +77,12 @@ fn a_lesson_and_a_round_lead_back_to_the_row_that_opened_them() {
             let mut model = open_at(start);
             update(&mut model, PageAction::OpenLibrary(find_shelf("append-3")));
             update(&mut model, link);
-            let leave = heading::of(&model).unwrap().stops.leave;
+            let leave = heading::of(&model.page()).unwrap().stops.leave;
             assert_eq!(leave.label, "Back to Figure 2");
             update(&mut model, leave.msg.unwrap());
-            assert_eq!(address::derive(&model), "#figure-2=append-3");
+            assert_eq!(address::derive(&model.page()), "#figure-2=append-3");
             update(&mut model, PageAction::CloseDialog);
-            assert_eq!(address::derive(&model), start);
+            assert_eq!(address::derive(&model.page()), start);
         }
     }
 }
@@ -93,20 +93,20 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
     for rule in ROWS.iter().filter_map(|row| row.rule) {
         let mut model = page_fixture::at_address("#figure-2");
         update(&mut model, OpenAction::RunWithout(rule, scripts[rule.id()].clone()));
-        let captions: String = notes::in_run(&model.run.player).map(|(_, text)| text.to_string()).collect();
+        let captions: String = notes::in_run(&model.run().player).map(|(_, text)| text.to_string()).collect();
         let is_stall = crate::raft::rules::RULES[rule as usize].breaks == Some("stuck");
         let expected = if is_stall { "still stuck" } else { "is the mistake" };
-        assert!(captions.contains(expected) && model.screen.sheet().is_none(), "{rule:?}: {captions}");
-        assert_eq!(model.layout().narrator, Some(Narrator::Notes), "{rule:?}");
-        assert!(model.has_paper_words(), "{rule:?}");
-        let last = notes::slide(&model).count;
+        assert!(captions.contains(expected) && model.place.screen.sheet().is_none(), "{rule:?}: {captions}");
+        assert_eq!(model.page().layout().narrator, Some(Narrator::Notes), "{rule:?}");
+        assert!(model.page().has_paper_words(), "{rule:?}");
+        let last = notes::slide(model.run()).count;
         update(&mut model, StoryAction::GoTo(last));
-        let way_back = stops::of_notes(&model).0.next;
+        let way_back = stops::of_notes(&model.run_page()).0.next;
         assert_eq!(way_back.label, "Back to Figure 2", "{rule:?}");
         update(&mut model, way_back.msg.unwrap());
-        assert_eq!(address::derive(&model), "#figure-2", "{rule:?}");
+        assert_eq!(address::derive(&model.page()), "#figure-2", "{rule:?}");
         update(&mut model, PageAction::CloseDialog);
-        assert!(!model.has_paper_words(), "{rule:?}");
+        assert!(!model.page().has_paper_words(), "{rule:?}");
     }
 }
 

@@ -25,11 +25,11 @@ fn stories() -> [Model; 2] {
 }
 
 fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) -> Vec<(Shot, Time)> {
-    let mut film = Film::new(&film::copy_story(model), stops, medium);
+    let mut film = Film::new(&film::copy_story(&model.run_page()), stops, medium);
     let mut shots = Vec::new();
     while let Some(progress) = film.next_shot() {
         if let Poll::Ready(shot) = progress {
-            shots.push((shot, film.model().run.now));
+            shots.push((shot, film.page().run.now));
         }
     }
     shots
@@ -38,16 +38,20 @@ fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) 
 #[test]
 fn an_animation_moves_as_next_does_and_rests_at_each_stop() {
     for mut model in stories() {
-        let count = film::count_stops(&model);
+        let count = film::count_stops(&model.run_page());
         let shots = shoot(&model, 1..=count, Medium::Animation);
-        let first = stops::of_notes(&model).0.list.remove(0);
+        let first = stops::of_notes(&model.run_page()).0.list.remove(0);
         update(&mut model, first.open);
-        let mut seen = vec![(stops::of_notes(&model).1, model.run.now, true)];
+        let mut seen = vec![(stops::of_notes(&model.run_page()).1, model.run().now, true)];
         for _ in 1..count {
             update(&mut model, Action::GoToStop(Direction::Onward));
-            while model.run.playback.playing {
+            while model.run().playback.playing {
                 update(&mut model, Msg::Frame(100_000.0));
-                seen.push((stops::of_notes(&model).1, model.run.now, !model.run.playback.playing));
+                seen.push((
+                    stops::of_notes(&model.run_page()).1,
+                    model.run().now,
+                    !model.run().playback.playing,
+                ));
             }
         }
         let filmed: Vec<_> =
@@ -70,7 +74,8 @@ fn a_handout_has_the_stops_of_its_range_as_the_animation_rests_at_them() {
         assert!(rests.len() > 2, "an animation moves even for a visitor who prefers reduced motion");
         rests.retain(|(shot, _)| shot.is_at_stop);
         assert_eq!(shoot(&model, 2..=3, Medium::Handout), rests);
-        let titles: Vec<_> = stops::of_notes(&model).0.list.into_iter().map(|stop| stop.title).collect();
+        let titles: Vec<_> =
+            stops::of_notes(&model.run_page()).0.list.into_iter().map(|stop| stop.title).collect();
         assert_eq!(rests.into_iter().map(|(shot, _)| shot.caption).collect::<Vec<_>>(), titles[1..3]);
     }
 }
@@ -78,8 +83,14 @@ fn a_handout_has_the_stops_of_its_range_as_the_animation_rests_at_them() {
 #[test]
 fn only_a_story_has_stops_and_a_caption_for_its_picture() {
     let [_, demo] = stories();
-    assert_eq!((film::count_stops(&demo), film::find_caption(&demo)), (3, Some("one".into())));
-    assert_eq!((film::count_stops(&new_model()), film::find_caption(&new_model())), (0, None));
+    assert_eq!(
+        (film::count_stops(&demo.run_page()), film::find_caption(&demo.run_page())),
+        (3, Some("one".into()))
+    );
+    assert_eq!(
+        (film::count_stops(&new_model().run_page()), film::find_caption(&new_model().run_page())),
+        (0, None)
+    );
 }
 
 #[test]
@@ -93,7 +104,8 @@ fn a_mistake_is_filmed_from_its_first_caption_to_its_harm() {
     for msg in [PracticeAction::Answer(true), PracticeAction::Watch] {
         apply(&mut model, Action::Practice(msg));
     }
-    let titles: Vec<_> = stops::of_notes(&model).0.list.into_iter().map(|stop| stop.title).collect();
+    let titles: Vec<_> =
+        stops::of_notes(&model.run_page()).0.list.into_iter().map(|stop| stop.title).collect();
     assert!(titles.last().unwrap().contains("SET y 2 is lost"), "{titles:?}");
     for medium in [Medium::Handout, Medium::Animation] {
         let rests = shoot(&model, 1..=titles.len(), medium).into_iter().filter(|(shot, _)| shot.is_at_stop);
@@ -105,10 +117,17 @@ fn a_mistake_is_filmed_from_its_first_caption_to_its_harm() {
 fn a_far_stop_is_reached_in_short_steps_and_keeps_its_own_caption() {
     let mut model = new_model();
     let script = "cluster 5\nnote \"near\"\nrun 200s\nnote \"far\"\nnote \"same time\"";
-    model.begin_with(Player::open(Recording::of_text(script).unwrap().0).unwrap());
-    model.run.latest = Time(200_000_000);
+    model.with_run(|run, role, cx| {
+        crate::run::loading::begin_with(
+            run,
+            role,
+            cx,
+            Player::open(Recording::of_text(script).unwrap().0).unwrap(),
+        )
+    });
+    model.run_mut().latest = Time(200_000_000);
     for medium in [Medium::Handout, Medium::Animation] {
-        let mut film = Film::new(&film::copy_story(&model), 1..=2, medium);
+        let mut film = Film::new(&film::copy_story(&model.run_page()), 1..=2, medium);
         let steps: Vec<_> = std::iter::from_fn(|| film.next_shot()).collect();
         assert!(steps.iter().filter(|step| step.is_pending()).count() > 5, "{steps:?}");
         assert!(matches!(steps.last(), Some(Poll::Ready(shot)) if shot.caption == "far"), "{steps:?}");
@@ -118,8 +137,8 @@ fn a_far_stop_is_reached_in_short_steps_and_keeps_its_own_caption() {
 #[test]
 fn a_picture_has_an_address_only_while_that_leads_to_its_run() {
     let [mut scenario, demo] = stories();
-    assert_eq!(find_fragment(&scenario).as_deref(), Some("#scenario=split-brain"));
-    assert_eq!(find_fragment(&demo), None);
+    assert_eq!(find_fragment(&scenario.run_page()).as_deref(), Some("#scenario=split-brain"));
+    assert_eq!(find_fragment(&demo.run_page()), None);
     apply(&mut scenario, Action::Command(Command::Scripted("kill S1".into())));
-    assert_eq!(find_fragment(&scenario), None);
+    assert_eq!(find_fragment(&scenario.run_page()), None);
 }

@@ -18,13 +18,13 @@ fn open_after(lines: &[&str]) -> Model {
         update(&mut model, Command::Scripted((*line).into()));
     }
     update(&mut model, ToolAction::Open(Tool::Inside));
-    assert!(model.run.inside.shown.is_none(), "it begins with all servers");
+    assert!(model.run().inside.shown.is_none(), "it begins with all servers");
     send(&mut model, InsideAction::Show(Some(crate::raft::ServerId(3))));
     model
 }
 
 fn shown(model: &Model) -> std::rc::Rc<CloseUp> {
-    model.run.inside.shown.clone().unwrap()
+    model.run().inside.shown.clone().unwrap()
 }
 
 fn deciding(model: &Model) -> (u16, Check) {
@@ -35,7 +35,7 @@ fn deciding(model: &Model) -> (u16, Check) {
 fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
     let mut model = open_after(&["set fsync=0ms", "kill S4", "kill S5", "timeout S3"]);
     assert_eq!(deciding(&model), (3, Check::HasMajorityOfVotes));
-    let start = model.run.player.moment();
+    let start = model.run().player.moment();
     for expected in [(1, Check::LogIsLongEnough), (3, Check::HasMajorityOfVotes)] {
         let first = shown(&model).sent()[0].0.id;
         send(&mut model, InsideAction::Follow(first));
@@ -44,7 +44,7 @@ fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
     for _ in 0..5 {
         send(&mut model, InsideAction::Step(Direction::Back));
     }
-    assert_eq!(model.run.player.moment(), start);
+    assert_eq!(model.run().player.moment(), start);
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn it_shows_all_servers_again_when_none_is_selected() {
         send(&mut model, InsideAction::Step(Direction::Onward));
         assert_eq!(shown(&model).server.0, 3);
         update(&mut model, deselect);
-        assert!(model.run.inside.shown.is_none() && model.screen.tool() == Some(Tool::Inside));
+        assert!(model.run().inside.shown.is_none() && model.place.screen.tool() == Some(Tool::Inside));
     }
 }
 
@@ -77,15 +77,15 @@ fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
     update(&mut model, RingAction::SelectNth(0));
     send(&mut model, InsideAction::SwitchGuessing);
     let vote = |model: &Model| {
-        model.run.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for
+        model.run().frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for
     };
     for count in 0..=4 {
         update(&mut model, Action::GoToStop(Direction::Onward));
-        assert_eq!((model.run.inside.uncovered, vote(&model)), (Some(count), None));
-        assert!(model.run.player.timeline().last() < shown(&model).event.as_ref().unwrap().id);
+        assert_eq!((model.run().inside.uncovered, vote(&model)), (Some(count), None));
+        assert!(model.run().player.timeline().last() < shown(&model).event.as_ref().unwrap().id);
     }
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert_eq!((model.run.inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
+    assert_eq!((model.run().inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
 }
 
 #[test]
@@ -110,14 +110,14 @@ fn heartbeats_leave_the_close_up_as_it_is() {
             update(&mut model, SeekAction::Step(Direction::Onward));
             assert!(std::rc::Rc::ptr_eq(&before, &shown(&model)), "{settings}");
         }
-        assert!(model.run.inside.is_quiet_since);
+        assert!(model.run().inside.is_quiet_since);
     }
 }
 
 #[test]
 fn a_refused_change_shows_the_check_that_refused_it() {
     let mut model = open_after(&["timeout S1", "run 200ms", "remove S5"]);
-    model.screen.runs_lines_exactly = true;
+    model.visitor.runs_lines_exactly = true;
     update(&mut model, Command::Scripted("remove S4".into()));
     assert_eq!(deciding(&model), (1, Check::NoChangeUnderWay));
 }
@@ -125,9 +125,9 @@ fn a_refused_change_shows_the_check_that_refused_it() {
 #[test]
 fn a_selected_heartbeat_is_shown_when_it_arrives() {
     let mut model = open_after(&["set timers=off", "timeout S1", "settle", "beat S1", "settle", "beat S1"]);
-    let flight = model.run.frame.cluster.network.in_flight.values().next().unwrap().packet.clone();
-    model.run.selection = Some(Selection::Message(flight.id));
-    crate::time::inside::sync(&mut model, None);
+    let flight = model.run().frame.cluster.network.in_flight.values().next().unwrap().packet.clone();
+    model.run_mut().selection = Some(Selection::Message(flight.id));
+    model.with_run(|run, role, cx| crate::time::inside::sync(run, role, cx, None));
     assert!(shown(&model).event.is_none());
     update(&mut model, Command::Scripted("settle".into()));
     assert!(matches!(&shown(&model).cause, Cause::Message(packet) if packet.id == flight.id));

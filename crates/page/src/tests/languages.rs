@@ -33,7 +33,7 @@ fn a_spanish_page_words_errors_in_spanish() {
         let phrase = crate::words::language::Phrase { name: key, slots };
         assert_ne!(phrase.to_string(), phrase.in_english());
         super::update(&mut model, crate::model::msg::Msg::Frame(0.0));
-        let shown = model.run.transcript.to_text();
+        let shown = model.run().transcript.to_text();
         assert!(shown.contains(&phrase.to_string()), "{lines}: {shown}");
     }
     assert_ne!(show_name("Run 12"), "Run 12");

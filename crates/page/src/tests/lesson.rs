@@ -37,9 +37,9 @@ fn lesson(step: &str) -> Model {
 
 /// Plays the step to its end, resuming after each note.
 fn watch(model: &mut Model) {
-    while lesson::show::is_under_way(model) {
-        model.run.playback.playing = true;
-        play_until(model, |model| !model.run.playback.playing);
+    while lesson::show::is_under_way(model.run()) {
+        model.run_mut().playback.playing = true;
+        play_until(model, |model| !model.run().playback.playing);
     }
 }
 
@@ -49,7 +49,7 @@ fn enter_line(model: &mut Model, line: &str) {
 }
 
 fn step_outcome(model: &Model, step: &str) -> Option<StepOutcome> {
-    model.lesson.progress.of("02-leader-election", step)
+    model.visitor.course.progress.of("02-leader-election", step)
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
     let LoadState::Here(index) = ({
         let mut model = new_model();
         learn(&mut model, LessonAction::Show);
-        model.lesson.index.clone()
+        model.visitor.course.index.clone()
     }) else {
         panic!("the list did not come")
     };
@@ -67,15 +67,20 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
         for step in 0..listed.steps.len() {
             learn(&mut model, LessonAction::Step(step));
             learn(&mut model, LessonAction::Skip);
-            let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.lesson.trouble);
-            assert!(model.lesson.trouble.is_none() && model.lesson.at.shown, "{context}");
-            let notes = model.lesson.step().is_some_and(|step| step.show.contains("note \""));
-            assert_eq!(model.lesson.at.remark.is_some(), notes, "{context}: {:?}", model.lesson.at.remark);
-            match model.lesson.step().map(|step| step.part.clone()) {
+            let context = format!("{}, step {}: {:?}", listed.id, step + 1, model.open_lesson().trouble);
+            assert!(model.open_lesson().trouble.is_none() && model.open_lesson().at.shown, "{context}");
+            let notes = model.open_lesson().step().is_some_and(|step| step.show.contains("note \""));
+            assert_eq!(
+                model.open_lesson().at.remark.is_some(),
+                notes,
+                "{context}: {:?}",
+                model.open_lesson().at.remark
+            );
+            match model.open_lesson().step().map(|step| step.part.clone()) {
                 Some(Part::Ask(ask)) => {
                     learn(&mut model, LessonAction::Answer(None));
                     learn(&mut model, LessonAction::Skip);
-                    let AnswerState::Told(None, happened) = &model.lesson.at.answer else {
+                    let AnswerState::Told(None, happened) = &model.open_lesson().at.answer else {
                         panic!("{context}")
                     };
                     assert_eq!(happened.iter().filter(|happened| **happened).count(), 1, "{context}");
@@ -85,33 +90,37 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
                 Some(Part::Do(_) | Part::Challenge(_)) => assert_solution_reaches_goal(&mut model, &context),
                 _ => {}
             }
-            assert_eq!(crate::story::audit::check_pictures(&model.run.player), Ok(()), "{context}");
+            assert_eq!(crate::story::audit::check_pictures(&model.run().player), Ok(()), "{context}");
         }
     }
     assert!(asked >= crate::long_runs::sized(10, 60), "{asked} questions");
 }
 
 fn assert_solution_reaches_goal(model: &mut Model, context: &str) {
-    assert_eq!(model.lesson.at.reached, None, "{context}");
+    assert_eq!(model.open_lesson().at.reached, None, "{context}");
     learn(model, LessonAction::Solution);
     learn(model, LessonAction::Solution);
     learn(model, LessonAction::Skip);
-    assert!(matches!(model.lesson.at.reached, Some(Ok((_, None)))), "{context}: {:?}", model.lesson.at);
-    assert_eq!(model.lesson.at.solution, SolutionState::Played);
+    assert!(
+        matches!(model.open_lesson().at.reached, Some(Ok((_, None)))),
+        "{context}: {:?}",
+        model.open_lesson().at
+    );
+    assert_eq!(model.open_lesson().at.solution, SolutionState::Played);
 }
 
 #[test]
 fn a_step_pauses_for_its_question_and_then_reveals_the_answer() {
     let mut model = lesson("nobody-leads-yet");
-    assert!(model.run.playback.playing, "what a step shows is played");
+    assert!(model.run().playback.playing, "what a step shows is played");
     watch(&mut model);
-    assert_eq!(model.run.now, Time(100_000));
-    assert!(!model.run.playback.playing && model.lesson.at.shown);
+    assert_eq!(model.run().now, Time(100_000));
+    assert!(!model.run().playback.playing && model.open_lesson().at.shown);
     learn(&mut model, LessonAction::Answer(Some(1)));
-    assert_eq!(model.lesson.at.answer, AnswerState::Given(Some(1)));
+    assert_eq!(model.open_lesson().at.answer, AnswerState::Given(Some(1)));
     watch(&mut model);
-    assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
-    assert_eq!(model.lesson.at.remark.as_deref(), Some("S3's timer ran out first"));
+    assert_eq!(model.open_lesson().at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
+    assert_eq!(model.open_lesson().at.remark.as_deref(), Some("S3's timer ran out first"));
     assert_eq!(step_outcome(&model, "nobody-leads-yet"), Some(StepOutcome::Wrong));
     learn(&mut model, LessonAction::Answer(Some(0)));
     assert_eq!(
@@ -126,12 +135,12 @@ fn playback_is_neither_too_short_nor_too_long() {
     let (mut long, mut steps) = (0.0_f64, 0);
     for id in ["02-leader-election", "05-replication", "16-pre-vote"] {
         let mut model = open(Link::lesson(id, None));
-        for step in 0..model.lesson.lesson.as_ref().unwrap().steps.len() {
+        for step in 0..model.open_lesson().lesson.as_ref().unwrap().steps.len() {
             learn(&mut model, LessonAction::Step(step));
             let mut wall = 0.0;
-            while lesson::show::is_under_way(&model) {
-                model.run.playback.playing = true;
-                wall += play_until(&mut model, |model| !model.run.playback.playing);
+            while lesson::show::is_under_way(model.run()) {
+                model.run_mut().playback.playing = true;
+                wall += play_until(&mut model, |model| !model.run().playback.playing);
             }
             long = long.max(wall);
             steps += 1;
@@ -145,16 +154,20 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
     let mut outdated = Vec::new();
     for lesson in ["03-split-votes", "06-committed", "07-partitions"] {
         let mut model = open(Link::lesson(lesson, None));
-        for step in 0..model.lesson.lesson.as_ref().unwrap().steps.len() - 1 {
+        for step in 0..model.open_lesson().lesson.as_ref().unwrap().steps.len() - 1 {
             learn(&mut model, LessonAction::Step(step));
             watch(&mut model);
             learn(&mut model, LessonAction::Answer(None));
             watch(&mut model);
-            let since =
-                model.run.player.events().iter().filter(|event| Some(event.id) >= model.run.caption.event());
+            let since = model
+                .run()
+                .player
+                .events()
+                .iter()
+                .filter(|event| Some(event.id) >= model.run().caption.event());
             let weights: Vec<Weight> = since.map(words::weight).collect();
             if weights.iter().skip(1).any(|later| *later >= weights[0] && *later > Weight::Dull) {
-                outdated.push(format!("{lesson} {step}: {}", model.run.caption.told.text));
+                outdated.push(format!("{lesson} {step}: {}", model.run().caption.told.text));
             }
         }
     }
@@ -164,8 +177,8 @@ fn the_caption_at_the_end_of_a_step_is_not_outdated() {
 #[test]
 fn a_note_is_a_cue_at_which_playing_stops() {
     let mut model = open(Link::lesson("05-replication", Some("the-check")));
-    play_until(&mut model, |model| !model.run.playback.playing);
-    assert!(model.lesson.at.remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
+    play_until(&mut model, |model| !model.run().playback.playing);
+    assert!(model.open_lesson().at.remark.as_deref().is_some_and(|remark| remark.contains("S3 has two")));
 }
 
 #[test]
@@ -194,13 +207,13 @@ fn only_the_switch_and_a_lesson_choose_the_words() {
             Action::Page(PageAction::Present),
         ] {
             update(&mut model, msg);
-            assert_eq!(model.has_paper_words(), has_paper_words);
+            assert_eq!(model.page().has_paper_words(), has_paper_words);
         }
         update(&mut model, switch());
     }
-    assert!(!open(Link::lesson("01-one-server", None)).has_paper_words());
+    assert!(!open(Link::lesson("01-one-server", None)).page().has_paper_words());
     let mut model = open(Link::lesson("10-figure-8", None));
-    assert!(model.has_paper_words());
+    assert!(model.page().has_paper_words());
     update(&mut model, switch());
-    assert!(!model.has_paper_words());
+    assert!(!model.page().has_paper_words());
 }

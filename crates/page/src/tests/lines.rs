@@ -11,11 +11,11 @@ use crate::raft::Micros;
 use crate::recording::{Author, CommandLine, Timed};
 
 fn last_act(model: &Model) -> &Timed {
-    model.run.player.recording().acts.last().unwrap()
+    model.run().player.recording().acts.last().unwrap()
 }
 
 fn count_crashed(model: &Model) -> usize {
-    model.run.frame.cluster.machines.values().filter(|machine| machine.host.is_none()).count()
+    model.run().frame.cluster.machines.values().filter(|machine| machine.host.is_none()).count()
 }
 
 fn add_caption(model: &mut Model, text: &str) {
@@ -29,8 +29,8 @@ fn edit_demo(model: &mut Model, before: &str, replaces: bool, text: &str) {
     for msg in [DemoAction::Open, DemoAction::Write(Some(draft)), DemoAction::Submit(text.into())] {
         update(model, msg);
     }
-    assert_eq!(model.run.demo.draft, None);
-    update(model, SeekAction::ToTime(model.run.latest));
+    assert_eq!(model.run().demo.draft, None);
+    update(model, SeekAction::ToTime(model.run().latest));
 }
 
 fn reopen(text: String) -> Model {
@@ -44,7 +44,7 @@ fn a_line_knows_its_author_its_spelling_and_its_wait() {
     let mut model = five_servers();
     enter(&mut model, "SET a 1");
     assert_eq!(last_act(&model).line, CommandLine::by(Author::Typed));
-    let entered_at = model.run.now;
+    let entered_at = model.run().now;
     enter_all(&mut model, &["redis-cli get a", ""]);
     let Timed { at, line, .. } = last_act(&model);
     assert!(line.waited > Micros(0));
@@ -66,7 +66,7 @@ fn a_line_of_several_statements_moves_through_time_as_one() {
         let mut model = five_servers();
         enter(&mut model, "kill S4 S5");
         update(&mut model, back);
-        assert_eq!((count_crashed(&model), model.run.transcript.items[0].is_later), (0, true));
+        assert_eq!((count_crashed(&model), model.run().transcript.items[0].is_later), (0, true));
         while count_crashed(&model) == 0 {
             update(&mut model, onward.clone());
         }
@@ -98,9 +98,9 @@ fn a_spelling_that_means_something_else_is_not_shown() {
     let mut model = five_servers();
     for (line, forged) in [("SET a 1", "SET a 2"), ("c2: GET b", "c3: GET b"), ("kill S4", "isolate S4")] {
         enter(&mut model, line);
-        let position = model.run.player.recording().acts.len() - 1;
+        let position = model.run().player.recording().acts.len() - 1;
         let line = CommandLine { text: Some(forged.into()), ..CommandLine::by(Author::Typed) };
-        model.run.player.set_line(position, line);
+        model.run_mut().player.set_line(position, line);
     }
     assert_eq!(console_lines(&model), ["SET a 1 @S1", "c2: GET b", "kill S4"]);
 }
@@ -109,10 +109,10 @@ fn a_spelling_that_means_something_else_is_not_shown() {
 fn a_command_that_waits_in_the_past_leaves_the_old_branch_its_lines() {
     let mut model = five_servers();
     enter_all(&mut model, &["kill S1", "run 50ms"]);
-    let crash = model.run.transcript.items[0].moment.unwrap();
+    let crash = model.run().transcript.items[0].moment.unwrap();
     update(&mut model, SeekAction::GoTo(crash));
     enter(&mut model, "SET x 1");
-    assert_eq!(model.run.stage.queue.len(), 1);
+    assert_eq!(model.run().stage.queue.len(), 1);
     update(&mut model, BranchAction::Open(0));
     assert_eq!(items(&model)[0], "kill S1 Done.");
 }
@@ -139,20 +139,20 @@ fn only_a_correction_takes_a_refused_text_out_of_the_field() {
     let mut model = five_servers();
     enter(&mut model, "kil S2");
     update(&mut model, Command::Offered("kill S4".into()));
-    assert_eq!(model.field.input, "kil S2");
+    assert_eq!(model.place.screen.field.input, "kil S2");
     update(&mut model, Command::Offered("kill S2".into()));
-    assert_eq!((model.field.input.as_str(), count_crashed(&model)), ("", 2));
+    assert_eq!((model.place.screen.field.input.as_str(), count_crashed(&model)), ("", 2));
 }
 
 #[test]
 fn every_branch_of_a_reopened_run_lists_its_commands() {
     let mut model = five_servers();
     enter_all(&mut model, &["SET owner ada", ""]);
-    let before = model.run.now;
+    let before = model.run().now;
     enter_all(&mut model, &["run 10ms", "SET city London", ""]);
     update(&mut model, SeekAction::ToTime(before));
     enter_all(&mut model, &["SET city Paris", ""]);
-    let mut model = reopen(saved_run::write(&model.run));
+    let mut model = reopen(saved_run::write(model.run()));
     update(&mut model, BranchAction::Open(0));
     update(&mut model, SeekAction::Latest);
     let mut writes = items(&model);

@@ -11,7 +11,6 @@ use crate::live::journal::Admin;
 use crate::live::memory::MemoryCluster;
 use crate::live::order::{Order, ProcessAction};
 use crate::live::settings::ClusterInfo;
-use crate::model::Model;
 use crate::model::action::{
     Action, Command, LeaveAction, OpenAction, PageAction, RingAction, SeekAction, TimeAction, ToolAction,
 };
@@ -29,6 +28,7 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::recording::timeline::lanes::Part;
 use crate::recording::{Origin, Player};
 use crate::run::saved_run;
+use crate::shell::model::Model;
 use crate::shell::update::apply as update;
 use crate::sim::statement::Statement;
 use crate::story::{self, Action as Button};
@@ -48,7 +48,7 @@ fn connecting() -> Model {
 }
 
 fn showing(model: &Model) -> Option<DisplayMode> {
-    Banner::of(model).map(|banner| banner.showing)
+    Banner::of(&model.page()).map(|banner| banner.showing)
 }
 
 fn file(text: &str) -> Action {
@@ -91,7 +91,7 @@ impl LiveFixture {
 
     fn run_sent_statements(&mut self) {
         while let Some(effect) = self.model.effects.pop() {
-            assert!(effect != Effect::SaveRun || !self.model.run.player.recording().is_real());
+            assert!(effect != Effect::SaveRun || !self.model.run().player.recording().is_real());
             let Effect::Order(statement) = effect else { continue };
             match Order::of(&statement).unwrap() {
                 Order::Process(id, ProcessAction::Kill) => self.cluster.kill(id, 0),
@@ -131,18 +131,18 @@ impl LiveFixture {
     }
 
     fn highlight(&self) -> Option<String> {
-        Banner::of(&self.model).unwrap().describe_highlight()
+        Banner::of(&self.model.page()).unwrap().describe_highlight()
     }
 
     fn notice(&self) -> &str {
-        &self.model.notice.as_ref().unwrap().text
+        &self.model.place.screen.notice.as_ref().unwrap().text
     }
 
     #[track_caller]
     fn assert_shows(&self, expected: DisplayMode) {
-        assert_eq!(showing(&self.model), Some(expected), "{:?}", Banner::of(&self.model));
+        assert_eq!(showing(&self.model), Some(expected), "{:?}", Banner::of(&self.model.page()));
         if expected == DisplayMode::Live {
-            assert_eq!(self.model.run.frame.cluster.leader(), self.cluster.leader());
+            assert_eq!(self.model.run().frame.cluster.leader(), self.cluster.leader());
         }
     }
 }
@@ -174,22 +174,22 @@ fn an_election_is_replayed_slowly_and_explained() {
     page.send(LiveAction::ReplayHighlight);
     page.advance(2);
     page.assert_shows(DisplayMode::Past);
-    assert_eq!(page.model.run.frame.cluster.leader(), None);
+    assert_eq!(page.model.run().frame.cluster.leader(), None);
     page.advance(20);
     assert_eq!(
-        (page.model.run.playback.playing, page.model.run.frame.cluster.leader()),
+        (page.model.run().playback.playing, page.model.run().frame.cluster.leader()),
         (false, Some(page.leader()))
     );
     page.send(LiveAction::Return);
     page.advance(1);
     page.assert_shows(DisplayMode::Live);
     page.send(LiveAction::ExplainHighlight);
-    assert!(page.model.run.explanation.as_ref().unwrap().why.steps.len() > 2);
+    assert!(page.model.run().explanation.as_ref().unwrap().why.steps.len() > 2);
     let usual = story::Suggestion { step: story::Step::Learn, text: String::new() };
-    assert!(adapt_suggestion(&page.model, usual.clone()).text.contains("Back to live"));
+    assert!(adapt_suggestion(&page.model.run_page(), usual.clone()).text.contains("Back to live"));
     page.send(LiveAction::Return);
     page.advance(1);
-    assert!(adapt_suggestion(&page.model, usual).text.contains("The seat adds one"));
+    assert!(adapt_suggestion(&page.model.run_page(), usual).text.contains("The seat adds one"));
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn a_write_is_replayed_slowly_and_explained() {
     let mut page = LiveFixture::new();
     let has_x = |page: &LiveFixture| {
         let hosts =
-            page.model.run.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+            page.model.run().frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
         { hosts }.any(|host| host.store.get(b"x").is_some())
     };
     page.enter("GET x");
@@ -210,28 +210,28 @@ fn a_write_is_replayed_slowly_and_explained() {
     page.send(LiveAction::ReplayHighlight);
     page.advance(10);
     assert_eq!(
-        (page.model.run.playback.slowdown(), page.model.run.playback.playing, has_x(&page)),
+        (page.model.run().playback.slowdown(), page.model.run().playback.playing, has_x(&page)),
         (10_000, true, false)
     );
     page.advance(10);
-    assert_eq!((page.model.run.playback.playing, has_x(&page)), (false, true));
+    assert_eq!((page.model.run().playback.playing, has_x(&page)), (false, true));
     page.send(LiveAction::ExplainHighlight);
-    assert!(page.model.run.explanation.as_ref().unwrap().why.steps.len() > 2);
+    assert!(page.model.run().explanation.as_ref().unwrap().why.steps.len() > 2);
 
     page.send(LiveAction::Return);
     page.advance(1);
     page.send(TimeAction::Speed(0));
-    assert_eq!(page.model.run.playback.slowdown(), 1_000);
+    assert_eq!(page.model.run().playback.slowdown(), 1_000);
 }
 
 #[test]
 fn leaving_a_scenario_returns_to_the_real_past_and_its_speed_while_the_recording_has_that_moment() {
     let stop = |model: &Model| {
-        (model.run.player.time_and_event_count(), model.run.playback.stop, model.run.playback.playing)
+        (model.run().player.time_and_event_count(), model.run().playback.stop, model.run().playback.playing)
     };
     for has_new_recording in [false, true] {
         let mut page = LiveFixture::new();
-        page.send(SeekAction::ToTime(Time(page.model.run.now.0 - 300_000)));
+        page.send(SeekAction::ToTime(Time(page.model.run().now.0 - 300_000)));
         page.send(TimeAction::Speed(1));
         let left = stop(&page.model);
         page.send(OpenAction::Scenario("crash"));
@@ -274,7 +274,7 @@ fn a_write_that_a_new_leader_overwrote_is_called_gone() {
         node.cause_fault(Fault::Partition(vec![vec![old], others]), uptime);
         node.submit(0, operation, None, uptime);
     });
-    let write = |page: &LiveFixture| story::narrate(&page.model.run.frame.cluster).write.unwrap();
+    let write = |page: &LiveFixture| story::narrate(&page.model.run().frame.cluster).write.unwrap();
     page.advance(7);
     assert!(write(&page).starts_with("a = 5 is not saved"), "{}", write(&page));
     page.send(Command::Button(Button::Heal));
@@ -324,9 +324,9 @@ fn a_branch_survives_a_new_recording() {
     page.send(LiveAction::Return);
     (0..3).for_each(|_| page.begin_epoch());
     page.assert_shows(DisplayMode::Live);
-    assert_eq!(page.model.run.branches.undo_stack.len(), 1);
-    page.send(page.model.notice.clone().unwrap().offer.unwrap().1);
-    assert_eq!(page.model.run.branches.all[1].name, "set loss=10%");
+    assert_eq!(page.model.run().branches.undo_stack.len(), 1);
+    page.send(page.model.place.screen.notice.clone().unwrap().offer.unwrap().1);
+    assert_eq!(page.model.run().branches.all[1].name, "set loss=10%");
 }
 
 #[test]
@@ -340,24 +340,24 @@ fn a_note_a_pause_or_a_seek_beyond_the_end_does_not_derail_the_replay() {
     page.send(TimeAction::PlayOrPause);
     page.advance(3);
     page.assert_shows(DisplayMode::Live);
-    assert!(page.model.run.now < Time(20_000_000));
+    assert!(page.model.run().now < Time(20_000_000));
     assert!(statements(&page.model).iter().any(|line| line.starts_with("note")));
 }
 
 #[test]
 fn files_links_and_scenarios_send_nothing() {
     let mut other = LiveFixture::new();
-    let script = other.model.run.player.recording().to_script(other.model.run.now) + "kill S1\nSET x 1\n";
+    let script = other.model.run().player.recording().to_script(other.model.run().now) + "kill S1\nSET x 1\n";
     other.send(ShareAction::Show);
     let begin = Action::Open(OpenAction::Begin { name: None, script: script.clone(), play: true });
-    let links = [other.model.sharing.fragment, "#scenario=crash".into()].map(Msg::linked);
+    let links = [other.model.place.screen.sharing.fragment, "#scenario=crash".into()].map(Msg::linked);
     for msg in
         [Msg::from(file("kill S1\nSET x 1\n")), file(&script).into(), begin.into()].into_iter().chain(links)
     {
         let mut page = LiveFixture::new();
         page.send(msg);
         page.advance(1);
-        assert!(Banner::of(&page.model).unwrap().can_return);
+        assert!(Banner::of(&page.model.page()).unwrap().can_return);
         page.send(LiveAction::Return);
         page.advance(1);
         page.assert_shows(DisplayMode::Live);
@@ -409,19 +409,19 @@ fn the_bar_reports_delay_silence_a_difference_and_a_lost_connection() {
 #[test]
 fn a_page_that_has_played_all_needs_no_frames_until_the_servers_are_back() {
     let mut page = LiveFixture::new();
-    assert!(page.model.needs_frames());
+    assert!(page.model.page().needs_frames());
     page.stream(1);
     page.live(LiveReport::Disconnected { is_busy: false });
-    assert!(page.model.needs_frames(), "a second is left to play");
+    assert!(page.model.page().needs_frames(), "a second is left to play");
     watch(&mut page.model, 1);
-    assert!(!page.model.needs_frames());
+    assert!(!page.model.page().needs_frames());
     page.begin_epoch();
-    assert!(page.model.needs_frames());
+    assert!(page.model.page().needs_frames());
     watch(&mut page.model, 4);
     page.assert_shows(DisplayMode::Waiting);
-    assert!(!page.model.needs_frames());
+    assert!(!page.model.page().needs_frames());
     page.stream(1);
-    assert!(page.model.needs_frames());
+    assert!(page.model.page().needs_frames());
 }
 
 #[test]
@@ -429,8 +429,8 @@ fn a_static_host_says_how_to_get_real_servers() {
     let mut model = connecting();
     update(&mut model, Reply::Live(LiveReport::Disconnected { is_busy: false }));
     watch(&mut model, 3);
-    assert!(showing(&model).is_none() && model.run.frame.cluster.leader().is_some());
-    assert!(model.notice.unwrap().text.contains("raftarium cluster"));
+    assert!(showing(&model).is_none() && model.run().frame.cluster.leader().is_some());
+    assert!(model.place.screen.notice.unwrap().text.contains("raftarium cluster"));
 }
 
 #[test]
@@ -445,7 +445,7 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
     page.send(Command::Button(Button::Start));
     page.advance(1);
     page.send(ToolAction::CompareReads);
-    let crate::model::run::Run { player, frame, read_comparison: comparison, now, .. } = &page.model.run;
+    let crate::model::run::Run { player, frame, read_comparison: comparison, now, .. } = page.model.run();
     assert_eq!(player.timeline().lanes[&page.leader()].spans[0].part, Part::Leads);
     assert!(player.timeline().lanes[&old].spans[1].term.is_some_and(|term| term.0 > 0));
     let total = frame.figures.total();
@@ -456,26 +456,27 @@ fn a_run_that_begins_in_mid_term_knows_its_roles_terms_and_values() {
         assert!(export::export(player.recording(), *now, form).unwrap().lines().count() > 50);
     }
     page.enter("cluster 7");
-    assert_eq!(page.model.run.frame.cluster.machines.len(), 7);
+    assert_eq!(page.model.run().frame.cluster.machines.len(), 7);
 }
 
 #[test]
 fn a_saved_or_shared_real_run_opens_on_an_ordinary_page_and_goes_on_as_a_simulation() {
     let mut page = LiveFixture::new();
     page.send(ShareAction::Show);
-    for msg in
-        [file(&saved_run::write(&page.model.run)).into(), Msg::linked(page.model.sharing.fragment.clone())]
-    {
+    for msg in [
+        file(&saved_run::write(page.model.run())).into(),
+        Msg::linked(page.model.place.screen.sharing.fragment.clone()),
+    ] {
         let mut model = new_model();
         update(&mut model, msg);
         assert_eq!(
-            (showing(&model), model.run.player.digest()),
-            (Some(DisplayMode::Recorded), page.model.run.player.digest())
+            (showing(&model), model.run().player.digest()),
+            (Some(DisplayMode::Recorded), page.model.run().player.digest())
         );
         update(&mut model, TimeAction::PlayOrPause);
         watch(&mut model, 1);
         assert_eq!(
-            (showing(&model), model.run.frame.cluster.leader()),
+            (showing(&model), model.run().frame.cluster.leader()),
             (Some(DisplayMode::Simulated), Some(page.leader()))
         );
     }
@@ -488,7 +489,7 @@ fn a_difference_from_before_the_page_was_opened_is_shown() {
     page.live(LiveReport::Differs("S2 has another digest".into()));
     page.begin_epoch();
     page.assert_shows(DisplayMode::Live);
-    assert!(page.model.notice.unwrap().text.contains("S2 has another digest"));
+    assert!(page.model.place.screen.notice.unwrap().text.contains("S2 has another digest"));
 }
 
 #[test]
@@ -500,7 +501,7 @@ fn closing_the_share_dialog_returns_to_what_was_shown() {
         page.send(PageAction::CloseDialog);
         page.advance(1);
         page.assert_shows(expected);
-        assert_eq!(page.model.screen.dialog, None);
+        assert_eq!(page.model.place.screen.dialog, None);
         page.send(SeekAction::Step(Direction::Back));
     }
 }
@@ -511,11 +512,11 @@ fn a_removed_server_whose_process_has_ended_is_not_called_crashed() {
     let (leader, other) = (page.leader(), ServerId(page.leader().0 % 3 + 1));
     page.cluster.kill(other, 0);
     page.advance(1);
-    assert_eq!(crate::words::role_in(&page.model.run.frame.cluster, other), "crashed");
+    assert_eq!(crate::words::role_in(&page.model.run().frame.cluster, other), "crashed");
     let remove = Admin::Change(Change::Remove(other));
     page.cluster.with_node(leader, |node, uptime| node.administer(remove, uptime).unwrap());
     page.advance(1);
-    assert_eq!(crate::words::role_in(&page.model.run.frame.cluster, other), "removed");
+    assert_eq!(crate::words::role_in(&page.model.run().frame.cluster, other), "removed");
 }
 
 #[test]
@@ -524,7 +525,7 @@ fn a_real_run_opens_without_a_pass_over_its_data_for_each_early_event() {
     run_command_line(&mut page.model, "SSET s a b c d e f g h i j k l m n o p q r s t");
     page.advance(1);
     page.begin_epoch();
-    let recording = page.model.run.player.recording().clone();
+    let recording = page.model.run().player.recording().clone();
     let mut player = Player::open(recording).unwrap();
     let items = crate::store::work::of(|| assert!((0..100).all(|_| player.step())));
     assert!(items <= 10 * 3 * 20, "{items} items in three stores of 20");

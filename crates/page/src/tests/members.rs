@@ -21,11 +21,14 @@ fn after(servers: u16, lines: &str) -> Model {
 }
 
 fn ask_why(model: &Model) -> story::Reason {
-    story::reason(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events())
+    story::reason(&model.run().frame.cluster, &model.run().frame.violations, model.run().player.events())
 }
 
 fn list_sides(model: &Model) -> Vec<Vec<u16>> {
-    sides(&model.run.frame.cluster).iter().map(|side| side.servers.iter().map(|id| id.0).collect()).collect()
+    sides(&model.run().frame.cluster)
+        .iter()
+        .map(|side| side.servers.iter().map(|id| id.0).collect())
+        .collect()
 }
 
 /// Runs a change as a script would, in a copy. Returns whether it is saved before any timer can run out.
@@ -33,7 +36,7 @@ fn is_saved_by_script(model: &Model, change: &str) -> bool {
     let mut model = copy(model);
     run_command_line(&mut model, change)
         && run_command_line(&mut model, "run 140ms")
-        && facts::recent_changes(&model.run.frame.cluster)
+        && facts::recent_changes(&model.run().frame.cluster)
             .next()
             .is_some_and(|it| it.state == ChangeState::Done)
 }
@@ -69,7 +72,7 @@ proptest! {
         for change in list_changes(all).into_iter().filter(|change| is_saved_by_script(&model, change)) {
             let mut typed = copy(&model);
             enter(&mut typed, &change);
-            prop_assert!(typed.run.stage.queue.is_empty(), "{change} waits after {:?}", statements(&model));
+            prop_assert!(typed.run().stage.queue.is_empty(), "{change} waits after {:?}", statements(&model));
             prop_assert!(!replies(&typed)[0].contains("majority"), "{:?}", replies(&typed));
             let denial = if change.starts_with("promote") { "can't be promoted" } else { "would take a majority too" };
             let is_denied = !change.starts_with("reconfigure") && reason.consequence.contains(denial);
@@ -101,10 +104,13 @@ fn a_joining_server_that_is_off_is_named_and_can_be_started() {
         assert_eq!(replies(&model)[0], format!("add S5 → {answer} [Start S5]"));
         press_offer(&mut model, "Start S5");
         enter(&mut model, "run 400ms");
-        assert!(facts::configuration(&model.run.frame.cluster).unwrap().is_voter(ServerId(5)), "{wait}");
+        assert!(facts::configuration(&model.run().frame.cluster).unwrap().is_voter(ServerId(5)), "{wait}");
     }
     let model = after(5, "remove S5; run 200ms; add S5");
-    assert_eq!(story::narrate(&model.run.frame.cluster).headline, "S1 leads. S5 can't join while it is off.");
+    assert_eq!(
+        story::narrate(&model.run().frame.cluster).headline,
+        "S1 leads. S5 can't join while it is off."
+    );
     assert_eq!(ask_why(&model).remedy, [Statement::Start(ServerId(5))]);
 }
 
@@ -112,14 +118,14 @@ fn a_joining_server_that_is_off_is_named_and_can_be_started() {
 fn the_offer_to_promote_outlasts_the_next_change() {
     let mut model = after(3, "add S4; run 19ms; timeout S2; run 1s; add S5; run 1s");
     let find_offer = |model: &Model| {
-        let mut answers = model.run.transcript.items.iter().filter_map(|item| item.answer());
+        let mut answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
         answers.find(|answer| answer.result == "Joined without a vote.").unwrap().offer.clone()
     };
     let (label, msg) = find_offer(&model).unwrap();
     assert_eq!(label, "Promote S4");
     update(&mut model, msg);
     enter(&mut model, "run 200ms");
-    assert!(facts::configuration(&model.run.frame.cluster).unwrap().is_voter(ServerId(4)));
+    assert!(facts::configuration(&model.run().frame.cluster).unwrap().is_voter(ServerId(4)));
     assert!(find_offer(&model).is_none());
 }
 
@@ -136,7 +142,7 @@ fn a_new_server_joins_the_side_of_the_leader_that_gets_the_request() {
     update(&mut model, Command::AddServer);
     assert_eq!(statements(&model)[before.len()..], ["add S6", "partition S3 S4 S5 S6 | S1 S2"]);
     assert_eq!(replies(&model)[0], "add S6 → Joins on S3's side of the wall.");
-    let line = guide::advise(&model).unwrap().1.unwrap().line().unwrap().to_string();
+    let line = guide::advise(&model.run_page()).unwrap().1.unwrap().line().unwrap().to_string();
     assert!(line.ends_with("S6 joins on S3's side."), "{line}");
     update(&mut model, BranchAction::Undo);
     assert_eq!(statements(&model), before);
@@ -160,7 +166,7 @@ fn a_removed_server_that_returns_joins_no_two_sides() {
     press_menu(&mut model, 4, "Add again");
     enter(&mut model, "run 140ms");
     assert_eq!(list_sides(&model), [vec![1, 2, 4], vec![3]]);
-    assert!(facts::configuration(&model.run.frame.cluster).unwrap().is_voter(ServerId(4)));
+    assert!(facts::configuration(&model.run().frame.cluster).unwrap().is_voter(ServerId(4)));
 }
 
 #[test]
@@ -169,7 +175,7 @@ fn a_change_keeps_its_answer_in_a_long_run_that_is_opened_again() {
     for line in ["add S4", "set heartbeat=5ms", "run 9s", "run 9s"] {
         super::stage::enter(&mut model, line);
     }
-    let reopened = super::script_runner::opened(&saved_run::write(&model.run));
-    assert!(reopened.run.player.kept_events()[0].at > Time(1_000_000));
+    let reopened = super::script_runner::opened(&saved_run::write(model.run()));
+    assert!(reopened.run().player.kept_events()[0].at > Time(1_000_000));
     assert_eq!(super::stage::replies(&reopened)[1], "add S4 → Joined, with a vote.");
 }

@@ -98,15 +98,15 @@ fn answer_in_turn(lines: &[String]) -> Vec<Option<ExpectedAnswer>> {
 fn collect_responses(model: &mut Model) -> Vec<Option<Response>> {
     enter(model, "run until leader");
     while queue_has_work(model) {
-        assert!(model.run.now < Time(20_000_000), "a request hangs: {:?}", model.run.stage.queue);
+        assert!(model.run().now < Time(20_000_000), "a request hangs: {:?}", model.run().stage.queue);
         enter(model, "run 100ms");
     }
     let mut positions = std::collections::BTreeMap::new();
     let mut responses = Vec::new();
-    for act in model.run.player.recording().acts.iter() {
+    for act in model.run().player.recording().acts.iter() {
         let Statement::Ask { client, .. } = act.statement else { continue };
         let position: &mut usize = positions.entry(client).or_default();
-        responses.push(match Reply::of(&model.run.frame.cluster.clients[&client].closed[*position]) {
+        responses.push(match Reply::of(&model.run().frame.cluster.clients[&client].closed[*position]) {
             Reply::Answered(response, _) => Some(response.clone()),
             _ => None,
         });
@@ -116,7 +116,7 @@ fn collect_responses(model: &mut Model) -> Vec<Option<Response>> {
 }
 
 fn queue_has_work(model: &Model) -> bool {
-    crate::commands::queue::has_open_request(&model.run.stage, &model.run.frame.cluster)
+    crate::commands::queue::has_open_request(&model.run().stage, &model.run().frame.cluster)
 }
 
 fn check_answers(model: &mut Model, lines: &[String]) {
@@ -147,7 +147,7 @@ fn no_request_is_refused_because_of_a_handover_in_the_same_paste() {
     check_answers(&mut model, &["INCR k", "GET k", "INCR k", "GET k"].map(String::from));
     paste(&mut model, &["transfer S3", "INCR k"]);
     assert_eq!(collect_responses(&mut model).pop(), Some(Some(Response::Count(3))));
-    assert_eq!(model.run.frame.cluster.leader(), Some(ServerId(3)));
+    assert_eq!(model.run().frame.cluster.leader(), Some(ServerId(3)));
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn a_request_at_an_old_leader_holds_up_no_later_one() {
         lines.iter().for_each(|line| enter(&mut model, line));
         let replies = super::stage::replies(&model);
         assert!(replies[0].starts_with(later) && !replies[0].contains("Waits"), "{replies:?}");
-        let mut answers = model.run.transcript.items.iter().filter_map(|item| item.answer());
+        let mut answers = model.run().transcript.items.iter().filter_map(|item| item.answer());
         assert!(answers.any(|it| it.command == stuck && it.is_stuck));
     }
 }
@@ -169,12 +169,16 @@ fn check_answers_after_faults(model: &mut Model, lines: &[String]) {
     for line in ["release", "disk S1 usual", "set fsync=1ms", "start S2"] {
         enter(model, line);
     }
-    while !model.run.stage.queue.is_empty() {
-        assert!(model.run.now < Time(20_000_000), "a request waits for ever: {:?}", model.run.stage.queue);
+    while !model.run().stage.queue.is_empty() {
+        assert!(
+            model.run().now < Time(20_000_000),
+            "a request waits for ever: {:?}",
+            model.run().stage.queue
+        );
         enter(model, "run 200ms");
     }
     enter(model, "run 1s");
-    let clients = model.run.frame.cluster.clients.values().filter(|client| client.id != ClientId(99));
+    let clients = model.run().frame.cluster.clients.values().filter(|client| client.id != ClientId(99));
     let mut calls = Vec::from_iter(clients.flat_map(|client| client.closed.iter()));
     calls.sort_by_key(|call| call.invoked_in);
     assert_eq!(calls.len(), lines.len());
@@ -198,7 +202,7 @@ fn check_answers_after_faults(model: &mut Model, lines: &[String]) {
 fn steady_cluster() -> Model {
     let mut model = paused_cluster(3, true);
     paste(&mut model, &["set election-timeout=60..90s", "c99: GET k", "run 100ms", "cut c99 - S1"]);
-    assert_eq!(model.run.stage.mistake, None);
+    assert_eq!(model.run().stage.mistake, None);
     model
 }
 
@@ -219,10 +223,10 @@ fn a_read_waits_for_every_write_that_can_still_be_saved() {
 fn a_waiting_request_says_why_and_can_be_sent_now() {
     let mut model = steady_cluster();
     paste(&mut model, &["kill S2 S3", "SET a 1", "GET a", "run 2s", "GET b @S1", "GET c @S1 local"]);
-    let answer = answers::latest(&model).remove(0);
+    let answer = answers::latest(&model.run_page()).remove(0);
     assert_eq!((&*answer.command, &*answer.detail), ("GET a", "Waits so as not to overtake SET a 1."));
     update(&mut model, answer.send_now.unwrap());
-    assert!(model.run.stage.queue.is_empty() && statements(&model).last().unwrap().ends_with("GET a @S1"));
+    assert!(model.run().stage.queue.is_empty() && statements(&model).last().unwrap().ends_with("GET a @S1"));
 }
 
 #[test]
@@ -235,9 +239,9 @@ fn a_stuck_request_holds_others_up_only_at_its_server_and_a_named_client_only_fo
         (&["pause S3", "SET a 1 @S3", "SET a 2 @S3"], 0),
     ] {
         let mut model = steady_cluster();
-        let start = model.run.now;
+        let start = model.run().now;
         paste(&mut model, &[lines, &["SET b 1", "run 2s"]].concat());
-        let last = model.run.player.recording().acts.last().unwrap();
+        let last = model.run().player.recording().acts.last().unwrap();
         assert!(last.statement.to_string().ends_with("SET b 1 @S1"), "{lines:?}");
         assert_eq!(last.at.0 - start.0, millis * 1_000, "{lines:?}");
     }
@@ -253,11 +257,11 @@ fn every_pasted_change_runs_after_those_that_it_needs() {
     ] {
         let mut model = paused_cluster(5, true);
         paste(&mut model, &[lines, "run 2s", &format!("expect {claim}")]);
-        assert_eq!(model.run.stage.mistake, None, "{lines}");
+        assert_eq!(model.run().stage.mistake, None, "{lines}");
     }
     let mut model = paused_cluster(5, true);
     paste(&mut model, &["remove leader", "remove leader", "remove leader", "run 3s"]);
-    assert_eq!(crate::facts::configuration(&model.run.frame.cluster).unwrap().voters.len(), 2);
+    assert_eq!(crate::facts::configuration(&model.run().frame.cluster).unwrap().voters.len(), 2);
 }
 
 #[test]
@@ -265,9 +269,9 @@ fn a_long_paste_is_batched_and_loses_no_write() {
     let mut model = paused_cluster(3, true);
     paste(&mut model, &["INCR n"; 130]);
     enter(&mut model, "run 200ms");
-    assert!(model.run.stage.queue.len() < 120);
+    assert!(model.run().stage.queue.len() < 120);
     paste(&mut model, &["run 2s", "expect all holds n=130"]);
-    assert_eq!(model.run.stage.mistake, None);
+    assert_eq!(model.run().stage.mistake, None);
 }
 
 proptest! {

@@ -17,7 +17,7 @@ fn as_other_version(text: &str, trail: DigestTrail) -> String {
 fn open(text: String) -> Model {
     let mut model = new_model();
     update(&mut model, OpenAction::Text { name: "theirs".into(), text: Ok(text) });
-    assert_eq!(model.runs.said, "theirs is open.");
+    assert_eq!(model.place.screen.status, "theirs is open.");
     model
 }
 
@@ -32,54 +32,56 @@ fn sample_run(last: &str) -> Model {
 #[test]
 fn difference_is_reported_once_with_a_link_to_the_original_release() {
     let (theirs, ours) = (sample_run("kill S2"), sample_run("kill S3"));
-    let mut model = open(as_other_version(&saved_run::write(&ours.run), theirs.run.player.origin().trail));
-    let notice = model.notice.clone().unwrap();
+    let mut model =
+        open(as_other_version(&saved_run::write(&ours.run()), theirs.run().player.origin().trail));
+    let notice = model.place.screen.notice.clone().unwrap();
     assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
     assert!(console_lines(&model).contains(&notice.text));
     let address = "https://example.org/v/0.1.0/#run=AQ".to_string();
     update(&mut model, Reply::ReleaseFound(address.clone()));
     assert_eq!(
-        model.notice.as_ref().unwrap().offer,
+        model.place.screen.notice.as_ref().unwrap().offer,
         Some(("Open it there", Action::Page(PageAction::Visit(address))))
     );
     update(&mut model, PageAction::Dismiss);
     update(&mut model, SeekAction::Start);
-    assert_eq!(model.notice, None, "it is said once");
+    assert_eq!(model.place.screen.notice, None, "it is said once");
 
-    let text = saved_run::write(&model.run);
+    let text = saved_run::write(model.run());
     assert!(
         text.contains(&format!("\n# Core {} ", CORE + 1)),
         "as it is, it is still a run of that version: {text}"
     );
     run_command_line(&mut model, "SET y 1");
     assert!(
-        saved_run::write(&model.run).contains(&format!("\n# Core {CORE} ")),
+        saved_run::write(model.run()).contains(&format!("\n# Core {CORE} ")),
         "{}",
-        saved_run::write(&model.run)
+        saved_run::write(model.run())
     );
 }
 
 #[test]
 fn run_that_plays_the_same_opens_without_a_notice() {
     let ours = sample_run("kill S3");
-    let text = as_other_version(&saved_run::write(&ours.run), ours.run.player.origin().trail);
-    assert_eq!(open(text).notice, None);
+    let text = as_other_version(&saved_run::write(&ours.run()), ours.run().player.origin().trail);
+    assert_eq!(open(text).place.screen.notice, None);
 }
 
 #[test]
 fn each_branch_keeps_its_origin() {
     let mut model = sample_run("kill S3");
-    let before = Time(model.run.now.0 - 1_200_000);
+    let before = Time(model.run().now.0 - 1_200_000);
     update(&mut model, SeekAction::ToTime(before));
     run_command_line(&mut model, "SET y 1");
-    let text = saved_run::write(&model.run);
+    let text = saved_run::write(model.run());
     assert_eq!(text.matches("# Core ").count(), 2, "{text}");
     let other = text.replacen(&format!("#| # Core {CORE} "), &format!("#| # Core {} ", CORE + 1), 1);
     let mut again = open(other);
-    assert_eq!(again.notice, None);
-    assert!(saved_run::write(&again.run).contains(&format!("#| # Core {} ", CORE + 1)));
-    let left = again.run.branches.all.iter().find(|branch| branch.id != again.run.branches.open).unwrap().id;
+    assert_eq!(again.place.screen.notice, None);
+    assert!(saved_run::write(&again.run()).contains(&format!("#| # Core {} ", CORE + 1)));
+    let left =
+        again.run().branches.all.iter().find(|branch| branch.id != again.run().branches.open).unwrap().id;
     update(&mut again, BranchAction::Open(left));
-    assert!(again.run.player.is_foreign());
-    assert_eq!(again.notice, None, "it plays alike");
+    assert!(again.run().player.is_foreign());
+    assert_eq!(again.place.screen.notice, None, "it plays alike");
 }

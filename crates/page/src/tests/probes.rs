@@ -1,11 +1,11 @@
 //! Starts a model as the page does, and reads what the page would show in its frame and its address bar.
 
-use crate::model::Model;
 use crate::model::activity::{HistoryChange, HistoryEntry};
 use crate::model::input::Input;
 use crate::model::layout::Shelf;
 use crate::model::msg::Msg;
 use crate::model::reply::{Reply, Ticket};
+use crate::shell::model::Model;
 use crate::tools::runs::set_trouble;
 
 impl Msg {
@@ -25,13 +25,13 @@ impl From<Reply> for Msg {
 impl Model {
     /// Reports why the open run couldn't be saved, or with `None` that it is saved again.
     pub(super) fn report_saving(&mut self, trouble: Option<&str>) {
-        set_trouble(&mut self.run, &mut self.runs, trouble.map(String::from));
+        self.with_run(|run, _, _| set_trouble(run, trouble.map(String::from)));
     }
 
     /// Returns whether a lesson or the list of lessons is in sight, with no tool beside it.
     pub(super) fn shows_only_course(&self) -> bool {
-        let has_lesson = self.lesson.link.is_some() && self.screen.tool().is_none();
-        has_lesson || self.screen.shelf() == Some(Shelf::Lessons)
+        let has_lesson = self.page().lesson().is_some() && self.place.screen.tool().is_none();
+        has_lesson || self.place.screen.shelf() == Some(Shelf::Lessons)
     }
 
     /// Returns whether the page has added an entry with this address to the browser's history.

@@ -10,7 +10,7 @@ use crate::page_fixture;
 use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
 
 fn table(model: &Model) -> String {
-    model.puzzles.as_ref().unwrap().solution().table.to_link()
+    model.page().puzzles().unwrap().solution().table.to_link()
 }
 
 #[test]
@@ -27,9 +27,9 @@ fn a_mistake_keeps_the_address_and_hides_the_answers() {
     update(&mut model, PuzzleAction::Type("1 2\n1".into()));
     assert_eq!(model.rewritten_addresses().last(), Some(&"#logs=1,2/1"));
     update(&mut model, PuzzleAction::Type("1 2\n1 x".into()));
-    assert!(matches!(model.puzzles.as_ref().unwrap().mode, Mode::Own { error: Some(_), .. }));
+    assert!(matches!(model.page().puzzles().unwrap().mode, Mode::Own { error: Some(_), .. }));
     assert_eq!(table(&model), "1,2/1");
-    assert_eq!(model.puzzles.as_ref().unwrap().answer(), None);
+    assert_eq!(model.page().puzzles().unwrap().answer(), None);
 }
 
 #[test]
@@ -49,36 +49,39 @@ fn a_clicker_reaches_every_question_and_then_plays_a_run() {
     let mut model = page_fixture::at_address("#logs=1,2,4/1,2/1,2/1/1,3");
     update(&mut model, PageAction::Present);
     for question in 0..3 {
-        let shown = |model: &Model| model.puzzles.as_ref().map(|it| (it.question, it.progress));
+        let shown = |model: &Model| model.page().puzzles().map(|it| (it.question, it.progress));
         assert_eq!(shown(&model), Some((question, Disclosure::Hidden)));
         update(&mut model, Action::GoToStop(Direction::Onward));
         assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
         update(&mut model, Action::GoToStop(Direction::Onward));
     }
-    assert!(!model.shows_puzzles() && model.run.playback.playing);
+    assert!(!model.page().shows_puzzles() && model.run().playback.playing);
     for _ in 0..20 {
-        assert_eq!(model.lesson.trouble, None);
-        if !model.shows_puzzles() {
+        if !model.page().shows_puzzles() {
+            assert_eq!(model.open_lesson().trouble, None);
             update(&mut model, Action::GoToStop(Direction::Onward));
         }
     }
-    assert!(model.shows_puzzles() && model.lesson.progress.is_empty());
+    assert!(model.page().shows_puzzles() && model.visitor.course.progress.is_empty());
 }
 
 #[test]
 fn going_back_from_a_run_keeps_the_guess() {
     let mut model = page_fixture::at_address("#puzzle=20");
     update(&mut model, PuzzleAction::Answer(Some(Guess::Safe(3))));
-    assert_eq!(model.lesson.aside, Some(("misconceptions", "an-entry-on-a-majority-is-committed".into())));
-    let before = model.puzzles.as_ref().unwrap().mode.clone();
+    assert_eq!(
+        model.place.screen.aside,
+        Some(("misconceptions", "an-entry-on-a-majority-is-committed".into()))
+    );
+    let before = model.page().puzzles().unwrap().mode.clone();
     update(&mut model, PuzzleAction::Watch(Run::Loss(0)));
-    assert!(!model.shows_puzzles());
+    assert!(!model.page().shows_puzzles());
     update(&mut model, Msg::linked("#puzzle=20".into()));
-    assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().mode == before);
+    assert!(model.page().shows_puzzles() && model.page().puzzles().unwrap().mode == before);
     update(&mut model, TimeAction::PlayOrPause);
-    assert!(!model.run.playback.playing, "shortcuts don't reach the run behind the puzzle");
+    assert!(model.activity().run().is_none(), "Play doesn't leave the puzzle");
     update(&mut model, Msg::linked(String::new()));
-    assert!(model.puzzles.is_none() && model.run.playback.playing);
+    assert!(model.page().puzzles().is_none() && model.run().playback.playing);
 }
 
 #[test]
@@ -87,7 +90,7 @@ fn a_lock_on_solutions_hides_the_answer() {
     update(&mut model, PuzzleAction::Answer(None));
     update(&mut model, PuzzleAction::Watch(Run::Past));
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().answer().is_none());
+    assert!(model.page().shows_puzzles() && model.page().puzzles().unwrap().answer().is_none());
 }
 
 #[test]
@@ -111,5 +114,5 @@ fn only_the_first_answer_to_a_puzzle_counts() {
     for guess in [None, Some(Guess::Safe(3)), Some(Guess::Safe(2))] {
         update(&mut model, PuzzleAction::Answer(guess));
     }
-    assert!(model.lesson.progress.write().ends_with("\npuzzle 20 wrong\n"));
+    assert!(model.visitor.course.progress.write().ends_with("\npuzzle 20 wrong\n"));
 }

@@ -50,19 +50,19 @@ fn punctuation_and_escaped_separators_change_no_address() {
 #[test]
 fn homework_at_the_end_of_a_sentence_keeps_its_challenges_and_locks() {
     let model = open_address("#homework=outlive-two%2Cmake-logs-differ&amp;locks=faults%2csolutions.");
-    assert_eq!(model.lesson.link, Some(Link::challenge("outlive-two")));
-    assert_eq!(model.lesson.homework, ["outlive-two", "make-logs-differ"]);
-    assert_eq!(model.locks, Locks::read("faults,solutions"));
+    assert_eq!(model.open_lesson().link, Link::challenge("outlive-two"));
+    assert_eq!(model.open_lesson().homework, ["outlive-two", "make-logs-differ"]);
+    assert_eq!(model.visitor.locks, Locks::read("faults,solutions"));
 }
 
 #[test]
 fn a_table_keeps_its_own_signs_and_loses_those_of_the_sentence() {
     for (address, table) in [("#logs=1,2/-/?", "1,2/-/?"), ("#logs=1%2C2/1/1%E3%80%82", "1,2/1/1")] {
-        assert_eq!(address::derive(&open_address(address)), format!("#logs={table}"));
+        assert_eq!(address::derive(&open_address(address).page()), format!("#logs={table}"));
     }
     for ending in ENDINGS {
         assert_eq!(
-            address::derive(&open_address(&format!("#logs=1,2/1/1{ending}"))),
+            address::derive(&open_address(&format!("#logs=1,2/1/1{ending}")).page()),
             "#logs=1,2/1/1",
             "{ending}"
         );
@@ -86,14 +86,20 @@ fn a_lock_that_is_not_understood_is_reported_and_closes_hints_and_solutions() {
         [("faults,solut", "“solut”", "faults,hints,solutions"), ("", "“”", "hints,solutions")]
     {
         let mut model = open_address(&format!("#challenge=elect-s3&locks={locks}"));
-        assert!(model.notice.as_ref().unwrap().text.contains(quoted), "{:?}", model.notice);
-        assert_eq!(address::derive(&model), format!("#challenge=elect-s3&locks={expected}"));
+        assert!(
+            model.place.screen.notice.as_ref().unwrap().text.contains(quoted),
+            "{:?}",
+            model.place.screen.notice
+        );
+        assert_eq!(address::derive(&model.page()), format!("#challenge=elect-s3&locks={expected}"));
         update(&mut model, LessonAction::Hint);
-        assert_eq!(model.lesson.at.hints, 0);
+        assert_eq!(model.open_lesson().at.hints, 0);
     }
 }
 
 #[test]
 fn locks_do_not_hide_why_an_address_opened_nothing() {
-    assert!(open_address("#scenario=nonesuch&locks=hints").notice.unwrap().text.contains("nonesuch"));
+    assert!(
+        open_address("#scenario=nonesuch&locks=hints").place.screen.notice.unwrap().text.contains("nonesuch")
+    );
 }

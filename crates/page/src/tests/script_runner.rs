@@ -7,7 +7,6 @@ use crate::model::msg::Msg;
 use crate::model::script_runner::ScriptAction;
 use crate::recording::Recording;
 use crate::script::Script;
-use crate::tools::console::script_runner::is_running;
 
 /// Builds a script that sends a request every millisecond, much faster than they are answered.
 fn long_script(asks: usize) -> String {
@@ -25,19 +24,19 @@ pub(super) fn opened(text: &str) -> Model {
 pub(super) fn opened_before_first_line(text: &str) -> Model {
     let mut model = new_model();
     let script = crate::tools::console::script_runner::read_case(text, 0).unwrap();
-    model.begin(script.setup.clone()).unwrap();
-    model.run.playback.pause(playback::Pause::Waiting);
-    model.run.script = Some(std::rc::Rc::new(script));
+    model.with_run(|run, role, cx| crate::run::loading::begin(run, role, cx, script.setup.clone()).unwrap());
+    model.run_mut().playback.pause(playback::Pause::Waiting);
+    model.run_mut().script = Some(std::rc::Rc::new(script));
     model
 }
 
 fn progress(model: &Model) -> (usize, bool) {
-    (model.run.script.as_ref().unwrap().said, is_running(model))
+    (model.run().script.as_ref().unwrap().said, model.run().runs_script())
 }
 
 /// Runs frames until the script ends, and returns their number.
 pub(super) fn run_to_end(model: &mut Model) -> usize {
-    let frame = |model: &mut Model| is_running(model) && update(model, Msg::Frame(16_000.0));
+    let frame = |model: &mut Model| model.run().runs_script() && update(model, Msg::Frame(16_000.0));
     (0..1_000).take_while(|_| frame(model)).count()
 }
 
@@ -47,16 +46,23 @@ fn batched_script_gives_the_same_recording() {
     let text = long_script(4_000);
     let mut model = opened(&text);
     let (lines_run, more) = progress(&model);
-    assert!((1..4_000).contains(&lines_run) && more && model.needs_frames(), "{lines_run} said at once");
+    assert!(
+        (1..4_000).contains(&lines_run) && more && model.page().needs_frames(),
+        "{lines_run} said at once"
+    );
     assert!(!model.effects.contains(&Effect::SaveRun), "half of it is not kept");
     assert!(update(&mut model, Msg::Frame(16_000.0)), "how far it is is drawn");
     assert!(progress(&model).0 > lines_run);
     assert!(run_to_end(&mut model) > 1);
     assert_eq!(progress(&model), (8_000, false));
-    assert!(model.effects.contains(&Effect::SaveRun) && !model.needs_frames());
+    assert!(model.effects.contains(&Effect::SaveRun) && !model.page().needs_frames());
     let (recording, end) = Recording::of_script(&Script::parse(&text).unwrap()).unwrap();
-    assert_eq!((model.run.player.recording(), model.run.now), (&recording, end));
-    assert_eq!(model.run.frame.event.as_ref(), model.run.player.events().last(), "what it came to is shown");
+    assert_eq!((model.run().player.recording(), model.run().now), (&recording, end));
+    assert_eq!(
+        model.run().frame.event.as_ref(),
+        model.run().player.events().last(),
+        "what it came to is shown"
+    );
 }
 
 #[test]
@@ -65,27 +71,27 @@ fn user_action_stops_a_script_and_it_can_resume() {
     let mut model = opened(&long_script(3_000));
     let lines_run = progress(&model).0;
     update(&mut model, TimeAction::PlayOrPause);
-    assert_eq!((progress(&model), model.run.playback.playing), ((lines_run, false), false));
+    assert_eq!((progress(&model), model.run().playback.playing), ((lines_run, false), false));
     update(&mut model, ScriptAction::Next);
     assert_eq!(progress(&model), (lines_run + 1, false));
-    let before = model.run.now;
+    let before = model.run().now;
     update(&mut model, ScriptAction::Rest);
     run_to_end(&mut model);
     assert_eq!(progress(&model), (6_000, false));
     // The last lines are undone one by one, and all batches before them in one step.
     let mut undone = 0;
-    while model.run.branches.can_undo_and_redo().0 && model.run.now > before {
+    while model.run().branches.can_undo_and_redo().0 && model.run().now > before {
         update(&mut model, BranchAction::Undo);
         undone += 1;
     }
-    assert!((2..=100).contains(&undone) && model.run.now <= before, "{undone}");
+    assert!((2..=100).contains(&undone) && model.run().now <= before, "{undone}");
 }
 
 #[test]
 fn huge_script_needs_confirmation() {
     let mut model = opened(&long_script(6_000));
     assert_eq!(progress(&model), (0, false));
-    let notice = model.notice.clone().unwrap();
+    let notice = model.place.screen.notice.clone().unwrap();
     assert!(notice.text.starts_with("12,000 lines take a while"), "{}", notice.text);
     update(&mut model, notice.offer.unwrap().1);
     assert!(progress(&model).0 > 0 && progress(&model).1);
@@ -95,9 +101,9 @@ fn huge_script_needs_confirmation() {
 fn each_run_of_a_file_can_be_opened() {
     let mut model = opened("cluster 3\ncase \"one\"\nkill S1\ncase \"two\"\nkill S2\nkill S3\n");
     let opened = |model: &Model| {
-        let stepping = model.run.script.as_ref().unwrap();
+        let stepping = model.run().script.as_ref().unwrap();
         let (cases, index) = stepping.cases.as_ref().unwrap();
-        (cases.names[*index].clone(), stepping.said, model.run.player.recording().acts.len())
+        (cases.names[*index].clone(), stepping.said, model.run().player.recording().acts.len())
     };
     assert_eq!(opened(&model), ("one".into(), 1, 1));
     update(&mut model, ScriptAction::Case(1));
@@ -109,12 +115,12 @@ fn next_line_waits_for_a_long_seek() {
     let mut model = opened("cluster 5\nrun 200s\nkill S1\n");
     assert_eq!(progress(&model), (1, true));
     assert!(
-        model.run.now > Time(0) && model.run.now < Time(200_000_000),
+        model.run().now > Time(0) && model.run().now < Time(200_000_000),
         "it is on its way: {:?}",
-        model.run.now
+        model.run().now
     );
     assert!(run_to_end(&mut model) > 2, "it goes on from frame to frame");
-    let recording = model.run.player.recording();
+    let recording = model.run().player.recording();
     assert_eq!(recording.acts.last().map(|act| act.at), Some(Time(200_000_000)));
 }
 
@@ -122,14 +128,17 @@ fn next_line_waits_for_a_long_seek() {
 fn action_during_a_long_seek_applies_at_the_time_reached() {
     let (mut model, leader) = with_a_leader();
     run_command_line(&mut model, "run 1000s");
-    let reached = model.run.now;
+    let reached = model.run().now;
     update(&mut model, Command::Pressed(Statement::Kill(leader)));
     assert_eq!(
-        (model.run.now, model.run.latest, model.run.goal),
+        (model.run().now, model.run().latest, model.run().seek_goal()),
         (reached, reached, None),
         "that no future was there is known"
     );
     run_command_line(&mut model, "run 1000s");
     update(&mut model, TimeAction::PlayOrPause);
-    assert!(model.run.goal.is_none() && model.run.playback.playing, "it goes on as slowly as usual");
+    assert!(
+        model.run().seek_goal().is_none() && model.run().playback.playing,
+        "it goes on as slowly as usual"
+    );
 }

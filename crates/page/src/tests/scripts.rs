@@ -63,9 +63,9 @@ fn run_in_library(text: &str) -> Outcome {
 }
 
 fn read_outcome(model: &Model, failures: Option<String>) -> Outcome {
-    let mut player = model.run.player.clone();
-    player.seek(model.run.latest);
-    (player.recording().clone(), model.run.latest, failures, player.checked().witness.violations().len())
+    let mut player = model.run().player.clone();
+    player.seek(model.run().latest);
+    (player.recording().clone(), model.run().latest, failures, player.checked().witness.violations().len())
 }
 
 /// Checks a script with one case as a file, stopped before its first line, and as a link.
@@ -74,25 +74,25 @@ fn check_everywhere(text: &str) -> Outcome {
     let mut file = opened(text);
     for pass in ["opened", "stopped"] {
         run_to_end(&mut file);
-        let outcome = read_outcome(&file, describe_wrong_lines(&file.run.script_progress.failures));
+        let outcome = read_outcome(&file, describe_wrong_lines(&file.run().script_progress.failures));
         assert!(
             outcome == expected,
             "{pass}: {:?} {:?}\n{text}",
             (outcome.1, outcome.2, outcome.3),
             statements(&file)
         );
-        assert!(file.run.branches.all.is_empty(), "{text}");
+        assert!(file.run().branches.all.is_empty(), "{text}");
         file = opened_before_first_line(text);
         update(&mut file, ScriptAction::Rest);
     }
     // A link's work is limited.
-    if text.len() < 64 << 10 && file.run.player.timeline().last().0 < 100_000 {
+    if text.len() < 64 << 10 && file.run().player.timeline().last().0 < 100_000 {
         let mut link = new_model();
         update(&mut link, Msg::linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
         assert!(
-            read_outcome(&link, link.notice.clone().map(|it| it.text)) == expected,
+            read_outcome(&link, link.place.screen.notice.clone().map(|it| it.text)) == expected,
             "{:?}\n{text}",
-            link.notice
+            link.place.screen.notice
         );
     }
     expected
@@ -188,17 +188,20 @@ fn a_new_leader_is_awaited_however_the_old_one_goes() {
 fn a_file_with_captions_is_a_story_and_can_be_stepped_through() {
     let text = "run 400ms\ncaption First we wait\nkill S1\nkill S1\nexpect refused\nrun 1s\nnote \"Done\"\n";
     let model = opened(text);
-    assert_eq!(model.layout().narrator, Some(Narrator::Notes));
-    assert_eq!((notes::slide(&model).text.as_deref(), model.run.now), (Some("First we wait"), Time(400_000)));
+    assert_eq!(model.page().layout().narrator, Some(Narrator::Notes));
+    assert_eq!(
+        (notes::slide(model.run()).text.as_deref(), model.run().now),
+        (Some("First we wait"), Time(400_000))
+    );
     let mut model = opened_before_first_line(text);
-    assert_eq!((model.layout().narrator, model.run.latest), (Some(Narrator::Script), Time(0)));
+    assert_eq!((model.page().layout().narrator, model.run().latest), (Some(Narrator::Script), Time(0)));
     for executed in [0, 1, 2, 2, 2, 2, 3] {
         update(&mut model, Action::GoToStop(Direction::Onward));
-        assert_eq!(model.run.player.executed_statement_count(), executed);
+        assert_eq!(model.run().player.executed_statement_count(), executed);
         // A reload keeps only the lines and their count.
-        model.run.script_progress = Default::default();
+        model.run_mut().script_progress = Default::default();
     }
-    assert_eq!(model.run.script.as_ref().unwrap().failed, None);
+    assert_eq!(model.run().script.as_ref().unwrap().failed, None);
 }
 
 proptest::proptest! {
@@ -209,7 +212,7 @@ proptest::proptest! {
         for (kind, percent) in moves {
             let msg = match kind {
                 0..=2 => Action::Script(ScriptAction::Next),
-                3 => Action::Seek(SeekAction::ToTime(Time(model.run.latest.0 * percent / 100))),
+                3 => Action::Seek(SeekAction::ToTime(Time(model.run().latest.0 * percent / 100))),
                 4 => Action::Command(Command::Scripted(["heal", "run 30ms"][percent as usize % 2].into())),
                 5 => Action::Branch(BranchAction::Open(percent as u32 % 2)),
                 _ => Action::Script(ScriptAction::Stop),
@@ -217,7 +220,7 @@ proptest::proptest! {
             update(&mut model, msg);
         }
         update(&mut model, ScriptAction::Rest);
-        let runs = model.run.branches.all.iter().map(|branch| &*branch.run).chain([model.run.player.recording()]);
+        let runs = model.run().branches.all.iter().map(|branch| &*branch.run).chain([model.run().player.recording()]);
         let mut recorded = std::collections::BTreeSet::new();
         for run in runs {
             let writes = run.acts.iter().map(|act| act.statement.to_string()).filter(|it| it.starts_with("INCR"));
@@ -235,7 +238,7 @@ fn a_story_names_the_lines_of_its_script_that_failed() {
     enter(&mut model, "kill S1");
     let text = Ok("note \"Look\"\nexpect leader\nstart S1".into());
     update(&mut model, OpenAction::Text { name: "mine".into(), text });
-    let notice = model.notice.unwrap().text;
+    let notice = model.place.screen.notice.unwrap().text;
     assert!(notice.contains("Line 2") && notice.contains("Line 3"), "{notice}");
 }
 
@@ -246,7 +249,7 @@ fn a_script_goes_on_in_the_branch_that_the_visitor_has_begun() {
     enter(&mut model, "kill S2");
     update(&mut model, ScriptAction::Rest);
     assert_eq!(
-        (statements(&model).join("; "), model.run.script_progress.failures.len()),
+        (statements(&model).join("; "), model.run().script_progress.failures.len()),
         ("kill S2; kill S1".into(), 1)
     );
 }
@@ -257,7 +260,7 @@ fn all_wrong_lines_are_named_with_the_spelling_that_works() {
     let mut link = new_model();
     update(&mut link, Msg::linked(format!("#script={}", utf8_percent_encode(text, NON_ALPHANUMERIC))));
     for model in [opened(text), link] {
-        let notice = model.notice.unwrap().text;
+        let notice = model.place.screen.notice.unwrap().text;
         for part in ["Line 2", "reply OK", "Line 3", "`partition leader`", "Line 4", "S9"] {
             assert!(notice.contains(part), "{notice}");
         }
@@ -268,24 +271,24 @@ fn all_wrong_lines_are_named_with_the_spelling_that_works() {
 fn a_script_names_the_subjects_of_its_stops_and_its_saved_run_keeps_them() {
     let file =
         opened("# Subject 2: logs\n# Subject 3: ring\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s\nnote \"c\"");
-    for mut model in [opened(&saved_run::write(&file.run)), file] {
+    for mut model in [opened(&saved_run::write(&file.run())), file] {
         let has_logs = [1, 2, 3].map(|stop| {
-            notes::go_to_number(&mut model.run, stop);
-            subject::of(&model).has_logs
+            notes::go_to_number(model.run_mut(), stop);
+            subject::of(&model.page()).has_logs
         });
         assert_eq!(has_logs, [false, true, false]);
-        assert_eq!(saved_run::write(&model.run).matches("# Subject").count(), 2);
+        assert_eq!(saved_run::write(model.run()).matches("# Subject").count(), 2);
     }
 }
 
 #[test]
 fn a_file_with_wrong_lines_can_be_corrected_and_opened() {
     let mut model = opened("kill S1\nkill S9");
-    assert_eq!(model.run.script_progress.draft.as_ref().unwrap().text, "kill S1\nkill S9");
+    assert_eq!(model.place.screen.script_draft.as_ref().unwrap().text, "kill S1\nkill S9");
     let edit = RunsAction::EditDraft(Some("kill S1\nkill S2".into()));
     update(&mut model, edit);
-    let draft = model.run.script_progress.draft.clone().unwrap();
+    let draft = model.place.screen.script_draft.clone().unwrap();
     update(&mut model, OpenAction::File { name: draft.name, text: Ok(draft.text) });
     assert_eq!(statements(&model), ["kill S1", "kill S2"]);
-    assert!(model.run.script_progress.draft.is_none());
+    assert!(model.place.screen.script_draft.is_none());
 }

@@ -19,7 +19,7 @@ fn step(model: &mut Model, step: impl Into<Msg>) {
 
 fn status_after(model: &mut Model, message: WorkerReport) -> String {
     step(model, Reply::Search(Some(message)));
-    model.search.describe()
+    model.services.search.describe()
 }
 
 /// Returns the request that the model sent to its worker.
@@ -66,33 +66,33 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     let text = status_after(&mut model, WorkerReport::Over(100));
     assert!(text.starts_with("Found in 100 runs: 2 events without “a majority elects”."), "{text}");
     assert!(model.effects.contains(&Effect::EndSearch));
-    assert_eq!(model.runs.name, "Without “a majority elects”");
-    assert!(!model.run.playback.playing && model.run.frame.violations.is_empty());
-    assert!(!model.run.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
-    assert_eq!((notes::slide(&model).number, model.screen.tool()), (1, None));
+    assert_eq!(model.run().name, "Without “a majority elects”");
+    assert!(!model.run().playback.playing && model.run().frame.violations.is_empty());
+    assert!(!model.run().frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
+    assert_eq!((notes::slide(model.run()).number, model.place.screen.tool()), (1, None));
     let mut reopened = new_model();
     // The story was written in another language than the one in which it is read.
     let spanish = "Aquí habría intervenido la regla: ";
-    let text = Ok(saved_run::write(&model.run).replace("Here is the mistake: ", spanish));
+    let text = Ok(saved_run::write(model.run()).replace("Here is the mistake: ", spanish));
     assert!(text.as_ref().is_ok_and(|text: &String| text.contains(spanish)));
     update(&mut reopened, OpenAction::Text { name: "Demo".into(), text });
     for model in [&mut model, &mut reopened] {
         let mut tools = Vec::new();
-        for number in 2..=notes::slide(model).count {
-            notes::go_to_number(&mut model.run, number);
-            failure::on_arrival(&mut model.run, &mut model.screen, number);
-            tools.push(model.screen.tool());
+        for number in 2..=notes::slide(model.run()).count {
+            notes::go_to_number(model.run_mut(), number);
+            model.with_run(|run, _, cx| failure::on_arrival(run, cx.screen, number));
+            tools.push(model.place.screen.tool());
         }
         tools.dedup();
         assert_eq!(tools, [Some(Tool::Inside), None], "the first lone victory is the mistake");
     }
     assert!(
-        notes::slide(&model).text.unwrap().starts_with("The write SET x 2 is lost")
-            && !model.run.frame.violations.is_empty()
+        notes::slide(model.run()).text.unwrap().starts_with("The write SET x 2 is lost")
+            && !model.run().frame.violations.is_empty()
     );
-    assert!(faults::list(&model).is_empty(), "the story hides the search's settings");
+    assert!(faults::list(&model.run_page()).is_empty(), "the story hides the search's settings");
     update(&mut model, Command::Scripted("kill S3".into()));
-    let named = format!("{:?}", faults::list(&model));
+    let named = format!("{:?}", faults::list(&model.run_page()));
     assert!(named.contains("Timers are stopped") && !named.contains("Messages take"), "{named}");
 }
 
@@ -112,26 +112,32 @@ fn an_empty_search_result_is_not_reported_as_proof() {
 #[test]
 fn a_worker_that_fails_changes_nothing() {
     let (mut model, _) = with_a_leader();
-    let before = model.run.player.recording().clone();
+    let before = model.run().player.recording().clone();
     step(&mut model, SearchAction::Begin(Rule::PersistVote));
     step(&mut model, Reply::Search(None));
-    assert_eq!(model.search.describe(), "The search stopped unexpectedly. Your cluster is unaffected.");
-    assert_eq!(model.run.player.recording(), &before);
+    assert_eq!(
+        model.services.search.describe(),
+        "The search stopped unexpectedly. Your cluster is unaffected."
+    );
+    assert_eq!(model.run().player.recording(), &before);
 }
 
 #[test]
 fn reports_after_cancelling_are_ignored() {
     let (mut model, _) = with_a_leader();
     step(&mut model, SearchAction::Runs(100));
-    let name = model.runs.name.clone();
+    let name = model.run().name.clone();
     step(&mut model, SearchAction::Begin(Rule::MajorityElects));
     let best = best_result(sent_request(&mut model));
     status_after(&mut model, WorkerReport::Tried(60));
     step(&mut model, SearchAction::Cancel);
-    assert_eq!(model.search.describe(), "Cancelled after 60 runs");
+    assert_eq!(model.services.search.describe(), "Cancelled after 60 runs");
     status_after(&mut model, WorkerReport::Found(best));
     status_after(&mut model, WorkerReport::Over(100));
-    assert_eq!((model.search.describe().as_str(), model.runs.name), ("Cancelled after 60 runs", name));
+    assert_eq!(
+        (model.services.search.describe().as_str(), model.run().name.clone()),
+        ("Cancelled after 60 runs", name)
+    );
 }
 
 #[test]
@@ -143,10 +149,10 @@ fn result_does_not_replace_an_unsaved_run() {
     model.report_saving(Some("It does not fit."));
     status_after(&mut model, WorkerReport::Found(best));
     step(&mut model, SearchAction::Take);
-    assert!(matches!(model.search.latest, Some((_, SearchStatus::Waits { .. }))));
+    assert!(matches!(model.services.search.latest, Some((_, SearchStatus::Waits { .. }))));
     model.report_saving(None);
     step(&mut model, SearchAction::Take);
-    assert_eq!(model.runs.name, "Without “a majority elects”");
+    assert_eq!(model.run().name, "Without “a majority elects”");
 }
 
 #[test]
@@ -157,8 +163,8 @@ fn result_does_not_close_a_challenge_by_itself() {
     let best = best_result(sent_request(&mut model));
     status_after(&mut model, WorkerReport::Found(best));
     let text = status_after(&mut model, WorkerReport::Over(100));
-    assert!(model.lesson.task().is_some(), "{text}");
+    assert!(model.open_lesson().task().is_some(), "{text}");
 
     step(&mut model, SearchAction::Take);
-    assert_eq!(model.runs.name, "Without “a majority elects”");
+    assert_eq!(model.run().name, "Without “a majority elects”");
 }

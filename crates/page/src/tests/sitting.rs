@@ -31,8 +31,8 @@ impl Page {
     }
 
     fn look(&mut self) {
-        let card = advise(&self.model).and_then(|(_, card)| card);
-        self.shown.update(&self.model, &alarm::narrate(&self.model), card.as_ref());
+        let card = advise(&self.model.run_page()).and_then(|(_, card)| card);
+        self.shown.update(&self.model.run_page(), &alarm::narrate(&self.model.run_page()), card.as_ref());
         if self.lines.last() != Some(&self.shown.line.text) {
             self.lines.push(self.shown.line.text.clone());
         }
@@ -51,9 +51,9 @@ impl Page {
     }
 
     fn headline(&self) -> String {
-        match shows_headline(&self.model) {
-            true => write_headline(&self.model, &alarm::narrate(&self.model)),
-            false => self.model.run.throttled_frame.told.text.clone(),
+        match shows_headline(&self.model.run_page()) {
+            true => write_headline(&self.model.run_page(), &alarm::narrate(&self.model.run_page())),
+            false => self.model.run().throttled_frame.told.text.clone(),
         }
     }
 
@@ -114,7 +114,7 @@ fn after_a_jump_back_the_headline_describes_the_situation_and_after_a_step_the_e
     page.send(SeekAction::ToTime(Time(400_000)));
     assert_eq!(page.headline(), "S1 leads. The other servers copy what it writes.");
     page.send(SeekAction::Step(Direction::Onward));
-    assert!(!shows_headline(&page.model));
+    assert!(!shows_headline(&page.model.run_page()));
     page.enter("cut S2 -> S1; cut S3 -> S1; cut S4 -> S1; SET b 2; run 1s");
     assert_eq!(page.headline(), "S1 leads, but too few servers can answer it.");
     page.enter("heal; break pre-vote; run 1s");
@@ -139,12 +139,12 @@ fn the_red_line_tells_the_harm_once_and_shrinks_when_the_visitor_has_gone_on() {
     page.enter("run 1s");
     assert_eq!(page.shown.line.topic, Topic::BrokenGuarantee);
     page.enter("set reads=index; heal; run 1s; remove S1; run 2s");
-    assert_eq!(Alarm::of(&page.model), Alarm::Shrunk);
+    assert_eq!(Alarm::of(&page.model.run_page()), Alarm::Shrunk);
     assert!(page.shown.line.text.starts_with("The removed server asks for votes"), "{}", page.read());
     page.send(RingAction::ReopenAlarm);
     assert_eq!(page.shown.line.text, format!("Client c1 got a wrong answer to GET a. {cause}"));
     page.enter("SET b 2; run 100ms");
-    assert_eq!(Alarm::of(&page.model), Alarm::Shrunk);
+    assert_eq!(Alarm::of(&page.model.run_page()), Alarm::Shrunk);
 }
 
 #[test]
@@ -152,8 +152,8 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
     let mut page = Page::new();
     page.enter(TWO_LEADERS);
     page.enter("GET y; run 100ms");
-    let verdict = |page: &Page| Data::of(&page.model.run.frame.cluster, true, &Sight::default()).verdict;
-    assert!(lost_entries(&page.model.run.frame.cluster).is_empty());
+    let verdict = |page: &Page| Data::of(&page.model.run().frame.cluster, true, &Sight::default()).verdict;
+    assert!(lost_entries(&page.model.run().frame.cluster).is_empty());
     let said = page.read();
     assert_eq!(
         said.matches("Two leaders have saved different entries: S1 has x = Ann, but").count(),
@@ -164,11 +164,11 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
     assert!(!(said + &verdict(&page)).contains("lost"));
 
     page.enter("heal; beat S3; run 500ms");
-    assert_eq!(lost_entries(&page.model.run.frame.cluster).len(), 1);
+    assert_eq!(lost_entries(&page.model.run().frame.cluster).len(), 1);
     assert_eq!(page.read().matches("x = Ann was saved, and then lost.").count(), 1, "{}", page.read());
 
     page.enter("mend majority-commits; set timers=on; SET x Cy; run 300ms; snapshot S3; kill S3; run 1s; start S3; isolate S2; run 1s");
-    assert_eq!(Alarm::of(&page.model), Alarm::Shrunk, "{}", page.read());
+    assert_eq!(Alarm::of(&page.model.run_page()), Alarm::Shrunk, "{}", page.read());
     page.enter("heal; run 1s");
     assert!(!page.read().contains(['✕']) && !page.read().contains("saved write"), "{}", page.read());
 }
@@ -177,7 +177,7 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
 fn only_servers_that_have_a_write_are_said_to_have_it_to_apply() {
     let mut page = Page::new();
     page.enter("cut S1 -> S5; SET a 1; run until S1 holds a=1");
-    let verdict = |page: &Page| Data::of(&page.model.run.frame.cluster, false, &Sight::default()).verdict;
+    let verdict = |page: &Page| Data::of(&page.model.run().frame.cluster, false, &Sight::default()).verdict;
     assert_eq!(verdict(&page), "S5 is one write behind; 3 servers have yet to apply");
     page.enter("heal; run 300ms; SET a 2; run until S1 holds a=2");
     assert_eq!(verdict(&page), "4 servers have one write to apply");
@@ -202,7 +202,7 @@ fn the_invitation_ends_the_tour_keeps_its_place_for_a_while_and_never_returns() 
     let mut experiment = Page::new();
     experiment.enter("SET a 1; run 1s; kill S2; run 1s; start S2; run 1s; isolate S3; run 100ms");
     press(&mut experiment, Button::Heal);
-    assert!(advise(&experiment.model).unwrap().1.unwrap().is_your_turn);
+    assert!(advise(&experiment.model.run_page()).unwrap().1.unwrap().is_your_turn);
     assert!(!experiment.shown.invitation.is_shown());
 }
 
@@ -217,7 +217,7 @@ fn why_lists_the_earlier_explanations_and_says_nothing_twice() {
     ] {
         page.enter(lines);
         let ShortAnswer { action, diagnosis, earlier } =
-            ShortAnswer::of(&page.model, &page.shown.explanations);
+            ShortAnswer::of(&page.model.run_page(), &page.shown.explanations);
         let reason = diagnosis.into_iter().flat_map(|it| [it.reason.cause, it.reason.consequence]);
         let all: Vec<String> = action.into_iter().chain(reason).chain(earlier).collect();
         for text in &all {

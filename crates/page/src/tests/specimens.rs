@@ -32,7 +32,7 @@ fn stored_item(name: &str) -> String {
 fn open(name: &str, text: String) -> Model {
     let mut model = new_model();
     update(&mut model, OpenAction::Text { name: name.into(), text: Ok(text) });
-    assert_eq!(model.runs.said, format!("{} is open.", name.trim_end_matches(".raft")));
+    assert_eq!(model.place.screen.status, format!("{} is open.", name.trim_end_matches(".raft")));
     model
 }
 
@@ -44,17 +44,17 @@ fn a_run_opens_with_its_branches() {
     ] {
         let mut model = open(name, text);
         let found: Vec<(&str, usize)> = model
-            .run
+            .run()
             .branches
             .all
             .iter()
             .map(|branch| (branch.name.as_str(), branch.run.acts.len()))
             .collect();
         assert_eq!(found, [("Main", 6), ("remove S5", 8), ("set sessions=off", 5)]);
-        assert_eq!((model.run.branches.name(), model.run.latest), ("set sessions=off", Time(latest)));
-        let main = model.run.branches.all[0].id;
+        assert_eq!((model.run().branches.name(), model.run().latest), ("set sessions=off", Time(latest)));
+        let main = model.run().branches.all[0].id;
         update(&mut model, BranchAction::Open(main));
-        assert_eq!((model.run.player.recording().acts.len(), model.run.latest), (6, Time(4_800_000)));
+        assert_eq!((model.run().player.recording().acts.len(), model.run().latest), (6, Time(4_800_000)));
     }
 }
 
@@ -63,8 +63,8 @@ fn the_run_that_was_left_open_is_open_again() {
     let (name, text) = (stored_item("open"), stored_item("run.Run 1"));
     let model =
         page_fixture::in_new_tab(StartupInput { left_open: Some((name, text)), ..StartupInput::default() });
-    assert_eq!((model.runs.name.as_str(), model.run.player.recording().acts.len()), ("Run 1", 5));
-    assert_eq!(open("Leases", stored_item("run.Leases")).run.player.recording().acts.len(), 8);
+    assert_eq!((model.run().name.as_str(), model.run().player.recording().acts.len()), ("Run 1", 5));
+    assert_eq!(open("Leases", stored_item("run.Leases")).run().player.recording().acts.len(), 8);
 }
 
 #[test]
@@ -74,9 +74,9 @@ fn links_open_in_the_page() {
         let fragment = text.lines().next().unwrap().trim_start_matches("# Link ").to_owned();
         let link = Link::decode(&fragment).unwrap();
         let model = page_fixture::at_address(&fragment);
-        assert_eq!(*model.run.player.recording(), link.run.open.recording, "{name}");
+        assert_eq!(*model.run().player.recording(), link.run.open.recording, "{name}");
         assert_eq!(
-            (model.run.now, model.run.latest, model.locks),
+            (model.run().now, model.run().latest, model.visitor.locks),
             (link.run.open.now.at, link.run.open.end, link.options.locks)
         );
     }
@@ -97,10 +97,10 @@ fn a_whole_run_opens_from_its_file_and_its_link() {
     for model in
         [open("run.raft", specimen("whole/run.raft")), open_address(specimen("whole/link.txt").trim())]
     {
-        let main = model.run.branches.get(0).unwrap();
+        let main = model.run().branches.get(0).unwrap();
         assert_eq!(main.queue.print(), ["SET city Rome", "add S7"]);
-        assert_eq!(model.run.stage.queue.print().last().unwrap(), "SET b \"x # y\"");
-        let typed = Vec::from_iter(model.run.listing().list().filter_map(|listed| listed.text()));
+        assert_eq!(model.run().stage.queue.print().last().unwrap(), "SET b \"x # y\"");
+        let typed = Vec::from_iter(model.run().listing().list().filter_map(|listed| listed.text()));
         assert!(
             typed.contains(&"crash s4, s5".into()) && typed.contains(&"set owner ada".into()),
             "{typed:?}"

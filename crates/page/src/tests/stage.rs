@@ -17,7 +17,7 @@ use crate::story::Action as Button;
 pub(super) fn settled() -> Model {
     let mut model = new_model();
     update(&mut model, Action::Escape);
-    play_until(&mut model, |model| model.run.frame.cluster.highest_applied().0 > 0);
+    play_until(&mut model, |model| model.run().frame.cluster.highest_applied().0 > 0);
     model
 }
 
@@ -33,7 +33,7 @@ pub(super) fn replies(model: &Model) -> Vec<String> {
         let parts = [answer.command, "→".into(), answer.result, answer.detail, offer];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     };
-    answers::under_field(model).into_iter().map(|(answer, _)| print(answer)).collect()
+    answers::under_field(&model.run_page()).into_iter().map(|(answer, _)| print(answer)).collect()
 }
 
 /// Plays until an answer reads like this, and returns the seconds on screen.
@@ -49,15 +49,20 @@ fn await_reply(model: &mut Model, expected: &str) -> f64 {
 }
 
 pub(super) fn press_offer(model: &mut Model, label: &str) {
-    transcript::sync(model, false);
-    let offers = model.run.transcript.items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
+    model.with_run(|run, role, cx| transcript::sync(run, role, cx, false));
+    let offers = model.run().transcript.items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
     let (_, msg) = { offers }.find(|(text, _)| text == label).expect(label);
     update(model, msg);
 }
 
 pub(super) fn press_menu(model: &mut Model, server: u16, label: &str) {
     update(model, Action::Select(Some(Selection::Server(ServerId(server)))));
-    let item = menu::open(model).unwrap().items.into_iter().find(|item| item.label == label).expect(label);
+    let item = menu::open(&model.run_page())
+        .unwrap()
+        .items
+        .into_iter()
+        .find(|item| item.label == label)
+        .expect(label);
     update(model, item.action);
 }
 
@@ -86,7 +91,7 @@ fn each_type_is_written_and_offers_its_read() {
     }
     enter(&mut model, "GET nothing");
     await_reply(&mut model, "GET nothing → No such key.");
-    assert_eq!((model.screen.tool(), model.shows_history()), (None, false));
+    assert_eq!((model.place.screen.tool(), model.page().shows_history()), (None, false));
 }
 
 #[test]
@@ -97,10 +102,10 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
     for (line, offer) in [("GET pet", "HGETALL pet"), ("name = Sam Lee", "SET name \"Sam Lee\"")] {
         let before = statements(&model);
         enter(&mut model, line);
-        assert_eq!((&*model.field.input, statements(&model)), (line, before));
-        assert_eq!(model.run.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+        assert_eq!((&*model.place.screen.field.input, statements(&model)), (line, before));
+        assert_eq!(model.run().stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
         update(&mut model, Command::Offered(offer.into()));
-        assert_eq!((&*model.field.input, &model.run.stage.mistake), ("", &None));
+        assert_eq!((&*model.place.screen.field.input, &model.run().stage.mistake), ("", &None));
         assert!(replies(&model)[0].starts_with(offer));
     }
 }
@@ -109,18 +114,18 @@ fn a_mistake_stays_in_the_field_until_its_offer_is_taken() {
 fn help_opens_on_the_stage_and_escape_closes_it() {
     let mut model = settled();
     enter(&mut model, "help");
-    assert_eq!(model.run.stage.help, Some(Help::Overview));
+    assert_eq!(model.run().stage.help, Some(Help::Overview));
     enter(&mut model, "help HSET");
-    assert!(matches!(&model.run.stage.help, Some(Help::Topic(text)) if text.contains("HSET")));
+    assert!(matches!(&model.run().stage.help, Some(Help::Topic(text)) if text.contains("HSET")));
     update(&mut model, Action::Escape);
-    assert_eq!(model.run.stage.help, None);
+    assert_eq!(model.run().stage.help, None);
 }
 
 #[test]
 fn an_answer_comes_in_about_five_seconds_after_the_old_leader_is_back() {
     let mut model = settled();
     enter(&mut model, "kill S1");
-    play_until(&mut model, |model| queue::settled_leader(&model.run.frame.cluster).is_some());
+    play_until(&mut model, |model| queue::settled_leader(&model.run().frame.cluster).is_some());
     watch(&mut model, 10);
     enter(&mut model, "start S1");
     enter(&mut model, "SET y 2");
@@ -143,12 +148,12 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
     for (seconds_before_healing, remark) in [(0, ""), (40, " The client only timed out.")] {
         let mut model = settled();
         update(&mut model, Command::Button(Button::Split));
-        while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
+        while queue::other_target(&model.run().stage, &model.run().frame.cluster).is_none() {
             watch(&mut model, 1);
         }
         update(&mut model, QueueAction::Target(ServerId(1)));
         enter(&mut model, "SET x 2");
-        let other = queue::other_target(&model.run.stage, &model.run.frame.cluster).unwrap();
+        let other = queue::other_target(&model.run().stage, &model.run().frame.cluster).unwrap();
         update(&mut model, QueueAction::Target(other));
         enter(&mut model, "SET x 3");
         await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
@@ -179,7 +184,7 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
     await_reply(&mut model, "remove S3 → Removed. Switched off.");
     assert_eq!(replies(&model)[1], "add S7 → Joined, with a vote.");
     assert_eq!(statements(&model), ["add S6", "add S7", "remove S3", "kill S3"]);
-    let voters = &queue::settled_leader(&model.run.frame.cluster).unwrap().configuration().voters;
+    let voters = &queue::settled_leader(&model.run().frame.cluster).unwrap().configuration().voters;
     assert_eq!(voters.iter().map(|id| id.0).collect::<Vec<_>>(), [1, 2, 4, 5, 6, 7]);
 }
 
@@ -209,29 +214,35 @@ fn a_server_that_an_old_leader_has_missed_stays_a_member_and_its_menu_offers_a_v
     let lines =
         ["partition S1 S2 | S3 S4 S5", "timeout S3", "run 100ms", "add S6 learner", "run 100ms", "kill S3"];
     lines.iter().for_each(|line| enter(&mut model, line));
-    assert_eq!(model.run.frame.cluster.leader(), Some(ServerId(1)));
-    assert!(is_member(&model.run.frame.cluster, ServerId(6)));
+    assert_eq!(model.run().frame.cluster.leader(), Some(ServerId(1)));
+    assert!(is_member(&model.run().frame.cluster, ServerId(6)));
     ["heal", "run 2s"].iter().for_each(|line| enter(&mut model, line));
     update(&mut model, Action::Select(Some(Selection::Server(ServerId(6)))));
-    assert!(menu::open(&model).unwrap().items.iter().any(|item| item.label == "Promote" && item.is_main));
+    assert!(
+        menu::open(&model.run_page())
+            .unwrap()
+            .items
+            .iter()
+            .any(|item| item.label == "Promote" && item.is_main)
+    );
 }
 
 #[test]
 fn closing_a_messages_menu_ends_its_pause_unless_the_user_has_paused_or_acted() {
     for (is_paused, line, plays) in [(false, "", true), (true, "", false), (false, "kill S2", false)] {
         let mut model = settled();
-        play_until(&mut model, |model| !model.run.frame.cluster.network.in_flight.is_empty());
+        play_until(&mut model, |model| !model.run().frame.cluster.network.in_flight.is_empty());
         if is_paused {
             update(&mut model, TimeAction::PlayOrPause);
         }
-        let message = *model.run.frame.cluster.network.in_flight.keys().next().unwrap();
+        let message = *model.run().frame.cluster.network.in_flight.keys().next().unwrap();
         update(&mut model, Action::Select(Some(Selection::Message(message))));
-        assert!(!model.run.playback.playing);
+        assert!(!model.run().playback.playing);
         if !line.is_empty() {
             enter(&mut model, line);
         }
         update(&mut model, Action::Select(None));
-        assert_eq!(model.run.playback.playing, plays, "{is_paused}, {line}");
+        assert_eq!(model.run().playback.playing, plays, "{is_paused}, {line}");
     }
 }
 
@@ -247,7 +258,7 @@ fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");
     await_reply(&mut model, "remove leader → Removed. Switched off.");
-    let seats = |model: &Model| Vec::from_iter(seated_servers(&model.run.frame.cluster).map(|id| id.0));
+    let seats = |model: &Model| Vec::from_iter(seated_servers(&model.run().frame.cluster).map(|id| id.0));
     assert_eq!(seats(&model), [2, 3, 4, 5]);
     press_menu(&mut model, 1, "Switch on");
     assert_eq!(seats(&model), [1, 2, 3, 4, 5]);
@@ -282,7 +293,7 @@ fn a_further_split_heals_nothing() {
     let mut model = settled();
     let split_off = |model: &Model, chosen: &[u16]| {
         let chosen: Vec<ServerId> = chosen.iter().copied().map(ServerId).collect();
-        network::split(&model.run.frame.cluster, &network::separable_servers(model), &chosen)
+        network::split(&model.run().frame.cluster, &network::separable_servers(&model.run_page()), &chosen)
     };
     for chosen in [&[1][..], &[2, 3], &[3, 4]] {
         let press = split_off(&model, chosen).unwrap();
@@ -297,10 +308,10 @@ fn a_further_split_heals_nothing() {
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
     update(&mut model, Command::Button(Button::Split));
-    while queue::other_target(&model.run.stage, &model.run.frame.cluster).is_none() {
+    while queue::other_target(&model.run().stage, &model.run().frame.cluster).is_none() {
         watch(&mut model, 1);
     }
-    let new_leader = queue::target(&model.run.stage, &model.run.frame.cluster).unwrap();
+    let new_leader = queue::target(&model.run().stage, &model.run().frame.cluster).unwrap();
     for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
         update(&mut model, QueueAction::Target(leader));
         update(&mut model, Command::Button(Button::Write));
@@ -313,7 +324,7 @@ fn the_write_button_goes_to_the_chosen_side() {
 fn a_name_that_the_card_asks_for_needs_no_quotes() {
     let mut model = settled();
     update(&mut model, FieldAction::AskName);
-    let line = format!("{}Sam Lee", model.field.input);
+    let line = format!("{}Sam Lee", model.place.screen.field.input);
     enter(&mut model, &line);
     assert_eq!(statements(&model), ["SET name \"Sam Lee\" @S1"]);
 }
@@ -331,12 +342,12 @@ fn run_exactly_remove_does_only_what_it_says() {
 fn details_opens_the_inspector_in_the_place_of_the_menu() {
     let (mut model, _) = with_a_leader();
     let labels = |model: &Model| {
-        menu::open(model)
+        menu::open(&model.run_page())
             .map(|it| it.items.into_iter().filter(|it| it.is_main).map(|it| it.label).collect::<Vec<_>>())
     };
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
     update(&mut model, ToolAction::Toggle(Pane::Inspector));
-    assert_eq!((labels(&model), model.screen.tool()), (None, Some(Tool::Inside)));
+    assert_eq!((labels(&model), model.place.screen.tool()), (None, Some(Tool::Inside)));
 }
 
 #[test]
@@ -347,11 +358,11 @@ fn closing_share_resumes_only_a_run_that_was_playing() {
         (false, Action::Page(PageAction::CloseDialog)),
     ] {
         let mut model = settled();
-        model.run.playback.playing = was_playing;
+        model.run_mut().playback.playing = was_playing;
         update(&mut model, ShareAction::Show);
-        assert!(!model.run.playback.playing);
+        assert!(!model.run().playback.playing);
         update(&mut model, close);
-        assert_eq!(model.run.playback.playing, was_playing);
+        assert_eq!(model.run().playback.playing, was_playing);
     }
 }
 
@@ -372,5 +383,5 @@ fn healing_says_that_messages_are_still_lost_and_offers_to_stop_that() {
     enter(&mut model, "heal");
     assert_eq!(replies(&model)[0], "heal → Done. Messages are being lost. [Stop losing them]");
     press_offer(&mut model, "Stop losing them");
-    assert_eq!(model.run.frame.cluster.settings.link.loss.0, 0);
+    assert_eq!(model.run().frame.cluster.settings.link.loss.0, 0);
 }

@@ -31,10 +31,11 @@ const MAX_FRAMES_TO_A_STOP: usize = 41;
 fn play_to_stop(model: &mut Model) -> Vec<Vec<&'static str>> {
     update(model, NEXT);
     let mut frames = Vec::new();
-    while model.run.playback.playing {
+    while model.run().playback.playing {
         update(model, Msg::Frame(FRAME_MICROS));
-        frames.push(model.run.frame.cluster.network.in_flight.values().map(|it| it.packet.kind()).collect());
-        assert!(frames.len() <= MAX_FRAMES_TO_A_STOP, "{}: {:?}", model.runs.name, slide(model));
+        frames
+            .push(model.run().frame.cluster.network.in_flight.values().map(|it| it.packet.kind()).collect());
+        assert!(frames.len() <= MAX_FRAMES_TO_A_STOP, "{}: {:?}", model.run().name, slide(model.run()));
     }
     frames
 }
@@ -45,7 +46,7 @@ pub(super) fn demo() -> String {
     for line in ["run 1s", "note \"one\"", "SET x 1", "run 1s", "note \"two\"", "kill S1"] {
         run_command_line(&mut model, line);
     }
-    saved_run::write(&model.run)
+    saved_run::write(model.run())
 }
 
 fn open_demo() -> Action {
@@ -59,7 +60,7 @@ fn opened(msg: impl Into<Msg>) -> Model {
 }
 
 fn place(model: &Model) -> String {
-    let (stops, sentence) = stops::of_notes(model);
+    let (stops, sentence) = stops::of_notes(&model.run_page());
     format!("{} {:?} {sentence}", stops.title, stops.position.unwrap())
 }
 
@@ -69,15 +70,15 @@ fn next_plays_to_each_caption_within_four_seconds_and_back_returns() {
     for open in scenarios.chain(EXAMPLES.iter().map(stops::open_situation)).chain([open_demo()]) {
         let mut model = opened(open);
         let mut visited = Vec::new();
-        for number in slide(&model).number..slide(&model).count {
-            visited.push(model.run.player.time_and_event_count());
+        for number in slide(model.run()).number..slide(model.run()).count {
+            visited.push(model.run().player.time_and_event_count());
             assert!(!play_to_stop(&mut model).is_empty());
-            assert_eq!(slide(&model).number, number + 1, "{}", model.runs.name);
+            assert_eq!(slide(model.run()).number, number + 1, "{}", model.run().name);
         }
-        assert!(visited.len() >= 2, "{}", model.runs.name);
+        assert!(visited.len() >= 2, "{}", model.run().name);
         while let Some(position) = visited.pop() {
             update(&mut model, BACK);
-            assert_eq!(model.run.player.time_and_event_count(), position, "{}", model.runs.name);
+            assert_eq!(model.run().player.time_and_event_count(), position, "{}", model.run().name);
         }
     }
 }
@@ -93,7 +94,7 @@ fn a_second_press_and_reduced_motion_arrive_where_playing_does() {
             update(&mut pressed, NEXT);
             update(&mut pressed, NEXT);
             update(&mut still, NEXT);
-            let stop = |it: &Model| (it.run.player.time_and_event_count(), it.run.playback.playing);
+            let stop = |it: &Model| (it.run().player.time_and_event_count(), it.run().playback.playing);
             assert_eq!([stop(&pressed), stop(&still)], [stop(&played); 2]);
         }
     }
@@ -113,10 +114,13 @@ fn a_demo_ends_with_the_settled_cluster_and_shows_the_election_on_the_way() {
 fn a_saved_run_opens_as_its_link_does() {
     let mut saved = opened(open_demo());
     assert_eq!(place(&saved), "<b>Crash ü (1, 3) one");
-    let layout = saved.layout();
+    let layout = saved.page().layout();
     update(&mut saved, ShareAction::Show);
-    let linked = opened(Msg::linked(saved.sharing.fragment.clone()));
-    assert_eq!((place(&linked), linked.run.now, linked.layout()), (place(&saved), saved.run.now, layout));
+    let linked = opened(Msg::linked(saved.place.screen.sharing.fragment.clone()));
+    assert_eq!(
+        (place(&linked), linked.run().now, linked.page().layout()),
+        (place(&saved), saved.run().now, layout)
+    );
 }
 
 #[test]
@@ -131,7 +135,7 @@ fn the_clicker_goes_through_the_playlist_in_both_directions() {
                 update(&mut model, OpenAction::Text { name, text: Ok(demo()) });
             }
         }
-        format!("{}{}", model.runs.name, slide(&model).number)
+        format!("{}{}", model.run().name, slide(model.run()).number)
     };
     let edit = Action::from;
     send(edit(LectureAction::Add(Item::of_run("A"))));
@@ -141,7 +145,7 @@ fn the_clicker_goes_through_the_playlist_in_both_directions() {
     assert_eq!(presses.map(send).join(" "), "B1 B1 B2 B3 A1 B3 A1 A2 A3 A3");
     update(&mut model, RunsAction::Name("C".into()));
     update(&mut model, RunsAction::Delete("B".into()));
-    assert!(model.lecture.items == [Item::of_run("C")] && model.screen.present);
+    assert!(model.visitor.lecture.items == [Item::of_run("C")] && model.surface.is_presenting);
 }
 
 #[test]
@@ -166,14 +170,16 @@ fn blanking_and_escape_keep_the_stop() {
         update(&mut model, PageAction::Present);
         play_to_stop(&mut model);
         play_to_stop(&mut model);
-        let state = |it: &Model| (slide(it), it.run.now, it.run.playback.playing, it.layout().narrator);
+        let state = |it: &Model| {
+            (slide(it.run()), it.run().now, it.run().playback.playing, it.page().layout().narrator)
+        };
         let stop = state(&model);
 
         for (name, is_blank) in [("b", true), ("b", false), (".", true), (".", false), ("Escape", false)] {
             update(&mut model, Input::Key { press: key(name, Focus::Page), at: 0.0 });
-            assert_eq!((state(&model), model.is_blank), (stop.clone(), is_blank), "{name}");
+            assert_eq!((state(&model), model.place.screen.is_blank), (stop.clone(), is_blank), "{name}");
         }
-        assert!(!model.screen.present);
+        assert!(!model.surface.is_presenting);
     }
 }
 
@@ -184,23 +190,23 @@ fn compared_runs_play_on_one_clock_and_stop_for_either() {
     let mut visited = Vec::new();
     let mut told = Vec::new();
     for _ in 0..10 {
-        visited.push(model.run.run_comparison.as_ref().unwrap().at);
+        visited.push(model.run().run_comparison.as_ref().unwrap().at);
         update(&mut model, NEXT);
         for _ in 0..MAX_FRAMES_TO_A_STOP {
             update(&mut model, Msg::Frame(FRAME_MICROS));
-            let both = model.run.run_comparison.as_ref().unwrap();
+            let both = model.run().run_comparison.as_ref().unwrap();
             assert_eq!(both.players.each_ref().map(|player| player.now()), [both.at; 2]);
         }
-        told.push(model.run.run_comparison.as_ref().unwrap().told.clone());
+        told.push(model.run().run_comparison.as_ref().unwrap().told.clone());
     }
     for (side, words) in [(0, "RequestVote"), (1, "PreVote"), (0, "leads term 1")] {
         assert!(told.iter().any(|both| both[side].contains(words)), "{words}: {told:#?}");
     }
     while let Some(at) = visited.pop() {
         update(&mut model, BACK);
-        assert_eq!(model.run.run_comparison.as_ref().unwrap().at, at);
+        assert_eq!(model.run().run_comparison.as_ref().unwrap().at, at);
     }
-    assert_eq!(model.run.now, Time(0), "the open run stays where it was");
+    assert_eq!(model.run().now, Time(0), "the open run stays where it was");
 }
 
 #[test]
@@ -211,7 +217,7 @@ fn a_comparison_stops_at_the_captions_if_there_are_any() {
     for (press, at, caption) in [(NEXT, 1_000_000, "one"), (NEXT, 2_000_000, "two"), (BACK, 1_000_000, "one")]
     {
         update(&mut model, press);
-        let both = model.run.run_comparison.as_ref().unwrap();
+        let both = model.run().run_comparison.as_ref().unwrap();
         assert_eq!((both.at.0, &*both.told[0]), (at, caption));
         assert_ne!(both.told[1], caption, "it may not hold for the other run");
     }
@@ -225,14 +231,18 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
     }
     let prepared = (place(&model), statements(&model));
     update(&mut model, Command::Offered("kill S1\nSET y 2".into()));
-    assert!(model.layout().narrator.is_none() && !model.run.stage.queue.is_empty());
-    model.runs.kept.push(SavedRunInfo { name: model.runs.name.clone(), size: 1, modified: false });
+    assert!(model.page().layout().narrator.is_none() && !model.run().stage.queue.is_empty());
+    model.visitor.saved_runs.all.push(SavedRunInfo {
+        name: model.run().name.clone(),
+        size: 1,
+        modified: false,
+    });
     let reopen = Action::Open(OpenAction::Text {
-        name: model.runs.name.clone(),
-        text: Ok(saved_run::write(&model.run)),
+        name: model.run().name.clone(),
+        text: Ok(saved_run::write(model.run())),
     });
     for way_back in [
-        heading::of(&model).unwrap().stops.leave.msg.unwrap(),
+        heading::of(&model.page()).unwrap().stops.leave.msg.unwrap(),
         BACK,
         NEXT,
         Action::Branch(BranchAction::Undo),
@@ -242,9 +252,9 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
         let presses = if way_back == NEXT { 40 } else { 1 };
         let has_returned = (0..presses).any(|_| {
             update(&mut model, way_back.clone());
-            model.layout().narrator.is_some()
+            model.page().layout().narrator.is_some()
         });
-        assert!(has_returned && model.run.stage.queue.is_empty(), "{way_back:?}");
+        assert!(has_returned && model.run().stage.queue.is_empty(), "{way_back:?}");
         assert_eq!((place(&model), statements(&model)), prepared, "{way_back:?}");
     }
 }
@@ -259,7 +269,7 @@ fn the_clicker_returns_from_a_what_if_that_never_settles() {
     update(&mut model, Command::Offered("kill S1\nkill S2\nkill S3".into()));
     let presses = (1..=16).find(|_| {
         update(&mut model, NEXT);
-        model.layout().narrator.is_some()
+        model.page().layout().narrator.is_some()
     });
     assert!(presses.is_some_and(|presses| presses > 3), "a failed election comes first: {presses:?}");
     assert_eq!(place(&model), prepared);

@@ -18,7 +18,7 @@ use crate::tools::find::highlight;
 pub(super) fn five_servers() -> Model {
     let mut model = paused_cluster(5, true);
     enter(&mut model, "clear");
-    model.run.transcript.unspoken.clear();
+    model.run_mut().transcript.unspoken.clear();
     model
 }
 
@@ -42,7 +42,7 @@ fn print(item: &Item) -> String {
 }
 
 pub(super) fn items(model: &Model) -> Vec<String> {
-    model.run.transcript.items.iter().map(|item| print(item)).collect()
+    model.run().transcript.items.iter().map(|item| print(item)).collect()
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn commands_stand_as_typed_with_their_answers_entries_and_servers() {
         "HGETALL db host: pg, port: 5432 at S1",
     ];
     assert_eq!(items(&model), expected);
-    assert!(!model.run.playback.playing, "skipping keeps the pause");
+    assert!(!model.run().playback.playing, "skipping keeps the pause");
 }
 
 #[test]
@@ -74,9 +74,9 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
         "SET a 1 OK. Saved. #3 at S2",
     ];
     assert_eq!(items(&model), expected);
-    let crash = model.run.transcript.items[0].moment.unwrap();
+    let crash = model.run().transcript.items[0].moment.unwrap();
     update(&mut model, SeekAction::GoTo(crash));
-    assert_eq!(model.run.now, Time(60_000));
+    assert_eq!(model.run().now, Time(60_000));
     assert_eq!(items(&model), ["You crashed S1.", "timeout S2", "SET a 1"]);
 }
 
@@ -84,7 +84,7 @@ fn presses_and_elections_stand_between_the_commands_and_lead_to_their_moments() 
 fn a_storm_of_elections_is_one_line() {
     let mut model = five_servers();
     enter_all(&mut model, &["set heartbeat=400ms", "run 3s"]);
-    let lanes = model.run.player.timeline().lanes.values();
+    let lanes = model.run().player.timeline().lanes.values();
     let elections = lanes.map(|lane| lane.crowns.len()).sum::<usize>() - 1;
     let items = items(&model);
     assert!(
@@ -97,8 +97,8 @@ fn a_storm_of_elections_is_one_line() {
 fn pointing_at_a_write_marks_its_copies_and_not_its_rivals() {
     let mut model = five_servers();
     enter_all(&mut model, &["partition S1 S2 | S3 S4 S5", "SET a 1 @S1", "run 1s"]);
-    model.run.hovered = model.run.transcript.items[1].event.map(Selection::Event);
-    let mut marked = highlight::highlighted(&model);
+    model.run_mut().hovered = model.run().transcript.items[1].event.map(Selection::Event);
+    let mut marked = highlight::highlighted(&model.run_page());
     marked.retain(|selector| selector.contains("data-entry"));
     assert_eq!(marked, ["[data-entry=\"S1:2\"]", "[data-entry=\"S2:2\"]"]);
 }
@@ -109,7 +109,7 @@ fn equal_requests_keep_their_own_answers_also_after_a_reload() {
     paste(&mut model, &["c1: INCR n"; 40]);
     enter_all(&mut model, &["", "kill S2"]);
     assert_eq!(replies(&model), ["kill S2 → Done.", "c1: INCR n → Result: 40. Saved."]);
-    let left_open = Some(("Run".into(), saved_run::write(&model.run)));
+    let left_open = Some(("Run".into(), saved_run::write(model.run())));
     let mut reloaded =
         page_fixture::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
     update(&mut reloaded, Msg::Frame(0.0));
@@ -119,20 +119,20 @@ fn equal_requests_keep_their_own_answers_also_after_a_reload() {
         items,
         Vec::from_iter((1..=40).map(|n| format!("c1: INCR n Result: {n}. Saved. #{} at S1", n + 1)))
     );
-    assert_eq!(reloaded.run.transcript.unspoken, [""; 0]);
+    assert_eq!(reloaded.run().transcript.unspoken, [""; 0]);
 }
 
 #[test]
 fn each_answer_is_spoken_once_and_so_is_a_stuck_write() {
     let mut model = five_servers();
     enter_all(&mut model, &["SET a 1", "SET a 1", "play"]);
-    model.run.transcript.unspoken.clear();
+    model.run_mut().transcript.unspoken.clear();
     watch(&mut model, 12);
     enter_all(&mut model, &["kill S3 S4 S5", "SET b 2 @S1"]);
     watch(&mut model, 5);
     let stuck = "SET b 2 @S1: No answer yet. S1 hears from too few servers.";
     assert_eq!(
-        model.run.transcript.unspoken,
+        model.run().transcript.unspoken,
         ["SET a 1: OK. Saved.", "SET a 1: OK. Saved.", "kill S3 S4 S5: Done.", stuck]
     );
 }
@@ -146,8 +146,8 @@ fn a_skip_without_an_answer_stops_after_the_timeout_and_says_why() {
         let mut model = five_servers();
         enter_all(&mut model, &lines);
         update(&mut model, TimeAction::SkipToAnswers);
-        assert!((Time(300_000)..=Time(560_000)).contains(&model.run.now), "{:?}", model.run.now);
-        assert!(model.notice.as_ref().unwrap().text.ends_with(cause), "{lines:?}");
+        assert!((Time(300_000)..=Time(560_000)).contains(&model.run().now), "{:?}", model.run().now);
+        assert!(model.place.screen.notice.as_ref().unwrap().text.ends_with(cause), "{lines:?}");
     }
 }
 
@@ -155,9 +155,9 @@ fn a_skip_without_an_answer_stops_after_the_timeout_and_says_why() {
 fn an_idle_cluster_describes_no_answer_again() {
     let mut model = five_servers();
     enter_all(&mut model, &["SET a 1", "", "play"]);
-    let before = model.run.transcript.items.clone();
+    let before = model.run().transcript.items.clone();
     watch(&mut model, 10);
-    assert!(Rc::ptr_eq(&before, &model.run.transcript.items));
+    assert!(Rc::ptr_eq(&before, &model.run().transcript.items));
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
         enter_all(&mut model, &["remove S4", "run 300ms", "kill S2"]);
         let recorded = statements(&model);
         enter(&mut model, question);
-        let table = &model.run.transcript.items.last().unwrap().answer().unwrap().table;
+        let table = &model.run().transcript.items.last().unwrap().answer().unwrap().table;
         let rows = Vec::from_iter(table.iter().skip(1).map(|row| row.join(" ")));
         assert_eq!(
             rows,
@@ -176,7 +176,7 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
         );
         assert_eq!(statements(&model), recorded);
         update(&mut model, SeekAction::ToTime(Time(100_000)));
-        assert_eq!(model.run.transcript.items.last().unwrap().answer(), None, "it wasn't asked yet");
+        assert_eq!(model.run().transcript.items.last().unwrap().answer(), None, "it wasn't asked yet");
     }
 }
 
@@ -184,28 +184,29 @@ fn questions_about_the_cluster_get_a_table_and_are_not_recorded() {
 fn a_class_keeps_seeing_the_last_two_store_commands() {
     let mut model = five_servers();
     update(&mut model, PageAction::Present);
-    let list =
-        |model: &Model| Vec::from_iter(answers::under_field(model).into_iter().map(|(it, _)| it.command));
+    let list = |model: &Model| {
+        Vec::from_iter(answers::under_field(&model.run_page()).into_iter().map(|(it, _)| it.command))
+    };
     for line in ["SET a 1", "run 100ms", "SET b 2", "run 100ms", "GET a", "run 100ms", "heal"] {
         enter(&mut model, line);
     }
     assert_eq!(list(&model), ["GET a", "SET b 2"]);
-    assert_eq!(answers::describe_unlisted(&model).as_deref(), Some("heal → Done."));
+    assert_eq!(answers::describe_unlisted(&model.run_page()).as_deref(), Some("heal → Done."));
     enter(&mut model, "start S1");
-    assert!(model.run.stage.mistake.is_some() || list(&model)[0] == "start S1", "the refusal is shown");
+    assert!(model.run().stage.mistake.is_some() || list(&model)[0] == "start S1", "the refusal is shown");
     assert!(list(&model).ends_with(&["GET a".into(), "SET b 2".into()]));
     enter(&mut model, "GET b");
     enter(&mut model, "run 100ms");
-    assert_eq!(answers::describe_unlisted(&model), None, "a listed answer isn't repeated");
+    assert_eq!(answers::describe_unlisted(&model.run_page()), None, "a listed answer isn't repeated");
 }
 
 #[test]
 fn a_phone_uncovers_the_ring_for_a_command() {
     let mut model = five_servers();
-    model.screen.is_small = true;
+    model.surface.is_small = true;
     update(&mut model, ToolAction::OpenSection(Section::Transcript));
     enter(&mut model, "kill S1");
-    assert_eq!(model.screen.section(), None);
+    assert_eq!(model.place.screen.section(), None);
     model.effects.clear();
     update(&mut model, ToolAction::Close);
     assert!(model.effects.contains(&Effect::LeaveLine));

@@ -11,21 +11,21 @@ fn run_lines(model: &mut Model, lines: &[&str]) {
 
 /// Returns whether each line is after the playhead.
 fn list_later(model: &Model) -> Vec<bool> {
-    Vec::from_iter(model.run.listing().list()).iter().rev().map(|line| line.is_later).collect()
+    Vec::from_iter(model.run().listing().list()).iter().rev().map(|line| line.is_later).collect()
 }
 
 fn first_answer(model: &Model) -> String {
-    model.run.transcript.items[0].answer().unwrap().to_line()
+    model.run().transcript.items[0].answer().unwrap().to_line()
 }
 
 #[test]
 fn seeking_back_hides_answers_and_marks_later_statements() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["SET x 1"]);
-    let asked = model.run.now;
+    let asked = model.run().now;
     run_lines(&mut model, &["run 300ms", "kill S5", "expect S5 state=crashed"]);
     assert_eq!((first_answer(&model).as_str(), list_later(&model)), ("OK. Saved.", vec![false; 4]));
-    let end = model.run.transcript.items.clone();
+    let end = model.run().transcript.items.clone();
 
     update(&mut model, SeekAction::ToTime(Time(asked.0 + 1_000)));
     assert_eq!(first_answer(&model), "No answer yet.");
@@ -34,7 +34,7 @@ fn seeking_back_hides_answers_and_marks_later_statements() {
     update(&mut model, SeekAction::ToTime(Time(asked.0 - 1)));
     assert_eq!(list_later(&model), [true; 4]);
     update(&mut model, SeekAction::Latest);
-    assert_eq!(model.run.transcript.items, end);
+    assert_eq!(model.run().transcript.items, end);
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn playhead_can_be_between_simultaneous_lines() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["pause S4", "pause S5"]);
     update(&mut model, SeekAction::Step(Direction::Back));
-    assert!(!model.run.frame.cluster.machines[&ServerId(5)].paused);
+    assert!(!model.run().frame.cluster.machines[&ServerId(5)].paused);
     assert_eq!(list_later(&model), [false, true]);
     run_lines(&mut model, &["kill S4"]);
     assert_eq!(console_lines(&model)[..3], ["pause S4", "pause S5", "kill S4"]);
@@ -62,12 +62,12 @@ fn page_commands_are_never_undone() {
 fn opened_run_marks_only_lines_after_the_playhead() {
     let (mut model, _) = with_a_leader();
     run_lines(&mut model, &["SET x 1", "run 300ms", "pause S4", "pause S5", "run 100ms"]);
-    let opened = OpenAction::Text { name: "theirs".into(), text: Ok(saved_run::write(&model.run)) };
+    let opened = OpenAction::Text { name: "theirs".into(), text: Ok(saved_run::write(model.run())) };
     let mut model = new_model();
     update(&mut model, opened);
     update(&mut model, SeekAction::Step(Direction::Back));
     assert_eq!(list_later(&model)[..3], [false; 3]);
-    while model.run.frame.cluster.machines[&ServerId(5)].paused {
+    while model.run().frame.cluster.machines[&ServerId(5)].paused {
         update(&mut model, SeekAction::Step(Direction::Back));
     }
     assert_eq!(list_later(&model)[..3], [false, false, true]);
@@ -77,7 +77,7 @@ fn opened_run_marks_only_lines_after_the_playhead() {
 fn changing_the_past_discards_later_answers() {
     let (mut model, leader) = with_a_leader();
     run_lines(&mut model, &["SET x 1"]);
-    let asked = model.run.now;
+    let asked = model.run().now;
     run_lines(&mut model, &["run 300ms"]);
     update(&mut model, SeekAction::ToTime(Time(asked.0 + 1_000)));
     run_lines(&mut model, &[&format!("kill {leader}"), "run 100ms"]);
@@ -90,7 +90,7 @@ fn history_contains_only_submitted_lines() {
     let mut enter = |text: &str| {
         update(&mut model, Edit::Type(text.into()));
         update(&mut model, Command::Submit);
-        model.input_history.lines.clone()
+        model.visitor.input_history.lines.clone()
     };
     assert_eq!(enter("pause S5"), ["pause S5"]);
     assert_eq!(
@@ -103,7 +103,10 @@ fn history_contains_only_submitted_lines() {
     update(&mut model, Edit::Type("only typed".into()));
     update(&mut model, Edit::Walk(Direction::Back));
     update(&mut model, Edit::Walk(Direction::Onward));
-    assert_eq!((model.field.input.as_str(), model.input_history.lines.len()), ("only typed", 4));
+    assert_eq!(
+        (model.place.screen.field.input.as_str(), model.visitor.input_history.lines.len()),
+        ("only typed", 4)
+    );
 }
 
 #[test]

@@ -20,7 +20,7 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
     let (mut before, _) = with_a_leader();
     run_command_line(&mut before, "cut S2 - S3");
     update(&mut before, FieldAction::Focus);
-    let mut words = script::complete("", &KnownNames::of(&before.run.frame.cluster)).words;
+    let mut words = script::complete("", &KnownNames::of(&before.run().frame.cluster)).words;
     assert!(
         ["partition", "timeout", "INCR"].iter().all(|word| words.contains(&word.to_string())),
         "{words:?}"
@@ -29,14 +29,14 @@ fn every_word_goes_to_the_console_and_changes_nothing_else() {
     for word in words {
         let (mut model, line) = (before.clone(), format!("{word} x 1"));
         type_keys(&mut model, &line, 120.0);
-        assert_eq!(model.field.input, line);
+        assert_eq!(model.place.screen.field.input, line);
         let state = |model: &Model| {
             (
                 statements(model),
                 console_lines(model),
-                model.screen.clone(),
-                model.run.selection,
-                model.run.branches.can_undo_and_redo(),
+                (model.page().layout(), model.place.screen.parting, model.visitor.preferences),
+                model.run().selection,
+                model.run().branches.can_undo_and_redo(),
             )
         };
         assert_eq!(state(&model), state(&before), "{word}");
@@ -48,7 +48,7 @@ fn single_keys_keep_their_meaning() {
     let (mut model, _) = with_a_leader();
     type_keys(&mut model, "xxxx", 100.0);
     assert_eq!(statements(&model), ["kill S1", "start S1", "kill S1", "start S1"]);
-    assert_eq!(model.field.input, "");
+    assert_eq!(model.place.screen.field.input, "");
 }
 
 #[test]

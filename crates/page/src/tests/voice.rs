@@ -29,7 +29,7 @@ struct Reader {
 impl Reader {
     fn new() -> Reader {
         let mut model = new_model();
-        model.stopwatch = || CLOCK_MS.get();
+        model.services.stopwatch = || CLOCK_MS.get();
         Reader { model, shown: ShownLine::default(), read: Vec::new() }
     }
 
@@ -37,8 +37,8 @@ impl Reader {
     fn watch_frame(&mut self) -> Option<Button> {
         CLOCK_MS.set(CLOCK_MS.get() + FRAME_MS);
         update(&mut self.model, Msg::Frame(FRAME_MS * 1_000.0));
-        let (step, card) = guide::advise(&self.model).unwrap();
-        self.shown.update(&self.model, &alarm::narrate(&self.model), card.as_ref());
+        let (step, card) = guide::advise(&self.model.run_page()).unwrap();
+        self.shown.update(&self.model.run_page(), &alarm::narrate(&self.model.run_page()), card.as_ref());
         match self.read.last_mut() {
             Some((text, time)) if *text == self.shown.line.text => *time += FRAME_MS,
             _ => self.read.push((self.shown.line.text.clone(), FRAME_MS)),
@@ -52,9 +52,9 @@ impl Reader {
 }
 
 fn line(model: &Model) -> SecondLine {
-    let narration = alarm::narrate(model);
-    let card = guide::advise(model).and_then(|(_, card)| card);
-    second_line::choose(model, &narration, card.as_ref(), &[])
+    let narration = alarm::narrate(&model.run_page());
+    let card = guide::advise(&model.run_page()).and_then(|(_, card)| card);
+    second_line::choose(&model.run_page(), &narration, card.as_ref(), &[])
 }
 
 /// Each answer must be there when the next button turns black, because the visitor may press it soon after.
@@ -83,7 +83,7 @@ fn the_guided_path_answers_a_newcomers_five_questions() {
         assert!(line.contains(answer), "{answer}: {before_presses:#?}");
     }
     assert!(reader.shown.line.text.starts_with("x = 2 is gone."), "{:#?}", reader.read);
-    assert!(guide::advise(&reader.model).unwrap().1.unwrap().is_your_turn);
+    assert!(guide::advise(&reader.model.run_page()).unwrap().1.unwrap().is_your_turn);
 }
 
 #[test]
@@ -123,14 +123,14 @@ fn the_line_takes_the_first_topic_that_applies() {
 #[test]
 fn the_way_back_says_where_it_leads() {
     let mut model = new_model();
-    assert_eq!(heading::of(&model), None);
+    assert_eq!(heading::of(&model.page()), None);
     update(&mut model, OpenAction::Scenario("slow-disk"));
     assert!(run_command_line(&mut model, "kill S2"));
     for (label, is_what_if) in [("Back to the scenario", true), ("Back to your run", false)] {
-        let heading = heading::of(&model).unwrap();
+        let heading = heading::of(&model.page()).unwrap();
         assert_eq!((&*heading.stops.title, heading.stops.leave.label), ("One slow disk", label));
         assert_eq!(heading.is_what_if, is_what_if);
         update(&mut model, heading.stops.leave.msg.unwrap());
     }
-    assert_eq!(heading::of(&model), None);
+    assert_eq!(heading::of(&model.page()), None);
 }

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
-use crate::model::Model;
+use crate::model::activity::Role;
+use crate::model::context::Context;
 use crate::model::inside::{Inside, InsideAction, Viewpoint};
 use crate::model::last_statement::last_event_id;
 use crate::model::layout::Tool;
@@ -13,6 +14,7 @@ use crate::model::screen::Screen;
 use crate::raft::ServerId;
 use crate::raft::server::Effect;
 use crate::recording::{Moment, Player};
+use crate::shell::model::Model;
 use crate::sim::event::{Event, EventId};
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{Party, Statement};
@@ -42,11 +44,11 @@ pub fn open_at_last_input(run: &mut Run, screen: &mut Screen, server: ServerId) 
 }
 
 /// Brings the close-up up to date. `wall` is the real time that has passed, if only time has.
-pub fn sync(model: &mut Model, wall: Option<f64>) {
-    if model.screen.tool() == Some(Tool::Inside) {
-        refresh(model, wall);
-    } else if model.run.inside.valid_at.is_some() {
-        model.run.inside = Inside { guesses_first: model.run.inside.guesses_first, ..Inside::default() };
+pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
+    if cx.screen.tool() == Some(Tool::Inside) {
+        refresh(run, role, wall);
+    } else if run.inside.valid_at.is_some() {
+        run.inside = Inside { guesses_first: run.inside.guesses_first, ..Inside::default() };
     }
 }
 
@@ -68,32 +70,28 @@ fn find_viewpoint(run: &Run) -> Viewpoint {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn refresh(model: &mut Model, wall: Option<f64>) {
-    let now = find_viewpoint(&model.run);
-    model.run.inside.age += wall.unwrap_or(0.0);
-    let is_hectic = model.min_visible_flight().0 > 0 || !model.run.frame.cluster.loads.is_empty();
-    let is_moving = wall.is_some() && (model.run.playback.playing && is_hectic || model.run.goal.is_some());
-    if model.run.inside.valid_at == Some(now)
-        || is_moving && model.run.inside.valid_at.is_some() && model.run.inside.age < MIN_READING_TIME
+fn refresh(run: &mut Run, role: &Role, wall: Option<f64>) {
+    let now = find_viewpoint(run);
+    run.inside.age += wall.unwrap_or(0.0);
+    let is_hectic = run.min_visible_flight().0 > 0 || !run.frame.cluster.loads.is_empty();
+    let is_moving = wall.is_some() && (run.playback.playing && is_hectic || run.seek_goal().is_some());
+    if run.inside.valid_at == Some(now)
+        || is_moving && run.inside.valid_at.is_some() && run.inside.age < MIN_READING_TIME
     {
         return;
     }
-    let events = model.run.player.events();
-    let cluster = &model.run.player.checked().cluster;
+    let events = run.player.events();
+    let cluster = &run.player.checked().cluster;
     let Some(server) = now.server.filter(|id| cluster.machines.contains_key(id)) else {
         // With no server chosen, the tool shows all of them.
-        model.run.inside = Inside {
-            valid_at: Some(now),
-            guesses_first: model.run.inside.guesses_first,
-            ..Inside::default()
-        };
+        run.inside =
+            Inside { valid_at: Some(now), guesses_first: run.inside.guesses_first, ..Inside::default() };
         return;
     };
-    let unseen = count_unseen_events(&model.run.inside, now);
+    let unseen = count_unseen_events(&run.inside, now);
     let searched = unseen.unwrap_or(MAX_SEARCHED_EVENTS);
     // The message that was selected in flight is shown when it arrives, even if it is only a heartbeat.
-    let awaited =
-        model.run.inside.valid_at.filter(|before| now.message.is_none() && before.server == now.server);
+    let awaited = run.inside.valid_at.filter(|before| now.message.is_none() && before.server == now.server);
     let arrival = awaited.and_then(|before| decisions::find_arrival(events, searched, before.message?));
     let latest = arrival.or_else(|| decisions::find_latest(events, searched, Some(server)));
     let own =
@@ -102,11 +100,11 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
         .map(|(event, _)| event)
         .or_else(|| own().find(|it| it.sent().next().is_some()).map(|it| it.id));
     let is_quiet_since = own().next().is_some_and(|it| Some(it.id) != latest.map(|(event, _)| event));
-    let inside = &mut model.run.inside;
+    let inside = &mut run.inside;
     if latest.is_some() || unseen.is_none() {
         let shown = match now.message {
-            Some(message) => CloseUp::of_flight(&model.run.player, message),
-            None => event.and_then(|event| CloseUp::of(&model.run.player, event, server)),
+            Some(message) => CloseUp::of_flight(&run.player, message),
+            None => event.and_then(|event| CloseUp::of(&run.player, event, server)),
         };
         let shown = shown.or_else(|| CloseUp::at_rest(cluster, server));
         *inside =
@@ -114,8 +112,7 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
     }
     inside.is_quiet_since |= is_quiet_since && now.message.is_none();
     // A selected server is shown only while it is selected. A lesson always shows some server.
-    let is_selected =
-        matches!(model.run.selection, Some(Selection::Server(_))) && model.lesson.link.is_none();
+    let is_selected = matches!(run.selection, Some(Selection::Server(_))) && role.lesson().is_none();
     inside.server = now.server.filter(|_| !is_selected);
     inside.valid_at = Some(now);
 }
@@ -130,24 +127,22 @@ fn count_unseen_events(inside: &Inside, now: Viewpoint) -> Option<usize> {
 }
 
 /// Returns the close-up that the tool shows; `None` if the tool is closed, or shows a link, an entry or a client.
-pub fn current(model: &Model) -> Option<&Rc<CloseUp>> {
-    let is_of_server = matches!(model.run.selection, None | Some(Selection::Server(_)))
-        || find_viewpoint(&model.run).message.is_some();
-    model.run.inside.shown.as_ref().filter(|_| is_of_server)
+pub fn current(run: &Run) -> Option<&Rc<CloseUp>> {
+    let is_of_server =
+        matches!(run.selection, None | Some(Selection::Server(_))) || find_viewpoint(run).message.is_some();
+    run.inside.shown.as_ref().filter(|_| is_of_server)
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: InsideAction) {
-    let run = &mut model.run;
-    let screen = &mut model.screen;
+pub fn update(run: &mut Run, cx: &mut Context, msg: InsideAction) {
     match msg {
-        InsideAction::Step(direction) => step(run, screen, direction),
-        InsideAction::Follow(message) => follow(run, screen, message),
-        InsideAction::FollowWaiting(position) => follow_waiting(run, screen, position),
-        InsideAction::Visit(server, event) => visit(run, screen, server, event),
+        InsideAction::Step(direction) => step(run, cx.screen, direction),
+        InsideAction::Follow(message) => follow(run, cx.screen, message),
+        InsideAction::FollowWaiting(position) => follow_waiting(run, cx.screen, position),
+        InsideAction::Visit(server, event) => visit(run, cx.screen, server, event),
         InsideAction::Show(server) => {
             run.selection = server.map(Selection::Server);
-            screen.hides_menu = true;
+            cx.screen.hides_menu = true;
             run.inside.server = None;
         }
         InsideAction::SwitchGuessing => {
@@ -191,15 +186,14 @@ fn find_previous(player: &Player, shown: &CloseUp) -> Option<EventId> {
 
 /// Returns whether *Guess first* is on, and has a check or a decision left in this direction.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn has_more_to_guess(model: &Model, direction: Direction) -> bool {
-    let Some(shown) = current(model).filter(|_| model.run.inside.guesses_first) else { return false };
-    match (direction, model.run.inside.uncovered) {
+pub fn has_more_to_guess(run: &Run, direction: Direction) -> bool {
+    let Some(shown) = current(run).filter(|_| run.inside.guesses_first) else { return false };
+    match (direction, run.inside.uncovered) {
         (Direction::Onward, Some(_)) | (Direction::Back, Some(1..)) => true,
         (Direction::Onward, None) => {
-            find_viewpoint(&model.run).message.is_some()
-                || decisions::find_next(&model.run.player, shown.server).is_some()
+            find_viewpoint(run).message.is_some() || decisions::find_next(&run.player, shown.server).is_some()
         }
-        (Direction::Back, _) => find_previous(&model.run.player, shown).is_some(),
+        (Direction::Back, _) => find_previous(&run.player, shown).is_some(),
     }
 }
 

@@ -1,13 +1,16 @@
 //! Finds the stops of a run that has captions. A caption is a `note` statement.
 
 use crate::base::direction::Direction;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move, Story};
+use crate::model::context::Context;
 use crate::model::demo::hash_last_line;
 use crate::model::guide::Guide;
+use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording, Timed};
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::time::seek;
@@ -38,46 +41,45 @@ fn captions<'a>(player: &'a Player, guide: &Guide) -> impl DoubleEndedIterator<I
     in_run(player).chain(ending.map(|position| (position, phrase!("stops.ending").text())))
 }
 
-pub fn exist(model: &Model) -> bool {
-    in_run(&model.run.player).next().is_some()
+pub fn exist(run: &Run) -> bool {
+    in_run(&run.player).next().is_some()
 }
 
 /// Finds the run's ending again if the run has changed. Our own stories, embeds, runs that show a broken rule, and demos
 /// whose ending was deleted, end at their last caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update_ending(model: &mut Model) {
-    let edition = Some(model.run.player.edition());
-    if std::mem::replace(&mut model.run.guide.ending_edition, edition) == edition {
+pub fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
+    let edition = Some(run.player.edition());
+    if std::mem::replace(&mut run.guide.ending_edition, edition) == edition {
         return;
     }
-    let run = model.run.player.recording();
+    let recording = run.player.recording();
     let ends_with_note =
-        run.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
-    let is_complete = model.is_prepared()
-        || model.screen.embedded
-        || model.lesson.is_staged()
-        || run.is_real()
-        || model.run.demo.no_ending_after == hash_last_line(run)
+        recording.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
+    let is_complete = cx.page(run, role).is_prepared()
+        || cx.surface.is_embedded
+        || role.is_staged()
+        || recording.is_real()
+        || run.demo.no_ending_after == hash_last_line(recording)
         // Replaying such a run would block the page.
-        || model.run.player.timeline().until() < model.run.latest
-        || ends_with_note && run.ever_broken().are_modified();
-    let last_note =
-        in_run(&model.run.player).next_back().filter(|_| !is_complete).map(|(position, _)| position);
-    model.run.guide.ending = last_note.and_then(|last_note| {
-        let ending = stops::last(&model.run.player).unwrap_or((model.run.latest, 0));
+        || run.player.timeline().until() < run.latest
+        || ends_with_note && recording.ever_broken().are_modified();
+    let last_note = in_run(&run.player).next_back().filter(|_| !is_complete).map(|(position, _)| position);
+    run.guide.ending = last_note.and_then(|last_note| {
+        let ending = stops::last(&run.player).unwrap_or((run.latest, 0));
         (ending > last_note).then_some(ending)
     });
 }
 
 /// Returns the playhead's position among the run's captions.
-pub fn slide(model: &Model) -> Slide {
+pub fn slide(run: &Run) -> Slide {
     let passed = || {
-        captions(&model.run.player, &model.run.guide)
-            .filter(|(position, _)| *position <= model.run.player.time_and_event_count())
+        captions(&run.player, &run.guide)
+            .filter(|(position, _)| *position <= run.player.time_and_event_count())
     };
     Slide {
-        number: count_passed(&model.run.player, &model.run.guide),
-        count: captions(&model.run.player, &model.run.guide).count(),
+        number: count_passed(&run.player, &run.guide),
+        count: captions(&run.player, &run.guide).count(),
         text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
     }
 }
@@ -88,9 +90,9 @@ pub fn count_passed(player: &Player, guide: &Guide) -> usize {
 }
 
 /// Returns the position of the next or previous caption.
-pub fn find(model: &Model, direction: Direction) -> Option<Position> {
-    let here = model.run.player.time_and_event_count();
-    let mut positions = captions(&model.run.player, &model.run.guide).map(|(position, _)| position);
+pub fn find(run: &Run, direction: Direction) -> Option<Position> {
+    let here = run.player.time_and_event_count();
+    let mut positions = captions(&run.player, &run.guide).map(|(position, _)| position);
     match direction {
         Direction::Onward => positions.find(|position| *position > here),
         Direction::Back => positions.rfind(|position| *position < here),
@@ -99,8 +101,8 @@ pub fn find(model: &Model, direction: Direction) -> Option<Position> {
 
 /// Returns the number of a story's first stop. Scenarios and situations introduce themselves at their beginning, which is 0.
 /// Other runs start at their first caption.
-pub fn first_stop(model: &Model) -> usize {
-    usize::from(!model.is_prepared() || model.activity().is_mistake() || model.activity().is_solution())
+pub fn first_stop(page: &RunPage) -> usize {
+    usize::from(!page.is_prepared() || page.role.is_mistake() || page.role.is_solution())
 }
 
 /// Returns the moment of the caption of this number, counted from 1, or the beginning for 0.
@@ -116,81 +118,81 @@ pub fn go_to_number(run: &mut Run, number: usize) {
 }
 
 /// Shows the first caption of a run that has just been opened, if the run has captions.
-pub fn open_at_first(model: &mut Model) {
-    if exist(model) {
-        show_as_story(model);
-        go_to_number(&mut model.run, 1);
+pub fn open_at_first(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    if exist(run) {
+        show_as_story(run, role, cx);
+        go_to_number(run, 1);
     }
 }
 
 /// Lets the guide show the run's captions.
-pub fn show_as_story(model: &mut Model) {
-    model.run.output_mut().mark_as_reopened();
-    model.screen.make_room_for_text();
-    tell(model);
-    update_ending(model);
+pub fn show_as_story(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    run.output_mut().mark_as_reopened();
+    cx.screen.make_room_for_text();
+    tell(role);
+    update_ending(run, role, cx);
 }
 
 /// Makes free play a demo, so that the guide shows its captions.
-pub fn tell(model: &mut Model) {
-    if model.activity() == Activity::FreePlay {
-        model.go(Move::Become(Activity::Story(Story::Demo)));
+pub fn tell(role: &mut Role) {
+    if matches!(role, Role::FreePlay) {
+        *role = Role::Story(Story::Demo);
     }
 }
 
 /// Returns whether the run is a story. While presenting, any simulated run with captions is one.
-fn is_story(model: &Model) -> bool {
-    match model.activity() {
-        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => {
-            true
+fn is_story(page: &RunPage) -> bool {
+    match page.role {
+        Role::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => true,
+        Role::Story(Story::Demo) => exist(page.run) || find_story(page.run).is_some(),
+        Role::FreePlay => {
+            page.surface.is_presenting && !page.run.player.recording().is_real() && exist(page.run)
         }
-        Activity::Story(Story::Demo) => exist(model) || find_story(model).is_some(),
-        Activity::FreePlay => model.screen.present && !model.run.player.recording().is_real() && exist(model),
-        Activity::Course | Activity::Puzzles | Activity::Decide | Activity::Live => false,
+        Role::Lesson(_) | Role::Live => false,
     }
 }
 
 /// Returns whether the guide shows the run's captions.
-pub fn are_told(model: &Model) -> bool {
-    is_story(model) && find_story(model).is_none()
+pub fn are_told(page: &RunPage) -> bool {
+    is_story(page) && find_story(page.run).is_none()
 }
 
 /// Returns whether the open branch is what the lecture's current item plays, and has only automatic stops.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn is_item_without_captions(model: &Model) -> bool {
-    let run_name = model.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
-    run_name == Some(model.runs.name.as_str()) && !exist(model) && find_story(model).is_none()
+pub fn is_item_without_captions(page: &RunPage) -> bool {
+    let run_name = page.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
+    run_name == Some(page.run.name.as_str()) && !exist(page.run) && find_story(page.run).is_none()
 }
 
 /// Returns the branch of which a new branch would be a "what if"; `None` if the new branch would be the run from now on.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn find_story_to_keep(model: &Model) -> Option<u32> {
-    match find_story(model) {
+pub fn find_story_to_keep(page: &RunPage) -> Option<u32> {
+    match find_story(page.run) {
         Some((story, _)) => Some(story),
-        None => (exist(model) || is_item_without_captions(model)).then_some(model.run.branches.open),
+        None => (exist(page.run) || is_item_without_captions(page)).then_some(page.run.branches.open),
     }
 }
 
 /// Returns the story's branch and the time at which the visitor left it; `None` unless they are in a "what if".
-pub fn find_what_if(model: &Model) -> Option<(u32, Time)> {
-    is_story(model).then(|| find_story(model)).flatten()
+pub fn find_what_if(page: &RunPage) -> Option<(u32, Time)> {
+    is_story(page).then(|| find_story(page.run)).flatten()
 }
 
 /// Returns the branch that has the run's story, and the time at which the open branch left that story; `None` if the
 /// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story. If
 /// that parent has no captions either, the branch must have begun as a "what if".
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn find_story(model: &Model) -> Option<(u32, Time)> {
-    fn notes(run: &Recording) -> Vec<&Timed> {
-        run.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()
+pub fn find_story(run: &Run) -> Option<(u32, Time)> {
+    fn notes(recording: &Recording) -> Vec<&Timed> {
+        recording.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()
     }
-    let mut branch = model.run.branches.get(model.run.branches.open)?;
-    let mut own = notes(model.run.player.recording());
+    let mut branch = run.branches.get(run.branches.open)?;
+    let mut own = notes(run.player.recording());
     let mut story = None;
-    for _ in model.run.branches.all.iter() {
+    for _ in run.branches.all.iter() {
         let Some((id, at)) = branch.left else { break };
         let is_what_if = branch.is_what_if;
-        branch = model.run.branches.get(id)?;
+        branch = run.branches.get(id)?;
         let inherited = notes(&branch.run);
         if inherited.is_empty() && !is_what_if || !inherited.starts_with(&own) {
             break;
@@ -202,6 +204,6 @@ pub fn find_story(model: &Model) -> Option<(u32, Time)> {
 }
 
 /// Returns the text of each caption, in the page's language.
-pub fn texts(model: &Model) -> Vec<String> {
-    captions(&model.run.player, &model.run.guide).map(|(_, text)| scenario_text(text).into()).collect()
+pub fn texts(run: &Run) -> Vec<String> {
+    captions(&run.player, &run.guide).map(|(_, text)| scenario_text(text).into()).collect()
 }

@@ -3,11 +3,12 @@
 
 use std::rc::Rc;
 
-use crate::model::Model;
 use crate::model::caption::CaptionText;
+use crate::model::page::RunPage;
 use crate::model::time::lost::{LostMark, is_dot};
 use crate::raft::{Micros, Time};
 use crate::recording::Frame;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::story::tallies::Tallies;
@@ -27,43 +28,41 @@ pub struct RingFrame {
 
 impl RingFrame {
     /// Returns the model's present.
-    pub fn of(model: &Model) -> RingFrame {
-        let (events, last) =
-            (model.run.player.events(), model.run.frame.event.as_ref().map(|event| event.id));
+    pub fn of(page: &RunPage) -> RingFrame {
+        let (events, last) = (page.run.player.events(), page.run.frame.event.as_ref().map(|event| event.id));
         let events = &events[..events.partition_point(|event| Some(event.id) <= last)];
-        RingFrame::with_tallies(model, Rc::new(Tallies::of(&model.run.frame.cluster, events)))
+        RingFrame::with_tallies(page, Rc::new(Tallies::of(&page.run.frame.cluster, events)))
     }
 
     /// Returns the model's current state, like `RingFrame::of`, but reuses the tallies of `self` if the model's frame
     /// hasn't changed.
-    pub fn next(&self, model: &Model) -> RingFrame {
-        match Rc::ptr_eq(&self.frame, &model.run.frame) {
-            true => RingFrame::with_tallies(model, self.tallies.clone()),
-            false => RingFrame::of(model),
+    pub fn next(&self, page: &RunPage) -> RingFrame {
+        match Rc::ptr_eq(&self.frame, &page.run.frame) {
+            true => RingFrame::with_tallies(page, self.tallies.clone()),
+            false => RingFrame::of(page),
         }
     }
 
-    fn with_tallies(model: &Model, tallies: Rc<Tallies>) -> RingFrame {
-        let texts = (model.run.throttled_frame.edition, model.run.throttled_frame.told.clone());
+    fn with_tallies(page: &RunPage, tallies: Rc<Tallies>) -> RingFrame {
+        let texts = (page.surface.revision, page.run.throttled_frame.told.clone());
         RingFrame {
-            frame: model.run.frame.clone(),
-            now: model.run.now,
-            lost: model.run.lost.clone(),
+            frame: page.run.frame.clone(),
+            now: page.run.now,
+            lost: page.run.lost.clone(),
             tallies,
             texts,
         }
     }
 
     /// Returns whether the ring may go on showing this frame. A change of role or term always shows at once.
-    pub fn may_stay(&self, model: &Model) -> bool {
-        let min_flight = model.min_visible_flight();
+    pub fn may_stay(&self, page: &RunPage) -> bool {
+        let min_flight = page.run.min_visible_flight();
         min_flight.0 > 0
-            && (model.run.now < self.now + CLOCK_INTERVAL
-                || !model.run.throttled_frame.is_at(&model.run.frame))
-            && self.texts.0 == model.run.throttled_frame.edition
-            && Rc::ptr_eq(&self.texts.1, &model.run.throttled_frame.told)
-            && Rc::ptr_eq(&self.lost, &model.run.lost)
-            && differ_only_on_the_canvas(&self.frame.cluster, &model.run.frame.cluster, min_flight)
+            && (page.run.now < self.now + CLOCK_INTERVAL || !page.run.throttled_frame.is_at(&page.run.frame))
+            && self.texts.0 == page.surface.revision
+            && Rc::ptr_eq(&self.texts.1, &page.run.throttled_frame.told)
+            && Rc::ptr_eq(&self.lost, &page.run.lost)
+            && differ_only_on_the_canvas(&self.frame.cluster, &page.run.frame.cluster, min_flight)
     }
 }
 

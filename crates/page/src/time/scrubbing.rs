@@ -156,7 +156,7 @@ fn seek_to_position(run: &mut Run, x: f64) {
 
 fn seek_event(run: &mut Run, event: EventId) {
     run.playback.pause(Pause::Waiting);
-    run.goal = None;
+    run.set_seek_goal(None);
     run.guide.shows_events = true;
     run.player.seek_event(event);
     run.sync();

@@ -5,10 +5,12 @@ use std::rc::Rc;
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::facts;
+use crate::model::job::Job;
 use crate::model::last_statement::last_event_id;
 use crate::model::place::SeekTarget;
 use crate::model::run::Run;
 use crate::model::time::lost::{LostMark, list_current_losses, lost_in};
+use crate::model::time::playback::Pace;
 use crate::model::time::playback::Pause;
 use crate::model::time::stop_search::{PressKind, StopSearch, WaitingPress};
 use crate::raft::{Micros, Time};
@@ -40,19 +42,47 @@ const MAX_SHOWN_LOSSES: usize = 12;
 const MAX_LOSS_AGE: Micros = Micros::millis(14);
 const MAX_LOSS_EVENTS: usize = 16;
 
+/// The shortest flight for which a message is drawn in full: three frames.
+const MIN_VISIBLE_FLIGHT: Micros = Micros(50_000);
+
 impl Run {
+    /// Returns the real microseconds until the next event or text update.
+    pub fn until_next(&self) -> f64 {
+        let read = if self.throttled_frame.is_at(&self.frame) {
+            f64::INFINITY
+        } else {
+            self.throttled_frame.until_next_update()
+        };
+        self.playback.until_next(&self.player).min(read)
+    }
+
+    /// Returns the flight time below which a message is drawn as a dot; zero unless playing in real time.
+    pub fn min_visible_flight(&self) -> Micros {
+        let is_real_time = self.playback.is_in_real_time() && !self.is_within_segment();
+        if is_real_time { MIN_VISIBLE_FLIGHT } else { Micros(0) }
+    }
+
+    /// Returns the current pace.
+    pub fn pace(&self) -> Pace {
+        match self.seek_goal() {
+            Some(goal) if self.dragged_to().is_none() => Pace::Toward(goal),
+            _ if self.tracks_real_time() => Pace::Chosen,
+            _ => self.playback.pace(&self.player),
+        }
+    }
+
     /// Moves the player towards `goal` by one frame's budget of events.
     #[inline(never)]
     pub fn continue_seek(&mut self, goal: Time) {
         let reached = self.player.seek_towards(goal, EVENTS_PER_FRAME);
-        self.goal = (!reached).then_some(goal);
+        self.set_seek_goal((!reached).then_some(goal));
         self.sync();
     }
 
     /// Starts a seek. A long one continues in later frames, because a shared run can have any length.
     pub fn seek_towards(&mut self, to: Moment) {
         let reached = self.player.seek_towards(to.at, MAX_SYNCHRONOUS_EVENTS);
-        self.goal = (!reached).then_some(to.at);
+        self.set_seek_goal((!reached).then_some(to.at));
         if reached {
             self.player.go_to(to);
         }
@@ -80,12 +110,12 @@ impl Run {
             self.player.seek_towards(goal, MAX_SYNCHRONOUS_EVENTS);
             self.now = self.player.now();
         }
-        self.goal = None;
+        self.set_seek_goal(None);
     }
 
     /// Toggles playback.
     pub fn play_or_pause(&mut self) {
-        self.goal = self.dragged_to();
+        self.set_seek_goal(self.dragged_to());
         if self.playback.playing {
             self.playback.pause(Pause::Chosen);
             return self.caption.on_pause(&self.frame, self.player.events());
@@ -132,7 +162,7 @@ impl Run {
     /// Searches for the next or previous automatic stop. An unfinished search pauses playback, and the press is repeated in
     /// each frame until the search has finished.
     pub fn search_stop(&mut self, direction: Direction, kind: PressKind) -> Outcome {
-        let waiting = self.guide.waiting_press.take().map(|press| press.search);
+        let waiting = self.take_waiting_press().map(|press| press.search);
         let begun = waiting.filter(|search| search.direction == direction && search.is_for(&self.player));
         let is_new = begun.is_none();
         let mut search = begun.unwrap_or_else(|| StopSearch::new(&self.player, direction));
@@ -148,7 +178,7 @@ impl Run {
             }
             Outcome::Found(_) => search.hand_over(&mut self.player),
             Outcome::Settled => {}
-            Outcome::Unfinished => self.guide.waiting_press = Some(WaitingPress { search, kind }),
+            Outcome::Unfinished => self.job = Some(Job::FindStop(Box::new(WaitingPress { search, kind }))),
         }
         if is_new && outcome == Outcome::Unfinished {
             self.pause_to_look();

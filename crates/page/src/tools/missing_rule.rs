@@ -1,9 +1,9 @@
 //! Opens a run that goes wrong without one of Figure 2's rules.
 
 use crate::activities::story::failure::{by_hand, write_story};
-use crate::model::Model;
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
+use crate::shell::model::Model;
 use crate::time::notes;
 use crate::tools::runs;
 use crate::words::language::{Phrase, name_rule, phrase};
@@ -15,10 +15,11 @@ pub fn open(model: &mut Model, rule: Rule, script: String) {
         Some(cause) => write_stall(&script, rule, cause),
         None => by_hand::record(&script).and_then(|run| write_story(&run, rule)),
     };
-    let name = model.runs.unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
+    let name =
+        model.visitor.saved_runs.unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
     runs::opening::on_text_loaded(model, &name, Ok(story.unwrap_or(script)));
-    if model.runs.trouble.is_none() {
-        notes::open_at_first(model);
+    if model.activity().run().is_some_and(|run| run.save_error.is_none()) {
+        model.with_run(|run, role, cx| notes::open_at_first(run, role, cx));
     }
 }
 

@@ -11,9 +11,12 @@ pub mod slide;
 pub mod stage;
 
 use crate::base::clock;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Story};
 use crate::model::decide::Source;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
+use crate::shell::model::Model;
 use crate::tools::picture::palette::Palette;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -66,49 +69,38 @@ const MIN_WIDTH: f64 = 480.0;
 
 impl Title {
     /// Returns the title for the current moment.
-    pub fn of(model: &Model, link: Option<String>) -> Title {
-        let cluster = &model.run.frame.cluster;
-        let text =
-            format!("{} · {} · {}", model.runs.name, clock::seconds(model.run.now), words::state(cluster));
+    pub fn of(run: &Run, link: Option<String>) -> Title {
+        let cluster = &run.frame.cluster;
+        let text = format!("{} · {} · {}", run.name, clock::seconds(run.now), words::state(cluster));
         Title { text, modified: words::name_rules_off(cluster.rules), link }
     }
 }
 
 /// Returns the fragment that opens a built-in run; `None` for any other run, and once the visitor has changed it. The address
 /// bar can't be used, because it keeps the link with which a run was opened.
-pub fn find_fragment(model: &Model) -> Option<String> {
-    match model.activity() {
-        Activity::Story(Story::Scenario(scenario)) => model.is_prepared().then(|| scenario.fragment()),
-        Activity::Story(Story::Mistake(number)) => {
-            model.is_prepared().then(|| Source::Single(number).fragment() + "&watch")
+pub fn find_fragment(page: &RunPage) -> Option<String> {
+    match page.role {
+        Role::Story(Story::Scenario(scenario)) => page.is_prepared().then(|| scenario.fragment()),
+        Role::Story(Story::Mistake(number)) => {
+            page.is_prepared().then(|| Source::Single(*number).fragment() + "&watch")
         }
-        Activity::Course => {
-            let at = &model.lesson.at;
-            let is_built_in = model.drafts.is_none() && model.puzzles.is_none() && !model.lesson.is_review;
-            model
-                .lesson
-                .link
-                .as_ref()
-                .filter(|_| is_built_in && !at.away && at.actions == 0)
-                .map(|link| link.fragment())
+        Role::Lesson(lesson) => {
+            let is_built_in = page.services.drafts.is_none() && lesson.puzzle.is_none() && !lesson.is_review;
+            (is_built_in && !lesson.at.away && lesson.at.actions == 0).then(|| lesson.link.fragment())
         }
-        Activity::Story(Story::Situation(_) | Story::Solution | Story::Demo)
-        | Activity::FreePlay
-        | Activity::Puzzles
-        | Activity::Decide
-        | Activity::Live => None,
+        Role::Story(Story::Situation(_) | Story::Solution | Story::Demo) | Role::FreePlay | Role::Live => {
+            None
+        }
     }
 }
 
 /// Draws a view from the model. Returns `None` for the ring, which is copied from the page, and for the History.
-pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> {
+pub fn drawing(page: &RunPage, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
-        View::Logs => {
-            Some(logs::drawing_in_words(&model.run.frame.cluster, palette, model.has_paper_words()))
-        }
-        View::Figures => Some(charts::drawing(&model.run.frame.figures.up_to(model.run.now), None, palette)),
+        View::Logs => Some(logs::drawing_in_words(&page.run.frame.cluster, palette, page.has_paper_words())),
+        View::Figures => Some(charts::drawing(&page.run.frame.figures.up_to(page.run.now), None, palette)),
         View::Figure(name) => {
-            Some(charts::drawing(&model.run.frame.figures.up_to(model.run.now), Some(name), palette))
+            Some(charts::drawing(&page.run.frame.figures.up_to(page.run.now), Some(name), palette))
         }
         View::Ring | View::History | View::Stage => None,
     }
@@ -149,8 +141,8 @@ pub fn escape_xml(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::StartupInput;
     use crate::model::action::Command;
+    use crate::shell::model::StartupInput;
 
     use crate::page_fixture;
     use crate::shell::update::apply as update;
@@ -192,10 +184,10 @@ mod tests {
             "SET y 2",
             "run 30ms",
         ]);
-        let title = Title::of(&model, Some("https://example.org/#r=a&b".into()));
+        let title = Title::of(model.run(), Some("https://example.org/#r=a&b".into()));
         for &(view, _) in VIEWS {
             for palette in [&palette::LIGHT, &palette::DARK] {
-                let drawn = drawing(&model, view, palette);
+                let drawn = drawing(&model.run_page(), view, palette);
                 assert_eq!(drawn.is_none(), matches!(view, View::Ring | View::History));
                 drawn
                     .iter()
@@ -208,8 +200,8 @@ mod tests {
     fn the_picture_for_slides_has_ring_log_and_data() {
         let model = model(&["run until leader within 5s", "SET x \"<&>\"", "run 500ms", "kill S2"]);
         let ring = Drawing { marks: "<g>ring</g>".into(), width: 700.0, height: 400.0 };
-        let drawn = stage::drawing(&ring, &model, &palette::LIGHT);
-        assert_standalone_svg(&svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, ""));
+        let drawn = stage::drawing(&ring, &model.run_page(), &palette::LIGHT);
+        assert_standalone_svg(&svg_document(&Title::of(model.run(), None), &drawn, &palette::LIGHT, ""));
         for part in
             [">ring<", ">Logs<", ">S1 leader<", ">All four running servers agree<", ">x = &lt;&amp;&gt;<"]
         {
@@ -223,8 +215,8 @@ mod tests {
         let model = model(&["run until leader within 5s", "load c1 rate=20/s", "run 1s"]);
         let ring = Drawing { marks: String::new(), width: 610.0, height: 540.0 };
         let fits = |drawn: Drawing| drawn.width < f64::from(slide::SLIDE_WIDTH);
-        assert!(fits(stage::for_projector(&ring, &model, &palette::LIGHT)));
-        assert!(!fits(stage::drawing(&ring, &model, &palette::LIGHT)));
+        assert!(fits(stage::for_projector(&ring, &model.run_page(), &palette::LIGHT)));
+        assert!(!fits(stage::drawing(&ring, &model.run_page(), &palette::LIGHT)));
     }
 
     #[test]
@@ -232,7 +224,7 @@ mod tests {
         let model = model(&["run 250ms"]);
         let drawn = Drawing { marks: String::new(), width: 700.0, height: 100.0 };
         let picture = svg_document(
-            &Title::of(&model, Some("https://example.org/#a&b".into())),
+            &Title::of(model.run(), Some("https://example.org/#a&b".into())),
             &drawn,
             &palette::LIGHT,
             "",
@@ -244,7 +236,7 @@ mod tests {
 
     #[test]
     fn the_footer_has_a_link_only_if_it_fits() {
-        let title = Title::of(&model(&[]), Some(format!("https://example.org/{}", "a".repeat(80))));
+        let title = Title::of(model(&[]).run(), Some(format!("https://example.org/{}", "a".repeat(80))));
         let has_link = |width| {
             let drawn = Drawing { marks: String::new(), width, height: 100.0 };
             svg_document(&title, &drawn, &palette::LIGHT, "").contains("example.org")
@@ -255,8 +247,8 @@ mod tests {
     #[test]
     fn a_picture_is_labelled_if_a_rule_is_off() {
         let model = model(&["break persist-vote"]);
-        let drawn = drawing(&model, View::Logs, &palette::LIGHT).unwrap();
-        let picture = svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, "");
+        let drawn = drawing(&model.run_page(), View::Logs, &palette::LIGHT).unwrap();
+        let picture = svg_document(&Title::of(model.run(), None), &drawn, &palette::LIGHT, "");
         assert!(picture.contains(">Modified Raft without “write the vote to disk”</text>"), "{picture}");
     }
 
@@ -271,7 +263,7 @@ mod tests {
             "run 50ms",
         ]);
         let ring = Drawing { marks: String::new(), width: 700.0, height: 400.0 };
-        let marks = stage::drawing(&ring, &model, &palette::LIGHT).marks;
+        let marks = stage::drawing(&ring, &model.run_page(), &palette::LIGHT).marks;
         let line = "S2 and S3 both became leader of term 1. Skipping a rule allowed this.";
         assert!(marks.contains(&format!(r#"fill="{}">{line}<"#, palette::LIGHT.alarm())), "{marks}");
     }

@@ -6,11 +6,11 @@ pub mod file_kind;
 pub mod opening;
 pub mod storage_reports;
 
+use crate::model::activity::Role;
 use crate::run::autosave::needs_saving;
 pub use crate::tools::runs::opening::resume;
 
 use crate::export::{self, Form};
-use crate::model::Model;
 use crate::model::activity::{Activity, Move};
 use crate::model::branches::Branches;
 use crate::model::console::line::LineContent;
@@ -21,34 +21,25 @@ use crate::model::run::Run;
 use crate::model::storage::Request;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
+use crate::shell::model::Model;
 use crate::sim::statement::Setup;
 use crate::words::language::phrase;
 
-use crate::model::runs::{Runs, RunsAction, show_name};
+use crate::model::runs::{RunsAction, show_name};
 
 /// Applies an action to the saved runs.
 pub fn change(model: &mut Model, change: RunsAction) {
     match change {
-        RunsAction::Name(name) => {
-            let old = rename(&mut model.runs, &mut model.run.branches, &mut model.lecture, name.trim());
-            if old.is_some() {
-                model.visit.claim_run(&model.runs.name);
-            }
-            if let Some(old) = old.filter(|_| needs_saving(model)) {
-                model.visit.rename_run(&old, &model.runs.name);
-                model.effects.retain(|effect| *effect != Effect::SaveRun);
-                model.effects.push(Effect::RenameRun(old));
-            }
-        }
+        RunsAction::Name(name) => rename(model, name.trim()),
         RunsAction::Delete(name) => deleting::delete(model, name),
         RunsAction::UndoDeletion => model.request_storage(Request::RestoreRun),
         RunsAction::Import => model.effects.push(Effect::Import),
         RunsAction::SaveAs => model.effects.push(Effect::SaveAs),
         RunsAction::Export => model.effects.push(Effect::Export),
-        RunsAction::ExportTrace(form) => match export_trace(model, form) {
-            Ok(download) => model.effects.push(download),
-            Err(why) => model.runs.said = why,
-        },
+        RunsAction::ExportTrace(form) => model.with_run(|run, _, cx| match export_trace(run, form) {
+            Ok(download) => cx.effects.push(download),
+            Err(why) => cx.screen.status = why,
+        }),
         RunsAction::EditDraft(text) => opening::edit_draft(model, text),
         RunsAction::RestoreDraft { name, text } => opening::restore_draft(model, name, text),
         RunsAction::Discard => deleting::discard_changes(model),
@@ -59,20 +50,20 @@ pub fn change(model: &mut Model, change: RunsAction) {
 }
 
 /// Returns the download of the whole run in another program's format, or says why there is none.
-fn export_trace(model: &Model, form: Form) -> Result<Effect, String> {
-    match export::export(model.run.player.recording(), model.run.latest, form) {
-        Ok(text) => Ok(Effect::Download { name: format!("{} {}", model.runs.name, form.file()), text }),
+fn export_trace(run: &Run, form: Form) -> Result<Effect, String> {
+    match export::export(run.player.recording(), run.latest, form) {
+        Ok(text) => Ok(Effect::Download { name: format!("{} {}", run.name, form.file()), text }),
         Err(refused) => Err(phrase!("open.export.failed", why = refused.to_string()).to_string()),
     }
 }
 
 /// Records why the open run isn't saved, and says so when the trouble begins.
-pub fn set_trouble(run: &mut Run, runs: &mut Runs, trouble: Option<String>) {
-    if let Some(why) = trouble.as_ref().filter(|_| runs.trouble.is_none()) {
+pub fn set_trouble(run: &mut Run, trouble: Option<String>) {
+    if let Some(why) = trouble.as_ref().filter(|_| run.save_error.is_none()) {
         run.caption.refuse(run.now, why);
         run.print(LineContent::Refused(why.clone()));
     }
-    runs.trouble = trouble;
+    run.save_error = trouble;
 }
 
 /// How a new cluster begins to play.
@@ -86,17 +77,16 @@ pub enum NewPace {
 
 /// Opens free play with a fresh cluster, under a new name. Returns `false` if the open run can't be left.
 pub fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
-    let before = model.run.playback.clone();
-    let keeps_pace =
-        pace == NewPace::AsBefore && model.activity().is_own() && !model.run.player.recording().is_real();
-    let has_opened = model.go(Move::Open(Activity::FreePlay));
-    if has_opened && keeps_pace {
-        model.run.playback.choose_speed(before.stop);
-        if before.is_pause_chosen() {
-            model.run.playback.pause(Pause::Chosen);
+    let mut run = Box::new(Run::fresh());
+    let own =
+        model.activity().run().filter(|open| model.activity().is_own() && !open.player.recording().is_real());
+    if let Some(before) = own.filter(|_| pace == NewPace::AsBefore) {
+        run.playback.choose_speed(before.playback.stop);
+        if before.playback.is_pause_chosen() {
+            run.playback.pause(Pause::Chosen);
         }
     }
-    has_opened
+    model.open(Activity::Run(run, Role::FreePlay))
 }
 
 /// Starts a run under a new name. Returns `false` if the set-up is invalid, or if the open run would be lost.
@@ -104,31 +94,33 @@ pub fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> bool {
     let Ok(player) = Player::new(setup) else { return false };
     let has_opened = open_free_play(model, pace);
     if has_opened {
-        model.load_run(player);
-        model.runs.said = phrase!("message.has_begun_saved", run = show_name(&model.runs.name)).to_string();
+        model.with_run(|run, _, cx| {
+            run.replace(player, cx.screen);
+            cx.screen.status = phrase!("message.has_begun_saved", run = show_name(&run.name)).to_string();
+        });
     }
     has_opened
 }
 
-/// Renames the open run, and returns its earlier name; `None` if the name is empty or the same.
-fn rename(runs: &mut Runs, branches: &mut Branches, lecture: &mut Lecture, name: &str) -> Option<String> {
-    if name.is_empty() || name == runs.name {
-        return None;
-    }
-    let name = runs.unique_name(name);
-    let old = std::mem::replace(&mut runs.name, name);
-    branches.renamed(&old, &runs.name);
-    LectureEdit::RenameRun(old.clone(), runs.name.clone()).apply(&mut lecture.items);
+/// Renames the open run, unless the name is empty or the same.
+fn rename(model: &mut Model, wanted: &str) {
+    let Some(run) = model.place.activity.run_mut().filter(|run| !wanted.is_empty() && wanted != run.name)
+    else {
+        return;
+    };
+    let name = model.visitor.saved_runs.unique_name(wanted);
+    let old = std::mem::replace(&mut run.name, name.clone());
+    run.branches.renamed(&old, &name);
+    let lecture = &mut model.visitor.lecture;
+    LectureEdit::RenameRun(old.clone(), name.clone()).apply(&mut lecture.items);
     let removed = lecture.removals.iter_mut().flat_map(|removal| removal.items_mut());
-    for item in removed.chain(lecture.cursor.as_mut().map(|cursor| &mut cursor.item)) {
-        item.rename_run(&[(&old, &runs.name)].into());
+    for item in removed.chain(model.place.lecture.cursor.as_mut().map(|cursor| &mut cursor.item)) {
+        item.rename_run(&[(&old, &name)].into());
     }
-    Some(old)
-}
-
-impl Model {
-    /// Returns the setup of a new run: five servers with default settings.
-    pub fn first_setup() -> Setup {
-        Setup { servers: 5, ..Setup::default() }
+    model.visit.claim_run(&name);
+    if needs_saving(&model.page()) {
+        model.visit.rename_run(&old, &name);
+        model.effects.retain(|effect| *effect != Effect::SaveRun);
+        model.effects.push(Effect::RenameRun(old));
     }
 }

@@ -2,14 +2,16 @@
 
 use crate::examples::scenarios::Scenario;
 use crate::examples::{EXAMPLES, Example};
-use crate::model::Model;
 use crate::model::action::{Action, OpenAction};
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move, Story};
 use crate::model::notice::Notice;
+use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
 use crate::recording::{Player, Recording};
 use crate::run::assignment;
+use crate::shell::model::Model;
 use crate::store::text;
 use crate::time::notes;
 use crate::time::seek::BEGINNING;
@@ -27,19 +29,22 @@ pub fn open(model: &mut Model, id: &str) -> bool {
             "" => phrase!("scenarios.unnamed").text().into(),
             id => phrase!("scenarios.unknown", id = text::cut(id, MAX_SHOWN_ID_LENGTH)).to_string(),
         };
-        model.notice =
+        model.place.screen.notice =
             Some(Notice::new(text, phrase!("scenarios.all").text(), Action::Show(Dialog::Scenarios)));
         return false;
     };
     let has_opened = assignment::admits(model, &Action::Open(OpenAction::Scenario(scenario.id)))
         && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
     if has_opened {
-        model.run.playback.choose_slowdown(scenario.slowdown);
-        if !model.screen.embedded {
-            model.run.playback.leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
-        }
-        model.run.guide.tried.scenarios.insert(id.into());
-        model.run.sync();
+        model.visitor.seen_scenarios.insert(id.into());
+        model.with_run(|run, _, cx| {
+            run.playback.choose_slowdown(scenario.slowdown);
+            if !cx.surface.is_embedded {
+                run.playback.leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
+            }
+            run.guide.tried.scenarios.insert(id.into());
+            run.sync();
+        });
     }
     has_opened
 }
@@ -49,8 +54,10 @@ pub fn open(model: &mut Model, id: &str) -> bool {
 pub fn open_situation(model: &mut Model, example: &'static Example, name: &str) -> bool {
     let has_opened = open_story(model, Story::Situation(example), example.script, name);
     if has_opened {
-        model.run.playback.pause(Pause::Chosen);
-        model.run.sync();
+        model.with_run(|run, _, _| {
+            run.playback.pause(Pause::Chosen);
+            run.sync();
+        });
     }
     has_opened
 }
@@ -67,29 +74,31 @@ pub fn is_figure_8(example: &Example) -> bool {
 }
 
 fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool {
-    if !model.go(Move::Open(Activity::Story(story))) {
+    let (recording, end) = Recording::of_text(script).expect("a test opens every story");
+    let player = Player::open(recording).expect("a test opens every story");
+    if !model.open(Activity::Run(Box::new(Run::new(player)), Role::Story(story))) {
         return false;
     }
-    let (recording, end) = Recording::of_text(script).expect("a test opens every story");
-    model.load_run(Player::open(recording).expect("a test opens every story"));
-    model.run.restore(BEGINNING, end);
-    model.runs.name = model.runs.unique_name(name);
+    model.with_run(|run, _, cx| {
+        run.restore(BEGINNING, end);
+        run.name = cx.visitor.saved_runs.unique_name(name);
+    });
     true
 }
 
 /// Opens an ending of Figure 8 at the last note that both endings share.
 pub fn open_ending(model: &mut Model, id: &str) {
     if open(model, id) {
-        notes::go_to_number(&mut model.run, SHARED_FIGURE_8_NOTES);
+        model.with_run(|run, _, _| notes::go_to_number(run, SHARED_FIGURE_8_NOTES));
     }
 }
 
 /// Returns from a scenario or a situation to the place before. Of a demo, only the captions go.
 pub fn leave(model: &mut Model) {
-    if model.activity().is_built_in_story() || model.is_run_of_figure_2() {
+    if model.page().role().is_some_and(Role::is_built_in_story) || model.page().is_run_of_figure_2() {
         model.go(Move::Leave);
     } else {
-        model.end_story();
+        model.with_run(|_, role, _| role.end_story());
     }
 }
 

@@ -7,117 +7,103 @@ use std::rc::Rc;
 use crate::activities::lesson;
 use crate::base::selection::Selection;
 use crate::commands;
-use crate::model::Model;
 use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
+use crate::model::activity::Role;
 use crate::model::compare_runs::RunComparison;
+use crate::model::context::Context;
 use crate::model::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
 use crate::model::lesson::LessonAction;
 use crate::model::lesson::LessonState;
 use crate::model::msg::Effect;
+use crate::model::page::ActivityRef;
+use crate::model::page::Page;
 use crate::model::press::Focus;
 use crate::model::puzzles::Mode;
 use crate::model::run::Run;
-use crate::model::runs::Runs;
 use crate::model::screen::TextSize;
+use crate::model::surface::Surface;
 use crate::model::time::playback::Pause;
 use crate::run::autosave;
+use crate::shell::model::Model;
 use crate::time::notes;
 use crate::words::language::{current, phrase};
 
 use crate::model::screen::{Dialog, Preferences, Screen, Theme};
 
-impl Model {
+impl<'a> Page<'a> {
     pub fn layout(&self) -> Layout {
-        let screen = &self.screen;
-        let host = match (screen.embedded, screen.present) {
+        let host = match (self.surface.is_embedded, self.surface.is_presenting) {
             (true, _) => Host::Embedded,
             (false, true) => Host::Presenting,
             (false, false) => Host::Page,
         };
-        let sheet = screen.sheet();
-        if self.practice.is_some() {
-            return Layout {
-                host,
-                picture: Picture::Puzzle,
-                narrator: Some(Narrator::Case),
-                tool: None,
-                sheet,
-            };
-        }
-        if let Some(puzzles) = self.puzzles.as_ref().filter(|_| self.shows_puzzles()) {
-            let tool = (matches!(puzzles.mode, Mode::Own { .. }) && !screen.present).then_some(Tool::Editor);
-            return Layout { host, picture: Picture::Puzzle, narrator: Some(Narrator::Puzzle), tool, sheet };
-        }
-        let picture = match (self.shows_history(), screen.prefers_logs && !screen.parting) {
+        let picture = match (self.shows_history(), self.screen.prefers_logs && !self.screen.parting) {
+            _ if self.shows_puzzles() => Picture::Puzzle,
             (true, _) => Picture::History,
             (false, true) => Picture::Logs,
             (false, false) => Picture::Ring,
         };
-        Layout { host, picture, narrator: self.narrator(host, picture), tool: screen.tool(), sheet }
+        let tool = match self.activity {
+            ActivityRef::Run(..) => self.screen.tool(),
+            ActivityRef::Puzzle(open) => {
+                (matches!(open.mode, Mode::Own { .. }) && !self.surface.is_presenting).then_some(Tool::Editor)
+            }
+            ActivityRef::Loading(_) | ActivityRef::Practice(_) => None,
+        };
+        Layout { host, picture, narrator: self.narrator(host, picture), tool, sheet: self.screen.sheet() }
     }
 
     fn narrator(&self, host: Host, picture: Picture) -> Option<Narrator> {
-        if self.lesson.link.is_some() {
-            Some(Narrator::Lesson)
-        } else if self.run.script.is_some() {
-            Some(Narrator::Script)
-        } else if notes::are_told(self) {
-            Some(Narrator::Notes)
-        } else {
-            (host == Host::Page && picture != Picture::History).then_some(Narrator::Card)
+        match self.activity {
+            ActivityRef::Practice(_) => Some(Narrator::Case),
+            ActivityRef::Puzzle(_) => Some(Narrator::Puzzle),
+            ActivityRef::Loading(_) | ActivityRef::Run(_, Role::Lesson(_)) => Some(Narrator::Lesson),
+            ActivityRef::Run(run, _) if run.script.is_some() => Some(Narrator::Script),
+            ActivityRef::Run(..) if self.with_run().is_some_and(|page| notes::are_told(&page)) => {
+                Some(Narrator::Notes)
+            }
+            ActivityRef::Run(..) => {
+                (host == Host::Page && picture != Picture::History).then_some(Narrator::Card)
+            }
         }
     }
 
     /// Returns the comparison that covers the page; `None` if none is open.
-    pub fn comparison_shown(&self) -> Option<&RunComparison> {
-        self.run.run_comparison.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Beside))
+    pub fn comparison_shown(&self) -> Option<&'a RunComparison> {
+        self.run()?.run_comparison.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Beside))
     }
 
     /// Returns whether the selected server, link, message or client has its menu open.
     pub fn has_menu(&self) -> bool {
-        let is_pressable =
-            !matches!(self.run.selection, None | Some(Selection::Entry(..) | Selection::Event(_)));
+        let is_pressable = !matches!(
+            self.run().and_then(|run| run.selection),
+            None | Some(Selection::Entry(..) | Selection::Event(_))
+        );
         is_pressable && !self.screen.hides_menu && !self.screen.parting
     }
 
     /// Returns whether the page uses the paper's words: by the switch, in practice unless the switch was turned off, or in
     /// a lesson or challenge that isn't for beginners, or in a story that asks for them.
     pub fn has_paper_words(&self) -> bool {
-        let learning = &self.lesson;
-        let is_first_challenge = learning.lesson.is_none()
-            && learning.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
+        let is_for_experts = |open: &Rc<LessonState>| {
+            let is_first_challenge =
+                open.lesson.is_none() && open.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
+            !is_first_challenge && !open.is_lesson_for_beginners()
+        };
         let is_chosen_by_lesson =
-            learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners()
-                || lesson::subject::of(self).has_paper_words;
-        let is_practice = self.practice.is_some()
-            || self.activity().is_mistake()
+            self.lesson().is_some_and(is_for_experts) || lesson::subject::of(self).has_paper_words;
+        let is_practice = self.practice().is_some()
+            || self.role().is_some_and(Role::is_mistake)
             || self.is_run_of_figure_2()
             || matches!(self.screen.shelf(), Some(Shelf::Practice | Shelf::Figure2(_)));
-        self.screen.wants_paper_words.unwrap_or(is_practice)
-            || is_chosen_by_lesson && !self.screen.overrules_lessons
+        self.visitor.wants_paper_words.unwrap_or(is_practice)
+            || is_chosen_by_lesson && !self.visitor.overrules_lessons
     }
 
-    /// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.
-    pub fn select_words(&mut self) {
-        if current::has_paper_words() == self.has_paper_words() {
-            return;
-        }
-        current::select_paper_words(self.has_paper_words());
-        if let Some(event) = self.run.caption.told.event {
-            match self
-                .run
-                .frame
-                .violations
-                .iter()
-                .find(|it| it.event == event && self.run.caption.told.broken)
-            {
-                Some(violation) => {
-                    self.run.caption.show_violation(violation, self.run.player.events(), &self.run.frame)
-                }
-                None => self.run.caption.show_event(event, self.run.player.events(), &self.run.frame),
-            }
-            self.run.throttled_frame.told = self.run.caption.told.clone();
-        }
+    /// Returns whether the visitor decides how the run goes on, and no lesson, article or script does.
+    pub fn is_visitors_run(&self) -> bool {
+        let has_lines_left = |run: &Run| run.script.as_ref().is_some_and(|script| script.next().is_some());
+        self.lesson().is_none() && !self.surface.is_embedded && !self.run().is_some_and(has_lines_left)
     }
 }
 
@@ -155,28 +141,28 @@ pub fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>) {
 /// Opens a tab of the library.
 pub fn open_library(model: &mut Model, shelf: Shelf) {
     open_dialog(model, Dialog::Runs);
-    model.screen.open_library(shelf);
+    model.place.screen.open_library(shelf);
     lesson::opening::request_index(model);
-    Rc::make_mut(&mut model.lesson).shows_homework_form = false;
+    model.place.screen.shows_homework_form = false;
 }
 
 pub fn open_homework_form(model: &mut Model) {
     open_library(model, Shelf::Teaching);
-    let learning = Rc::make_mut(&mut model.lesson);
-    learning.close_results();
-    learning.shows_homework_form = true;
+    Rc::make_mut(&mut model.visitor.course).close_results();
+    model.place.screen.shows_homework_form = true;
 }
 
 /// Opens a dialog, or the tool that has its content. The palette has its own `open`, which also fills it.
 pub fn open_dialog(model: &mut Model, dialog: Dialog) {
     // Clear the old status message, which would be misleading in a new dialog.
-    model.runs.said.clear();
-    model.runs.is_too_large = !autosave::is_storable(model);
+    model.place.screen.status.clear();
+    model.place.screen.is_run_too_large =
+        model.page().with_run().is_some_and(|page| !autosave::is_storable(&page));
     match dialog {
-        Dialog::NewRun => model.screen.open_section(Section::NewRun),
-        Dialog::Health => model.screen.open_section(Section::Health),
-        Dialog::Branches => model.screen.open_tool(Tool::Branches),
-        Dialog::Scenarios => model.screen.open_library(Shelf::Scenarios),
+        Dialog::NewRun => model.place.screen.open_section(Section::NewRun),
+        Dialog::Health => model.place.screen.open_section(Section::Health),
+        Dialog::Branches => model.place.screen.open_tool(Tool::Branches),
+        Dialog::Scenarios => model.place.screen.open_library(Shelf::Scenarios),
         Dialog::Keys
         | Dialog::Look
         | Dialog::Runs
@@ -187,7 +173,7 @@ pub fn open_dialog(model: &mut Model, dialog: Dialog) {
         | Dialog::Share
         | Dialog::Menu => {}
     }
-    model.screen.dialog = Some(dialog);
+    model.place.screen.dialog = Some(dialog);
 }
 
 /// Notes that the browser closed a dialog; another one may be open already.
@@ -196,10 +182,10 @@ pub fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
 }
 
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
-pub fn report_unsaved_picture(run: &mut Run, runs: &mut Runs, screen: &Screen, why: &str) {
+pub fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &str) {
     let text = phrase!("picture.failed", why = why).to_string();
     if screen.sheet() == Some(Sheet::Share) {
-        runs.said = text;
+        screen.status = text;
     } else {
         run.caption.refuse(run.now, &text);
     }
@@ -207,56 +193,59 @@ pub fn report_unsaved_picture(run: &mut Run, runs: &mut Runs, screen: &Screen, w
 
 /// Begins or ends the presentation.
 pub fn toggle_presenting(model: &mut Model) {
-    model.screen.dialog = None;
-    // The captions stay when the presentation ends, so that the stop stays too.
-    if notes::are_told(model) {
-        notes::tell(model);
-    }
-    model.run.guide.extends_demo = false;
-    model.screen.set_presenting(!model.screen.present);
+    model.place.screen.dialog = None;
+    model.with_run(|run, role, cx| {
+        // The captions stay when the presentation ends, so that the stop stays too.
+        if notes::are_told(&cx.page(run, role)) {
+            notes::tell(role);
+        }
+        run.guide.extends_demo = false;
+    });
+    model.set_presenting(!model.surface.is_presenting);
     model.effects.push(Effect::Paint);
 }
 
 /// Switches between the paper's words and everyday ones.
 pub fn toggle_paper_words(model: &mut Model) {
-    let wants = !model.has_paper_words();
-    let is_chosen = model.lesson.link.is_some() || lesson::subject::of(model).has_paper_words;
-    let screen = &mut model.screen;
-    (screen.wants_paper_words, screen.overrules_lessons) = (Some(wants), !wants && is_chosen);
-    screen.dialog = None;
+    let wants = !model.page().has_paper_words();
+    let is_chosen = model.page().lesson().is_some() || lesson::subject::of(&model.page()).has_paper_words;
+    (model.visitor.wants_paper_words, model.visitor.overrules_lessons) = (Some(wants), !wants && is_chosen);
+    model.place.screen.dialog = None;
     model.effects.push(Effect::SavePreferences);
 }
 
 /// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
 pub fn set_text_size(model: &mut Model, size: TextSize) {
-    if model.screen.present {
-        model.screen.text_size = size;
+    if model.surface.is_presenting {
+        model.visitor.text_size = size;
         model.effects.extend([Effect::Paint, Effect::SavePreferences]);
     }
 }
 
 /// Makes a light page dark, and a dark one light.
-pub fn change_theme(screen: &mut Screen, errands: &mut Vec<Effect>) {
-    let theme = if screen.is_dark() { Theme::Light } else { Theme::Dark };
-    let look = Preferences { theme, ..screen.look };
-    apply_preferences(screen, errands, look);
+pub fn change_theme(model: &mut Model) {
+    let preferences = model.visitor.preferences;
+    let theme = if model.surface.is_dark(preferences.theme) { Theme::Light } else { Theme::Dark };
+    apply_preferences(model, Preferences { theme, ..preferences });
 }
 
 /// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
 /// and last the presenter view. Escape never leaves a lesson, because that would lose work.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn message_for_escape(model: &Model, focus: Focus) -> Action {
-    let screen = &model.screen;
-    let is_typing = focus == Focus::Text || model.run.stage.mistake.is_some();
-    if model.run.stage.skip.is_some() {
+pub fn message_for_escape(page: &Page, focus: Focus) -> Action {
+    let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.stage.mistake.is_some());
+    if page.run().is_some_and(|run| run.skip().is_some()) {
         Action::Time(TimeAction::StopSkip)
-    } else if screen.sheet().is_some() || is_typing || model.has_menu() || screen.parting {
+    } else if page.screen.sheet().is_some() || is_typing || page.has_menu() || page.screen.parting {
         Action::Escape
-    } else if screen.tool().is_some() && !model.shows_puzzles() {
+    } else if page.screen.tool().is_some() && !page.shows_puzzles() {
         Action::Tool(ToolAction::Close)
-    } else if model.lesson.aside.is_some() && model.lesson.link.is_some() {
+    } else if page.screen.aside.is_some() && page.lesson().is_some() {
         Action::Lesson(LessonAction::CloseAside)
-    } else if screen.present && !screen.embedded && model.run.selection.is_none() {
+    } else if page.surface.is_presenting
+        && !page.surface.is_embedded
+        && page.run().is_none_or(|run| run.selection.is_none())
+    {
         Action::Page(PageAction::Present)
     } else {
         Action::Escape
@@ -277,22 +266,39 @@ pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &
 }
 
 /// Applies and saves the user's preferences.
-pub fn apply_preferences(screen: &mut Screen, errands: &mut Vec<Effect>, look: Preferences) {
-    screen.look = look;
-    errands.extend([Effect::Paint, Effect::SavePreferences]);
+pub fn apply_preferences(model: &mut Model, preferences: Preferences) {
+    model.visitor.preferences = preferences;
+    model.effects.extend([Effect::Paint, Effect::SavePreferences]);
 }
 
 /// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
-pub fn go_to_command(errands: &mut Vec<Effect>, screen: &Screen, learning: &LessonState) {
-    if !screen.embedded || learning.link.is_some() {
-        errands.push(Effect::FocusCommand);
+pub fn go_to_command(role: &Role, cx: &mut Context) {
+    if !cx.surface.is_embedded || role.lesson().is_some() {
+        cx.effects.push(Effect::FocusCommand);
     }
 }
 
 /// Opens the tool *Commands*, and focuses the command field.
-pub fn go_to_console(screen: &mut Screen, errands: &mut Vec<Effect>, learning: &LessonState) {
-    screen.open_tool(Tool::Commands);
-    go_to_command(errands, screen, learning);
+pub fn go_to_console(role: &Role, cx: &mut Context) {
+    cx.screen.open_tool(Tool::Commands);
+    go_to_command(role, cx);
+}
+
+/// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.
+pub fn select_words(model: &mut Model) {
+    if current::has_paper_words() == model.page().has_paper_words() {
+        return;
+    }
+    current::select_paper_words(model.page().has_paper_words());
+    if let Some(run) = model.place.activity.run_mut()
+        && let Some(event) = run.caption.told.event
+    {
+        match run.frame.violations.iter().find(|it| it.event == event && run.caption.told.broken) {
+            Some(violation) => run.caption.show_violation(violation, run.player.events(), &run.frame),
+            None => run.caption.show_event(event, run.player.events(), &run.frame),
+        }
+        run.throttled_frame.told = run.caption.told.clone();
+    }
 }
 
 /// Resumes playback after a command, and uncovers the ring, so that the user can watch the result. If the user chose to

@@ -5,17 +5,19 @@ use crate::activities::lesson::preview;
 use crate::activities::lesson::subject;
 use crate::activities::{lesson, live, puzzles};
 use crate::lesson::course::Files;
-use crate::model::Model;
 use crate::model::action::OpenAction;
 use crate::model::activity::Move;
+use crate::model::context::Context;
 use crate::model::figure_2;
 use crate::model::layout::Shelf;
 use crate::model::lesson::LessonAction;
 use crate::model::lesson::link::Link as Goal;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::runs::Runs;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::model::screen::Dialog;
+use crate::model::screen::Screen;
 use crate::model::time::playback::{Pause, SPEEDS};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size};
@@ -23,6 +25,7 @@ use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::recording::{Digest, Moment, Origin};
 use crate::run::embed::SIZES;
 use crate::run::{assignment, loading, saved_run};
+use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::time::notes;
 use crate::tools::find::highlight;
@@ -43,32 +46,40 @@ pub fn update(model: &mut Model, share: ShareAction) {
         ShareAction::Show => show_dialog(model, Locks::default()),
         ShareAction::ShowWith(choice) => {
             show_dialog(model, Locks::default());
-            model.sharing.switch(choice);
+            model.place.screen.sharing.switch(choice);
             update_link(model);
         }
         ShareAction::Switch(choice) => {
-            model.sharing.switch(choice);
+            model.place.screen.sharing.switch(choice);
             update_link(model);
         }
         ShareAction::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
         ShareAction::OfLesson(of_lesson) => {
-            model.sharing.of_lesson = of_lesson;
+            model.place.screen.sharing.of_lesson = of_lesson;
             update_link(model);
         }
         ShareAction::Lock(lock) => {
-            model.sharing.options.locks.toggle(lock);
+            model.place.screen.sharing.options.locks.toggle(lock);
             update_link(model);
         }
-        ShareAction::Copy => model.effects.push(copy(&model.sharing, None)),
-        ShareAction::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
-        ShareAction::CopySnippet => model.effects.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
+        ShareAction::Copy => model.effects.push(copy(&model.place.screen.sharing, None)),
+        ShareAction::Size(size) => model.place.screen.sharing.size = size.min(SIZES.len() - 1),
+        ShareAction::CopySnippet => model
+            .effects
+            .push(copy(&model.place.screen.sharing, Some(SIZES[model.place.screen.sharing.size]))),
         ShareAction::SaveLesson => {
-            let name = format!("{}.txt", model.lesson.link.as_ref().map_or("lesson", |link| &link.file));
-            model.effects.push(Effect::Download { name, text: model.sharing.fragment.clone() + "\n" });
+            let name = format!(
+                "{}.txt",
+                model.page().lesson().map(|lesson| &lesson.link).map_or("lesson", |link| &link.file)
+            );
+            model
+                .effects
+                .push(Effect::Download { name, text: model.place.screen.sharing.fragment.clone() + "\n" });
         }
         ShareAction::SaveOpenBranch => {
-            let text = capture_shared_run(model).to_file();
-            model.effects.push(Effect::Download { name: format!("{}.raft", model.runs.name), text });
+            let Some(page) = model.page().with_run() else { return };
+            let text = capture_shared_run(&page).to_file();
+            model.effects.push(Effect::Download { name: format!("{}.raft", page.run.name), text });
         }
     }
 }
@@ -79,21 +90,23 @@ pub fn describe_copy(done: bool) -> &'static str {
 }
 
 fn show_dialog(model: &mut Model, locks: Locks) {
-    model.run.playback.pause(Pause::Share);
+    model.with_run(|run, _, _| run.playback.pause(Pause::Share));
     let options = Options { locks, ..Options::default() };
-    let of_lesson =
-        model.lesson.is_staged() || model.shows_puzzles() || model.unmodified_scenario().is_some();
-    let size = model.sharing.size;
-    model.sharing = Sharing {
-        here: notes::slide(model).count == 0 || model.lesson.is_staged(),
+    let of_lesson = model.page().is_staged()
+        || model.page().shows_puzzles()
+        || model.page().unmodified_scenario().is_some();
+    let size = model.place.screen.sharing.size;
+    model.place.screen.sharing = Sharing {
+        here: model.activity().run().is_none_or(|run| notes::slide(run).count == 0)
+            || model.page().is_staged(),
         is_assignment: !locks.is_empty(),
         of_lesson,
         size,
         options,
         ..Sharing::default()
     };
-    model.screen.dialog = Some(Dialog::Share);
-    model.runs.said.clear();
+    model.place.screen.dialog = Some(Dialog::Share);
+    model.place.screen.status.clear();
     update_link(model);
 }
 
@@ -103,85 +116,93 @@ fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> Effect {
 }
 
 fn update_link(model: &mut Model) {
-    let own = preview::link_to_share(model).filter(|_| model.sharing.of_lesson);
-    let lesson = own.clone().and_then(Result::ok).or_else(|| model.lesson.link.as_ref().map(Goal::fragment));
-    let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
-    let lesson = model.practice.as_ref().map(|round| round.fragment_to_share()).or(lesson);
-    let lesson = lesson::homework::fragment(&model.lesson).or(lesson);
-    let named = lesson.or_else(|| model.unmodified_scenario().map(|scenario| scenario.fragment()));
-    let sharing = &mut model.sharing;
-    if let Some(fragment) = named.filter(|_| sharing.of_lesson) {
-        sharing.fragment = assignment::append_locks(&fragment, sharing.options.locks);
-        sharing.other_branches = 0;
-        sharing.waiting_commands = 0;
-    } else {
-        sharing.other_branches = model.run.branches.all.len().saturating_sub(1);
-        let link = make_link(model);
-        model.sharing.fragment = link.encode();
-        model.sharing.waiting_commands = link.run.count_waiting();
+    model.place.screen.sharing.other_branches =
+        model.activity().run().map_or(0, |run| run.branches.all.len().saturating_sub(1));
+    let page = model.page();
+    let mut sharing = page.screen.sharing.clone();
+    let own = preview::link_to_share(&page).filter(|_| sharing.of_lesson);
+    let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link.fragment()));
+    let lesson = page.puzzles().map(|puzzles| puzzles.fragment()).or(lesson);
+    let lesson = page.practice().map(|round| round.fragment_to_share()).or(lesson);
+    let lesson = page.lesson().and_then(|open| lesson::homework::fragment(open)).or(lesson);
+    let named = lesson.or_else(|| page.unmodified_scenario().map(|scenario| scenario.fragment()));
+    match (named, page.with_run()) {
+        (Some(fragment), run) if sharing.of_lesson || run.is_none() => {
+            sharing.fragment = assignment::append_locks(&fragment, sharing.options.locks);
+            sharing.other_branches = 0;
+            sharing.waiting_commands = 0;
+        }
+        (_, Some(page)) => {
+            let link = make_link(&page);
+
+            sharing.fragment = link.encode();
+            sharing.waiting_commands = link.run.count_waiting();
+        }
+        (_, None) => {}
     }
-    model.sharing.refusal = own.map_or_else(|| check_size(&model.sharing.fragment).err(), Result::err);
-    model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
-    model.sharing.said.clear();
+    sharing.refusal = own.map_or_else(|| check_size(&sharing.fragment).err(), Result::err);
+    sharing.digest = page.with_run().filter(|_| !sharing.of_lesson).map(|page| digest(&page));
+    sharing.said.clear();
+    model.place.screen.sharing = sharing;
 }
 
 /// Returns the digest at the position where the link opens.
-fn digest(model: &Model) -> (Digest, Moment) {
-    let start = opening_moment(model);
-    if model.sharing.here || model.run.now == model.run.latest && start == Moment::end_of(model.run.latest) {
-        return (model.run.player.digest(), model.run.player.moment());
+fn digest(page: &RunPage) -> (Digest, Moment) {
+    let start = opening_moment(page.run);
+    if page.screen.sharing.here || page.run.now == page.run.latest && start == Moment::end_of(page.run.latest)
+    {
+        return (page.run.player.digest(), page.run.player.moment());
     }
-    let mut player = model.run.player.clone();
+    let mut player = page.run.player.clone();
     player.go_to(start);
     (player.digest(), player.moment())
 }
 
 /// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
-fn opening_moment(model: &Model) -> Moment {
-    model.run.player.recording().first_note().unwrap_or(Moment::end_of(model.run.latest))
+fn opening_moment(run: &Run) -> Moment {
+    run.player.recording().first_note().unwrap_or(Moment::end_of(run.latest))
 }
 
 /// Returns the run with the branches that the dialog shares.
-fn capture_shared_run(model: &Model) -> SavedRun {
-    let mut run = saved_run::capture(&model.run);
-    if model.sharing.leaves_branches_out() {
+fn capture_shared_run(page: &RunPage) -> SavedRun {
+    let mut run = saved_run::capture(page.run);
+    if page.screen.sharing.leaves_branches_out() {
         run.branches.clear();
     }
     run
 }
 
-fn make_link(model: &Model) -> Link {
-    let mut run = capture_shared_run(model);
-    let mut view = capture_view(model);
-    if !model.sharing.here {
-        run.open.now = opening_moment(model);
+fn make_link(page: &RunPage) -> Link {
+    let mut run = capture_shared_run(page);
+    let mut view = capture_view(page.run);
+    if !page.screen.sharing.here {
+        run.open.now = opening_moment(page.run);
         view = View::default();
     }
-    let name = notes::exist(model).then(|| model.runs.name.clone());
-    Link { run, name, options: model.sharing.options, view }
+    let name = notes::exist(page.run).then(|| page.run.name.clone());
+    Link { run, name, options: page.screen.sharing.options, view }
 }
 
 /// Captures the current speed, caption and selection.
-fn capture_view(model: &Model) -> View {
+fn capture_view(run: &Run) -> View {
     View {
         seen: None,
-        slowed: Some(SPEEDS[model.run.playback.stop]),
-        told: model.run.caption.told.event.filter(|_| model.run.guide.shows_events).map(|event| event.0),
-        selected: model.run.selection.and_then(highlight::format_attribute),
+        slowed: Some(SPEEDS[run.playback.stop]),
+        told: run.caption.told.event.filter(|_| run.guide.shows_events).map(|event| event.0),
+        selected: run.selection.and_then(highlight::format_attribute),
     }
 }
 
 /// Restores the view stored in a link, ignoring items that do not exist.
-fn restore_view(model: &mut Model, view: &View) {
-    view.slowed.into_iter().for_each(|slowdown| model.run.playback.choose_slowdown(slowdown));
+fn restore_view(run: &mut Run, cx: &mut Context, view: &View) {
+    view.slowed.into_iter().for_each(|slowdown| run.playback.choose_slowdown(slowdown));
     if let Some(event) = view.told {
-        model.run.caption.show_event(EventId(event), model.run.player.events(), &model.run.frame);
+        run.caption.show_event(EventId(event), run.player.events(), &run.frame);
     }
     let selected = view.selected.as_deref().and_then(|name| name.split_once('='));
-    let selected =
-        selected.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, value));
-    if let Some(thing) = selected.filter(|thing| thing.exists(model)) {
-        select(&mut model.run, &mut model.screen, Some(thing));
+    let selected = selected.and_then(|(attribute, value)| highlight::parse_attribute(run, attribute, value));
+    if let Some(thing) = selected.filter(|thing| thing.exists(run)) {
+        select(run, cx, Some(thing));
     }
 }
 
@@ -193,17 +214,19 @@ pub fn open(model: &mut Model, fragment: &str) {
 /// Opens a route's target, and adds its locks.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open_route(model: &mut Model, route: Route) {
-    let earlier_notice = model.notice.clone();
+    let earlier_notice = model.place.screen.notice.clone();
     if let Err(why) = open_target(model, route.target) {
-        show_error(&mut model.runs, &mut model.notice, why);
+        show_error(&mut model.place.screen, why);
     }
     // `lock` itself keeps the notice about a run from another version.
-    let warning =
-        model.notice.clone().filter(|_| model.notice != earlier_notice && !model.run.told_of_origin);
-    model.unknown_lock = route.unknown_lock;
+    let warning = model.place.screen.notice.clone().filter(|_| {
+        model.place.screen.notice != earlier_notice
+            && !model.activity().run().is_some_and(|run| run.told_of_origin)
+    });
+    model.place.screen.unknown_lock = route.unknown_lock;
     assignment::lock(model, route.locks);
     if warning.is_some() {
-        model.notice = warning;
+        model.place.screen.notice = warning;
     }
 }
 
@@ -217,25 +240,25 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         }
         Target::DailyChallenge => lesson::update(model, LessonAction::OpenDaily),
         Target::Verify(code) => lesson::update(model, LessonAction::ShowResults(code)),
-        Target::Logs(table) => puzzles::open_table(model, &table),
-        Target::Puzzle(number) => puzzles::open_puzzle(model, number),
+        Target::Logs(table) => crate::shell::exercises::open_table(model, &table),
+        Target::Puzzle(number) => crate::shell::exercises::open_puzzle(model, number),
         Target::Figure2(id) => screen::open_library(model, figure_2::find_shelf(&id)),
-        Target::Round(source) => decide::open(model, source),
+        Target::Round(source) => crate::shell::exercises::open_round(model, source),
         Target::Scenario(id) => _ = scenario::open(model, &id),
         Target::Situation(_) if !assignment::admits(model, &OpenAction::New.into()) => {}
         Target::Situation(example) => _ = scenario::open_situation(model, example, &example.title()),
-        Target::Lesson { link, homework } => lesson::homework::open_link(model, link, homework),
+        Target::Lesson { link, homework } => lesson::opening::open_link(model, link, homework),
         Target::Plan { plan, step } => playing::present_plan(model, plan?, step),
         Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,
         Target::Lecture(parcel) => {
-            model.lecture.received = Some(parcel?);
-            model.lecture.replacement = None;
-            model.lecture.status.clear();
+            model.place.lecture.received = Some(parcel?);
+            model.place.lecture.replacement = None;
+            model.place.lecture.status.clear();
             screen::open_library(model, Shelf::Runs);
         }
         Target::Script { text, slowdown } => {
             open_script(model, script_link::record(&text, slowdown)?)?;
-            subject::keep_comments(model, &text);
+            model.with_run(|run, _, _| subject::keep_comments(run, &text));
         }
         Target::Run(run) => open_link(model, *run.map_err(|why| why.to_string())?)?,
     }
@@ -245,7 +268,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
 /// Opens a lesson that was handed out as a file.
 pub fn open_own_lesson(model: &mut Model, files: Files) {
     if let Err(why) = preview::receive(model, files, None) {
-        show_error(&mut model.runs, &mut model.notice, why.into());
+        show_error(&mut model.place.screen, why.into());
     }
 }
 
@@ -254,37 +277,44 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     let open = SavedBranch { now: Moment::default(), ..SavedBranch::new(recording, end, Origin::current()) };
     open_run(model, &open.into(), phrase!("share.script").text())?;
     // In a script, `remove` does only what it says.
-    model.run.stage.queue.reopened_at = None;
-    model.run.playback.slow_down_by_at_most(slowdown);
-    model.run.playback.play();
-    warning.into_iter().for_each(|why| show_error(&mut model.runs, &mut model.notice, why));
+    model.with_run(|run, _, _| {
+        run.stage.queue.reopened_at = None;
+        run.playback.slow_down_by_at_most(slowdown);
+        run.playback.play();
+    });
+    warning.into_iter().for_each(|why| show_error(&mut model.place.screen, why));
     Ok(())
 }
 
 fn open_link(model: &mut Model, Link { run, name, options, view }: Link) -> Result<(), String> {
     open_run(model, &run, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))?;
-    let has_notes = notes::exist(model);
-    if has_notes {
-        notes::show_as_story(model);
-    }
-    restore_view(model, &view);
-    if options.playing {
-        model.run.playback.play();
-    }
-    model.run.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+    model.with_run(|run, role, cx| {
+        let has_notes = notes::exist(run);
+        if has_notes {
+            notes::show_as_story(run, role, cx);
+        }
+        restore_view(run, cx, &view);
+        if options.playing {
+            run.playback.play();
+        }
+        run.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+    });
     apply_options(model, options);
     Ok(())
 }
 
 /// Opens the run of a link, paused. On an error, the open run stays.
-fn open_run(model: &mut Model, run: &SavedRun, name: &str) -> Result<(), String> {
+fn open_run(model: &mut Model, saved: &SavedRun, name: &str) -> Result<(), String> {
     let describe = |why: String| phrase!("share.unplayable", why = why).to_string();
-    run.open.recording.check_setup().map_err(describe)?;
+    saved.open.recording.check_setup().map_err(describe)?;
     if !runs::open_free_play(model, NewPace::Usual) {
-        return Err(model.runs.said.clone());
+        return Err(model.place.screen.status.clone());
     }
-    loading::open_saved_run(model, run).map_err(describe)?;
-    model.runs.name = model.runs.unique_name(name);
+    model
+        .try_with_run(|run, role, cx| loading::open_saved_run(run, role, cx, saved))
+        .transpose()
+        .map_err(describe)?;
+    model.with_run(|run, _, cx| run.name = cx.visitor.saved_runs.unique_name(name));
     Ok(())
 }
 
@@ -296,16 +326,15 @@ pub fn reopen_route(model: &mut Model, route: Route) {
 }
 
 fn apply_options(model: &mut Model, options: Options) {
-    let screen = &mut model.screen;
-    screen.embedded |= options.embedded;
-    screen.set_presenting(screen.present || options.presenting);
-    screen.has_strip |= options.embedded;
-    screen.folded |= options.without_console;
+    model.surface.is_embedded |= options.embedded;
+    model.set_presenting(model.surface.is_presenting || options.presenting);
+    model.surface.has_strip |= options.embedded;
+    model.place.screen.folded |= options.without_console;
     model.effects.push(Effect::Paint);
 }
 
-fn show_error(runs: &mut Runs, notice: &mut Option<Notice>, text: String) {
+fn show_error(screen: &mut Screen, text: String) {
     // Also set the dialog's status, because a dialog may cover the notice.
-    runs.said.clone_from(&text);
-    *notice = Some(Notice { text, offer: None });
+    screen.status.clone_from(&text);
+    screen.notice = Some(Notice { text, offer: None });
 }

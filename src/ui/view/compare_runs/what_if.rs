@@ -5,31 +5,32 @@ use yew::prelude::*;
 
 use crate::recording::link::locks::Lock;
 use crate::ui::state::first_screen::stage::menu;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, RingAction, StoryAction};
 use crate::ui::state::model::compare_runs::{RunComparison, WhatIfAction};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::stage::menu::PressMenu;
 use crate::words::language::phrase;
 
 /// Draws the way back from a "what if", the command field, and why the latest action was refused.
-pub(crate) fn draw_bar(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(both) = model.comparison_shown() else { return Html::default() };
+pub(crate) fn draw_bar(page: &Page, send: &Callback<Msg>) -> Html {
+    let Some(both) = page.comparison_shown() else { return Html::default() };
     let actions = both.what_if.as_ref().map_or(0, |what_if| what_if.actions.len());
     html! {
         <>
             if actions > 0 { { button("btn", phrase!("compare.resume").text(), Action::Story(StoryAction::Resume), send) } }
-            if !model.locks.has(Lock::Console) { <CommandField {actions} send={send.clone()} /> }
+            if !page.visitor.locks.has(Lock::Console) { <CommandField {actions} send={send.clone()} /> }
             if !both.refusal.is_empty() { <p role="alert">{ sentence(&both.refusal) }</p> }
         </>
     }
 }
 
 /// Draws the line that says what has been changed, and what comes next.
-pub(crate) fn draw_status(model: &Model) -> Html {
-    let status = model.comparison_shown().and_then(RunComparison::describe_what_if);
+pub(crate) fn draw_status(page: &Page) -> Html {
+    let status = page.comparison_shown().and_then(RunComparison::describe_what_if);
     html! { if let Some(text) = status { <p class="what-if" role="status">{ sentence(&text) }</p> } }
 }
 

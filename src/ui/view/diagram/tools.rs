@@ -6,11 +6,12 @@ use yew::prelude::*;
 use crate::diagram::{Entry, Level};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, HistoryAction, SeekAction, ToolAction};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::place::SeekTarget;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::scrubbing::open_target;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::stage::{move_focus_with_arrows, tab_index};
@@ -37,11 +38,11 @@ pub(crate) fn view(level: Level, send: &Callback<Msg>) -> Html {
 }
 
 /// Lists the events that the History has in sight.
-pub(crate) fn events_in_sight(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(scene) = &model.run.viewport.scene else { return Html::default() };
-    let (from, to) = model.run.viewport.visible();
+pub(crate) fn events_in_sight(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let Some(scene) = &page.run.viewport.scene else { return Html::default() };
+    let (from, to) = page.run.viewport.visible();
     let mut entries = scene.figure.entries(from, to);
-    entries.retain(|entry| !(model.lesson.is_asking() && entry.is_verdict));
+    entries.retain(|entry| !(page.is_asking() && entry.is_verdict));
     entries.drain(..entries.len().saturating_sub(MAX_LINES));
     html! {
         <div class="history-list">

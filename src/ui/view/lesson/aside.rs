@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::ui::state::model::course::Course;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::LoadState;
@@ -10,9 +11,9 @@ use crate::ui::view::lesson::{button, prose};
 use crate::words::language::phrase;
 
 /// Draws the open entry, if any.
-pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let Some((list, name)) = &learning.aside else { return html! {} };
-    let words = if *list == "glossary" { &learning.glossary } else { &learning.misconceptions };
+pub fn view(open: Option<&(&'static str, String)>, course: &Course, send: &Callback<Msg>) -> Html {
+    let Some((list, name)) = open else { return html! {} };
+    let words = if *list == "glossary" { &course.glossary } else { &course.misconceptions };
     let (title, text) = match words {
         LoadState::Here(words) => match words.get(name) {
             Some((title, text)) => (title.as_str(), prose(text)),

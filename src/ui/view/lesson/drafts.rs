@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::ui::state::model::action::LeaveAction;
-use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::course::Course;
 use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
@@ -31,8 +31,8 @@ pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
 }
 
 /// Says whose lessons these are, on a site that has its own.
-pub(crate) fn own_course_line(learning: &LessonState) -> Html {
-    html! { if learning.is_own_course { <p class="drafts">{ phrase!("course.these_lessons").text() }</p> } }
+pub(crate) fn own_course_line(course: &Course) -> Html {
+    html! { if course.is_own_course { <p class="drafts">{ phrase!("course.these_lessons").text() }</p> } }
 }
 
 fn status_text(drafts: &LessonPreview) -> String {

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::{clipboard, shared_url};
 use crate::ui::state::activities::lesson::homework;
+use crate::ui::state::model::course::Course;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::IndexEntry;
 use crate::ui::state::model::lesson::link::print_homework;
@@ -67,12 +68,12 @@ fn challenge_box(listed: &IndexEntry, chosen: &UseStateHandle<Vec<String>>) -> H
 }
 
 /// Draws the codes of all solved challenges of the homework, if the open challenge is one of them.
-pub(super) fn codes(learning: &LessonState) -> Html {
+pub(super) fn codes(learning: &LessonState, course: &Course) -> Html {
     let open = learning.homework_position().map(|position| &learning.homework[position]);
-    if open.is_none_or(|id| learning.progress.solution(id).is_none()) {
+    if open.is_none_or(|id| course.progress.solution(id).is_none()) {
         return Html::default();
     }
-    let codes = homework::list_codes(learning);
+    let codes = homework::list_codes(learning, course);
     let label = phrase!("homework.codes", n = codes.len(), all = learning.homework.len()).to_string();
     html! { <CopyField {label} button={phrase!("homework.copy").text()} text={codes.join("\n")} /> }
 }

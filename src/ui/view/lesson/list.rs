@@ -2,14 +2,15 @@
 
 use yew::prelude::*;
 
+use crate::ui::state::model::course::Course;
 use crate::ui::state::model::lecture::LectureAction;
 use crate::ui::state::model::lesson::LessonAction;
-use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::data::{Index, IndexEntry};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::plan::{FIRST_LESSON, PLANS};
 use crate::ui::view::backup;
 use crate::ui::view::lesson::homework::HomeworkForm;
@@ -18,12 +19,12 @@ use crate::words::language::phrase;
 
 /// Draws one of the library's tabs from the course's index, once that index has loaded.
 pub(crate) fn view(
-    draw: fn(&Index, &LessonState, &Callback<Msg>) -> Html,
-    learning: &LessonState,
+    draw: fn(&Index, &Page, &Callback<Msg>) -> Html,
+    page: &Page,
     send: &Callback<Msg>,
 ) -> Html {
-    match &learning.index {
-        LoadState::Here(index) => html! { <div class="lesson-list">{ draw(index, learning, send) }</div> },
+    match &page.visitor.course.index {
+        LoadState::Here(index) => html! { <div class="lesson-list">{ draw(index, page, send) }</div> },
         LoadState::Failed(why) => html! {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("course.lessons_didnt").text() }</h2>
@@ -37,20 +38,20 @@ pub(crate) fn view(
     }
 }
 
-pub(crate) fn lessons(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
+pub(crate) fn lessons(index: &Index, page: &Page, send: &Callback<Msg>) -> Html {
     html! {
         <>
-            { review::offers(learning, send) }
+            { review::offers(&page.visitor.course, send) }
             <p>{ phrase!("course.each_lesson").text() }</p>
-            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &learning.progress)) }</ol>
-            { backup::view(&learning.said, send) }
+            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &page.visitor.course.progress)) }</ol>
+            { backup::view(&page.screen.backup_status, send) }
             <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>
         </>
     }
 }
 
-pub(crate) fn challenges(index: &Index, learning: &LessonState, _: &Callback<Msg>) -> Html {
-    let progress = &learning.progress;
+pub(crate) fn challenges(index: &Index, page: &Page, _: &Callback<Msg>) -> Html {
+    let progress = &page.visitor.course.progress;
     let solved = index.challenges.iter().filter(|listed| progress.solution(&listed.id).is_some()).count();
     html! {
         <>
@@ -60,7 +61,7 @@ pub(crate) fn challenges(index: &Index, learning: &LessonState, _: &Callback<Msg
     }
 }
 
-pub(crate) fn teaching(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
+pub(crate) fn teaching(index: &Index, page: &Page, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="row">
@@ -69,7 +70,7 @@ pub(crate) fn teaching(index: &Index, learning: &LessonState, send: &Callback<Ms
             </p>
             { for PLANS.iter().filter(|_| has_plans(index)).map(|(minutes, _)| plan(*minutes, send)) }
             // A link can't name the challenges of a draft, which are only in this browser.
-            if learning.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={learning.shows_homework_form} /> }
+            if page.visitor.course.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={page.screen.shows_homework_form} /> }
             { drafts::open_folder_section() }
         </>
     }
@@ -80,7 +81,7 @@ fn has_plans(index: &Index) -> bool {
     index.lessons.iter().any(|listed| listed.id == FIRST_LESSON)
 }
 
-pub(crate) fn plans(index: &Index, _: &LessonState, send: &Callback<Msg>) -> Html {
+pub(crate) fn plans(index: &Index, _: &Page, send: &Callback<Msg>) -> Html {
     html! {
         if has_plans(index) {
             <h3>{ phrase!("lecture.prepared").text() }</h3>

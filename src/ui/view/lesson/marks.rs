@@ -4,7 +4,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::lesson::marks::{Column, Mark, Marks, Row};
-use crate::ui::state::model::lesson::{MarksAction, Results};
+use crate::ui::state::model::course::Results;
+use crate::ui::state::model::lesson::MarksAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::dialogs::RETURN_FOCUS_ID;

@@ -6,7 +6,8 @@ use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes};
 use crate::sim::settings::Setting;
 use crate::ui::state::activities::lesson::options;
-use crate::ui::state::model::Model;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::words::language::{name_rule, phrase};
 
 /// The number of Latin letters that fit into one row on a phone.
@@ -31,8 +32,8 @@ impl Piece {
 
 /// Draws the line, and returns it with the classes that make room for it; `None` if there is nothing to say.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(model: &Model) -> Option<(Html, String)> {
-    let pieces = list_pieces(model);
+pub(crate) fn view(page: &RunPage) -> Option<(Html, String)> {
+    let pieces = list_pieces(page);
     if pieces.is_empty() {
         return None;
     }
@@ -46,20 +47,17 @@ pub(crate) fn view(model: &Model) -> Option<(Html, String)> {
     Some((html! { <p class="assumed">{ for pieces.into_iter().map(draw) }</p> }, classes))
 }
 
-fn list_pieces(model: &Model) -> Vec<Piece> {
-    let learning = &model.lesson;
-    if learning.step().is_none() && learning.sheet.is_none() {
-        return Vec::new();
-    }
+fn list_pieces(page: &RunPage) -> Vec<Piece> {
+    let Some(learning) = page.lesson().filter(|lesson| lesson.is_loaded()) else { return Vec::new() };
     let mut pieces = Vec::new();
-    for (rule, is_on) in options::list_rules(learning, &model.run.frame.cluster) {
+    for (rule, is_on) in options::list_rules(learning, &page.run.frame.cluster) {
         let words = match is_on {
             true => phrase!("lesson.options.rule_on", rule = name_rule(rule)),
             false => phrase!("lesson.options.rule_off", rule = name_rule(rule)),
         };
         pieces.push(Piece::Words(words.to_string()));
     }
-    pieces.extend(options::list(learning, &model.run.frame.cluster).into_iter().map(name_option));
+    pieces.extend(options::list(learning, &page.run.frame.cluster).into_iter().map(name_option));
     let opening = match (learning.at.begins_new_run && !learning.at.away, pieces.is_empty()) {
         (true, true) => Piece::Words(phrase!("lesson.options.new_run").to_string()),
         (true, false) => Piece::Words(phrase!("lesson.options.in_new_run").to_string()),
@@ -108,6 +106,7 @@ mod tests {
     use super::*;
     use crate::page_fixture::open_lesson as open;
     use crate::page_fixture::run_command_line;
+    use crate::ui::probes::Probes;
     use crate::ui::state::activities::lesson::LessonAction;
     use crate::ui::state::model::action::Action;
     use crate::ui::state::model::lesson::link::Link;
@@ -115,7 +114,7 @@ mod tests {
     use crate::ui::state::shell::update::apply;
 
     fn read_line(model: &Model) -> String {
-        Vec::from_iter(list_pieces(model).iter().map(Piece::text)).join(" | ")
+        Vec::from_iter(list_pieces(&model.run_page()).iter().map(Piece::text)).join(" | ")
     }
 
     #[test]

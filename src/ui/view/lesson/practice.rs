@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::decide::Mastery;
 use crate::ui::state::activities::lesson::LoadState;
+use crate::ui::state::model::course::Course;
+use crate::ui::state::model::course::Review;
 use crate::ui::state::model::decide::PracticeAction;
-use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::Review;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::decide::skills;
@@ -15,15 +15,15 @@ use crate::ui::view::puzzles::{self, use_stylesheet};
 use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let practice = learning.practice();
+pub(crate) fn view(course: &Course, send: &Callback<Msg>) -> Html {
+    let practice = course.practice();
     let right = practice.puzzles.values().filter(|is_right| **is_right).count();
     html! {
         <Shelf send={send.clone()}>
             <section>{ rounds(&practice.mastery, send) }</section>
             <section>
                 <h2>{ phrase!("practice.missed").text() }</h2>
-                { missed(learning, send) }
+                { missed(course, send) }
                 <h2>{ phrase!("puzzle.title").text() }</h2>
                 <p>{ phrase!("puzzle.invitation").text() }</p>
                 <p class="row">
@@ -64,11 +64,11 @@ fn rounds(mastery: &Mastery, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn missed(learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let questions = learning.list_missed();
-    let lessons = &learning.review_state.lessons;
+fn missed(course: &Course, send: &Callback<Msg>) -> Html {
+    let questions = course.list_missed();
+    let lessons = &course.review_state.lessons;
     // Imported progress may name a lesson that this course lacks.
-    let is_listed = |id: &String| match &learning.index {
+    let is_listed = |id: &String| match &course.index {
         LoadState::Here(index) => index.lessons.iter().any(|listed| listed.id == *id),
         LoadState::Not | LoadState::Coming | LoadState::Failed(_) => true,
     };

@@ -7,7 +7,8 @@ use crate::sim::event::Event;
 use crate::store::{Contents, Store, text};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
-use crate::ui::state::model::Model;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::words::language::{Phrase, phrase};
 
 /// The maximum number of values in a row such as "11→10→9".
@@ -16,11 +17,10 @@ const MAX_DATA_CHARS: usize = 12;
 
 /// Returns the lines of each server's label. What sets a server apart is bold.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn list(model: &Model) -> Vec<(ServerId, Vec<Line>)> {
-    let learning = &model.lesson;
-    let step = learning.step().filter(|_| learning.is_staged());
+pub(crate) fn list(page: &RunPage) -> Vec<(ServerId, Vec<Line>)> {
+    let step = page.lesson().filter(|lesson| lesson.is_staged()).and_then(|lesson| lesson.step());
     let Some(reading) = step.and_then(|step| step.view.as_ref()?.labels) else { return Vec::new() };
-    let hosts = || model.run.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
+    let hosts = || page.run.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     let highest_commit = hosts().map(|host| host.server.commit_index).max();
     let mut labels = Vec::new();
     for host in hosts() {
@@ -32,8 +32,8 @@ pub(crate) fn list(model: &Model) -> Vec<(ServerId, Vec<Line>)> {
                 vec![line(format!("commitIndex {}", server.commit_index))]
             }
             Reading::Data => vec![describe_data(&host.store)],
-            Reading::Deleted => describe_deletion(model.run.player.events(), server.id, server.is_leader()),
-            Reading::NextIndex => describe_back_ups(model.run.player.events(), server.id),
+            Reading::Deleted => describe_deletion(page.run.player.events(), server.id, server.is_leader()),
+            Reading::NextIndex => describe_back_ups(page.run.player.events(), server.id),
         };
         if !lines.is_empty() {
             labels.push((server.id, lines));

@@ -12,19 +12,19 @@ use crate::lesson::pasted::{Submission, group_identical};
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
 use crate::ui::state::activities::lesson::{LessonAction, LoadState};
+use crate::ui::state::model::course::Course;
+use crate::ui::state::model::course::Results;
 use crate::ui::state::model::input::Input;
-use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::Results;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::{button, marks};
 use crate::words::language::phrase;
 
-pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
+pub(crate) fn view(course: &Course, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
         LessonAction::ShowResults(Some(field.value())).into()
     });
-    let table = match &learning.editions {
+    let table = match &course.editions {
         LoadState::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
         LoadState::Not | LoadState::Coming => {
             html! { <p class="loading">{ phrase!("codes.loading").text() }</p> }

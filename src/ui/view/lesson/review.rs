@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::lesson::data::Part;
 use crate::ui::browser::lessons::today;
 use crate::ui::state::activities::lesson::{LessonAction, LoadState};
+use crate::ui::state::model::course::Course;
+use crate::ui::state::model::course::Review;
 use crate::ui::state::model::input::Input;
-use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::Review;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::prose;
@@ -27,10 +27,9 @@ pub(super) fn DateReporter(props: &CalendarProps) -> Html {
 }
 
 /// Draws two offers. Both appear together, so that neither moves when the other has loaded.
-pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let is_loaded =
-        learning.review_state.candidates.is_empty() && matches!(learning.index, LoadState::Here(_));
-    let offers = [review_offer(learning).or_else(|| next_step(learning)), daily_offer(learning)];
+pub(super) fn offers(course: &Course, send: &Callback<Msg>) -> Html {
+    let is_loaded = course.review_state.candidates.is_empty() && matches!(course.index, LoadState::Here(_));
+    let offers = [review_offer(course).or_else(|| next_step(course)), daily_offer(course)];
     let draw = |Offer { label, topic, text, msg }| {
         let press = send.reform(move |_: MouseEvent| msg.clone().into());
         html! { <button onclick={press}><small>{ label }if let Some(topic) = topic { { " · " }{ topic } }</small><b>{ text }</b></button> }
@@ -50,8 +49,8 @@ struct Offer {
     msg: LessonAction,
 }
 
-fn review_offer(learning: &LessonState) -> Option<Offer> {
-    let review = learning.review_state.review.as_ref()?;
+fn review_offer(course: &Course) -> Option<Offer> {
+    let review = course.review_state.review.as_ref()?;
     Some(Offer {
         label: phrase!("course.missed_one").text(),
         topic: Some(review.lesson.title.clone()),
@@ -67,10 +66,10 @@ pub(super) fn draw_question(review: &Review) -> Html {
 }
 
 /// Offers the step at which the learner left the course.
-fn next_step(learning: &LessonState) -> Option<Offer> {
-    let LoadState::Here(index) = &learning.index else { return None };
-    let (lesson, step) = index.step_to_continue(&learning.progress)?;
-    let label = if !learning.progress.has_begun_course() {
+fn next_step(course: &Course) -> Option<Offer> {
+    let LoadState::Here(index) = &course.index else { return None };
+    let (lesson, step) = index.step_to_continue(&course.progress)?;
+    let label = if !course.progress.has_begun_course() {
         phrase!("course.start_here").text()
     } else {
         phrase!("course.continue_course").text()
@@ -83,11 +82,11 @@ fn next_step(learning: &LessonState) -> Option<Offer> {
     })
 }
 
-fn daily_offer(learning: &LessonState) -> Option<Offer> {
-    let daily = learning.daily_challenge()?;
-    let LoadState::Here(index) = &learning.index else { return None };
+fn daily_offer(course: &Course) -> Option<Offer> {
+    let daily = course.daily_challenge()?;
+    let LoadState::Here(index) = &course.index else { return None };
     let lesson = index.lessons.iter().find(|lesson| daily.lesson.as_ref() == Some(&lesson.id));
-    let label = match (learning.progress.solution(&daily.id), daily.breaks_rule) {
+    let label = match (course.progress.solution(&daily.id), daily.breaks_rule) {
         (Some(_), true) => phrase!("course.todays_rule").text(),
         (None, true) => phrase!("course.todays_rule_break").text(),
         (Some(_), false) => phrase!("course.todays_challenge_solved").text(),

@@ -37,7 +37,7 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
         false if slide::shows_summary(learning) => phrase!("plan.summary").text(),
         false => slide::title(learning),
     };
-    let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
+    let key = learning.link.fragment();
     html! {
         <><div {key} class={classes!("slots", "slide", is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
             <div class="lesson-text slide-title">
@@ -54,7 +54,7 @@ pub(super) fn view(props: &Props, is_told: bool) -> Html {
             } else if let Some(exercise) = exercise {
                 <div class="exercise">{ exercise }</div>
             }
-            { aside::view(learning, send) }
+            { aside::view(props.aside.as_ref(), &props.course, send) }
         </div></>
     }
 }

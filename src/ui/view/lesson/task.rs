@@ -62,7 +62,7 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
     let at = &props.learning.at;
     let challenge = props.learning.sheet.as_ref().map(|sheet| &sheet.challenge);
     let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
-    let verdict = html! { <>{ verdict(task, challenge, props) }{ homework::codes(&props.learning) }{ next_challenge(props) }</> };
+    let verdict = html! { <>{ verdict(task, challenge, props) }{ homework::codes(&props.learning, &props.course) }{ next_challenge(props) }</> };
     let help = html! {
         <>
             if at.solution != SolutionState::Closed { <pre>{ strip_expectations(&task.solution).trim_end().to_owned() }</pre> }
@@ -79,8 +79,9 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
 fn next_challenge(props: &Props) -> Html {
     let learning = &props.learning;
     let is_solved = matches!(learning.at.reached, Some(Ok(_)));
-    let Some(next) = learning
-        .next_challenge()
+    let Some(next) = props
+        .course
+        .next_challenge(learning)
         .filter(|_| is_solved && learning.lesson.is_some() && !learning.is_in_lecture)
     else {
         return html! {};

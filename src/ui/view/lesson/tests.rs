@@ -6,10 +6,11 @@ use crate::page_fixture::open_lesson as open;
 use crate::raft::ServerId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::glyph::label::Line;
+use crate::ui::probes::Probes;
 use crate::ui::state::activities::lesson::LessonAction;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::shell::update::apply;
 
 fn play(lesson: &str, step: &str, answer: Option<Action>) -> Model {
@@ -33,7 +34,7 @@ fn the_bold_readings_show_the_point_of_their_step() {
     ] {
         let model = play(lesson, step, is_answered.then_some(Action::Lesson(LessonAction::Answer(None))));
         let mut bold = Vec::new();
-        for (id, lines) in readings::list(&model) {
+        for (id, lines) in readings::list(&model.run_page()) {
             if let Some(Line::Strong(text)) = lines.last() {
                 bold.push(format!("{id} {text}"));
             }
@@ -58,7 +59,7 @@ fn the_cross_quotes_the_answer_to_every_kind_of_question() {
         ("02-leader-election", "nobody-leads-yet", press, Some("S1")),
     ] {
         let model = play(lesson, step, Some(answer));
-        let Part::Ask(question) = &model.lesson.step().unwrap().part else { panic!("{step}") };
-        assert_eq!(ask::quote_answer(question, &model.lesson.at).as_deref(), expected, "{step}");
+        let Part::Ask(question) = &model.open_lesson().step().unwrap().part else { panic!("{step}") };
+        assert_eq!(ask::quote_answer(&question, &model.open_lesson().at).as_deref(), expected, "{step}");
     }
 }

@@ -5,8 +5,9 @@ use yew::prelude::*;
 use crate::diagram::svg::{self, Paint};
 use crate::diagram::{Level, draw_events};
 use crate::sim::event::EventId;
+use crate::ui::probes::Probes;
 use crate::ui::state::model::action::{Action, Command, TimeAction};
-use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply;
 
 /// The script of the run.
@@ -32,7 +33,7 @@ const SCRIPT: [&str; 17] = [
 
 /// Draws the whole sample run at this level of detail, as it would look in an exported file.
 pub fn view(level: Level) -> Html {
-    let player = sample_run().run.player;
+    let player = sample_run().run().player.clone();
     let drawing = draw_events(
         &player,
         EventId(0)..=player.timeline().last(),
@@ -60,7 +61,7 @@ mod tests {
     #[test]
     fn the_sample_run_has_every_kind_of_turning_point() {
         let model = sample_run();
-        let turns = &model.run.player.timeline().turns;
+        let turns = &model.run().player.timeline().turns;
         for sort in [
             Category::Election,
             Category::Crash,
@@ -72,9 +73,9 @@ mod tests {
             assert!(turns.iter().any(|turn| turn.kind.category() == sort), "{sort:?}");
         }
         assert!(
-            !model.run.playback.playing && !model.run.caption.told.text.starts_with("Refused"),
+            !model.run().playback.playing && !model.run().caption.told.text.starts_with("Refused"),
             "{:?}",
-            model.run.caption.told
+            model.run().caption.told
         );
     }
 }

@@ -11,8 +11,9 @@ use yew::prelude::*;
 use crate::ui::base::clock;
 use crate::ui::browser::{canvas, files, printing};
 use crate::ui::state::first_screen::stops;
-use crate::ui::state::model::Model;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::shell::film::{self, Film, Medium, Shot};
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::tools::picture::animation::{self, Animation};
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
@@ -23,10 +24,10 @@ use crate::ui::view::share::studio::{Studio, blank_ring};
 use crate::words::language::phrase;
 
 /// Draws the buttons for the open story, or says how a run becomes a story.
-pub(crate) fn view(model: &Model) -> Html {
-    if film::count_stops(model) > 0 {
-        html! { <StoryExport story={Story(Rc::new(film::copy_story(model)))} /> }
-    } else if model.activity().is_own() {
+pub(crate) fn view(page: &RunPage) -> Html {
+    if film::count_stops(page) > 0 {
+        html! { <StoryExport story={Story(Rc::new(film::copy_story(page)))} /> }
+    } else if page.role.is_own() {
         html! { <p class="story-range">{ phrase!("film.needs_captions").text() }</p> }
     } else {
         Html::default()
@@ -35,7 +36,7 @@ pub(crate) fn view(model: &Model) -> Html {
 
 /// A copy of the open story. The story can't change while the dialog is open, so all copies count as equal.
 #[derive(Clone)]
-struct Story(Rc<Model>);
+struct Story(Rc<film::Story>);
 
 impl PartialEq for Story {
     fn eq(&self, _: &Story) -> bool {
@@ -71,7 +72,7 @@ impl From<animation::EncodingError> for Failure {
 
 #[component]
 fn StoryExport(Props { story }: &Props) -> Html {
-    let (list, _) = stops::of_notes(&story.0);
+    let (list, _) = stops::of_notes(&story.0.page());
     let count = list.list.len();
     let first = use_state(|| 1);
     let last = use_state(|| count);
@@ -157,7 +158,7 @@ fn describe_limit(medium: Medium) -> String {
 
 /// The making of one animation or handout.
 struct Job {
-    story: Rc<Model>,
+    story: Rc<film::Story>,
     stops: RangeInclusive<usize>,
     /// The number of stops in the whole story.
     count: usize,
@@ -170,22 +171,22 @@ impl Job {
         if canvas::is_scrambled() {
             return Err(Failure::Noise);
         }
-        let palette = palette::for_theme(self.story.screen.is_dark());
+        let palette = palette::for_theme(self.story.page().is_dark());
         let faces = files::font_face_rules().await;
         let room = self.measure_slides(palette).await?;
         let mut film = Film::new(&self.story, self.stops.clone(), Medium::Animation);
         let mut animation = Animation::new(SLIDE_WIDTH, SLIDE_HEIGHT)?;
         let mut duration = 0;
         while let Some(shot) = self.next_shot(&mut film).await? {
-            let ring = self.studio.draw_ring(film.model(), &shot).await.ok_or(Failure::Cancelled)?;
+            let ring = self.studio.draw_ring(&film.page(), &shot).await.ok_or(Failure::Cancelled)?;
             let slide =
-                room.draw_slide(&stage::for_projector(&ring, film.model(), palette), &shot.caption, palette);
-            let picture = svg_document(&self.title(film.model(), shot.stop), &slide, palette, &faces);
+                room.draw_slide(&stage::for_projector(&ring, &film.page(), palette), &shot.caption, palette);
+            let picture = svg_document(&self.title(&film.page(), shot.stop), &slide, palette, &faces);
             animation.add_frame(files::read_pixels(&picture).await?, shot.duration)?;
             duration += usize::from(shot.duration);
         }
         let file = animation.finish()?;
-        files::download_bytes(&format!("{}.gif", stops::of_notes(&self.story).0.title), &file);
+        files::download_bytes(&format!("{}.gif", stops::of_notes(&self.story.page()).0.title), &file);
         Ok(phrase!("film.saved", seconds = duration / 100, size = file.len().div_ceil(1_000)).to_string())
     }
 
@@ -208,7 +209,7 @@ impl Job {
         let mut room = Room::default();
         let mut stills = Film::new(&self.story, self.stops.clone(), Medium::Handout);
         while let Some(shot) = self.next_shot(&mut stills).await? {
-            room.include(&stage::for_projector(&blank_ring(), stills.model(), palette), &shot.caption);
+            room.include(&stage::for_projector(&blank_ring(), &stills.page(), palette), &shot.caption);
         }
         Ok(room)
     }
@@ -220,9 +221,9 @@ impl Job {
         let mut film = Film::new(&self.story, self.stops.clone(), Medium::Handout);
         let mut pages = Vec::new();
         while let Some(shot) = self.next_shot(&mut film).await? {
-            let ring = self.studio.draw_ring(film.model(), &shot).await.ok_or(Failure::Cancelled)?;
-            let drawing = stage::drawing(&ring, film.model(), palette);
-            let picture = svg_document(&self.title(film.model(), shot.stop), &drawing, palette, &faces);
+            let ring = self.studio.draw_ring(&film.page(), &shot).await.ok_or(Failure::Cancelled)?;
+            let drawing = stage::drawing(&ring, &film.page(), palette);
+            let picture = svg_document(&self.title(&film.page(), shot.stop), &drawing, palette, &faces);
             pages.push(HandoutPage {
                 stop: shot.stop,
                 caption: shot.caption,
@@ -232,9 +233,9 @@ impl Job {
         Ok(pages)
     }
 
-    fn title(&self, model: &Model, stop: usize) -> Title {
-        let name = stops::of_notes(model).0.title;
-        let time = clock::seconds(model.run.now);
-        Title { text: format!("{name} · {stop} / {} · {time}", self.count), ..Title::of(model, None) }
+    fn title(&self, page: &RunPage, stop: usize) -> Title {
+        let name = stops::of_notes(page).0.title;
+        let time = clock::seconds(page.run.now);
+        Title { text: format!("{name} · {stop} / {} · {time}", self.count), ..Title::of(page.run, None) }
     }
 }

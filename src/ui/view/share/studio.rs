@@ -15,9 +15,10 @@ use crate::recording::Frame;
 use crate::story::tallies::Tallies;
 use crate::ui::browser::{files, picture};
 use crate::ui::draw::motion::{DisplayTime, Motion};
-use crate::ui::state::model::Model;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::state::shell::film::Shot;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::tools::picture::Drawing;
 use crate::ui::view::ring::Ring;
@@ -74,10 +75,10 @@ impl Studio {
     }
 
     /// Returns the model's ring; `None` once the studio is closed.
-    pub async fn draw_ring(&self, model: &Model, shot: &Shot) -> Option<Drawing> {
+    pub async fn draw_ring(&self, page: &RunPage<'_>, shot: &Shot) -> Option<Drawing> {
         self.wait_until(|| self.0.show.borrow().is_some()).await?;
-        let RingFrame { frame, now, lost, tallies, .. } = RingFrame::of(model);
-        let travelling = model.run.segment.as_ref().and_then(|stretch| stretch.travelling(&model.run.player));
+        let RingFrame { frame, now, lost, tallies, .. } = RingFrame::of(page);
+        let travelling = page.run.segment.as_ref().and_then(|stretch| stretch.travelling(&page.run.player));
         self.0.motion.move_to(DisplayTime { now, travelling, ..DisplayTime::default() });
         self.0.is_drawn.set(false);
         let show = self.0.show.borrow().clone()?;

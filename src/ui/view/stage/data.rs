@@ -11,11 +11,12 @@ use crate::story::log::key_name;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::guide;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, TimeAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::stage::SkipTarget;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::notes;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
@@ -49,22 +50,22 @@ const MAX_BRIEF_LETTERS: usize = 38;
 /// The height below which the table becomes one line, in pixels.
 const MIN_TABLE_HEIGHT: f64 = 60.0;
 
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let has_deadlines = facts::has_deadlines(&model.run.frame.cluster);
+pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let has_deadlines = facts::has_deadlines(&page.run.frame.cluster);
     let expiry = Expiry {
-        now: if has_deadlines { model.run.player.now() } else { Time(0) },
-        can_skip: has_deadlines && expires_by_itself(model),
-        skip: model.run.stage.skip.map(|skip| skip.target),
+        now: if has_deadlines { page.run.player.now() } else { Time(0) },
+        can_skip: has_deadlines && expires_by_itself(page),
+        skip: page.run.skip().map(|skip| skip.target),
     };
-    html! { <DataSheet moment={Moment(model.run.frame.clone())} quiz={model.lesson.is_asking()} has_example={guide::begins_with_idle_write(model)} {expiry} send={send.clone()} /> }
+    html! { <DataSheet moment={Moment(page.run.frame.clone())} quiz={page.is_asking()} has_example={guide::begins_with_idle_write(page.run)} {expiry} send={send.clone()} /> }
 }
 
 /// Returns whether the keys of the visitor's own run expire while time passes. A leader needs its timers for that.
-fn expires_by_itself(model: &Model) -> bool {
-    let cluster = &model.run.frame.cluster;
+fn expires_by_itself(page: &RunPage) -> bool {
+    let cluster = &page.run.frame.cluster;
     let settings = &cluster.settings;
-    model.policy().leaves_time_to_visitor()
-        && !notes::are_told(model)
+    page.policy().leaves_time_to_visitor()
+        && !notes::are_told(page)
         && settings.timers
         && settings.expiry
         && !cluster.is_replay()

@@ -13,17 +13,20 @@ use crate::ui::browser::document;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::first_screen::stage::{self, skip};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, QueueAction, TimeAction, ToolAction};
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::run::Run;
 use crate::ui::state::model::stage::{Help, Mistake};
 use crate::ui::state::model::transcript::Answer;
 use crate::ui::state::model::transcript::Content;
 use crate::ui::state::model::transcript::Item;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{help_line, item, line, sentence};
 use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
@@ -44,39 +47,43 @@ const MAX_ANSWER_LETTERS: usize = 40;
 const MAX_WRAPPED_LETTERS: usize = 100;
 
 /// Draws the field with its examples and answers.
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let has_tool = model.screen.tool() == Some(Tool::Commands);
+pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let has_tool = page.screen.tool() == Some(Tool::Commands);
     let has_cell =
-        model.screen.tool().is_none() && model.layout().has_commands_cell() && !model.screen.is_small;
-    let client = model.lesson.task().map(|_| model.lesson.at.outlook.client.unwrap_or(ClientId(1)));
-    let targets = queue::target(&model.run.stage, &model.run.frame.cluster)
-        .zip(queue::other_target(&model.run.stage, &model.run.frame.cluster))
-        .filter(|_| model.lesson.link.is_none() && !model.screen.runs_lines_exactly);
+        page.screen.tool().is_none() && page.layout().has_commands_cell() && !page.surface.is_small;
+    let client = page
+        .lesson()
+        .and_then(|lesson| lesson.task())
+        .map(|_| page.lesson().and_then(|lesson| lesson.at.outlook.client).unwrap_or(ClientId(1)));
+    let targets = queue::target(&page.run.stage, &page.run.frame.cluster)
+        .zip(queue::other_target(&page.run.stage, &page.run.frame.cluster))
+        .filter(|_| page.lesson().is_none() && !page.visitor.runs_lines_exactly);
     let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
         example(label, command, tab_index(nth), send)
     };
     let mut examples = Vec::from_iter(&EXAMPLES);
-    examples.retain(|(_, command)| model.policy().allows_script(&command.replace(['[', ']'], "")));
+    examples.retain(|(_, command)| page.policy().allows_script(&command.replace(['[', ']'], "")));
     // A class must still see the answers while the lecturer corrects a mistake.
-    let has_answers = model.run.stage.mistake.is_none() || model.screen.present && !model.screen.is_small;
-    let placeholder = if stage::is_in_own_past(model) {
+    let has_answers =
+        page.run.stage.mistake.is_none() || page.surface.is_presenting && !page.surface.is_small;
+    let placeholder = if stage::is_in_own_past(page) {
         Some(phrase!("field.placeholder.past").to_string())
     } else {
-        model.screen.present.then(|| answers::describe_unlisted(model)).flatten()
+        page.surface.is_presenting.then(|| answers::describe_unlisted(page)).flatten()
     };
     html! {
-        <div class={classes!("command", explains_examples(model).then_some("is-unused"))}>
+        <div class={classes!("command", explains_examples(page).then_some("is-unused"))}>
             <div class="chips" role="toolbar" aria-label={phrase!("field.examples").to_string()} onmousedown={keep_focus}
                 onkeydown={move_focus_with_arrows(".command > .chips button")}>
                 { for examples.iter().copied().enumerate().map(example) }
                 { help_button(tab_index(examples.len()), send) }
             </div>
-            <Field talk={model.field.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(model)} skipping={skip::count_remaining(model)} {client} {placeholder} send={send.clone()} />
-            <div class="replies" data-announce={model.run.stage.mistake.is_some().then_some("")}>
-                if has_answers { { draw_answers(model, send) } }
-                if let Some(it) = &model.run.stage.mistake { { mistake(it, send) } }
+            <Field talk={page.screen.field.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(page)} skipping={skip::count_remaining(page.run)} {client} {placeholder} send={send.clone()} />
+            <div class="replies" data-announce={page.run.stage.mistake.is_some().then_some("")}>
+                if has_answers { { draw_answers(page, send) } }
+                if let Some(it) = &page.run.stage.mistake { { mistake(it, send) } }
             </div>
-            if has_tool && !needs_transcript(model) { { transcript_switch(shows_transcript(model), send) } }
+            if has_tool && !needs_transcript(page.run) { { transcript_switch(shows_transcript(page), send) } }
         </div>
     }
 }
@@ -91,9 +98,9 @@ fn help_button(tabindex: &'static str, send: &Callback<Msg>) -> Html {
 }
 
 /// Returns whether the transcript begins with explained examples: in free play, until a command has been typed.
-pub(crate) fn explains_examples(model: &Model) -> bool {
+pub(crate) fn explains_examples(page: &RunPage) -> bool {
     let is_typed = |item: &Rc<Item>| item.answer().is_some_and(|answer| answer.is_typed);
-    model.layout().narrator == Some(Narrator::Card) && !model.run.transcript.items.iter().any(is_typed)
+    page.layout().narrator == Some(Narrator::Card) && !page.run.transcript.items.iter().any(is_typed)
 }
 
 /// Draws the examples whole, each with what it does.
@@ -118,16 +125,16 @@ pub(crate) fn explain_examples(send: &Callback<Msg>) -> Html {
 }
 
 /// Returns whether a phone shows the tool *Commands* itself, and not only the field and its answer.
-pub(crate) fn shows_transcript(model: &Model) -> bool {
-    model.screen.tool() == Some(Tool::Commands)
-        && (model.screen.section() == Some(Section::Transcript) || needs_transcript(model))
+pub(crate) fn shows_transcript(page: &RunPage) -> bool {
+    page.screen.tool() == Some(Tool::Commands)
+        && (page.screen.section() == Some(Section::Transcript) || needs_transcript(page.run))
 }
 
 /// Returns whether the latest answer is only in the tool, because it is help.
-fn needs_transcript(model: &Model) -> bool {
-    let last = model.run.transcript.items.last().map(|item| &item.content);
+fn needs_transcript(run: &Run) -> bool {
+    let last = run.transcript.items.last().map(|item| &item.content);
     let ends_with_help = matches!(last, Some(Content::Output(LineContent::Help(_))));
-    model.run.stage.help.is_some() || ends_with_help
+    run.stage.help.is_some() || ends_with_help
 }
 
 /// Draws the button with which a phone shows or hides the transcript.
@@ -243,8 +250,8 @@ fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<M
 }
 
 /// Draws the newest answers, oldest first. Where only one fits, that is the news, or else the newest.
-fn draw_answers(model: &Model, send: &Callback<Msg>) -> Html {
-    let answers = answers::under_field(model);
+fn draw_answers(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let answers = answers::under_field(page);
     let main = answers.iter().position(|(_, is_news)| *is_news).unwrap_or(0);
     let rows = answers.iter().enumerate().rev();
     rows.map(|(nth, (answer, is_news))| draw_answer(answer, nth == main, *is_news, send)).collect()
@@ -299,9 +306,9 @@ fn mistake(Mistake { offer, alternative, reason, rest }: &Mistake, send: &Callba
     }
 }
 
-pub(crate) fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn help(help: &Help, page: &RunPage, send: &Callback<Msg>) -> Html {
     let content = match help {
-        Help::Overview => overview(model, send),
+        Help::Overview => overview(page, send),
         Help::Topic(text) => text.lines().enumerate().map(help_line).collect(),
     };
     let title = phrase!("help.title").to_string();
@@ -309,17 +316,17 @@ pub(crate) fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws a button for the help on each statement or setting that the open task is limited to.
-fn task_topics(model: &Model, send: &Callback<Msg>) -> Html {
+fn task_topics(page: &Page, send: &Callback<Msg>) -> Html {
     let mut buttons = Vec::new();
-    for topic in model.lesson.list_help_topics() {
+    for topic in page.lesson().map(|lesson| lesson.list_help_topics()).unwrap_or_default() {
         let line = format!("help {topic}");
         buttons.push(button("", &line, Action::Command(Command::Offered(line.clone())), send));
     }
     html! { if !buttons.is_empty() { <dt>{ phrase!("help.task").text() }</dt><dd class="chips">{ for buttons }</dd> } }
 }
 
-fn overview(model: &Model, send: &Callback<Msg>) -> Html {
-    let add = format!("add [{}]", model.run.stage.unused_server(&model.run.frame.cluster));
+fn overview(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let add = format!("add [{}]", page.run.stage.unused_server(&page.run.frame.cluster));
     let topics: [(_, &[&str]); 5] = [
         (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),
@@ -331,7 +338,7 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         let mut buttons = Vec::new();
         for command in commands {
             let line = command.replace(['[', ']'], "");
-            if model.policy().allows_script(&line) {
+            if page.policy().allows_script(&line) {
                 buttons.push(example(&line, command, "0", send));
             }
         }
@@ -345,8 +352,8 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     );
     html! {
         <>
-            <dl>{ task_topics(model, send) }{ for topics.into_iter().map(topic) }</dl>
-            if model.policy().allows_script("SET name Ada") { <p>{ phrase!("help.sent_once").text() }</p> }
+            <dl>{ task_topics(page, send) }{ for topics.into_iter().map(topic) }</dl>
+            if page.policy().allows_script("SET name Ada") { <p>{ phrase!("help.sent_once").text() }</p> }
             <p>{ sentence(&phrase!("help.more").to_string()) }{ " " }{ all }</p>
         </>
     }

@@ -11,12 +11,13 @@ use crate::ui::browser::document;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::first_screen::stage::menu::{self, Menu, MenuItem};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::run::action_list::Symbol;
 use crate::ui::state::run::zone::Zone;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::diagram::forward;
 use crate::ui::view::inspector::packet::name_entries;
@@ -28,21 +29,21 @@ const MENU_ID: &str = "press-menu";
 
 /// Draws the open menu, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(menu) = menu::open(model).filter(|_| model.comparison_shown().is_none()) else {
+pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let Some(menu) = menu::open(page).filter(|_| page.comparison_shown().is_none()) else {
         return Html::default();
     };
-    let cluster = &model.run.frame.cluster;
+    let cluster = &page.run.frame.cluster;
     let sentence = match menu.subject {
         Selection::Message(id) => cluster.network.in_flight.get(&id).map(|it| {
-            menu::explain_refusal(model, &it.packet)
+            menu::explain_refusal(page, &it.packet)
                 .unwrap_or_else(|| words::describe_message(&it.packet, name_entries(&it.packet)))
         }),
-        Selection::Link(ends) => menu::explain_refused_votes(model, ends),
+        Selection::Link(ends) => menu::explain_refused_votes(page, ends),
         Selection::Server(_) | Selection::Client(_) | Selection::Entry(..) | Selection::Event(_) => None,
     };
     html! {
-        <PressMenu {menu} {sentence} servers={cluster.machines.len()} is_expanded={model.screen.expanded_menu.is_some()} send={send.clone()} />
+        <PressMenu {menu} {sentence} servers={cluster.machines.len()} is_expanded={page.screen.expanded_menu.is_some()} send={send.clone()} />
     }
 }
 

@@ -14,11 +14,12 @@ use crate::recording::link::locks::Lock;
 use crate::story::log::name_term;
 use crate::ui::base::term::hue;
 use crate::ui::state::first_screen::stage::log_editor;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::log_editor::{LogEditor, LogEditorAction};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
 use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode};
 use crate::ui::state::run::assignment::append_locks;
+use crate::ui::state::shell::model::Model;
 use crate::words::language::phrase;
 
 /// The limits on how many columns and terms the editor offers. If the logs need more than the maximum, only the highest
@@ -38,29 +39,29 @@ const FIGURES: [(usize, &str); 2] = [
     (8, "1,2,4/1,2/1,2/1/1,3"),
 ];
 
-pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(editor) = log_editor::current(model) else { return Html::default() };
+pub(super) fn view(page: &Page, send: &Callback<Msg>) -> Html {
+    let Some(editor) = log_editor::current(page) else { return Html::default() };
     let edit = send.reform(|action: LogEditorAction| action.into());
     let table = log_editor::puzzle_table(&editor);
     // A puzzle may have gaps and unknown logs, from which no run can start.
-    let puzzle = model.puzzles.as_deref().map(|open| &open.mode);
+    let puzzle = page.puzzles().map(Rc::as_ref).map(|open| &open.mode);
     let (error, notes) = match puzzle {
         Some(Mode::Own { error, solution, .. }) => (error, &solution.table.notes),
         Some(Mode::Practice { .. }) | None => (&editor.error, &editor.logs.table.notes),
     };
     let verdict = match (error, &table) {
         (Some(error), _) => html! { <p class="unread">{ error }</p> },
-        (None, _) if puzzle.is_some() || model.locks.has(Lock::Solutions) => Html::default(),
+        (None, _) if puzzle.is_some() || page.visitor.locks.has(Lock::Solutions) => Html::default(),
         (None, Err(why)) => {
             html! { <><h3>{ phrase!("editor.unjudged").text() }</h3><p>{ why.to_string() }</p></> }
         }
         (None, Ok(table)) => html! {
-            <><Verdict table={table.clone()} /><a href={link_to(&editor.logs.table.to_link(), model)}>{ phrase!("editor.all_answers").text() }</a></>
+            <><Verdict table={table.clone()} /><a href={link_to(&editor.logs.table.to_link(), page)}>{ phrase!("editor.all_answers").text() }</a></>
         },
     };
     let grid = html! { <Grid editor={editor.clone()} edit={edit.clone()} /> };
     let text = text_field(&editor.text, error.is_some(), &edit);
-    let figure = |(n, logs): &(usize, &str)| html! { <a href={link_to(logs, model)}>{ phrase!("puzzle.figure", n = *n).to_string() }</a> };
+    let figure = |(n, logs): &(usize, &str)| html! { <a href={link_to(logs, page)}>{ phrase!("puzzle.figure", n = *n).to_string() }</a> };
     html! {
         <div class="panel log-editor">
             if puzzle.is_some() { { text.clone() }{ signs() } } else { { grid.clone() } }
@@ -77,8 +78,8 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// Returns the address of a log puzzle about these logs.
-fn link_to(logs: &str, model: &Model) -> String {
-    append_locks(&format!("{LOGS_FRAGMENT}={logs}"), model.locks)
+fn link_to(logs: &str, page: &Page) -> String {
+    append_locks(&format!("{LOGS_FRAGMENT}={logs}"), page.visitor.locks)
 }
 
 fn text_field(text: &str, is_invalid: bool, edit: &Callback<LogEditorAction>) -> Html {

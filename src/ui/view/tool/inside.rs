@@ -23,13 +23,15 @@ use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::auto_scroll::scroll_into_view;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::Command;
 use crate::ui::state::model::activity::Activity;
+use crate::ui::state::model::activity::Role;
 use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
 use crate::ui::state::run::action_list;
+use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::inside;
 use crate::ui::view::button::{button, listed_buttons, send_on_click};
 use crate::ui::view::inspector::Details;
@@ -37,19 +39,19 @@ use crate::ui::view::inspector::annotated::AnnotatedMessage;
 use crate::words;
 use crate::words::language::phrase;
 
-pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(close_up) = inside::current(model) else {
-        return match model.run.selection {
-            Some(_) => details(model.run.selection, model, send),
-            None => servers::view(&model.run.frame.cluster, model.lesson.is_asking(), send),
+pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let Some(close_up) = inside::current(page.run) else {
+        return match page.run.selection {
+            Some(_) => details(page.run.selection, page, send),
+            None => servers::view(&page.run.frame.cluster, page.is_asking(), send),
         };
     };
-    let state = &model.run.inside;
-    let flight = state.valid_at.and_then(|it| model.run.frame.cluster.network.in_flight.get(&it.message?));
+    let state = &page.run.inside;
+    let flight = state.valid_at.and_then(|it| page.run.frame.cluster.network.in_flight.get(&it.message?));
     let more = || {
         html! {
             <>
-                { details(model.run.selection.or(Some(Selection::Server(close_up.server))), model, send) }
+                { details(page.run.selection.or(Some(Selection::Server(close_up.server))), page, send) }
                 if let (Cause::Message(packet), None) = (&close_up.cause, flight) {
                     <div class="inspector"><h2>{ packet.kind() }</h2><AnnotatedMessage packet={packet.clone()} /></div>
                 }
@@ -63,18 +65,18 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         (None, None) if state.guesses_first => phrase!("inside.guess.next"),
         (None, None) => phrase!("inside.next", s = close_up.server),
     };
-    let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < model.run.now);
+    let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < page.run.now);
     html! {
         <>
-            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.run.playback.playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
-                <Decision close_up={close_up.clone()} moment={Moment(model.run.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!page.run.playback.playing).then(|| close_up.event.as_ref().map_or(0, |it| it.id.0).to_string())}>
+                <Decision close_up={close_up.clone()} moment={Moment(page.run.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
-            if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
+            if let Some(flight) = flight.filter(|_| page.screen.section().is_none()) {
                 <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(|it| Command::Pressed(it).into())) }</div>
             }
-            { fold(Section::More, phrase!("menu.more").text(), model, send, more) }
+            { fold(Section::More, phrase!("menu.more").text(), page, send, more) }
             <div class="decision-controls">
-                if model.activity() == Activity::FreePlay { { button("link-button", phrase!("inside.all").text(), InsideAction::Show(None).into(), send) } }
+                if matches!(page.role, Role::FreePlay) { { button("link-button", phrase!("inside.all").text(), InsideAction::Show(None).into(), send) } }
                 <button class="btn plain" role="switch" aria-checked={state.guesses_first.to_string()} onclick={send_on_click(InsideAction::SwitchGuessing.into(), send)}>
                     <i class="switch"></i>{ phrase!("inside.guess").text() }
                 </button>
@@ -86,14 +88,14 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws everything about a server, a message, a link, an entry or a client.
-fn details(selection: Option<Selection>, model: &Model, send: &Callback<Msg>) -> Html {
+fn details(selection: Option<Selection>, page: &RunPage, send: &Callback<Msg>) -> Html {
     let portrait = match selection {
-        Some(Selection::Server(id)) if !model.has_paper_words() && !model.lesson.is_asking() => {
-            Some(story::portrait(&model.run.frame.cluster, model.run.player.events(), id))
+        Some(Selection::Server(id)) if !page.has_paper_words() && !page.is_asking() => {
+            Some(story::portrait(&page.run.frame.cluster, page.run.player.events(), id))
         }
         Some(_) | None => None,
     };
-    html! { <Details moment={Moment(model.run.frame.clone())} trails={model.run.operation_log.clone()} {selection} {portrait} send={send.clone()} /> }
+    html! { <Details moment={Moment(page.run.frame.clone())} trails={page.run.operation_log.clone()} {selection} {portrait} send={send.clone()} /> }
 }
 
 #[derive(Properties)]

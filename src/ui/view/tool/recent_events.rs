@@ -7,9 +7,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ui::base::moment::Moment;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::event_list::{EventList, RowPosition};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::events::{self, Events};
 
 const REFRESH_INTERVAL_MS: f64 = 1_000.0;
@@ -29,12 +30,12 @@ impl PartialEq for Props {
     }
 }
 
-pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let is_busy = model.run.playback.playing && !model.run.frame.cluster.loads.is_empty();
-    let interval = is_busy.then(|| ((model.stopwatch)() / REFRESH_INTERVAL_MS) as u64);
+pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
+    let is_busy = page.run.playback.playing && !page.run.frame.cluster.loads.is_empty();
+    let interval = is_busy.then(|| ((page.services.stopwatch)() / REFRESH_INTERVAL_MS) as u64);
     let events = events::Props {
-        listing: model.run.event_list.clone(),
-        moment: Moment(model.run.frame.clone()),
+        listing: page.run.event_list.clone(),
+        moment: Moment(page.run.frame.clone()),
         send: send.clone(),
     };
     html! { <RecentEvents {events} {interval} /> }

@@ -10,9 +10,11 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::first_screen::stage::network::{self, Choice, Row};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::Page;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dials;
@@ -21,40 +23,48 @@ use crate::ui::view::new_run::NewRun;
 use crate::ui::view::tool::{fold, unless_locked};
 use crate::words::language::phrase;
 
-pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let row = |Row { title, choices }: &Row| {
         html! { <fieldset><legend>{ *title }</legend>{ for choices.iter().map(|it| choice(it, send)) }</fieldset> }
     };
-    let moment = || Moment(model.run.frame.clone());
+    let moment = || Moment(page.run.frame.clone());
     let faults = || {
-        unless_locked(Lock::Faults, model.locks, html! { <Faults moment={moment()} send={send.clone()} /> })
+        unless_locked(
+            Lock::Faults,
+            page.visitor.locks,
+            html! { <Faults moment={moment()} send={send.clone()} /> },
+        )
     };
     let settings = || {
         unless_locked(
             Lock::Settings,
-            model.locks,
-            dials::draw_panel(&moment(), &list_wanted_settings(model), send),
+            page.visitor.locks,
+            dials::draw_panel(&moment(), &list_wanted_settings(page), send),
         )
     };
-    let new_run = || html! { <div class="panel"><NewRun send={send.clone()} /><p role="status">{ sentence(&model.runs.said) }</p></div> };
-    let servers = network::separable_servers(model);
+    let new_run = || html! { <div class="panel"><NewRun send={send.clone()} /><p role="status">{ sentence(&page.screen.status) }</p></div> };
+    let servers = network::separable_servers(page);
     html! {
         <>
             <div class="panel network-choices">
                 if !servers.is_empty() { <SplitChoice moment={moment()} {servers} send={send.clone()} /> }
-                <>{ for network::rows(model).iter().map(row) }</>
+                <>{ for network::rows(page).iter().map(row) }</>
             </div>
-            { fold(Section::Faults, phrase!("tool.links_machines").text(), model, send, faults) }
-            { fold(Section::AllSettings, phrase!("network.all_settings").text(), model, send, settings) }
-            { fold(Section::NewRun, phrase!("top.new_run").text(), model, send, new_run) }
-            if model.policy().offers_setup() { <p class="panel">{ choice(&network::edit_logs(model), send) }</p> }
+            { fold(Section::Faults, phrase!("tool.links_machines").text(), page, send, faults) }
+            { fold(Section::AllSettings, phrase!("network.all_settings").text(), page, send, settings) }
+            { fold(Section::NewRun, phrase!("top.new_run").text(), page, send, new_run) }
+            if page.policy().offers_setup() { <p class="panel">{ choice(&network::edit_logs(page), send) }</p> }
         </>
     }
 }
 
 /// Returns the settings that the solution of the open task changes.
-fn list_wanted_settings(model: &Model) -> Vec<Setting> {
-    let lines = model.lesson.task().into_iter().flat_map(|task| parse_lines(task.actions()));
+fn list_wanted_settings(page: &Page) -> Vec<Setting> {
+    let lines = page
+        .lesson()
+        .and_then(|lesson| lesson.task())
+        .into_iter()
+        .flat_map(|task| parse_lines(task.actions()));
     lines
         .flat_map(|line| if let Line::Act(Statement::Set(settings)) = line { settings } else { Vec::new() })
         .collect()

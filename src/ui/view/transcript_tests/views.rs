@@ -15,9 +15,11 @@ use crate::story::{self, Diagnosis};
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::stage::answers;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::console::answer::describe_call;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::run::Run;
 use crate::ui::state::model::transcript::Answer;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::ring::labels::tests::lay_out;
 use crate::why::{self, Subject};
 
@@ -41,63 +43,63 @@ fn join(parts: impl IntoIterator<Item = String>, gap: &str) -> String {
     Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(gap)
 }
 
-pub(super) fn all(model: &Model) -> String {
-    let frame = &model.run.frame;
-    let events = model.run.player.events();
+pub(super) fn all(page: &RunPage) -> String {
+    let frame = &page.run.frame;
+    let events = page.run.player.events();
     let narration = story::narrate_run(&frame.cluster, &frame.violations, events);
-    let advice = guide::advise(model).and_then(|(_, card)| card);
-    let second_line = guide::second_line::choose(model, &narration, advice.as_ref(), &[]);
+    let advice = guide::advise(page).and_then(|(_, card)| card);
+    let second_line = guide::second_line::choose(page, &narration, advice.as_ref(), &[]);
     let diagnosis = story::diagnose(&frame.cluster, &frame.violations, events)
         .unwrap_or_else(|| story::reason(&frame.cluster, &frame.violations, events).into());
     [
         section("headline", [narration.headline]),
         section("line", [second_line.text]),
         section("status", [format!("{} {}", narration.verdict, narration.meaning)]),
-        section("event", [model.run.caption.told.text.clone()]),
-        section("card", card(model)),
-        section("answers", field(model)),
-        section("commands", commands(model)),
-        section("ring", ring(model)),
-        section("log", logs(model)),
+        section("event", [page.run.caption.told.text.clone()]),
+        section("card", card(page)),
+        section("answers", field(page)),
+        section("commands", commands(page)),
+        section("ring", ring(page.run)),
+        section("log", logs(page.run)),
         section("data", [Data::of(&frame.cluster, !frame.violations.is_empty(), &Sight::default()).verdict]),
-        section("history", [history(model)]),
-        section("why", explain(model, &diagnosis)),
-        section("clients", clients(model)),
+        section("history", [history(page.run)]),
+        section("why", explain(page, &diagnosis)),
+        section("clients", clients(page.run)),
     ]
     .concat()
 }
 
 /// Prints the long answer to *Why?* about a server's role or a client, with the last steps that led there.
-pub(super) fn explain_party(model: &Model, name: &str) -> String {
+pub(super) fn explain_party(page: &RunPage, name: &str) -> String {
     let subject = match name.strip_prefix('c') {
         Some(number) => Subject::Client(ClientId(number.parse().unwrap())),
         None => Subject::Role(parse_server(name)),
     };
-    let answer = why::why(&model.run.frame.cluster, model.run.player.events(), subject).unwrap();
+    let answer = why::why(&page.run.frame.cluster, page.run.player.events(), subject).unwrap();
     let mut lines = vec![answer.sentence];
-    lines.extend(answer.explanation.into_iter().flat_map(|it| explain(model, &it.into())));
+    lines.extend(answer.explanation.into_iter().flat_map(|it| explain(page, &it.into())));
     lines.extend(answer.steps.iter().rev().take(2).rev().map(|step| format!("- {}", step.text)));
     section(&format!("why {name}"), lines)
 }
 
-pub(super) fn roles_in_paper_words(model: &Model) -> String {
-    let table = LogTable::of(&model.run.frame.cluster, Room { has_paper_words: true, ..room() });
+pub(super) fn roles_in_paper_words(run: &Run) -> String {
+    let table = LogTable::of(&run.frame.cluster, Room { has_paper_words: true, ..room() });
     let rows = table.groups.iter().flat_map(|group| &group.rows);
     section("roles", [join(rows.map(|row| format!("{} {}", row.servers[0], row.role)), ", ")])
 }
 
-fn explain(model: &Model, diagnosis: &Diagnosis) -> Vec<String> {
+fn explain(page: &RunPage, diagnosis: &Diagnosis) -> Vec<String> {
     let mut lines = vec![diagnosis.reason.cause.clone(), diagnosis.reason.consequence.clone()];
-    for repair in guide::short_answer::propose_repairs(model, diagnosis).try_on(&model.run.frame.cluster) {
+    for repair in guide::short_answer::propose_repairs(page, diagnosis).try_on(&page.run.frame.cluster) {
         let button = join(repair.statements.iter().map(|statement| format!("[{statement}]")), " ");
         lines.extend([repair.text, button, repair.remark]);
     }
     lines
 }
 
-fn card(model: &Model) -> Vec<String> {
-    let next = story::next(&model.run.frame.cluster, &model.run.guide.tried);
-    let Some(card) = guide::card(model, &next) else { return Vec::new() };
+fn card(page: &RunPage) -> Vec<String> {
+    let next = story::next(&page.run.frame.cluster, &page.run.guide.tried);
+    let Some(card) = guide::card(page, &next) else { return Vec::new() };
     let buttons = card.buttons.iter().map(|button| format!("[{}]", button.label));
     vec![
         format!("{}: {}", card.title, card.text),
@@ -105,8 +107,8 @@ fn card(model: &Model) -> Vec<String> {
     ]
 }
 
-fn field(model: &Model) -> Vec<String> {
-    if let Some(mistake) = &model.run.stage.mistake {
+fn field(page: &RunPage) -> Vec<String> {
+    if let Some(mistake) = &page.run.stage.mistake {
         let offers = mistake.offer.iter().chain(&mistake.alternative).map(|offer| format!("[{offer}]"));
         return vec![join(offers, " "), mistake.reason.clone()];
     }
@@ -115,11 +117,11 @@ fn field(model: &Model) -> Vec<String> {
         let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));
         join([answer.command, "→".into(), answer.result.replace('\n', ", "), answer.detail, took, offer], " ")
     };
-    answers::under_field(model).into_iter().map(|(answer, _)| print(answer)).collect()
+    answers::under_field(page).into_iter().map(|(answer, _)| print(answer)).collect()
 }
 
-fn ring(model: &Model) -> Vec<String> {
-    let (_, labels) = lay_out(&model.run.player, RING, true);
+fn ring(run: &Run) -> Vec<String> {
+    let (_, labels) = lay_out(&run.player, RING, true);
     let text = |line: &Line| match line {
         Line::Title(text)
         | Line::Crowned(text)
@@ -130,12 +132,12 @@ fn ring(model: &Model) -> Vec<String> {
         Line::Term(_) | Line::Count(_) | Line::Gauge(_) => String::new(),
     };
     let mut lines = Vec::new();
-    for id in model.run.frame.cluster.machines.keys() {
+    for id in run.frame.cluster.machines.keys() {
         let own = labels.iter().filter(|label| label.server == *id);
         let words = join(own.flat_map(|label| &label.lines).map(text), " / ");
         lines.extend((!words.is_empty()).then(|| format!("{id} {words}")));
     }
-    let signs = sides(&model.run.frame.cluster)
+    let signs = sides(&run.frame.cluster)
         .into_iter()
         .map(|side| format!("side of {}: {}, {}", side.servers[0], side.verdict, side.reason));
     lines.push(join(signs, " | "));
@@ -143,11 +145,11 @@ fn ring(model: &Model) -> Vec<String> {
 }
 
 /// Prints the close-up. The check that decided has a star.
-pub(super) fn close_up(model: &Model) -> String {
-    let shown = model.run.inside.shown.as_ref().expect("the tool is open");
+pub(super) fn close_up(run: &Run) -> String {
+    let shown = run.inside.shown.as_ref().expect("the tool is open");
     let print = |Summary { name, fields }| join([name].into_iter().chain(fields), ", ");
     let mut lines = vec![format!("{} in: {}", shown.server, print(messages::of_cause(&shown.cause)))];
-    let count = model.run.inside.uncovered.unwrap_or(shown.rows.len());
+    let count = run.inside.uncovered.unwrap_or(shown.rows.len());
     for row in &shown.rows[..count] {
         let rule = questions::find_in_figure_2(row).map(|(_, it)| format!("[{it}] ")).unwrap_or_default();
         let values =
@@ -161,7 +163,7 @@ pub(super) fn close_up(model: &Model) -> String {
     }
     let memory = shown.memory_after(count);
     lines.push(aligned_logs(&AlignedLogs::of(shown, memory.as_ref(), None)));
-    if let Some(it) = memory.filter(|_| model.run.inside.uncovered.is_some()) {
+    if let Some(it) = memory.filter(|_| run.inside.uncovered.is_some()) {
         let vote = it.vote.map_or("nobody".into(), |id| id.to_string());
         lines.push(format!("so far: {}, term {}, vote for {vote}", it.role, it.term));
         return section("inside", lines);
@@ -197,7 +199,7 @@ fn room() -> Room {
 }
 
 /// Prints each entry as its term, in brackets if it isn't saved. An entry in a snapshot is an `s`.
-fn logs(model: &Model) -> Vec<String> {
+fn logs(run: &Run) -> Vec<String> {
     let cell = |cell: &LogCell| match cell {
         LogCell::Missing => String::new(),
         LogCell::InSnapshot => "s".into(),
@@ -206,7 +208,7 @@ fn logs(model: &Model) -> Vec<String> {
         LogCell::Entry { term, .. } => term.to_string(),
     };
     let mut lines = Vec::new();
-    let table = LogTable::of(&model.run.frame.cluster, room());
+    let table = LogTable::of(&run.frame.cluster, room());
     lines.extend(
         table.repeats.iter().map(|it| format!("{} repeats {}: {:?}", it.index, it.original, it.effect)),
     );
@@ -227,25 +229,25 @@ fn logs(model: &Model) -> Vec<String> {
     lines
 }
 
-fn history(model: &Model) -> String {
-    let Some(event) = &model.run.frame.event else { return String::new() };
-    let sheet = Sheet::open(&model.run.player, Style::default(), event.id, 0);
+fn history(run: &Run) -> String {
+    let Some(event) = &run.frame.event else { return String::new() };
+    let sheet = Sheet::open(&run.player, Style::default(), event.id, 0);
     let labels = Vec::from_iter(sheet.figure().captions());
     join(labels[labels.len().saturating_sub(MAX_LABELS)..].iter().map(|it| it.lines.join(", ")), " | ")
 }
 
 /// Prints the latest requests and changes as *Commands* has them, as far as the field doesn't show them.
-fn commands(model: &Model) -> Vec<String> {
-    let shown = answers::under_field(model);
-    let answers = model.run.transcript.items.iter().rev().filter_map(|item| item.answer());
+fn commands(page: &RunPage) -> Vec<String> {
+    let shown = answers::under_field(page);
+    let answers = page.run.transcript.items.iter().rev().filter_map(|item| item.answer());
     let latest = answers.filter(|answer| answer.server.is_some()).take(MAX_CONSOLE_ANSWERS);
     let others = latest.filter(|answer| shown.iter().all(|(it, _)| it.command != answer.command));
     others.map(|answer| format!("{} → {}", answer.command, answer.to_line())).collect()
 }
 
 /// Prints each client's latest call.
-fn clients(model: &Model) -> Vec<String> {
-    let cluster = &model.run.frame.cluster;
+fn clients(run: &Run) -> Vec<String> {
+    let cluster = &run.frame.cluster;
     let mut lines = Vec::new();
     for (id, call) in cluster.clients.values().filter_map(|client| Some((client.id, client.latest()?))) {
         let (answer, more) = describe_call(call);

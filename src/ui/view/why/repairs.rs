@@ -7,22 +7,23 @@ use crate::story::Diagnosis;
 use crate::story::advice::{Proposals, Repair};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::first_screen::guide::short_answer::{offers_new_run, propose_repairs};
-use crate::ui::state::model::Model;
 use crate::ui::state::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::page::RunPage;
+use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
 /// Draws the repairs. A trial holds for one moment, so while a simulated run plays, a button that pauses it takes their place.
-pub(super) fn view(model: &Model, diagnosis: &Diagnosis, send: &Callback<Msg>) -> Html {
-    let proposals = propose_repairs(model, diagnosis);
-    if proposals.need_trial() && model.run.playback.playing && !model.is_live() {
+pub(super) fn view(page: &RunPage, diagnosis: &Diagnosis, send: &Callback<Msg>) -> Html {
+    let proposals = propose_repairs(page, diagnosis);
+    if proposals.need_trial() && page.run.playback.playing && !page.run.is_live() {
         return draw_question(Action::Tool(ToolAction::Explain), send);
     }
-    let offers_new_run = offers_new_run(model, &diagnosis.reason);
-    html! { <TriedRepairs moment={Moment(model.run.frame.clone())} {proposals} {offers_new_run} send={send.clone()} /> }
+    let offers_new_run = offers_new_run(page, &diagnosis.reason);
+    html! { <TriedRepairs moment={Moment(page.run.frame.clone())} {proposals} {offers_new_run} send={send.clone()} /> }
 }
 
 /// Draws a button that asks for the repairs with `msg`.

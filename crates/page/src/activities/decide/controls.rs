@@ -2,110 +2,117 @@
 
 use std::rc::Rc;
 
-use super::{open, record, start};
+use super::{record, start};
 use crate::activities::lesson::{LoadState, progress_file, review};
 use crate::activities::story::failure::case_story;
 use crate::base::direction::Direction;
 use crate::decide::{Bank, Case, MixUp, Skill};
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move, Story};
+use crate::model::context::Context;
+use crate::model::context::Request;
+use crate::model::course::Achievement;
 use crate::model::decide::{Given, PracticeAction, Round, Source};
 use crate::model::notice::Notice;
 use crate::model::press::{Focus, KeyPress};
 use crate::model::puzzles::Disclosure;
 use crate::recording::Player;
 use crate::recording::link::locks::Lock;
+use crate::shell::model::Model;
 use crate::time::notes;
 use crate::time::seek::BEGINNING;
 use crate::words::language::{Phrase, phrase};
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: PracticeAction) {
-    match (msg, model.practice.as_mut().map(Rc::make_mut)) {
-        (PracticeAction::Start(skill), _) => start(model, Source::Own(skill)),
-        (PracticeAction::StartRule(id), _) => open(model, Source::of_round(id)),
-        (PracticeAction::Retry, _) => Rc::make_mut(&mut model.lesson).bank = LoadState::Not,
-        (PracticeAction::LoadMissed, _) => review::load_missed(model),
-        (PracticeAction::AskAgain(lesson, step), _) => review::open_missed(model, &lesson, &step),
-        (_, None) => {}
-        (PracticeAction::Answer(answer), Some(round)) => {
+pub fn update(round: &mut Round, cx: &mut Context, msg: PracticeAction) {
+    match msg {
+        // The shell handles these, because they need no open round.
+        PracticeAction::Start(_)
+        | PracticeAction::StartRule(_)
+        | PracticeAction::Retry
+        | PracticeAction::LoadMissed
+        | PracticeAction::AskAgain(..) => {}
+        PracticeAction::Answer(answer) => {
             // A right yes or no counts only together with its value.
             if let Some(given) = round.answer(answer).filter(|it| !it.is_right || round.is_revealed()) {
-                add_to_progress(model, given, true);
+                add_to_progress(round, cx, given, true);
             }
         }
-        (PracticeAction::Value(value), Some(round)) => {
+        PracticeAction::Value(value) => {
             if let Some(given) = round.answer_value(value) {
-                add_to_progress(model, given, given.is_right);
+                add_to_progress(round, cx, given, given.is_right);
             }
         }
-        (PracticeAction::SwitchTwin, Some(round)) => round.state.shows_twin ^= round.is_revealed(),
-        (PracticeAction::Watch, Some(round)) => {
+        PracticeAction::SwitchTwin => round.state.shows_twin ^= round.is_revealed(),
+        PracticeAction::Watch => {
             if let Some(shown) = round.shown.clone().filter(|it| round.is_revealed() && it.is_dangerous()) {
                 round.disclose(Disclosure::Played);
-                open_mistake(model, &shown.case);
+                open_mistake(cx, &shown.case);
             }
         }
-        (PracticeAction::Reopen(position), Some(round)) => {
+        PracticeAction::Reopen(position) => {
             round.go_to(position.min(round.state.cases.len()));
             round.state.is_reopened = !round.is_over();
         }
-        (PracticeAction::Next, Some(_)) if model.lecture.pass_on(Direction::Onward) => {}
-        (PracticeAction::Next, Some(round)) => match round.source {
+        PracticeAction::Next if cx.pass_on(Direction::Onward) => {}
+        PracticeAction::Next => match round.source {
             Source::Own(_) | Source::Rule(_) | Source::Numbered(_) if !round.is_over() => {
                 round.go_to((round.state.position + 1).min(round.state.cases.len()));
             }
-            _ => {
-                let sequel = round.source.sequel();
-                start(model, sequel);
-            }
+            _ => cx.request(Request::Open(start(
+                round.source.sequel(),
+                cx.visit.next_place(),
+                &cx.visitor.course,
+            ))),
         },
     }
-    model.practice.iter_mut().for_each(|round| Rc::make_mut(round).sync(&model.lesson));
+    round.sync(&cx.visitor.course);
 }
 
 /// Adds the marks of the open case to the learner's progress. `counts_answer` is `false` if its yes or no is there already.
-fn add_to_progress(model: &mut Model, given: Given, counts_answer: bool) {
+fn add_to_progress(round: &Round, cx: &mut Context, given: Given, counts_answer: bool) {
     // In the presenter view, the answers are the class's.
-    let shown = model.practice.as_ref().and_then(|round| round.shown.clone());
-    let Some(shown) = shown.filter(|_| !model.screen.present) else { return };
-    let mastery = &mut Rc::make_mut(&mut model.lesson).practice_mut().mastery;
+    let Some(shown) = round.shown.as_ref().filter(|_| !cx.surface.is_presenting) else { return };
     let topic = shown.case.topic;
     let missed_topic = given.wrong_value.and(shown.value).map(|question| question.topic);
     if counts_answer && missed_topic != Some(topic) {
-        mastery.0.entry(topic).or_default().add(given.answer, given.is_right);
+        cx.request(Request::Record(Achievement::Case {
+            topic,
+            answer: given.answer,
+            is_right: given.is_right,
+        }));
     }
     if let Some(missed) = missed_topic.filter(|missed| counts_answer || *missed != topic) {
-        mastery.0.entry(missed).or_default().add_wrong_value();
+        cx.request(Request::Record(Achievement::WrongValue(missed)));
     }
-    progress_file::save(&mut model.effects, &model.lesson);
 }
 
 /// Handles a clicker. Going on reveals the answer, then plays the mistake, and then asks the next case.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn turn(model: &mut Model, direction: Direction) {
-    if matches!(model.lesson.bank, LoadState::Failed(_)) {
-        model.lecture.pass_on(direction);
+pub fn turn(round: &mut Round, cx: &mut Context, direction: Direction) {
+    if matches!(cx.visitor.course.bank, LoadState::Failed(_)) {
+        cx.pass_on(direction);
     }
-    let has_bank = matches!(model.lesson.bank, LoadState::Here(_));
-    let Some(round) = model.practice.as_mut().filter(|_| has_bank).map(Rc::make_mut) else { return };
+    if !matches!(cx.visitor.course.bank, LoadState::Here(_)) {
+        return;
+    }
     let is_hidden = round.shown.is_some() && !round.is_revealed();
     // An answer that was given can't be hidden again.
     let is_at_start = !round.is_revealed() || round.asked().is_some_and(|asked| asked.given.is_some());
     match direction {
-        Direction::Back if is_at_start && model.lecture.pass_on(direction) => {}
+        Direction::Back if is_at_start && cx.pass_on(direction) => {}
         Direction::Back => {
             round.go_back();
-            round.sync(&model.lesson);
+            round.sync(&cx.visitor.course);
         }
-        Direction::Onward if is_hidden && !model.locks.has(Lock::Solutions) => {
+        Direction::Onward if is_hidden && !cx.visitor.locks.has(Lock::Solutions) => {
             round.disclose(Disclosure::Revealed);
         }
-        Direction::Onward if has_unseen_mistake(round, model.screen.present) => {
-            update(model, PracticeAction::Watch)
+        Direction::Onward if has_unseen_mistake(round, cx.surface.is_presenting) => {
+            update(round, cx, PracticeAction::Watch)
         }
-        Direction::Onward => update(model, PracticeAction::Next),
+        Direction::Onward => update(round, cx, PracticeAction::Next),
     }
 }
 
@@ -168,18 +175,16 @@ fn introduce_other_run(own: &Case, other: &Case) -> Option<Phrase> {
     })
 }
 
-fn open_mistake(model: &mut Model, case: &Case) {
-    let LoadState::Here(bank) = &model.lesson.bank else { return };
+fn open_mistake(cx: &mut Context, case: &Case) {
+    let LoadState::Here(bank) = &cx.visitor.course.bank else { return };
     let story = tell_mistake(case, bank)
         .and_then(|end| Some((Player::open(end.recording().clone()).ok()?, end.now())));
     let Some((player, end)) = story else {
-        model.notice = Some(Notice { text: phrase!("decide.story.failed").to_string(), offer: None });
+        cx.screen.notice = Some(Notice { text: phrase!("decide.story.failed").to_string(), offer: None });
         return;
     };
-    if model.go(Move::Open(Activity::Story(Story::Mistake(case.number)))) {
-        model.load_run(player);
-        model.run.restore(BEGINNING, end);
-        model.runs.name = model.runs.unique_name(&phrase!("decide.story", n = case.number).to_string());
-        notes::open_at_first(model);
-    }
+    let mut run = Box::new(crate::model::run::Run::new(player));
+    run.restore(BEGINNING, end);
+    run.name = cx.visitor.saved_runs.unique_name(&phrase!("decide.story", n = case.number).to_string());
+    cx.request(Request::Open(Activity::Run(run, Role::Story(Story::Mistake(case.number)))));
 }

@@ -2,13 +2,16 @@
 
 use std::rc::Rc;
 
+use crate::activities::lesson::show;
 use crate::activities::lesson::steps::{self, Sequel, predict};
-use crate::activities::lesson::{show, state_mut};
 use crate::lesson::data::{AnswerMethod, Ask, Part};
-use crate::model::Model;
+use crate::model::context::Context;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::AnswerState;
+use crate::model::page::Page;
+use crate::model::run::Run;
 use crate::raft::ServerId;
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
 
@@ -22,45 +25,46 @@ fn open_question(learning: &LessonState, by: AnswerMethod) -> Option<&Ask> {
 }
 
 /// Uses a clicked server as the answer. Returns whether the question consumed the click; a double click counts once.
-pub fn press_server(model: &mut Model, id: ServerId) -> bool {
-    if is_same_press(model, id) {
+pub fn press_server(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, id: ServerId) -> bool {
+    if is_same_press(learning, run, id) {
         return true;
     }
-    if open_question(&model.lesson, AnswerMethod::Servers).is_some() {
-        toggle_pick(&mut model.lesson, id);
+    if open_question(learning, AnswerMethod::Servers).is_some() {
+        toggle_pick(learning, id);
         return true;
     }
-    let Some(ask) = open_question(&model.lesson, AnswerMethod::Server) else { return false };
+    let Some(ask) = open_question(learning, AnswerMethod::Server) else { return false };
     let choice = ask.choice_of_server(id);
     if choice.is_none() {
-        let run = &mut model.run;
         run.caption.remark(run.now, phrase!("lesson.no_option", s = id).to_string());
         return true;
     }
-    state_mut(model).at.pressed_server = Some(id);
-    let sequel = predict(&mut model.lesson, choice);
-    steps::carry_out(model, sequel);
+    Rc::make_mut(learning).at.pressed_server = Some(id);
+    let sequel = predict(learning, choice);
+    steps::carry_out(learning, run, cx, sequel);
     true
 }
 
 /// Returns whether this server was pressed as the answer, and the run is still showing what happens.
-fn is_same_press(model: &Model, id: ServerId) -> bool {
-    let at = &model.lesson.at;
-    at.pressed_server == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(model)
+fn is_same_press(learning: &LessonState, run: &Run, id: ServerId) -> bool {
+    let at = &learning.at;
+    at.pressed_server == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(run)
 }
 
 /// Keeps a double click on the answer from crashing that server.
 ///
 /// # Errors
 /// If the statement is what a double click does, and the server is the answer that is being shown.
-pub fn reject_double_click_on_answer(model: &Model, statement: &Statement) -> Result<(), String> {
+pub fn reject_double_click_on_answer(
+    learning: &LessonState,
+    run: &Run,
+    statement: &Statement,
+) -> Result<(), String> {
     match statement {
-        Statement::Kill(id) | Statement::Start(id) if is_same_press(model, *id) => {
+        Statement::Kill(id) | Statement::Start(id) if is_same_press(learning, run, *id) => {
             Err(phrase!("message.was_answer", s = *id).to_string())
         }
-        Statement::Kill(_) | Statement::Start(_)
-            if model.lesson.is_asking() && model.lesson.at.picked.is_some() =>
-        {
+        Statement::Kill(_) | Statement::Start(_) if learning.is_asking() && learning.at.picked.is_some() => {
             Err(phrase!("message.are_picking").to_string())
         }
         _ => Ok(()),
@@ -94,9 +98,10 @@ pub fn add_pick(learning: &mut Rc<LessonState>, id: ServerId) {
 }
 
 /// Returns the servers picked so far, or `None` if no question asks for servers.
-pub fn picked_servers(model: &Model) -> Option<Vec<ServerId>> {
-    open_question(&model.lesson, AnswerMethod::Servers)?;
-    Some(model.lesson.at.picked.iter().flatten().copied().collect())
+pub fn picked_servers(page: &Page) -> Option<Vec<ServerId>> {
+    let lesson = page.lesson()?;
+    open_question(lesson, AnswerMethod::Servers)?;
+    Some(lesson.at.picked.iter().flatten().copied().collect())
 }
 
 /// Takes the picked servers as the answer, even if there are none.

@@ -1,28 +1,33 @@
 //! Keeps the stop within a step over a reload: the cue point, the answer, the solution and the learner's actions.
 
-use crate::activities::lesson::{show, state_mut, steps, sync};
+use crate::activities::lesson::{show, steps, sync};
 use crate::lesson::data::Part;
-use crate::model::Model;
+use crate::model::activity::Role;
+use crate::model::context::Context;
+use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, SolutionState};
+use crate::model::run::Run;
 use crate::model::segment::SegmentKind;
 use crate::run::saved_run;
+use crate::shell::model::Model;
 use crate::stored::exercises::StepBookmark;
 use crate::story::turning::stops::moment_of;
+use std::rc::Rc;
 
 /// Returns the stop in the open step or challenge; `None` if there is none that its address would open again.
-pub fn write(model: &Model) -> Option<StepBookmark> {
-    let learning = &model.lesson;
+pub fn write(learning: &LessonState, run: &Run) -> Option<StepBookmark> {
+    let learning = learning;
     // A review has other names for its servers than the step at its address.
-    let link = learning.link.as_ref().filter(|_| !learning.is_review)?;
+    let link = Some(&learning.link).filter(|_| !learning.is_review)?;
     let at = &learning.at;
     let choice = match at.answer {
         AnswerState::Open => None,
         AnswerState::Given(choice) | AnswerState::Told(choice, _) => choice,
     };
-    let segment = model.run.segment.as_ref().filter(|_| show::is_under_way(model));
+    let segment = run.segment.as_ref().filter(|_| show::is_under_way(run));
     let effect = segment.filter(|it| matches!(it.kind, SegmentKind::ActionEffect | SegmentKind::Delivery));
     // The learner's own run has its position in itself.
-    let is_in_segment = segment.is_some() && !has_own_run(model);
+    let is_in_segment = segment.is_some() && !has_own_run(learning, run);
     Some(StepBookmark {
         fragment: link.fragment(),
         is_answered: at.answer != AnswerState::Open,
@@ -32,8 +37,8 @@ pub fn write(model: &Model) -> Option<StepBookmark> {
         picked: at.picked.as_ref().map(|picked| picked.iter().copied().collect()),
         hints: at.hints,
         has_played_solution: at.solution == SolutionState::Played,
-        position: is_in_segment.then(|| model.run.player.time_and_event_count()),
-        is_playing: is_in_segment && model.run.playback.playing,
+        position: is_in_segment.then(|| run.player.time_and_event_count()),
+        is_playing: is_in_segment && run.playback.playing,
         is_away: at.away,
         left_at: at.left_at,
         effect: effect.map(|segment| (segment.kind.into(), segment.end)),
@@ -41,23 +46,23 @@ pub fn write(model: &Model) -> Option<StepBookmark> {
 }
 
 /// Returns whether the run is more than the step's script, because the learner has acted or has let time pass.
-pub fn has_own_run(model: &Model) -> bool {
-    let has_gone_on = model.run.segment.as_ref().is_some_and(|segment| {
+pub fn has_own_run(learning: &LessonState, run: &Run) -> bool {
+    let has_gone_on = run.segment.as_ref().is_some_and(|segment| {
         segment.kind != SegmentKind::Script
-            || model.run.latest > segment.end.0
-            || model.run.player.time_and_event_count() > segment.end
+            || run.latest > segment.end.0
+            || run.player.time_and_event_count() > segment.end
     });
-    model.lesson.at.away || model.lesson.at.actions > 0 || has_gone_on
+    learning.at.away || learning.at.actions > 0 || has_gone_on
 }
 
 /// Returns to a stop in the step that has just loaded.
-pub fn restore(model: &mut Model, bookmark: &StepBookmark) {
-    let choices = match model.lesson.step().map(|step| &step.part) {
+pub fn restore(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bookmark: &StepBookmark) {
+    let choices = match learning.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) => ask.choices.len(),
         Some(Part::Read | Part::Do(_) | Part::Challenge(_)) | None => 0,
     };
-    let has_solution = model.lesson.has_solution();
-    let at = &mut state_mut(model).at;
+    let has_solution = learning.has_solution();
+    let at = &mut Rc::make_mut(learning).at;
     if bookmark.is_answered {
         at.answer = AnswerState::Given(bookmark.choice.filter(|choice| *choice < choices));
     }
@@ -69,31 +74,31 @@ pub fn restore(model: &mut Model, bookmark: &StepBookmark) {
     at.picked = bookmark.picked.as_ref().map(|picked| picked.iter().copied().collect());
     at.left_at = bookmark.left_at;
     at.hints = bookmark.hints;
-    steps::load_step_run(model, bookmark.position.is_some());
+    steps::load_step_run(learning, run, cx, bookmark.position.is_some());
     if let Some(position) = bookmark.position {
-        model.run.go_to_event(moment_of(position));
+        run.go_to_event(moment_of(position));
         if bookmark.is_playing {
-            model.run.playback.play();
+            run.playback.play();
         }
     }
 }
 
 /// Puts the learner's actions, and the time that has passed, back into the run of a step that has just been restored.
 /// `text` is the saved run.
-pub fn restore_attempt(model: &mut Model, text: &str) {
+pub fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
     let Ok(attempt) = saved_run::read(text) else { return };
-    let task = model.run.player.recording();
+    let task = run.player.recording();
     let shared = task.acts.iter().zip(attempt.open.recording.acts.iter()).take_while(|(a, b)| a == b).count();
     // The lesson may have been edited since, and the actions would then mean something else.
     let is_same_task = task.setup == attempt.open.recording.setup && shared == task.acts.len();
-    if !is_same_task || model.run.player.switch_recording(attempt.open.recording.clone()).is_err() {
+    if !is_same_task || run.player.switch_recording(attempt.open.recording.clone()).is_err() {
         return;
     }
     // The goal counts only from the end of the set-up.
-    show::finish(model);
-    model.run.player.wait_for(Vec::new());
-    sync::sync_step(model);
-    model.run.restore(attempt.open.now, attempt.open.end);
-    model.run.branches = saved_run::restore_branches(&attempt);
-    model.run.sync();
+    show::finish(run);
+    run.player.wait_for(Vec::new());
+    sync::sync_step(run, role, cx);
+    run.restore(attempt.open.now, attempt.open.end);
+    run.branches = saved_run::restore_branches(&attempt);
+    run.sync();
 }

@@ -5,13 +5,14 @@ use std::rc::Rc;
 use crate::activities::lesson::subject::{claim_of, is_about_logs, list_lines};
 use crate::check::Violation;
 use crate::lesson::view::View;
-use crate::model::Model;
 use crate::model::caption::most_important;
+use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::lesson::LessonState;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::script::line::Claim;
+use crate::shell::model::Model;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::time::inside;
 use crate::words::{self, Weight};
@@ -74,11 +75,11 @@ pub(super) fn shows_close_up(screen: &Screen) -> bool {
 }
 
 /// Turns an open close-up back to the server that the step has chosen.
-pub(super) fn restore_close_up(model: &mut Model) {
-    if let Some(View::Inside(server)) = model.screen.lesson_view
-        && shows_close_up(&model.screen)
+pub(super) fn restore_close_up(run: &mut Run, cx: &mut Context) {
+    if let Some(View::Inside(server)) = cx.screen.lesson_view
+        && shows_close_up(cx.screen)
     {
-        inside::open(&mut model.run, &mut model.screen, server);
+        inside::open(run, cx.screen, server);
     }
 }
 

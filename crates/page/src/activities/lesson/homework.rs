@@ -3,18 +3,10 @@
 //! The list of challenges is kept only in the address. The learner's progress says which of them are solved.
 
 use crate::activities::lesson::opening;
-use crate::model::Model;
+use crate::model::course::Course;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::link::{Link, print_homework};
-
-/// Opens a link, and begins the homework with these challenges. A link to any other lesson or challenge ends the
-/// homework.
-pub fn open_link(model: &mut Model, link: Link, homework: Vec<String>) {
-    let is_homework = !homework.is_empty();
-    if opening::open_with_route(model, link, homework) && is_homework {
-        model.lecture.cursor = None;
-    }
-}
+use crate::shell::model::Model;
 
 /// Returns the link to the whole homework; `None` if the open challenge isn't part of any homework.
 pub fn fragment(learning: &LessonState) -> Option<String> {
@@ -22,9 +14,9 @@ pub fn fragment(learning: &LessonState) -> Option<String> {
 }
 
 /// Returns the next challenge of the homework. After the last one, that is the first one that was skipped, if any.
-pub fn next(learning: &LessonState) -> Option<Link> {
+pub fn next(learning: &LessonState, course: &Course) -> Option<Link> {
     let position = learning.homework_position()?;
-    let skipped = learning.homework[..position].iter().find(|id| learning.progress.solution(id).is_none());
+    let skipped = learning.homework[..position].iter().find(|id| course.progress.solution(id).is_none());
     Some(Link::challenge(learning.homework.get(position + 1).or(skipped)?))
 }
 
@@ -33,6 +25,6 @@ pub fn previous(learning: &LessonState) -> Option<Link> {
 }
 
 /// Returns the result codes of the homework's solved challenges.
-pub fn list_codes(learning: &LessonState) -> Vec<&str> {
-    learning.homework.iter().filter_map(|id| Some(learning.progress.solution(id)?.1.as_str())).collect()
+pub fn list_codes<'a>(learning: &LessonState, course: &'a Course) -> Vec<&'a str> {
+    learning.homework.iter().filter_map(|id| Some(course.progress.solution(id)?.1.as_str())).collect()
 }

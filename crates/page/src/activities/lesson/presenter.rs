@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::activities::lesson::slide;
-use crate::model::Model;
+use crate::model::page::Page;
+use crate::shell::model::Model;
 use crate::words::language::{phrase, scenario_text};
 
 use crate::model::presenter::PresenterMsg;
@@ -33,9 +34,9 @@ pub struct SpeakerNotes {
 
 impl SpeakerNotes {
     /// Returns the notes for the open step of a lesson.
-    pub fn of_step(model: &Model) -> SpeakerNotes {
-        let learning = &model.lesson;
-        let notes = slide::write_notes(learning, model.locks);
+    pub fn of_step(page: &Page) -> SpeakerNotes {
+        let Some(learning) = page.lesson() else { return SpeakerNotes::default() };
+        let notes = slide::write_notes(learning, page.visitor.locks);
         let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else {
             let Some(sheet) = &learning.sheet else { return SpeakerNotes::default() };
             return SpeakerNotes {
@@ -44,7 +45,7 @@ impl SpeakerNotes {
                 steps: 1,
                 title: sheet.challenge.title.clone(),
                 notes,
-                playing: model.run.playback.playing,
+                playing: page.is_playing(),
                 ..SpeakerNotes::default()
             };
         };
@@ -58,7 +59,7 @@ impl SpeakerNotes {
             seconds: step.seconds,
             cue: learning.at.remark.as_deref().map(scenario_text).unwrap_or_default().into(),
             next: lesson.steps.get(at + 1).map(|next| next.title.clone()).unwrap_or_default(),
-            playing: model.run.playback.playing,
+            playing: page.is_playing(),
         }
     }
 

@@ -11,27 +11,30 @@ use serde_json::{Value, json};
 use crate::activities::lesson;
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move};
+use crate::model::course::Course;
 use crate::model::lesson::LessonAction;
 use crate::model::lesson::data;
 use crate::model::lesson::link::Link;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
+use crate::model::page::Page;
+use crate::shell::model::Model;
 use crate::words::language::phrase;
 
 use crate::model::lesson_preview::LessonPreview;
 
 /// Returns to the course, if other lessons are open.
 pub fn close(model: &mut Model) {
-    if model.drafts.is_none() {
+    if model.services.drafts.is_none() {
         return;
     }
     lesson::opening::leave(model);
     model.visit.unload_lessons();
-    model.drafts = None;
-    let learning = lesson::state_mut(model);
-    learning.progress = learning.course_progress.take().unwrap_or_default();
+    model.services.drafts = None;
+    let course = Rc::make_mut(&mut model.visitor.course);
+    course.progress = course.course_progress.take().unwrap_or_default();
     model.effects.push(Effect::CloseDrafts);
     lesson::reload(model);
 }
@@ -41,7 +44,12 @@ pub fn close(model: &mut Model) {
 /// # Errors
 /// If it is too large.
 pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<(), &'static str> {
-    if model.drafts.as_ref().is_none_or(|drafts| drafts.received_link.is_none() || drafts.texts != texts) {
+    if model
+        .services
+        .drafts
+        .as_ref()
+        .is_none_or(|drafts| drafts.received_link.is_none() || drafts.texts != texts)
+    {
         let received_link = Some(parcel::encode(&texts)?);
         model.go(Move::Home);
         model.visit.unload_lessons();
@@ -49,14 +57,14 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
         *begin(model) = LessonPreview { texts, received_link, ..LessonPreview::default() };
         lesson::reload(model);
     }
-    model.screen.dialog = None;
+    model.place.screen.dialog = None;
     lesson::update(model, step.map_or(LessonAction::Show, LessonAction::Open));
     Ok(())
 }
 
 /// Returns the link that holds the open lesson or challenge, or says why there is none. Returns `None` if it is ours.
-pub fn link_to_share(model: &Model) -> Option<Result<String, &'static str>> {
-    let (drafts, link) = (model.drafts.as_ref()?, model.lesson.link.as_ref()?);
+pub fn link_to_share(page: &Page) -> Option<Result<String, &'static str>> {
+    let (drafts, link) = (page.services.drafts.as_ref()?, page.lesson().map(|lesson| &lesson.link)?);
     let path =
         link.to_challenge().map_or(format!("{}/lesson.md", link.file), |id| format!("challenges/{id}.md"));
     let is_draft = drafts.texts.contains_key(&path);
@@ -65,21 +73,23 @@ pub fn link_to_share(model: &Model) -> Option<Result<String, &'static str>> {
 
 /// Puts real servers and the course's progress out of reach, and returns the drafts.
 fn begin(model: &mut Model) -> &mut LessonPreview {
-    if model.activity() == Activity::Live {
-        model.go(Move::Become(Activity::FreePlay));
-    }
-    model.live = None;
-    model.lecture.cursor = None;
-    if model.drafts.is_none() {
+    model.with_run(|_, role, _| {
+        if matches!(role, Role::Live) {
+            *role = Role::FreePlay;
+        }
+    });
+    model.services.live = None;
+    model.place.lecture.cursor = None;
+    if model.services.drafts.is_none() {
         model.visit.unload_lessons();
+        model.place.activity.lesson_mut().into_iter().for_each(|lesson| lesson.homework.clear());
     }
-    let learning = lesson::state_mut(model);
-    if learning.course_progress.is_none() {
-        learning.course_progress = Some(std::mem::take(&mut learning.progress));
-        learning.review_state.review = None;
-        learning.homework.clear();
+    let course = Rc::make_mut(&mut model.visitor.course);
+    if course.course_progress.is_none() {
+        course.course_progress = Some(std::mem::take(&mut course.progress));
+        course.review_state.review = None;
     }
-    Rc::make_mut(model.drafts.get_or_insert_default())
+    Rc::make_mut(model.services.drafts.get_or_insert_default())
 }
 
 pub fn on_folder_read(model: &mut Model, report: &str) {
@@ -96,20 +106,20 @@ pub fn on_folder_read(model: &mut Model, report: &str) {
         model.effects.push(Effect::Judge(json!([value["texts"], value["lent"]]).to_string()));
     }
     // An author who saves a file stays at the open step.
-    if model.lesson.link.is_none() {
+    if model.page().lesson().is_none() {
         lesson::update(model, LessonAction::Show);
     }
 }
 
 pub fn show_preview(model: &mut Model, report: Option<&str>) {
     let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
-    if let Some(why) = value["refusal"].as_str().filter(|_| model.drafts.is_some()) {
+    if let Some(why) = value["refusal"].as_str().filter(|_| model.services.drafts.is_some()) {
         close(model);
-        model.notice =
+        model.place.screen.notice =
             Some(Notice { text: phrase!("open.lesson", why = why.to_string()).to_string(), offer: None });
         return;
     }
-    let Some(drafts) = &mut model.drafts else { return };
+    let Some(drafts) = &mut model.services.drafts else { return };
     let drafts = Rc::make_mut(drafts);
     if !value.is_object() {
         drafts.trouble = Some("the lesson checker could not be loaded".into());
@@ -133,10 +143,14 @@ pub fn show_preview(model: &mut Model, report: Option<&str>) {
         lacking.for_each(|list| drop(drafts.files.remove(&format!("{list}.json"))));
     }
     lesson::reload(model);
-    let only = model.drafts.as_deref().and_then(|drafts| only_lesson(drafts.file("index")?));
+    let only = model.services.drafts.as_deref().and_then(|drafts| only_lesson(drafts.file("index")?));
     if let Some(id) = only.filter(|id| {
         is_first
-            && model.lesson.link.as_ref().is_none_or(|open| open.file != *id && open.to_challenge().is_none())
+            && model
+                .page()
+                .lesson()
+                .map(|lesson| &lesson.link)
+                .is_none_or(|open| open.file != *id && open.to_challenge().is_none())
     }) {
         lesson::update(model, LessonAction::Open(Link::lesson(&id, None)));
     }

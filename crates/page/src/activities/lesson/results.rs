@@ -3,19 +3,20 @@
 use std::rc::Rc;
 
 use crate::activities::lesson::loading::fetch;
-use crate::activities::lesson::{opening, state_mut, student_solution};
+use crate::activities::lesson::{opening, student_solution};
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::marks::{Concern, Marks, Roster, choose_columns};
 use crate::lesson::pasted::{Author, Class, Submission, read_class};
 use crate::lesson::verdict::verify_code;
-use crate::model::Model;
 use crate::model::activity::Activity;
+use crate::model::course::Course;
+use crate::model::course::Results;
 use crate::model::layout::Shelf;
 use crate::model::lesson::LoadState;
-use crate::model::lesson::{LessonState, MarksAction, Results};
+use crate::model::lesson::MarksAction;
 use crate::model::msg::Effect;
+use crate::shell::model::Model;
 
-pub const VERIFY_FRAGMENT: &str = "#verify";
 /// The whole table is redrawn after each batch, so a limit on the batches keeps the time linear.
 const MAX_BATCHES: usize = 50;
 const MIN_CODES_PER_BATCH: usize = 10;
@@ -23,18 +24,19 @@ const MARKS_FILE_NAME: &str = "raftarium marks.csv";
 
 /// Opens the table, in place of any open lesson. With `None`, it keeps the text that was pasted before.
 pub fn show(model: &mut Model, text: Option<String>) {
-    let is_shown = model.lesson.results.is_some() && model.screen.shelf() == Some(Shelf::Teaching);
-    if !is_shown && model.activity() == Activity::Course {
+    let is_shown =
+        model.visitor.course.results.is_some() && model.place.screen.shelf() == Some(Shelf::Teaching);
+    if !is_shown && model.page().lesson().is_some() {
         opening::leave(model);
     }
-    model.screen.open_library(Shelf::Teaching);
-    if text.is_none() && model.lesson.results.is_none() {
-        let learning = state_mut(model);
-        learning.results = learning.closed_results.take();
+    model.place.screen.open_library(Shelf::Teaching);
+    if text.is_none() && model.visitor.course.results.is_none() {
+        let course = Rc::make_mut(&mut model.visitor.course);
+        course.results = course.closed_results.take();
         load_editions(model);
     }
-    if text.is_some() || model.lesson.results.is_none() {
-        let results = model.lesson.results.as_deref();
+    if text.is_some() || model.visitor.course.results.is_none() {
+        let results = model.visitor.course.results.as_deref();
         let homework = results.map(|results| results.homework.clone());
         let columns =
             results.and_then(|results| results.student_columns.clone()).filter(|ids| !ids.is_empty());
@@ -51,7 +53,7 @@ pub fn read(model: &mut Model, text: String, homework: String, student_columns: 
         submissions.push(Submission { label: String::new(), code: text.clone() });
         authors.push(Author::default());
     }
-    state_mut(model).results = Some(Rc::new(Results {
+    Rc::make_mut(&mut model.visitor.course).results = Some(Rc::new(Results {
         text,
         homework,
         student_columns,
@@ -68,19 +70,19 @@ pub fn read(model: &mut Model, text: String, homework: String, student_columns: 
 
 /// Requests the challenges if the table is open and lacks them.
 pub fn load_editions(model: &mut Model) {
-    if model.lesson.results.is_some()
-        && matches!(model.lesson.editions, LoadState::Not | LoadState::Failed(_))
+    if model.visitor.course.results.is_some()
+        && matches!(model.visitor.course.editions, LoadState::Not | LoadState::Failed(_))
     {
-        state_mut(model).editions = LoadState::Coming;
+        Rc::make_mut(&mut model.visitor.course).editions = LoadState::Coming;
         fetch(model, ALL_CHALLENGES);
     }
 }
 
 /// Judges the next batch of codes, and makes the list of marks after the last one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn judge_next(learning: &mut Rc<LessonState>) {
-    let learning = Rc::make_mut(learning);
-    let (Some(results), LoadState::Here(sheets)) = (&mut learning.results, &learning.editions) else {
+pub fn judge_next(course: &mut Rc<Course>) {
+    let course = Rc::make_mut(course);
+    let (Some(results), LoadState::Here(sheets)) = (&mut course.results, &course.editions) else {
         return;
     };
     let Results { homework, student_columns, submissions, authors, verdicts, concerns, marks, .. } =
@@ -110,13 +112,13 @@ pub fn judge_next(learning: &mut Rc<LessonState>) {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: MarksAction) {
-    let Some(results) = &mut Rc::make_mut(&mut model.lesson).results else { return };
+    let Some(results) = &mut Rc::make_mut(&mut model.visitor.course).results else { return };
     match msg {
         MarksAction::SetHomework(homework) => {
             let results = Rc::make_mut(results);
             results.homework = homework;
             results.opened = None;
-            judge_next(&mut model.lesson);
+            judge_next(&mut model.visitor.course);
         }
         MarksAction::ToggleColumn(id) => {
             let results = Rc::make_mut(results);
@@ -124,7 +126,7 @@ pub fn update(model: &mut Model, msg: MarksAction) {
             let ticked = marks.pasted_columns.iter().filter(|column| column.is_ticked != (column.id == id));
             results.student_columns = Some(ticked.map(|column| column.id.clone()).collect());
             results.opened = None;
-            judge_next(&mut model.lesson);
+            judge_next(&mut model.visitor.course);
         }
         MarksAction::OpenSolution(position) => {
             Rc::make_mut(results).opened = Some(position);

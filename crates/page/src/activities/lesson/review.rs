@@ -4,21 +4,24 @@ use std::rc::Rc;
 
 use crate::activities::lesson::loading::fetch;
 use crate::activities::lesson::renaming::rename_servers;
-use crate::activities::lesson::{opening, state_mut, steps};
+use crate::activities::lesson::{opening, steps};
 use crate::lesson::data::Part;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move};
+use crate::model::course::Course;
+use crate::model::course::Review;
+use crate::model::lesson::LessonState;
 use crate::model::lesson::LoadState;
-use crate::model::lesson::Review;
 use crate::model::lesson::data;
 use crate::model::lesson::link::Link;
+use crate::shell::model::Model;
 
 /// Loads the review question and the challenge for `day`. The missed questions rotate daily.
 pub fn begin_day(model: &mut Model, day: u32) {
-    if model.lesson.review_state.today == Some(day) {
+    if model.visitor.course.review_state.today == Some(day) {
         return;
     }
-    let review_state = &mut state_mut(model).review_state;
+    let review_state = &mut Rc::make_mut(&mut model.visitor.course).review_state;
     review_state.today = Some(day);
     let turn = (day as usize).checked_rem(review_state.candidates.len()).unwrap_or(0);
     review_state.candidates.rotate_left(turn);
@@ -28,14 +31,14 @@ pub fn begin_day(model: &mut Model, day: u32) {
 }
 
 fn fetch_candidate(model: &mut Model) {
-    if let Some((lesson, _)) = model.lesson.review_state.candidates.last().cloned() {
+    if let Some((lesson, _)) = model.visitor.course.review_state.candidates.last().cloned() {
         fetch(model, &lesson);
     }
 }
 
 /// Prepares the missed question if this file is its lesson. If the question no longer exists, tries the next one.
 pub fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) {
-    let review_state = &mut state_mut(model).review_state;
+    let review_state = &mut Rc::make_mut(&mut model.visitor.course).review_state;
     if let Some(waiting @ LoadState::Coming) = review_state.lessons.get_mut(file) {
         let lesson = text.and_then(|text| data::lesson(text).ok());
         *waiting = lesson.map_or(LoadState::Failed(String::new()), |lesson| LoadState::Here(Rc::new(lesson)));
@@ -56,9 +59,11 @@ pub fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) {
 /// Requests the lessons in which questions were missed, unless they are there or on their way.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn load_missed(model: &mut Model) {
-    let missed: Vec<String> = model.lesson.progress.missed().map(|(lesson, _)| lesson.clone()).collect();
+    let missed: Vec<String> =
+        model.visitor.course.progress.missed().map(|(lesson, _)| lesson.clone()).collect();
     for lesson in missed {
-        let known = state_mut(model).review_state.lessons.entry(lesson.clone()).or_default();
+        let known =
+            Rc::make_mut(&mut model.visitor.course).review_state.lessons.entry(lesson.clone()).or_default();
         if matches!(known, LoadState::Not | LoadState::Failed(_)) {
             *known = LoadState::Coming;
             fetch(model, &lesson);
@@ -70,37 +75,37 @@ pub fn load_missed(model: &mut Model) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open_missed(model: &mut Model, lesson: &str, step: &str) {
     let is_wanted = |it: &Review| it.lesson.id == lesson && it.lesson.steps[it.step].id == step;
-    let Some(Review { lesson, step }) = model.lesson.list_missed().into_iter().find(is_wanted) else {
+    let Some(Review { lesson, step }) = model.visitor.course.list_missed().into_iter().find(is_wanted) else {
         return;
     };
-    let review_state = &mut state_mut(model).review_state;
+    let review_state = &mut Rc::make_mut(&mut model.visitor.course).review_state;
     let renamed = rename_servers(&lesson, step, review_state.today.unwrap_or(0));
     review_state.review = Some(Review { lesson: renamed.map_or(lesson, Rc::new), step });
     open_review(model);
 }
 
 pub fn open_review(model: &mut Model) {
-    let Some(Review { lesson, step }) = model.lesson.review_state.review.clone() else { return };
-    if model.go(Move::Open(Activity::Course)) {
-        state_mut(model).lesson = Some(lesson);
-        steps::open_step(model, step);
-        state_mut(model).is_review = true;
-    }
+    let Some(Review { lesson, step }) = model.visitor.course.review_state.review.clone() else { return };
+    model.open(Activity::Loading(Rc::new(LessonState {
+        is_review: true,
+        ..LessonState::at_step(lesson, step)
+    })));
 }
 
 pub fn open_daily(model: &mut Model) {
-    state_mut(model).review_state.wants_daily = true;
+    Rc::make_mut(&mut model.visitor.course).review_state.wants_daily = true;
     opening::show_list(model);
     open_daily_if_wanted(model);
 }
 
 /// Records today's challenge once it is known, so that finishing a lesson doesn't change it.
 fn record_daily(model: &mut Model) {
-    let known = model.lesson.review_state.today.zip(model.lesson.daily_challenge());
+    let known = model.visitor.course.review_state.today.zip(model.visitor.course.daily_challenge());
     let daily = known.map(|(day, listed)| format!("{day} {}", listed.id));
     // A preview of somebody's own lessons has other challenges than the course.
-    if daily.is_some() && daily != model.lesson.review_state.daily && model.drafts.is_none() {
-        let review_state = &mut state_mut(model).review_state;
+    if daily.is_some() && daily != model.visitor.course.review_state.daily && model.services.drafts.is_none()
+    {
+        let review_state = &mut Rc::make_mut(&mut model.visitor.course).review_state;
         review_state.daily = daily;
         review_state.is_daily_unsaved = true;
     }
@@ -110,11 +115,12 @@ fn record_daily(model: &mut Model) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn open_daily_if_wanted(model: &mut Model) {
     record_daily(model);
-    let daily = model.lesson.daily_challenge().filter(|_| model.lesson.review_state.wants_daily);
+    let daily =
+        model.visitor.course.daily_challenge().filter(|_| model.visitor.course.review_state.wants_daily);
     if let Some(link) = daily.map(|listed| Link::challenge(&listed.id)) {
-        state_mut(model).review_state.wants_daily = false;
+        Rc::make_mut(&mut model.visitor.course).review_state.wants_daily = false;
         // The list was open only while it loaded, so Back shouldn't lead there.
-        model.screen.close_library();
+        model.place.screen.close_library();
         opening::open(model, link);
     }
 }

@@ -1,25 +1,25 @@
 //! Plays the model's segment: a lesson step's part of the run, or the way to a story's next stop.
 
-use crate::model::Model;
 use crate::model::lesson::stage::Moment;
 use crate::model::run::Run;
 use crate::model::segment::{self, step_towards};
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
+use crate::shell::model::Model;
 use crate::sim::event::Event;
 
 /// Returns whether there is a segment that has not ended yet.
-pub fn is_under_way(model: &Model) -> bool {
-    model.run.segment.as_ref().is_some_and(|segment| !segment.is_over(&model.run.player))
+pub fn is_under_way(run: &Run) -> bool {
+    run.segment.as_ref().is_some_and(|segment| !segment.is_over(&run.player))
 }
 
 /// Advances the segment by `wall` microseconds of real time. Returns `false` if none is under way.
-pub fn advance(model: &mut Model, wall: f64) -> bool {
-    if !is_under_way(model) {
+pub fn advance(run: &mut Run, wall: f64) -> bool {
+    if !is_under_way(run) {
         return false;
     }
-    let wall = (!model.run.playback.still).then_some(wall);
-    model.run.play_on(wall);
+    let wall = (!run.playback.still).then_some(wall);
+    run.play_on(wall);
     true
 }
 
@@ -49,8 +49,8 @@ impl Run {
 }
 
 /// Skips to the end of the segment.
-pub fn finish(model: &mut Model) {
-    model.run.finish_segment();
+pub fn finish(run: &mut Run) {
+    run.finish_segment();
 }
 
 /// Returns the events up to `end` by simulating a copy of the run.

@@ -7,13 +7,15 @@ use crate::base::direction::Direction;
 use crate::lesson::data::{Choice, Part};
 use crate::lesson::html::escape_text;
 use crate::lesson::means::parse_lines;
-use crate::model::Model;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, Explanation, SolutionState};
+use crate::model::page::RunPage;
+use crate::model::screen::Screen;
 use crate::model::segment::is_note;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
 use crate::script::line::Claim;
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, phrase};
 
@@ -37,10 +39,10 @@ pub fn shows_reason(learning: &LessonState) -> bool {
 
 /// Returns whether the latest event is a caption that the slide has as its text, so that the headline needn't repeat it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn has_caption_as_text(model: &Model) -> bool {
-    let learning = &model.lesson;
+pub fn has_caption_as_text(page: &RunPage) -> bool {
+    let Some(learning) = page.lesson() else { return false };
     let has_no_exercise = learning.step().is_some_and(|step| matches!(step.part, Part::Read));
-    learning.is_staged() && has_no_exercise && model.run.player.events().last().is_some_and(is_note)
+    learning.is_staged() && has_no_exercise && page.run.player.events().last().is_some_and(is_note)
 }
 
 /// Returns whether the summary of a plan has taken the place of its last goal.
@@ -87,10 +89,10 @@ pub fn write_reasons(learning: &LessonState) -> String {
 
 /// Returns the classes from which `styles/grid.css` takes the height of the slide's text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn frame_classes(learning: &LessonState) -> &'static str {
+pub fn frame_classes(learning: &LessonState, screen: &Screen) -> &'static str {
     if shows_prose(learning)
         || shows_summary(learning)
-        || learning.aside.is_some()
+        || screen.aside.is_some()
         || learning.trouble.is_some()
     {
         "is-slide with-prose"

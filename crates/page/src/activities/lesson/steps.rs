@@ -2,18 +2,24 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::loading::fetch;
-use crate::activities::lesson::opening::{adopt_run, go_on_to, leave, mark_stop, show_list};
-use crate::activities::lesson::progress_file::save;
+use crate::activities::lesson::consequence;
+use crate::activities::lesson::homework;
+use crate::activities::lesson::own_run::{adopt_run, mark_stop};
 use crate::activities::lesson::show;
 use crate::activities::lesson::sync::has_left_script;
-use crate::activities::lesson::{answers, evidence, options, slide, state_mut, subject};
+use crate::activities::lesson::{answers, evidence, options, slide, subject};
 use crate::base::direction::Direction;
 use crate::lesson::data::{Lesson, Part, Sheet};
 use crate::lesson::stage::begins_new_run;
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Move;
 use crate::model::branches::{BranchAction, UndoStep};
+use crate::model::context::Context;
+use crate::model::context::Request;
+use crate::model::course::Achievement;
+use crate::model::course::Course;
+use crate::model::course::VERIFY_FRAGMENT;
+use crate::model::layout::Shelf;
 use crate::model::layout::Tool;
 use crate::model::lesson::LessonAction;
 use crate::model::lesson::LessonState;
@@ -32,6 +38,7 @@ use crate::recording::Player;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::run::autosave;
 use crate::run::saved_run;
+use crate::shell::model::Model;
 use crate::story::turning::stops::{Position, moment_of};
 use crate::time::notes;
 use crate::words::language::phrase;
@@ -52,91 +59,95 @@ pub enum Sequel {
     Leave,
 }
 
-pub fn carry_out(model: &mut Model, sequel: Sequel) {
+pub fn carry_out(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, sequel: Sequel) {
     match sequel {
         Sequel::Nothing => {}
-        Sequel::Play => load_step_run(model, true),
-        Sequel::Show => load_step_run(model, false),
-        Sequel::OpenStep(step) => open_step(model, step),
-        Sequel::Open(link) => go_on_to(model, link),
-        Sequel::PassOn(direction) => _ = model.lecture.pass_on(direction),
-        Sequel::Leave => leave(model),
+        Sequel::Play => load_step_run(learning, run, cx, true),
+        Sequel::Show => load_step_run(learning, run, cx, false),
+        Sequel::OpenStep(step) => open_step(learning, run, cx, step),
+        Sequel::Open(link) => go_on_to(learning, run, cx, link),
+        Sequel::PassOn(direction) => _ = cx.pass_on(direction),
+        Sequel::Leave => cx.request(Request::Go(Move::Leave)),
     }
 }
 
 /// Handles a message for the open lesson or challenge.
-pub fn step(model: &mut Model, learn: LessonAction) {
-    let has_clicker = model.screen.present || model.lesson.is_in_lecture;
-    let is_missing_item = model.lesson.is_in_lecture && pending_file(&model.lesson).is_some();
+pub fn step(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, learn: LessonAction) {
+    let has_clicker = cx.surface.is_presenting || learning.is_in_lecture;
+    let is_missing_item = learning.is_in_lecture && pending_file(learning).is_some();
     let find_explanation =
-        |direction| slide::find_explanation(&model.lesson, direction).filter(|_| model.screen.present);
+        |direction| slide::find_explanation(learning, direction).filter(|_| cx.surface.is_presenting);
     let sequel = match learn {
-        LessonAction::Next | LessonAction::Back if is_missing_item && model.lesson.trouble.is_none() => {
+        LessonAction::Hint => return Rc::make_mut(learning).at.hints += 1,
+        LessonAction::CopyCode => return copy_code(learning, cx, false),
+        LessonAction::CopyResultLink => return copy_code(learning, cx, true),
+        LessonAction::Pick(id) => return answers::toggle_pick(learning, id),
+        LessonAction::Sweep(id) => return answers::add_pick(learning, id),
+        LessonAction::Wait => return consequence::let_time_pass(run, learning),
+        LessonAction::Next if let Some(link) = homework::next(learning, &cx.visitor.course) => {
+            Sequel::Open(link)
+        }
+        LessonAction::Back if let Some(link) = homework::previous(learning) => Sequel::Open(link),
+        LessonAction::Next | LessonAction::Back if is_missing_item && learning.trouble.is_none() => {
             return;
         }
         LessonAction::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
         LessonAction::Back if is_missing_item => Sequel::PassOn(Direction::Back),
-        _ if model.lesson.lesson.is_none() && model.lesson.sheet.is_none() => return show_list(model),
+        _ if !learning.is_loaded() => {
+            cx.screen.open_library(Shelf::Lessons);
+            return cx.request(Request::FetchIndex);
+        }
         LessonAction::Next if let Some(part) = find_explanation(Direction::Onward) => {
-            return explain(model, part);
+            return explain(learning, cx, part);
         }
         LessonAction::Back if let Some(part) = find_explanation(Direction::Back) => {
-            return explain(model, part);
+            return explain(learning, cx, part);
         }
-        LessonAction::Next if has_clicker || model.lesson.is_staged() && model.lesson.at.has_more_notes => {
-            advance_within_step(&mut model.run, &mut model.lesson, model.locks)
-                .unwrap_or_else(|| find_next(model))
+        LessonAction::Next if has_clicker || learning.is_staged() && learning.at.has_more_notes => {
+            advance_within_step(run, learning, cx.visitor.locks)
+                .unwrap_or_else(|| find_next(learning, &cx.visitor.course))
         }
-        LessonAction::Next => find_next(model),
+        LessonAction::Next => find_next(learning, &cx.visitor.course),
         // The clicker must find its way back from the run of a lecture's puzzle.
-        LessonAction::Back
-            if model.lecture.is_on() && model.lesson.is_generated() && model.lesson.at.step == 0 =>
-        {
+        LessonAction::Back if cx.lecture.is_on() && learning.is_generated() && learning.at.step == 0 => {
             Sequel::Leave
         }
         LessonAction::Back if has_clicker => {
-            let cue = notes::find(model, Direction::Back);
-            go_back_within_step(&mut model.run, &mut model.lesson, cue)
-                .unwrap_or_else(|| go_back(&mut model.lesson))
+            let cue = notes::find(run, Direction::Back);
+            go_back_within_step(run, learning, cue).unwrap_or_else(|| go_back(learning))
         }
-        LessonAction::Back => go_back(&mut model.lesson),
+        LessonAction::Back => go_back(learning),
         LessonAction::Step(step) => Sequel::OpenStep(step),
-        LessonAction::Skip => return show::finish(model),
-        LessonAction::Answer(choice) => answers::choose(&mut model.lesson, choice),
-        LessonAction::Number(text) => answers::type_number(&mut model.lesson, &text),
-        LessonAction::AnswerPicked => answers::answer_picked(&mut model.lesson),
-        LessonAction::Solution if !model.lesson.has_solution() => Sequel::Nothing,
-        LessonAction::Solution => show_or_play_solution(&mut state_mut(model).at),
-        LessonAction::Again => return start_again(model),
+        LessonAction::Skip => return show::finish(run),
+        LessonAction::Answer(choice) => answers::choose(learning, choice),
+        LessonAction::Number(text) => answers::type_number(learning, &text),
+        LessonAction::AnswerPicked => answers::answer_picked(learning),
+        LessonAction::Solution if !learning.has_solution() => Sequel::Nothing,
+        LessonAction::Solution => show_or_play_solution(&mut Rc::make_mut(learning).at),
+        LessonAction::Again => return start_again(learning, run, cx),
         LessonAction::TakeOver => {
-            mark_stop(&mut model.lesson, &model.run.player);
-            return adopt_run(model);
+            mark_stop(learning, &run.player);
+            return adopt_run(learning, run, cx);
         }
-        LessonAction::ComeBack => return return_to_step(model),
+        LessonAction::ComeBack => return return_to_step(learning, run, cx),
         // `update` handles these.
         LessonAction::Show
         | LessonAction::Open(_)
-        | LessonAction::Hint
         | LessonAction::Leave
         | LessonAction::Explain(..)
         | LessonAction::CloseAside
         | LessonAction::Retry
-        | LessonAction::CopyCode
-        | LessonAction::Pick(_)
-        | LessonAction::Sweep(_)
-        | LessonAction::Wait
         | LessonAction::OpenReview
         | LessonAction::OpenDaily
-        | LessonAction::ShowResults(_)
-        | LessonAction::CopyResultLink => Sequel::Nothing,
+        | LessonAction::ShowResults(_) => Sequel::Nothing,
     };
-    carry_out(model, sequel);
+    carry_out(learning, run, cx, sequel);
 }
 
 /// Shows a part of the explanation on a slide. The close-up opens once the views are updated.
-fn explain(model: &mut Model, part: Explanation) {
-    if std::mem::replace(&mut state_mut(model).at.explanation, part) == Explanation::CloseUp {
-        model.screen.close_if_open(Tool::Inside);
+fn explain(learning: &mut Rc<LessonState>, cx: &mut Context, part: Explanation) {
+    if std::mem::replace(&mut Rc::make_mut(learning).at.explanation, part) == Explanation::CloseUp {
+        cx.screen.close_if_open(Tool::Inside);
     }
 }
 
@@ -180,8 +191,7 @@ fn go_back_within_step(
 }
 
 /// Returns whether the open lesson or plan has more to show.
-pub fn has_more(model: &Model) -> bool {
-    let learning = &model.lesson;
+pub fn has_more(learning: &LessonState) -> bool {
     match learning.is_in_lecture {
         true => !learning.has_ended_plan(),
         false => learning.lesson.as_ref().is_some_and(|lesson| learning.at.step + 1 < lesson.steps.len()),
@@ -189,16 +199,15 @@ pub fn has_more(model: &Model) -> bool {
 }
 
 /// Returns where *Next* leads from the end of a step.
-fn find_next(model: &Model) -> Sequel {
-    let learning = &model.lesson;
+fn find_next(learning: &LessonState, course: &Course) -> Sequel {
     if learning.is_in_lecture {
         Sequel::PassOn(Direction::Onward)
-    } else if learning.is_review || learning.is_generated() && !has_more(model) {
+    } else if learning.is_review || learning.is_generated() && !has_more(learning) {
         Sequel::Leave
-    } else if has_more(model) {
+    } else if has_more(learning) {
         Sequel::OpenStep(learning.at.step + 1)
     } else {
-        next_lesson(learning).map_or(Sequel::Nothing, |id| Sequel::Open(Link::lesson(&id, None)))
+        next_lesson(learning, course).map_or(Sequel::Nothing, |id| Sequel::Open(Link::lesson(&id, None)))
     }
 }
 
@@ -212,53 +221,75 @@ fn go_back(learning: &mut Rc<LessonState>) -> Sequel {
 }
 
 /// Shows the step's last stop: its end, with the answer and its explanation, or with the solution.
-pub fn show_outcome(model: &mut Model) {
-    let is_slide = model.screen.present;
-    let learning = state_mut(model);
-    if learning.is_asking() {
-        learning.at.answer = AnswerState::Given(None);
+pub fn show_outcome(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    let is_slide = cx.surface.is_presenting;
+    let open = Rc::make_mut(learning);
+    if open.is_asking() {
+        open.at.answer = AnswerState::Given(None);
         if is_slide {
-            learning.at.explanation =
-                learning.offered_close_up().map_or(Explanation::Reason, |_| Explanation::CloseUp);
+            open.at.explanation =
+                open.offered_close_up().map_or(Explanation::Reason, |_| Explanation::CloseUp);
         }
-    } else if learning.has_solution() {
-        learning.at.solution = SolutionState::Played;
+    } else if open.has_solution() {
+        open.at.solution = SolutionState::Played;
     }
-    load_step_run(model, false);
+    load_step_run(learning, run, cx, false);
 }
 
 /// Returns the id of the lesson after the open one.
-pub fn next_lesson(learning: &LessonState) -> Option<String> {
-    let (LoadState::Here(index), Some(lesson)) = (&learning.index, &learning.lesson) else { return None };
+pub fn next_lesson(learning: &LessonState, course: &Course) -> Option<String> {
+    let (LoadState::Here(index), Some(lesson)) = (&course.index, &learning.lesson) else { return None };
     let position = index.lessons.iter().position(|listed| listed.id == lesson.id)?;
     index.lessons.get(position + 1).map(|listed| listed.id.clone())
 }
 
 /// Opens a loaded lesson or challenge, if it is still wanted.
-pub fn on_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
-    let link = model.lesson.link.clone();
-    let Some(link) = link.filter(|_| pending_file(&model.lesson).is_some_and(|lacking| lacking == file))
-    else {
+pub fn on_loaded(
+    learning: &mut Rc<LessonState>,
+    run: &mut Run,
+    cx: &mut Context,
+    file: &str,
+    text: Result<String, String>,
+) {
+    if pending_file(learning).is_none_or(|lacking| lacking != file) {
         return;
-    };
+    }
+    let link = learning.link.clone();
     let is_lesson = link.file == file && link.to_challenge().is_none();
     let read = text.and_then(|text| match is_lesson {
-        true => data::lesson(&text).map(|lesson| begin_lesson(state_mut(model), lesson, &link)),
-        false => data::sheet(&text).map(|sheet| begin_challenge(state_mut(model), sheet)),
+        true => data::lesson(&text).map(|lesson| begin_lesson(Rc::make_mut(learning), lesson, &link)),
+        false => data::sheet(&text).map(|sheet| begin_challenge(Rc::make_mut(learning), sheet)),
     });
     match read {
-        Ok(sequel) => carry_out(model, sequel),
-        Err(why) => state_mut(model).trouble = Some(why),
+        Ok(sequel) => carry_out(learning, run, cx, sequel),
+        Err(why) => Rc::make_mut(learning).trouble = Some(why),
     }
+}
+
+/// Goes to another step, lesson or challenge within the open activity.
+pub fn go_on_to(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, link: Link) {
+    cx.request(Request::FetchIndex);
+    cx.screen.dialog = None;
+    if let Some(lesson) =
+        learning.lesson.as_ref().filter(|_| !learning.is_review && learning.link.file == link.file)
+    {
+        let step = link.find_step(lesson).unwrap_or(0);
+        return open_step(learning, run, cx, step);
+    }
+    cx.screen.make_room_for_text();
+    cx.screen.aside = None;
+    cx.request(Request::Fetch(link.file.clone()));
+    run.segment = None;
+    let LessonState { homework, is_in_lecture, ends_plan, .. } = (**learning).clone();
+    *learning = Rc::new(LessonState { homework, is_in_lecture, ends_plan, ..LessonState::new(link) });
 }
 
 /// Returns the file that the panel is waiting for, if any.
 pub fn pending_file(learning: &LessonState) -> Option<String> {
-    let link = learning.link.as_ref()?;
     match (learning.step().map(|step| &step.part), &learning.sheet) {
         (Some(Part::Challenge(id)), None) => Some(Link::challenge(id).file),
         (Some(_), _) | (_, Some(_)) => None,
-        (None, None) => Some(link.file.clone()),
+        (None, None) => Some(learning.link.file.clone()),
     }
 }
 
@@ -276,42 +307,52 @@ fn begin_challenge(learning: &mut LessonState, sheet: Sheet) -> Sequel {
 }
 
 /// Opens a step of the current lesson.
-pub fn open_step(model: &mut Model, step: usize) {
-    let Some(lesson) = model.lesson.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
+pub fn open_step(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
+    let Some(lesson) = learning.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
         return;
     };
-    if model.lesson.is_review {
+    if learning.is_review {
         // The other steps need the servers' original names.
-        return go_on_to(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
+        return go_on_to(learning, run, cx, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
     }
-    let begins_new_run = has_left_script(&model.run.player, &model.lesson);
+    begin_step(learning, run, cx, step);
+}
+
+/// Like [`open_step`], also for the one step of a review.
+pub fn begin_step(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
+    let Some(lesson) = learning.lesson.clone() else { return };
+    let begins_new_run = has_left_script(&run.player, learning);
     // A lesson that has only just loaded has no servers yet.
-    let is_next = step == model.lesson.at.step + 1 && !model.lesson.at.servers.is_empty();
-    let earlier = is_next.then(|| options::read_assumptions(&model.run.player.checked().cluster));
-    let learning = state_mut(model);
-    (learning.at, learning.sheet) =
-        (StepState { step, begins_new_run, earlier, ..StepState::default() }, None);
-    learning.trouble = None;
-    learning.aside = None;
+    let is_next = step == learning.at.step + 1 && !learning.at.servers.is_empty();
+    let earlier = is_next.then(|| options::read_assumptions(&run.player.checked().cluster));
     let here = &lesson.steps[step];
-    learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
-    if !learning.is_generated() {
-        learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
-        save(&mut model.effects, &model.lesson);
+    let open = Rc::make_mut(learning);
+    open.at = StepState { step, begins_new_run, earlier, ..StepState::default() };
+    open.sheet = None;
+    open.trouble = None;
+    open.link = Link::lesson(&lesson.id, Some(&here.id));
+    cx.screen.aside = None;
+    if !open.is_generated() {
+        let seen = Achievement::Step {
+            lesson: lesson.id.clone(),
+            step: here.id.clone(),
+            outcome: StepOutcome::Seen,
+        };
+        cx.request(Request::Record(seen));
     }
-    load_step_run(model, true);
+    load_step_run(learning, run, cx, true);
     if let Part::Challenge(id) = &here.part {
-        fetch(model, &Link::challenge(id).file);
+        cx.request(Request::Fetch(Link::challenge(id).file));
     }
 }
 
 /// Loads the step's run, and either plays its segment or skips to the end.
-pub(super) fn load_step_run(model: &mut Model, play: bool) {
-    match build_step_run(&model.lesson).and_then(|staged| open_staged_run(model, &staged)) {
-        Ok(()) if play && show::is_under_way(model) => model.run.playback.play(),
+pub(super) fn load_step_run(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, play: bool) {
+    match build_step_run(learning).and_then(|staged| open_staged_run(learning, run, cx, &staged)) {
+        Ok(()) if play && show::is_under_way(run) => run.playback.play(),
         Ok(()) if play => {}
-        Ok(()) => show::finish(model),
-        Err(why) => state_mut(model).trouble = Some(why),
+        Ok(()) => show::finish(run),
+        Err(why) => Rc::make_mut(learning).trouble = Some(why),
     }
 }
 
@@ -345,29 +386,37 @@ fn build_step_run(learning: &LessonState) -> Result<StagedRun, String> {
     stage::stage(&before, last)
 }
 
-fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> {
+fn open_staged_run(
+    learning: &mut Rc<LessonState>,
+    run: &mut Run,
+    cx: &mut Context,
+    staged: &StagedRun,
+) -> Result<(), String> {
     let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
     // A lesson loads after its link was read. A report about that link, or about the run that was left, must
     // outlast the loading.
-    let report =
-        model.notice.take().filter(|it| model.unknown_lock.is_some() || autosave::is_about_unsaved_run(it));
-    let replaced_what_if = autosave::warn_if_unsaved(model, &model.runs.name);
-    model.load_run(player);
-    model.notice = replaced_what_if.or(report);
-    model.run.playback.end_fast_forward();
-    model.runs.seen = None;
-    show::play_to(&mut model.run.player, staged.begin);
-    let (slowed, events) =
-        (model.run.playback.slowdown(), show::preview_events(&model.run.player, staged.end));
+    let report = cx
+        .screen
+        .notice
+        .take()
+        .filter(|it| cx.screen.unknown_lock.is_some() || autosave::is_about_unsaved_run(it));
+    let replaced_what_if = autosave::warn_if_unsaved(cx.services, &run.name);
+    run.replace(player, cx.screen);
+    run.is_in_lesson = true;
+    cx.screen.notice = replaced_what_if.or(report);
+    run.playback.end_fast_forward();
+    run.seen = None;
+    show::play_to(&mut run.player, staged.begin);
+    let (slowed, events) = (run.playback.slowdown(), show::preview_events(&run.player, staged.end));
     let segment = Segment::of(staged, slowed).paced(staged.begin.0, &events, slowed);
-    model.run.sync();
-    model.run.playback.pause(Pause::Waiting);
-    model.run.playback.forget_choice();
-    model.run.segment = Some(segment);
+    run.sync();
+    run.playback.pause(Pause::Waiting);
+    run.playback.forget_choice();
+    run.segment = Some(segment);
     let first = staged.recording.acts.len();
-    let mut at_end = model.run.player.clone();
+    let mut at_end = run.player.clone();
     show::play_to(&mut at_end, staged.end);
-    let learning = state_mut(model);
+    let learning = Rc::make_mut(learning);
     learning.at.shows_logs |= subject::needs_logs(learning, &at_end.checked().cluster);
     learning.at.subject = subject::of_step(learning);
     let mut earlier =
@@ -380,7 +429,7 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
         (false, false, first, None);
     let name = learning.lesson.as_ref().map(|lesson| &lesson.title);
     let name = name.or(learning.sheet.as_ref().map(|sheet| &sheet.challenge.title)).cloned();
-    model.runs.name = model.runs.unique_name(&name.unwrap_or_default());
+    run.name = cx.visitor.saved_runs.unique_name(&name.unwrap_or_default());
     Ok(())
 }
 
@@ -406,18 +455,18 @@ fn show_or_play_solution(at: &mut StepState) -> Sequel {
 }
 
 /// Begins the step again. *Undo* brings an unfinished attempt at its task back.
-fn start_again(model: &mut Model) {
-    let at = &model.lesson.at;
+fn start_again(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    let at = &learning.at;
     // The actions of a played solution must not come back as the learner's own.
     let is_own = at.actions > 0 && at.reached.is_none() && at.solution != SolutionState::Played;
-    let has_attempt = is_own && model.lesson.is_staged() && model.lesson.task().is_some();
-    let attempt = has_attempt.then(|| UndoStep::of(model));
-    let sequel = restart(&mut state_mut(model).at);
-    carry_out(model, sequel);
+    let has_attempt = is_own && learning.is_staged() && learning.task().is_some();
+    let attempt = has_attempt.then(|| UndoStep::of(run, learning.is_staged()));
+    let sequel = restart(&mut Rc::make_mut(learning).at);
+    carry_out(learning, run, cx, sequel);
     if let Some(attempt) = attempt {
-        model.run.branches.undo_stack.push(attempt);
+        run.branches.undo_stack.push(attempt);
         let undo = Action::Branch(BranchAction::Undo);
-        model.notice =
+        cx.screen.notice =
             Some(Notice::new(phrase!("task.is_reset").to_string(), phrase!("branches.undo").text(), undo));
     }
 }
@@ -428,24 +477,44 @@ fn restart(at: &mut StepState) -> Sequel {
 }
 
 /// Returns to the step where the learner left it, without replaying its segment.
-fn return_to_step(model: &mut Model) {
-    if !model.lesson.at.away {
+fn return_to_step(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    if !learning.at.away {
         return;
     }
-    if autosave::needs_saving(model) {
-        model.effects.retain(|effect| *effect != Effect::SaveRun);
-        let text = saved_run::write(&model.run);
-        autosave::save_closed_run(model, &text);
-        model.runs.seen = None;
-    }
-    let at = &mut state_mut(model).at;
+
+    let at = &mut Rc::make_mut(learning).at;
     let stop = at.left_at.take();
     if let AnswerState::Told(chosen, _) = at.answer {
         at.answer = AnswerState::Given(chosen);
     }
-    load_step_run(model, false);
-    evidence::restore_close_up(model);
-    if let Some(stop) = stop.filter(|stop| *stop < model.run.player.time_and_event_count()) {
-        model.run.go_to_event(moment_of(stop));
+    load_step_run(learning, run, cx, false);
+    evidence::restore_close_up(run, cx);
+    if let Some(stop) = stop.filter(|stop| *stop < run.player.time_and_event_count()) {
+        run.go_to_event(moment_of(stop));
     }
+}
+
+/// Returns the result code of the open challenge; `None` until it is solved.
+fn result_code(learning: &LessonState) -> Option<String> {
+    learning.at.reached.clone()?.ok()?.1
+}
+
+/// Copies the open challenge's result code, or with `is_link` a link that checks it.
+fn copy_code(learning: &mut Rc<LessonState>, cx: &mut Context, is_link: bool) {
+    let Some(code) = result_code(learning) else { return };
+    cx.effects.push(match is_link {
+        true => Effect::CopyAddress { fragment: format!("{VERIFY_FRAGMENT}={code}"), frame: None },
+        false => Effect::Copy(code),
+    });
+    Rc::make_mut(learning).at.copy_status = Some("");
+}
+
+/// Returns whether the link failed because the course has no such lesson or challenge.
+pub fn is_unknown_link(learning: &LessonState, course: &Course) -> bool {
+    let LoadState::Here(index) = &course.index else { return false };
+    let link = &learning.link;
+    let (id, listed) =
+        link.to_challenge().map_or((&*link.file, &index.lessons), |id| (id, &index.challenges));
+    let has_failed = learning.trouble.is_some() && learning.lesson.is_none() && learning.sheet.is_none();
+    has_failed && listed.iter().all(|entry| entry.id != id)
 }

@@ -3,11 +3,13 @@
 use crate::lesson::Stage;
 use crate::lesson::code::Code;
 use crate::lesson::verdict::Confirmed;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move, Story};
-use crate::model::lesson::Results;
+use crate::model::course::Results;
+use crate::model::run::Run;
 use crate::recording::{Player, Recording, Timed};
 use crate::script::print_span;
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::time::notes;
 use crate::time::seek::BEGINNING;
@@ -20,13 +22,11 @@ pub(super) fn open(model: &mut Model, results: &Results, position: usize) {
     let Some(student) = marks.rows.iter().find(|row| row.submissions.contains(&position)) else { return };
     let Ok(code) = Code::read(&results.submissions[position].code) else { return };
     let Ok(player) = Player::open(record_with_captions(confirmed, &code)) else { return };
-    if model.go(Move::Open(Activity::Story(Story::Solution))) {
-        model.load_run(player);
-        model.run.restore(BEGINNING, code.end.0);
-        model.runs.name =
-            model.runs.unique_name(&format!("{} · {}", student.name, confirmed.challenge.title));
-        notes::open_at_first(model);
-    }
+    let mut run = Box::new(Run::new(player));
+    run.restore(BEGINNING, code.end.0);
+    run.name =
+        model.visitor.saved_runs.unique_name(&format!("{} · {}", student.name, confirmed.challenge.title));
+    model.open(Activity::Run(run, Role::Story(Story::Solution)));
 }
 
 fn record_with_captions(Confirmed { challenge, grade }: &Confirmed, code: &Code) -> Recording {

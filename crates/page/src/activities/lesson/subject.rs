@@ -7,15 +7,19 @@ use crate::lesson::Goal;
 use crate::lesson::data::{Part, Step, Task};
 use crate::lesson::means::parse_lines;
 use crate::lesson::view::NamedSubject;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Story};
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, Subject};
+use crate::model::page::Page;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::raft::Index;
 use crate::raft::log::{Log, Payload};
 use crate::recording::saved::read_subject;
 use crate::script::Line;
 use crate::script::line::{Claim, ServerField};
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
@@ -24,35 +28,37 @@ use crate::story::data::{Agreement, Data, Sight};
 use crate::time::notes;
 
 /// Returns the subject of what is open.
-pub fn of(model: &Model) -> Subject {
-    match model.activity() {
-        Activity::Story(story) => of_story(model, story),
-        _ if model.lesson.is_staged() => model.lesson.at.subject,
-        // An experiment keeps its step's layout.
-        _ => Subject { has_data: true, ..model.lesson.at.subject },
+pub fn of(page: &Page) -> Subject {
+    if let Some(page) = page.with_run()
+        && let Role::Story(story) = page.role
+    {
+        return of_story(&page, *story);
     }
+    // An experiment keeps its step's layout.
+    let subject = page.lesson().map(|lesson| lesson.at.subject).unwrap_or_default();
+    Subject { has_data: subject.has_data || !page.is_staged(), ..subject }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn of_story(model: &Model, story: Story) -> Subject {
+fn of_story(page: &RunPage, story: Story) -> Subject {
     let script = match story {
         Story::Scenario(scenario) => scenario.script,
         Story::Situation(example) => example.script,
-        Story::Mistake(_) | Story::Solution | Story::Demo => &model.run.branches.unknown_comments,
+        Story::Mistake(_) | Story::Solution | Story::Demo => &page.run.branches.unknown_comments,
     };
-    let stop = notes::count_passed(&model.run.player, &model.run.guide).max(1);
+    let stop = notes::count_passed(&page.run.player, &page.run.guide).max(1);
     let named = script.lines().filter_map(read_subject).filter(|(first, _)| *first <= stop);
     let is_ours = matches!(story, Story::Scenario(_) | Story::Situation(_));
     let names = match named.max_by_key(|(first, _)| *first) {
         Some((_, names)) => names,
-        None if model.run.player.recording().setup.given.iter().any(|given| !given.log.is_empty()) => "logs",
+        None if page.run.player.recording().setup.given.iter().any(|given| !given.log.is_empty()) => "logs",
         None if is_ours => "ring",
         None => "data",
     };
     let has = |name: &str| names.split([' ', ',']).any(|it| it.eq_ignore_ascii_case(name));
     Subject {
         has_logs: has("logs"),
-        has_data: has("data") || is_ours && !model.is_prepared(),
+        has_data: has("data") || is_ours && !page.is_prepared(),
         has_terms: has("terms"),
         has_paper_words: has("paper"),
         has_letters: has("letters"),
@@ -60,11 +66,11 @@ fn of_story(model: &Model, story: Story) -> Subject {
 }
 
 /// Stores with the open run the subjects that its script names.
-pub fn keep_comments(model: &mut Model, script: &str) {
+pub fn keep_comments(run: &mut Run, script: &str) {
     // A run that the page has saved brings its comments along.
-    if model.run.branches.unknown_comments.is_empty() {
+    if run.branches.unknown_comments.is_empty() {
         for line in script.lines().filter(|line| read_subject(line).is_some()) {
-            model.run.branches.unknown_comments.extend([line.trim(), "\n"]);
+            run.branches.unknown_comments.extend([line.trim(), "\n"]);
         }
     }
 }
@@ -243,5 +249,5 @@ fn spells_out_logs(step: &Step) -> bool {
 
 /// Returns whether a phone shows one line in place of the logs.
 pub fn folds_logs(learning: &LessonState) -> bool {
-    learning.link.is_some() && !learning.at.shows_logs && !learning.at.away
+    !learning.at.shows_logs && !learning.at.away
 }

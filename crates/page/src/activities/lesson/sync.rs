@@ -2,58 +2,62 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::opening::{adopt_run, mark_stop};
+use crate::activities::lesson::own_run::{adopt_run, mark_stop};
 use crate::activities::lesson::progress_file::save;
-use crate::activities::lesson::{answers, consequence, evidence, outlook, slide, state_mut};
+use crate::activities::lesson::{answers, consequence, evidence, outlook, slide};
 use crate::lesson::code::Code;
 use crate::lesson::data::Part;
 use crate::lesson::means::parse_lines;
 use crate::lesson::{Goal, Grade};
-use crate::model::Model;
+use crate::model::activity::Role;
+use crate::model::context::Context;
+use crate::model::context::Request;
+use crate::model::course::Achievement;
 use crate::model::event_list::kind::note_of;
 use crate::model::layout::Tool;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::lesson::progress::StepOutcome;
 use crate::model::msg::Effect;
+use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;
 use crate::raft::Micros;
 use crate::recording::{Player, Timed};
 use crate::script::Line;
+use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 
 /// Updates the step's state from the run.
-pub fn sync_step(model: &mut Model) {
-    let is_over = model.run.segment.as_ref().is_some_and(|segment| segment.is_over(&model.run.player));
-    let is_improvised = model.screen.present && model.lesson.at.away;
-    if model.lesson.at.is_improvised != is_improvised {
-        state_mut(model).at.is_improvised = is_improvised;
+pub fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
+    if let Role::Lesson(learning) = role {
+        sync_lesson(learning, run, cx);
     }
-    if !model.lesson.is_staged() {
-        // In the learner's own run, a finished segment is not shown again.
-        model.run.segment = model.run.segment.take().filter(|_| !is_over);
-        return;
-    }
-    sync_staged_step(&mut model.run, &mut model.lesson, &mut model.screen, &mut model.effects, is_over);
+    // In the learner's own run, a finished segment is not shown again.
+    run.segment.take_if(|_| is_over && !role.is_staged());
 }
 
-/// Not inlined, so that a first visit needn't load it.
-#[inline(never)]
-fn sync_staged_step(
-    run: &mut Run,
-    learning: &mut Rc<LessonState>,
-    screen: &mut Screen,
-    effects: &mut Vec<Effect>,
-    is_over: bool,
-) {
-    remember_step(learning, effects);
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn sync_lesson(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    let is_improvised = cx.surface.is_presenting && learning.at.away;
+    if learning.at.is_improvised != is_improvised {
+        Rc::make_mut(learning).at.is_improvised = is_improvised;
+    }
+    if learning.is_staged() {
+        let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
+        sync_staged_step(run, learning, cx, is_over);
+    }
+}
+
+fn sync_staged_step(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context, is_over: bool) {
+    remember_step(learning, cx);
     evidence::hide_earlier_losses(run);
     if is_over && !learning.at.shown {
         evidence::caption_stop(run, learning);
-        evidence::choose_picture(screen, learning);
+        evidence::choose_picture(cx.screen, learning);
     }
     let at = &learning.at;
     let (remark, actions) = (latest_note(run), actions(&run.player, at.setup_statement_count).count());
@@ -66,8 +70,8 @@ fn sync_staged_step(
         Rc::make_mut(learning).at.has_more_notes = has_more_notes;
     }
     if is_over {
-        judge_answer(run, learning, effects, screen.present);
-        check_goal(run, learning, effects, screen);
+        judge_answer(run, learning, cx);
+        check_goal(run, learning, cx);
     }
     outlook::sync_outlook(run, learning, is_over);
     let unmet =
@@ -78,13 +82,11 @@ fn sync_staged_step(
 }
 
 /// Saves the open step as the one at which the course continues. A review or a puzzle's run is no part of the course.
-fn remember_step(learning: &mut Rc<LessonState>, errands: &mut Vec<Effect>) {
-    let (Some(lesson), Some(step)) = (learning.lesson.clone(), learning.step()) else { return };
-    let is_known = learning.progress.left_at() == Some((lesson.id.as_str(), step.id.as_str()));
+fn remember_step(learning: &LessonState, cx: &mut Context) {
+    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return };
+    let is_known = cx.visitor.course.progress.left_at() == Some((lesson.id.as_str(), step.id.as_str()));
     if !(is_known || learning.is_review || learning.is_generated()) {
-        let step = step.id.clone();
-        Rc::make_mut(learning).progress.leave_at(&lesson.id, &step);
-        save(errands, learning);
+        cx.request(Request::Record(Achievement::LeftAt { lesson: lesson.id.clone(), step: step.id.clone() }));
     }
 }
 
@@ -131,27 +133,22 @@ pub(super) fn has_left_script(player: &Player, learning: &LessonState) -> bool {
 }
 
 /// Records which choices came true, once the reveal has ended. A presented answer is the class's, so it isn't graded.
-fn judge_answer(
-    run: &mut Run,
-    learning: &mut Rc<LessonState>,
-    effects: &mut Vec<Effect>,
-    is_presented: bool,
-) {
+fn judge_answer(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context) {
     let AnswerState::Given(chosen) = learning.at.answer else { return };
     let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return };
     let all_hold = |goals: &[Goal]| goals.iter().all(|goal| run.player.holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
-        _ if is_presented => None,
+        _ if cx.surface.is_presenting => None,
         Some(chosen) if happened[chosen] => Some(StepOutcome::Right),
         Some(_) => Some(StepOutcome::Wrong),
         None => learning.at.is_answered_freely().then_some(StepOutcome::Wrong),
     };
     Rc::make_mut(learning).at.answer = AnswerState::Told(chosen, happened);
-    mark.into_iter().for_each(|mark| record_outcome(learning, effects, mark));
+    mark.into_iter().for_each(|mark| record_outcome(learning, cx, mark));
 }
 
-fn check_goal(run: &mut Run, learning: &mut Rc<LessonState>, effects: &mut Vec<Effect>, screen: &mut Screen) {
+fn check_goal(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context) {
     let Some(task) = learning.task() else { return };
     // After an attempt that didn't count, changing the past allows another one.
     let goal_reached_revision = matches!(learning.at.reached, Some(Err(_)))
@@ -162,19 +159,14 @@ fn check_goal(run: &mut Run, learning: &mut Rc<LessonState>, effects: &mut Vec<E
         Rc::make_mut(learning).at.reached = None;
     }
     if run.player.conditions_met_at().is_some() && learning.at.reached.is_none() {
-        record_success(run, learning, effects, screen);
+        record_success(run, learning, cx);
     }
 }
 
-fn record_success(
-    run: &mut Run,
-    learning: &mut Rc<LessonState>,
-    effects: &mut Vec<Effect>,
-    screen: &mut Screen,
-) {
+fn record_success(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context) {
     // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
-    if !evidence::shows_close_up(screen) {
-        screen.close_tool();
+    if !evidence::shows_close_up(cx.screen) {
+        cx.screen.close_tool();
     }
     let graded = grade(&run.player, learning);
     run.playback.pause(Pause::Waiting);
@@ -184,10 +176,11 @@ fn record_success(
     if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
         let sheet = learning.sheet.clone();
         if let (Some(sheet), Some(code)) = (sheet, code) {
-            Rc::make_mut(learning).progress.solve(&sheet.challenge.id, grade.actions, code);
+            let id = sheet.challenge.id.clone();
+            cx.request(Request::Record(Achievement::Challenge { id, actions: grade.actions, code }));
         }
-        let mark = if screen.present { StepOutcome::Seen } else { StepOutcome::Right };
-        record_outcome(learning, effects, mark);
+        let mark = if cx.surface.is_presenting { StepOutcome::Seen } else { StepOutcome::Right };
+        record_outcome(learning, cx, mark);
     }
 }
 
@@ -207,53 +200,67 @@ fn grade(player: &Player, learning: &LessonState) -> Result<(Grade, Option<Strin
     }
 }
 
-/// Records and saves the step's outcome.
-fn record_outcome(learning: &mut Rc<LessonState>, errands: &mut Vec<Effect>, mark: StepOutcome) {
-    let learning = Rc::make_mut(learning);
-    if let Some(lesson) = learning.lesson.clone() {
-        let step = &lesson.steps[learning.at.step].id;
-        learning.progress.note(&lesson.id, step, mark);
-        // Only the first answer of a review counts.
-        if learning.is_review && learning.review_state.review.take().is_some() && mark == StepOutcome::Right {
-            learning.progress.mark_reviewed(&lesson.id, step);
-        }
-    }
-    save(errands, learning);
+/// Adds the step's outcome to the progress.
+fn record_outcome(learning: &LessonState, cx: &mut Context, outcome: StepOutcome) {
+    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return };
+    let (lesson, step) = (lesson.id.clone(), step.id.clone());
+    cx.request(Request::Record(match learning.is_review {
+        true => Achievement::Review { lesson, step, outcome },
+        false => Achievement::Step { lesson, step, outcome },
+    }));
 }
 
 /// Ends any playback that is in the way of an action.
 ///
 /// # Errors
 /// If the action is only the second half of a double click on an answer.
-pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), String> {
-    if !model.lesson.is_staged() {
-        consequence::prepare_for_action(&mut model.run);
+pub fn before_action(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    statement: &Statement,
+) -> Result<(), String> {
+    let is_for_task = is_for_task(role, cx, statement);
+    let Role::Lesson(learning) = role else {
+        consequence::prepare_for_action(run);
         return Ok(());
+    };
+    if learning.is_staged() {
+        answers::reject_double_click_on_answer(learning, run, statement)?;
     }
-    answers::reject_double_click_on_answer(model, statement)?;
-    if is_for_task(model, statement) {
-        consequence::prepare_for_action(&mut model.run);
+    if is_for_task || !learning.is_staged() {
+        consequence::prepare_for_action(run);
     } else {
-        mark_stop(&mut model.lesson, &model.run.player);
+        mark_stop(learning, &run.player);
     }
     Ok(())
 }
 
 /// Returns whether an action counts towards the open task, rather than beginning a "what if".
-fn is_for_task(model: &Model, statement: &Statement) -> bool {
-    model.lesson.task().is_some() && (!model.screen.present || slide::is_attempt(&model.lesson, statement))
+fn is_for_task(role: &Role, cx: &Context, statement: &Statement) -> bool {
+    role.lesson().is_some_and(|lesson| {
+        lesson.task().is_some() && (!cx.surface.is_presenting || slide::is_attempt(lesson, statement))
+    })
 }
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.
-pub fn after_action(model: &mut Model, statement: &Statement, before: EventId) {
-    if !is_for_task(model, statement) {
-        adopt_run(model);
+pub fn after_action(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    statement: &Statement,
+    before: EventId,
+) {
+    let is_for_task = is_for_task(role, cx, statement);
+    let Role::Lesson(learning) = role else { return };
+    if !is_for_task {
+        adopt_run(learning, run, cx);
     }
     // A challenge may need several settings, and each control changes only one.
     let is_choosing = matches!(statement, Statement::Set(_))
-        && model.lesson.sheet.is_some()
-        && model.screen.tool() == Some(Tool::Settings);
-    if !model.run.runs_script() && !is_choosing {
-        consequence::show_effect(&mut model.run, &model.lesson, statement, before);
+        && learning.sheet.is_some()
+        && cx.screen.tool() == Some(Tool::Settings);
+    if !run.runs_script() && !is_choosing {
+        consequence::show_effect(run, learning, statement, before);
     }
 }

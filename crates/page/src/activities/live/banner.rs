@@ -1,9 +1,11 @@
 //! Says whether the page shows real servers, their past or a simulation.
 
 use crate::activities::live::tracking::{MAX_SILENCE, is_of_this_cluster};
-use crate::model::Model;
 use crate::model::live::{Connection, Highlight, Live, Tracking};
+use crate::model::page::Page;
+use crate::model::run::Run;
 use crate::raft::Micros;
+use crate::shell::model::Model;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::real::RealEvent;
 use crate::words;
@@ -73,10 +75,10 @@ pub struct Banner {
 
 impl Banner {
     /// Returns `None` if the page has nothing to do with real servers.
-    pub fn of(model: &Model) -> Option<Banner> {
-        let is_needed =
-            model.live.is_some() || model.run.player.recording().is_real() && !model.screen.embedded;
-        is_needed.then(|| describe(model))
+    pub fn of(page: &Page) -> Option<Banner> {
+        let is_needed = page.services.live.is_some()
+            || page.run().is_some_and(|run| run.player.recording().is_real()) && !page.surface.is_embedded;
+        is_needed.then(|| describe(page))
     }
 
     /// Says how long the highlight took, without repeating the answer beside it.
@@ -92,40 +94,42 @@ impl Banner {
 }
 
 #[inline(never)]
-fn describe(model: &Model) -> Banner {
-    let live = model.live.as_deref();
-    let tracked = live.filter(|_| model.run.tracks_real_time());
+fn describe(page: &Page) -> Banner {
+    let live = page.services.live.as_deref();
+    let tracked = page.with_run().zip(live).filter(|(page, _)| page.run.tracks_real_time());
     let (showing, text) =
-        tracked.map_or_else(|| describe_other_run(model), |live| describe_present(model, live));
-    let is_on_root = model.run.branches.all.first().is_none_or(|root| root.id == model.run.branches.open);
+        tracked.map_or_else(|| describe_other_run(page), |(page, live)| describe_present(page.run, live));
+    let is_on_root = page
+        .run()
+        .is_some_and(|run| run.branches.all.first().is_none_or(|root| root.id == run.branches.open));
     let can_replay =
         is_on_root && matches!(showing, DisplayMode::Live | DisplayMode::Behind | DisplayMode::Past);
     Banner {
         showing,
         text,
-        answer: tracked.map(|live| live.answer.clone()).unwrap_or_default(),
+        answer: tracked.map(|(_, live)| live.answer.clone()).unwrap_or_default(),
         highlight: live.filter(|_| can_replay).and_then(|live| live.highlight.clone()),
         can_return: live.is_some() && tracked.is_none(),
     }
 }
 
-fn describe_present(model: &Model, live: &Live) -> (DisplayMode, String) {
+fn describe_present(run: &Run, live: &Live) -> (DisplayMode, String) {
     match &live.connection {
         Connection::Lost => (DisplayMode::Disconnected, phrase!("live.connection_real").text().into()),
         Connection::Waiting(why) => (DisplayMode::Waiting, why.clone()),
         Connection::Unreadable(why) => {
             (DisplayMode::Differs, phrase!("live.unreadable", why = why).to_string())
         }
-        Connection::Opening | Connection::Open | Connection::Reopening => describe_progress(model, live),
+        Connection::Opening | Connection::Open | Connection::Reopening => describe_progress(run, live),
     }
 }
 
-fn describe_progress(model: &Model, live: &Live) -> (DisplayMode, String) {
-    let Some(feed) = live.feed.as_ref().filter(|_| model.run.tracking != Tracking::Soon) else {
+fn describe_progress(run: &Run, live: &Live) -> (DisplayMode, String) {
+    let Some(feed) = live.feed.as_ref().filter(|_| run.tracking != Tracking::Soon) else {
         return (DisplayMode::Connecting, phrase!("live.reading_journals").text().into());
     };
-    let delay = feed.received_until().max(model.run.now) - model.run.now;
-    if let Some((.., why)) = &model.run.player.timeline().refused {
+    let delay = feed.received_until().max(run.now) - run.now;
+    if let Some((.., why)) = &run.player.timeline().refused {
         (DisplayMode::Differs, phrase!("live.differs", why = why.to_string()).to_string())
     } else if live.silence > MAX_SILENCE {
         (DisplayMode::Waiting, phrase!("live.no_news").text().into())
@@ -134,27 +138,27 @@ fn describe_progress(model: &Model, live: &Live) -> (DisplayMode, String) {
     } else if delay >= MIN_VISIBLE_DELAY {
         (DisplayMode::Behind, phrase!("live.behind", n = delay.0 / 1_000_000).to_string())
     } else {
-        let count =
-            model.run.frame.cluster.machines.values().filter(|machine| machine.host.is_some()).count();
+        let count = run.frame.cluster.machines.values().filter(|machine| machine.host.is_some()).count();
         (DisplayMode::Live, phrase!("live.processes", n = count).to_string())
     }
 }
 
-fn describe_other_run(model: &Model) -> (DisplayMode, String) {
+fn describe_other_run(page: &Page) -> (DisplayMode, String) {
     // A file from `/run` opens at its `real off`, when nothing has been simulated yet.
     let is_handover =
         |event: &Event| matches!(&event.trigger, Trigger::Act(act) if **act == RealEvent::Off.into());
-    let is_real =
-        model.run.frame.cluster.is_replay() || model.run.frame.event.as_ref().is_some_and(is_handover);
-    let (showing, text) = match (is_real, is_of_this_cluster(model)) {
+    let is_real = page.run().is_some_and(|run| {
+        run.frame.cluster.is_replay() || run.frame.event.as_ref().is_some_and(is_handover)
+    });
+    let (showing, text) = match (is_real, page.with_run().is_some_and(|page| is_of_this_cluster(&page))) {
         (true, true) => (DisplayMode::Past, phrase!("live.what_real").text()),
         (true, false) => (DisplayMode::Recorded, phrase!("live.what_real_servers").text()),
         (false, true) => (DisplayMode::Simulated, phrase!("live.branch_real").text()),
-        (false, false) if model.run.player.recording().is_real() => {
+        (false, false) if page.run().is_some_and(|run| run.player.recording().is_real()) => {
             (DisplayMode::Simulated, phrase!("live.continues_real").text())
         }
         (false, false) => (DisplayMode::Simulated, phrase!("live.these_arent").text()),
     };
-    let is_lost = model.live.as_ref().is_some_and(|live| live.connection == Connection::Lost);
+    let is_lost = page.services.live.as_ref().is_some_and(|live| live.connection == Connection::Lost);
     (showing, if is_lost { phrase!("live.lost", text = text).to_string() } else { text.into() })
 }

@@ -4,10 +4,10 @@
 
 use crate::base::clock;
 use crate::live::order::Order;
-use crate::model::LastKey;
 use crate::model::console::line::LineContent;
 use crate::model::live::{Live, OrderReply};
 use crate::model::run::Run;
+use crate::shell::model::LastKey;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
 
@@ -63,11 +63,11 @@ pub(super) fn is_answer_to(line: &str, asked: &str) -> bool {
 pub(super) fn on_reply(
     run: &mut Run,
     live: &mut Live,
-    is_live: bool,
+
     statement: Statement,
     reply: OrderReply,
 ) -> Option<Vec<Statement>> {
-    live.outbox.sent.take_if(|sent| *sent == statement);
+    let is_live = run.is_live();
     let line = match reply {
         OrderReply::OnlySimulated(why) if is_live => {
             let rest = std::mem::take(&mut live.outbox.queue);

@@ -3,18 +3,22 @@
 use std::mem::take;
 
 use crate::activities::live::{highlight, report_difference, warn};
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move};
 use crate::model::branches::BranchAction;
 use crate::model::branches::UndoStep;
+use crate::model::context::Context;
 use crate::model::live::{Connection, Live, Loading, Tracking};
 use crate::model::notice::Notice;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::model::time::playback::REAL_TIME;
 use crate::raft::{Micros, Time};
 use crate::recording::{Feed, Player};
 use crate::run::autosave;
 use crate::run::branches;
+use crate::shell::model::Model;
 use crate::sim::real::RealEvent;
 use crate::words::language::phrase;
 
@@ -37,18 +41,6 @@ const MAX_BACKLOG_BYTES: usize = 2 << 20;
 pub(super) const MAX_SILENCE: f64 = 3_000_000.0;
 /// A longer frame means that the page was hidden or busy, which doesn't count as waiting.
 const MAX_FRAME: f64 = 100_000.0;
-
-impl Model {
-    /// Returns whether the page shows the real cluster's present. Only then do statements go to it.
-    pub fn is_live(&self) -> bool {
-        self.run.tracking == Tracking::At(self.run.player.now())
-            && self.run.playback.playing
-            && self.run.playback.stop == REAL_TIME
-            && self.run.player.checked().cluster.is_replay()
-            && self.run.goal.is_none()
-            && self.lesson.link.is_none()
-    }
-}
 
 impl Live {
     /// Begins to replay the feed off screen.
@@ -86,61 +78,64 @@ impl Live {
 }
 
 /// Returns the feed if it continues the open run.
-fn own_feed(model: &Model) -> Option<&Feed> {
-    let live = model.live.as_ref().filter(|live| live.loading.is_none())?;
-    live.feed.as_ref().filter(|feed| feed.continues(model.run.player.recording()))
+fn own_feed<'a>(page: &RunPage<'a>) -> Option<&'a Feed> {
+    let live = page.services.live.as_ref().filter(|live| live.loading.is_none())?;
+    live.feed.as_ref().filter(|feed| feed.continues(page.run.player.recording()))
 }
 
 /// Returns whether the open run, or the run that it branched from, is one of the watched cluster.
-pub(super) fn is_of_this_cluster(model: &Model) -> bool {
-    let (feed, run) = (model.live.as_ref().and_then(|live| live.feed.as_ref()), model.run.player.recording());
+pub(super) fn is_of_this_cluster(page: &RunPage) -> bool {
+    let (feed, run) =
+        (page.services.live.as_ref().and_then(|live| live.feed.as_ref()), page.run.player.recording());
     run.is_real() && feed.is_some_and(|feed| feed.recording().setup.seed == run.setup.seed)
 }
 
 /// Returns whether the open run is what the watched cluster did, up to its end.
-pub(super) fn shows_real_run(model: &Model) -> bool {
-    is_of_this_cluster(model) && model.run.player.recording().simulated_from().is_none()
+pub(super) fn shows_real_run(page: &RunPage) -> bool {
+    is_of_this_cluster(page) && page.run.player.recording().simulated_from().is_none()
 }
 
 /// Leaves whatever is open for the cluster's present.
 pub(super) fn start(model: &mut Model) {
-    if !autosave::may_leave(&mut model.runs) {
-        let why = model.runs.said.clone();
-        return warn(&mut model.run, &mut model.notice, why);
+    if !autosave::may_leave(model) {
+        let why = model.place.screen.status.clone();
+        return warn(model, why);
     }
-    if is_of_this_cluster(model) {
-        model.go(Move::Become(Activity::Live));
-    } else if model.activity() != Activity::Live {
-        model.go(Move::Open(Activity::Live));
+    let is_same_cluster = model.page().with_run().is_some_and(|page| is_of_this_cluster(&page));
+    if is_same_cluster {
+        model.with_run(|run, role, cx| {
+            *role = Role::Live;
+            if let Some(root) = run.branches.all.first() {
+                branches::change(run, role, cx, BranchAction::Open(root.id));
+            }
+        });
+    } else if !matches!(model.page().role(), Some(Role::Live)) {
+        model.open(Activity::fresh(Role::Live));
     }
-    if let Some(root) = model.run.branches.all.first().filter(|_| is_of_this_cluster(model)) {
-        branches::change(model, BranchAction::Open(root.id));
-    }
-    let is_continued = own_feed(model).is_some();
+    let is_continued = model.page().with_run().is_some_and(|page| own_feed(&page).is_some());
+    let (Some(run), Some(live)) = (model.place.activity.run_mut(), &mut model.services.live) else { return };
     if is_continued {
-        model.run.player.seek(model.run.latest);
-        model.run.playback.choose_speed(REAL_TIME);
+        run.player.seek(run.latest);
+        run.playback.choose_speed(REAL_TIME);
     }
-    (model.run.goal, model.run.script, model.run.explanation, model.notice, model.run.selection) =
-        Default::default();
-    model.run.playback.play();
-    model.screen.dialog = None;
-    model.run.guide.idle_time = None;
-    let Some(live) = &mut model.live else { return };
-    model.run.tracking = if is_continued { Tracking::At(model.run.player.now()) } else { Tracking::Soon };
+    (run.job, run.script, run.explanation, run.selection) = Default::default();
+    run.playback.play();
+    run.guide.idle_time = None;
+    run.tracking = if is_continued { Tracking::At(run.player.now()) } else { Tracking::Soon };
+    model.place.screen.notice = None;
+    model.place.screen.dialog = None;
     (live.answer, live.replays_highlight) = (String::new(), false);
     if !is_continued {
         live.load();
     }
-    model.run.sync();
+    run.sync();
 }
 
 /// Returns whether nothing can change until the servers send something.
 #[inline(never)]
-pub fn is_idle(model: &Model) -> bool {
-    let Some(live) = &model.live else { return false };
-    let has_played_all =
-        live.feed.as_ref().is_none_or(|feed| model.run.player.now() >= feed.received_until());
+pub fn is_idle(page: &RunPage) -> bool {
+    let Some(live) = &page.services.live else { return false };
+    let has_played_all = live.feed.as_ref().is_none_or(|feed| page.run.player.now() >= feed.received_until());
     let is_cut_off = match live.connection {
         Connection::Unreadable(_) => true,
         Connection::Lost | Connection::Waiting(_) => has_played_all,
@@ -151,16 +146,26 @@ pub fn is_idle(model: &Model) -> bool {
     is_cut_off && live.loading.is_none() && live.outbox.queue.is_empty()
 }
 
+/// Lets `wall` microseconds pass in the present or the past of real servers.
+#[inline(never)]
+pub fn tick(model: &mut Model, wall: f64) {
+    if model.activity().run().is_some_and(Run::tracks_real_time) {
+        advance(model, wall)
+    } else {
+        play_past(model, wall)
+    }
+}
+
 /// Lets `wall` microseconds pass while the page tracks the real time.
 #[inline(never)]
-pub fn advance(model: &mut Model, wall: f64) {
-    let Some(live) = &mut model.live else { return };
+fn advance(model: &mut Model, wall: f64) {
+    let (Some(run), Some(live)) = (model.place.activity.run_mut(), &mut model.services.live) else { return };
     live.silence += wall.min(MAX_FRAME);
     live.outbox.waited += wall.min(MAX_FRAME);
     let Some(feed) = &live.feed else { return };
     let (received, backlog) = (feed.received_until(), feed.unread_bytes());
     if let Some(Loading { mut player, until }) = live.loading.take() {
-        match live.play(&mut player, until, model.stopwatch, MAX_MILLIS_WHILE_LOADING) {
+        match live.play(&mut player, until, model.services.stopwatch, MAX_MILLIS_WHILE_LOADING) {
             true => show_loaded(model, player),
             false => live.loading = Some(Loading { player, until }),
         }
@@ -170,77 +175,86 @@ pub fn advance(model: &mut Model, wall: f64) {
         live.connection = Connection::Reopening;
         model.effects.push(live.connect(0));
     }
-    let goal =
-        (model.run.player.now() + Micros(wall as u64)).max(Time(received.0.saturating_sub(MAX_SLACK.0)));
-    let seen = model.run.player.timeline().last();
-    live.play(&mut model.run.player, goal.min(received), model.stopwatch, MAX_MILLIS_PER_FRAME);
-    model.run.tracking = Tracking::At(model.run.player.now());
-    live.highlight = highlight::update(&model.run.player, seen, live.highlight.take());
-    model.run.caption.age(wall);
-    model.run.sync();
+    let goal = (run.player.now() + Micros(wall as u64)).max(Time(received.0.saturating_sub(MAX_SLACK.0)));
+    let seen = run.player.timeline().last();
+    live.play(&mut run.player, goal.min(received), model.services.stopwatch, MAX_MILLIS_PER_FRAME);
+    run.tracking = Tracking::At(run.player.now());
+    live.highlight = highlight::update(&run.player, seen, live.highlight.take());
+    run.caption.age(wall);
+    run.sync();
 }
 
 /// Replaces the model's player, disturbing the viewer as little as possible.
 fn show_loaded(model: &mut Model, player: Player) {
-    let (before, was_real) = (UndoStep::of(model), shows_real_run(model));
-    let is_same_run = was_real && before.run.setup == player.recording().setup;
-    let is_worth_keeping = !before.branches.is_empty() || autosave::needs_saving(model);
-    let kept = (model.notice.take(), model.run.selection, model.run.guide.tried.clone());
-    let mut branches = take(&mut model.run.branches);
-    model.load_run(player);
-    if was_real {
-        (model.notice, model.run.selection, model.run.guide.tried) = (kept.0, kept.1, kept.2);
-    } else {
-        model.runs.name = model.runs.unique_name(phrase!("live.run_name").text());
-        model.runs.seen = None;
+    let has_set_aside =
+        model.try_with_run(|run, role, cx| replace_by_loaded(run, role, cx, player)) == Some(true);
+    let (Some(run), Some(live)) = (model.place.activity.run_mut(), &mut model.services.live) else { return };
+    if has_set_aside {
+        live.answer.clear();
     }
-    if is_same_run {
-        (model.run.branches, model.run.output) = (branches, before.console);
+    live.highlight = highlight::update(&run.player, Default::default(), None);
+    if let Some(why) = live.early_difference.take() {
+        report_difference(model, &why);
+    }
+}
+
+/// Returns whether the earlier recording of the real servers was set aside for Undo.
+fn replace_by_loaded(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) -> bool {
+    let page = cx.page(run, role);
+    let before = UndoStep::of(run, role.is_staged());
+    let was_real = shows_real_run(&page);
+    let is_same_run = was_real && before.run.setup == player.recording().setup;
+    let is_worth_keeping = !before.branches.is_empty() || autosave::needs_saving(&page);
+    let kept = (cx.screen.notice.take(), run.selection, run.guide.tried.clone());
+    let mut branches = take(&mut run.branches);
+    run.replace(player, cx.screen);
+    if was_real {
+        (cx.screen.notice, run.selection, run.guide.tried) = kept;
     } else {
-        if was_real && is_worth_keeping {
-            let text = phrase!("live.recording_has").text();
-            model.notice = Some(Notice::new(
-                text.into(),
-                phrase!("live.open").text(),
-                Action::Branch(BranchAction::Undo),
-            ));
-            model.live.iter_mut().for_each(|live| live.answer.clear());
-        }
+        run.name = cx.visitor.saved_runs.unique_name(phrase!("live.run_name").text());
+        run.seen = None;
+    }
+    let has_set_aside = !is_same_run && was_real && is_worth_keeping;
+    if is_same_run {
+        (run.branches, run.output) = (branches, before.console);
+    } else {
         // Each step can hold a whole recording, so only one is kept.
-        model.run.branches.undo_stack.extend(if is_worth_keeping {
+        run.branches.undo_stack.extend(if is_worth_keeping {
             Some(before)
         } else {
             branches.undo_stack.pop()
         });
     }
-    model.run.playback.choose_speed(REAL_TIME);
-    model.run.playback.end_fast_forward();
-    if let Some(live) = &mut model.live {
-        model.run.tracking = Tracking::At(model.run.player.now());
-        live.highlight = highlight::update(&model.run.player, Default::default(), None);
-        if let Some(why) = live.early_difference.take() {
-            report_difference(&mut model.run, &mut model.notice, &why);
-        }
+    if has_set_aside {
+        let text = phrase!("live.recording_has").text();
+        cx.screen.notice =
+            Some(Notice::new(text.into(), phrase!("live.open").text(), Action::Branch(BranchAction::Undo)));
     }
-    model.run.caption.update(&model.run.frame, model.run.player.events(), false);
-    model.run.sync();
+    run.playback.choose_speed(REAL_TIME);
+    run.playback.end_fast_forward();
+    run.tracking = Tracking::At(run.player.now());
+    run.caption.update(&run.frame, run.player.events(), false);
+    run.sync();
+    has_set_aside
 }
 
 /// Plays `wall` microseconds of what real servers did earlier. At the end of a recording the simulator takes over.
 #[inline(never)]
-pub fn play_past(model: &mut Model, wall: f64) {
-    if model.run.player.next_at().is_none() && model.run.now >= model.run.latest {
-        if shows_real_run(model) {
+fn play_past(model: &mut Model, wall: f64) {
+    let is_real = model.page().with_run().is_some_and(|page| shows_real_run(&page));
+    let Some(run) = model.place.activity.run_mut() else { return };
+    if run.player.next_at().is_none() && run.now >= run.latest {
+        if is_real {
             return start(model);
         }
         // `real off` is never refused in a replay.
-        let _ = model.run.player.act(RealEvent::Off.into());
+        let _ = run.player.act(RealEvent::Off.into());
     }
-    model.run.playback.advance(&mut model.run.player, wall);
-    model.run.caption.age(wall);
-    let playhead = &mut model.run;
+    run.playback.advance(&mut run.player, wall);
+    run.caption.age(wall);
+    let playhead = run;
     playhead.sync();
-    if let Some(live) = &mut model.live {
+    if let Some(live) = &mut model.services.live {
         highlight::stop_at_end(playhead, live);
     }
 }
@@ -248,23 +262,27 @@ pub fn play_past(model: &mut Model, wall: f64) {
 /// Ends the tracking if a message has left the present, and keeps a playhead in the past within what is known.
 #[inline(never)]
 pub fn sync(model: &mut Model) {
-    if model.is_live() {
+    let end = model.page().with_run().and_then(|page| own_feed(&page).map(Feed::read_until));
+    let Some(live) = &mut model.services.live else { return };
+    let Some(run) = model.place.activity.run_mut() else { return live.highlight = None };
+    if run.is_live() {
         return;
     }
-    let end = own_feed(model).map(Feed::read_until);
-    let Some(live) = &mut model.live else { return };
-    if model.run.tracking == Tracking::Soon && model.run.playback.playing {
+    // A highlight is about the latest recording of the real servers, and no other run.
+    let setup = live.feed.as_ref().map(|feed| &feed.recording().setup);
+    live.highlight.take_if(|_| setup != Some(&run.player.recording().setup));
+    if run.tracking == Tracking::Soon && run.playback.playing {
         return;
     }
-    model.run.tracking = Tracking::Off;
+    run.tracking = Tracking::Off;
     let Some(end) = end else { return };
-    let is_beyond = model.run.player.now() > end;
+    let is_beyond = run.player.now() > end;
     if is_beyond {
-        model.run.player.seek(end);
+        run.player.seek(end);
     }
-    model.run.latest = model.run.latest.min(end);
-    live.supply(&mut model.run.player, model.run.now + READ_AHEAD, READ_AHEAD_LINES);
+    run.latest = run.latest.min(end);
+    live.supply(&mut run.player, run.now + READ_AHEAD, READ_AHEAD_LINES);
     if is_beyond {
-        model.run.sync();
+        run.sync();
     }
 }

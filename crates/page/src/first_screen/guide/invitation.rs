@@ -1,6 +1,7 @@
 //! The invitation to the scenarios and the course, which ends the tour of the three buttons.
 
-use crate::model::Model;
+use crate::model::page::RunPage;
+use crate::shell::model::Model;
 use crate::story::card::Card;
 
 /// With more statements than this, or more actions beside the three buttons, a run is an experiment and no longer the tour.
@@ -20,13 +21,12 @@ pub struct Invitation {
 
 impl Invitation {
     /// Takes note of the `card` about the visitor's last action, which may be a new action.
-    pub fn update(&mut self, model: &Model, card: Option<&Card>, is_new_action: bool) {
-        let is_press = |card: &Card| {
-            model.run.frame.cluster.is_replay() || model.run.guide.pressed_at == Some(card.since)
-        };
+    pub fn update(&mut self, page: &RunPage, card: Option<&Card>, is_new_action: bool) {
+        let is_press =
+            |card: &Card| page.run.frame.cluster.is_replay() || page.run.guide.pressed_at == Some(card.since);
         self.own_actions += usize::from(is_new_action && card.is_some_and(|card| !is_press(card)));
         let is_tour = self.own_actions <= MAX_OWN_ACTIONS
-            && model.run.player.executed_statement_count() <= MAX_TOUR_STATEMENTS;
+            && page.run.player.executed_statement_count() <= MAX_TOUR_STATEMENTS;
         self.further_actions = match (self.further_actions, card) {
             (None, _) => card.is_some_and(|card| card.is_your_turn && is_press(card) && is_tour).then_some(0),
             (Some(actions), Some(_)) if !is_new_action => Some(actions),

@@ -6,9 +6,12 @@ use std::rc::Rc;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::first_screen::guide::invitation::Invitation;
 use crate::first_screen::guide::{awaits_play, shows_headline, write_headline};
-use crate::model::Model;
 use crate::model::layout::Narrator;
+use crate::model::page::Page;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::raft::Time;
+use crate::shell::model::Model;
 use crate::story::card::{Card, SAFETY_TIPS};
 use crate::story::second_line::{SecondLine, Topic};
 use crate::story::{Action, Narration, harm};
@@ -21,22 +24,22 @@ const MAX_KEPT_EXPLANATIONS: usize = 12;
 const READING_MS_PER_BYTE: f64 = 50.0;
 
 /// Returns the line that fits this moment. `card` is about the user's last action, and `old_tips` aren't given again.
-pub fn choose(model: &Model, narration: &Narration, card: Option<&Card>, old_tips: &[&str]) -> SecondLine {
-    let cluster = &model.run.frame.cluster;
-    let alarm = Alarm::of(model);
-    if model.lesson.is_asking() {
+pub fn choose(page: &RunPage, narration: &Narration, card: Option<&Card>, old_tips: &[&str]) -> SecondLine {
+    let cluster = &page.run.frame.cluster;
+    let alarm = Alarm::of(page);
+    if page.is_asking() {
         SecondLine::default()
     } else if let Alarm::Since(since) = alarm {
-        SecondLine::new(Topic::BrokenGuarantee, write_red_line(model, narration, since))
-    } else if awaits_play(model) {
+        SecondLine::new(Topic::BrokenGuarantee, write_red_line(page, narration, since))
+    } else if awaits_play(page.run) {
         SecondLine::new(Topic::Pause, phrase!("time.awaits_play").to_string())
-    } else if !matches!(model.layout().narrator, None | Some(Narrator::Card | Narrator::Script)) {
+    } else if !matches!(page.layout().narrator, None | Some(Narrator::Card | Narrator::Script)) {
         SecondLine::default()
-    } else if let Some(text) = describe_unsent(model) {
+    } else if let Some(text) = describe_unsent(page.run) {
         SecondLine::new(Topic::Trouble, text)
     } else if cluster.rules.are_modified() {
         SecondLine::new(Topic::Trouble, join_sentences([&narration.verdict, &narration.meaning]))
-    } else if model.run.guide.has_only_auto_write && model.run.player.executed_statement_count() == 1 {
+    } else if page.run.guide.has_only_auto_write && page.run.player.executed_statement_count() == 1 {
         SecondLine::new(Topic::Reason, phrase!("story.example").to_string())
     } else if alarm == Alarm::Shrunk {
         SecondLine::of(cluster, narration, card, &[old_tips, &SAFETY_TIPS].concat())
@@ -46,25 +49,24 @@ pub fn choose(model: &Model, narration: &Narration, card: Option<&Card>, old_tip
 }
 
 /// Says that requests wait because nobody leads; `None` if none does. The ring has no client for them yet.
-fn describe_unsent(model: &Model) -> Option<String> {
-    let count = model.run.stage.queue.len();
-    let is_stuck =
-        count > 0 && model.run.now >= model.run.latest && model.run.frame.cluster.leader().is_none();
+fn describe_unsent(run: &Run) -> Option<String> {
+    let count = run.stage.queue.len();
+    let is_stuck = count > 0 && run.now >= run.latest && run.frame.cluster.leader().is_none();
     is_stuck.then(|| phrase!("story.unsent", n = count).to_string())
 }
 
 /// Returns the red line without the sentences that the headline has already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn write_red_line(model: &Model, narration: &Narration, since: Time) -> String {
-    let frame = &model.run.frame;
+fn write_red_line(page: &RunPage, narration: &Narration, since: Time) -> String {
+    let frame = &page.run.frame;
     let mut sentences =
-        harm::list_sentences(&frame.cluster, &frame.violations, model.run.player.events(), since);
+        harm::list_sentences(&frame.cluster, &frame.violations, page.run.player.events(), since);
     // A story's caption takes the headline's place.
-    if model.layout().narrator != Some(Narrator::Notes) {
-        let headline = if shows_headline(model) {
-            write_headline(model, narration)
+    if page.layout().narrator != Some(Narrator::Notes) {
+        let headline = if shows_headline(page) {
+            write_headline(page, narration)
         } else {
-            model.run.throttled_frame.told.text.clone()
+            page.run.throttled_frame.told.text.clone()
         };
         sentences.retain(|sentence| !headline.contains(sentence));
     }
@@ -97,35 +99,35 @@ pub struct ShownLine {
 
 impl ShownLine {
     /// Brings the line up to date with the model. `card` is about the user's last action.
-    pub fn update(&mut self, model: &Model, narration: &Narration, card: Option<&Card>) {
-        let clock = (model.stopwatch)();
+    pub fn update(&mut self, page: &RunPage, narration: &Narration, card: Option<&Card>) {
+        let clock = (page.services.stopwatch)();
         // A new run may take over the name of one that was never saved.
-        let is_new_run = self.run.0 != model.runs.name || model.run.player.recording().acts.is_empty();
+        let is_new_run = self.run.0 != page.run.name || page.run.player.recording().acts.is_empty();
         // After a step back in time, an explanation may be about what hasn't happened.
-        if is_new_run || self.run.1 != model.run.branches.open || model.run.now < self.playback.0 {
-            self.run = (model.runs.name.clone(), model.run.branches.open);
+        if is_new_run || self.run.1 != page.run.branches.open || page.run.now < self.playback.0 {
+            self.run = (page.run.name.clone(), page.run.branches.open);
             self.explanations = Rc::default();
         }
         // The recording of real servers doesn't say when a button was pressed.
-        let action = card.map(|card| match model.run.frame.cluster.is_replay() {
-            true => (Time(0), model.run.guide.tried.latest),
+        let action = card.map(|card| match page.run.frame.cluster.is_replay() {
+            true => (Time(0), page.run.guide.tried.latest),
             false => (card.since, None),
         });
         let is_new_action = std::mem::replace(&mut self.action, action) != action;
         let (seen_at, was_playing) =
-            std::mem::replace(&mut self.playback, (model.run.now, model.run.playback.playing));
-        let has_jumped = model.run.now < seen_at
-            || model.run.now != seen_at && !was_playing && !model.run.playback.playing;
-        self.invitation.update(model, card, is_new_action);
+            std::mem::replace(&mut self.playback, (page.run.now, page.run.playback.playing));
+        let has_jumped =
+            page.run.now < seen_at || page.run.now != seen_at && !was_playing && !page.run.playback.playing;
+        self.invitation.update(page, card, is_new_action);
         if is_new_action {
             self.retire_tip();
         }
-        let wanted = choose(model, narration, card, &self.old_tips);
+        let wanted = choose(page, narration, card, &self.old_tips);
         let is_same_story = !is_new_action && !has_jumped;
         let may_wait =
             self.line.topic == Topic::Reason && matches!(wanted.topic, Topic::Reason | Topic::Health);
         // In a run without further events no frame comes that could end the wait.
-        let goes_on = model.run.player.next_at().is_some() || model.run.tracks_real_time();
+        let goes_on = page.run.player.next_at().is_some() || page.run.tracks_real_time();
         self.is_overtaken =
             wanted != self.line && is_same_story && may_wait && goes_on && clock < self.read_at;
         if !self.is_overtaken && (wanted != self.line || !is_same_story) {
@@ -155,7 +157,7 @@ impl ShownLine {
     }
 
     /// Returns whether the line has been read, and another one waits.
-    pub fn is_due(&self, model: &Model) -> bool {
-        self.is_overtaken && (model.stopwatch)() >= self.read_at
+    pub fn is_due(&self, page: &Page) -> bool {
+        self.is_overtaken && (page.services.stopwatch)() >= self.read_at
     }
 }

@@ -3,8 +3,9 @@
 use crate::commands::queue;
 use crate::first_screen::guide::advise;
 use crate::first_screen::guide::alarm::Alarm;
-use crate::model::Model;
 use crate::model::action::OpenAction;
+use crate::model::page::RunPage;
+use crate::shell::model::Model;
 use crate::story::advice::Proposals;
 use crate::story::card::SAFETY_TIPS;
 use crate::story::{self, Diagnosis, Reason, harm};
@@ -24,15 +25,15 @@ pub struct ShortAnswer {
 impl ShortAnswer {
     /// `explanations` are those of the line under the headline, oldest first.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn of(model: &Model, explanations: &[String]) -> ShortAnswer {
-        let (cluster, events) = (&model.run.frame.cluster, model.run.player.events());
-        let all = harm::add_latest_repeat(cluster, &model.run.frame.violations);
-        let alarm = Alarm::of(model);
+    pub fn of(page: &RunPage, explanations: &[String]) -> ShortAnswer {
+        let (cluster, events) = (&page.run.frame.cluster, page.run.player.events());
+        let all = harm::add_latest_repeat(cluster, &page.run.frame.violations);
+        let alarm = Alarm::of(page);
         let violations = match alarm {
             Alarm::Since(since) => &all[all.partition_point(|it| it.at < since)..],
             Alarm::None | Alarm::Shrunk => &[],
         };
-        let card = advise(model).and_then(|(_, card)| card).filter(|_| violations.is_empty());
+        let card = advise(page).and_then(|(_, card)| card).filter(|_| violations.is_empty());
         let situation = || card.is_none().then(|| story::reason(cluster, violations, events).into());
         let diagnosis = story::diagnose(cluster, violations, events).or_else(situation);
         let reason = diagnosis.as_ref().map(|it| &it.reason);
@@ -58,17 +59,17 @@ impl ShortAnswer {
 }
 
 /// Returns the repairs for a diagnosis that the open activity allows.
-pub fn propose_repairs(model: &Model, diagnosis: &Diagnosis) -> Proposals {
-    let policy = model.policy();
-    Proposals::of(&model.run.frame.cluster, diagnosis, &|statements| policy.allows_all(statements))
-        .with_leaving(&model.run.stage.queue.leaving)
-        .with_waiting_change(model.run.stage.queue.statements().any(queue::is_change))
+pub fn propose_repairs(page: &RunPage, diagnosis: &Diagnosis) -> Proposals {
+    let policy = page.policy();
+    Proposals::of(&page.run.frame.cluster, diagnosis, &|statements| policy.allows_all(statements))
+        .with_leaving(&page.run.stage.queue.leaving)
+        .with_waiting_change(page.run.stage.queue.statements().any(queue::is_change))
 }
 
 /// Returns whether something is lost for good, and no lesson or assignment keeps the visitor in this run.
-pub fn offers_new_run(model: &Model, reason: &Reason) -> bool {
-    reason.needs_new_run(&model.run.frame.violations)
-        && Alarm::of(model) != Alarm::Shrunk
-        && model.policy().takes_turns()
-        && model.policy().allows(&OpenAction::OpeningScreen.into())
+pub fn offers_new_run(page: &RunPage, reason: &Reason) -> bool {
+    reason.needs_new_run(&page.run.frame.violations)
+        && Alarm::of(page) != Alarm::Shrunk
+        && page.policy().takes_turns()
+        && page.policy().allows(&OpenAction::OpeningScreen.into())
 }

@@ -4,18 +4,20 @@ use crate::commands::{order, waiting};
 use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
 };
-use crate::model::Model;
 use crate::model::action::{self, Action, QueueAction};
 use crate::model::activity::Activity;
+use crate::model::activity::Role;
 use crate::model::console::answer::{describe_watch, list_changes};
 use crate::model::console::issued::{Listed, RecordedLine, Source};
 use crate::model::console::line::{CommandReply, Unrecorded};
 use crate::model::console::spelling::print_operation;
 use crate::model::demo::Mark;
+use crate::model::page::RunPage;
 use crate::model::queue::Waiting;
 use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::{Author, Player, Timed};
+use crate::shell::model::Model;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{EventId, Trigger};
@@ -43,30 +45,30 @@ const MAX_SEARCHED_CALLS: usize = 256;
 const ANY_WRITE: &str = "INCR writes";
 
 /// Returns the answers to the newest commands, newest first, beginning with those that still wait in the queue.
-pub fn latest(model: &Model) -> Vec<Answer> {
+pub fn latest(page: &RunPage) -> Vec<Answer> {
     let mut answers = Vec::new();
-    for waiting in model.run.stage.queue.commands().rev().take(MAX_ANSWERS) {
-        answers.push(of_waiting(model, waiting));
+    for waiting in page.run.stage.queue.commands().rev().take(MAX_ANSWERS) {
+        answers.push(of_waiting(page.run, waiting));
     }
-    answers.extend(list_answered(model).take(MAX_ANSWERS - answers.len()).map(|it| of_command(model, &it)));
+    answers.extend(list_answered(page).take(MAX_ANSWERS - answers.len()).map(|it| of_command(page, &it)));
     answers
 }
 
 /// Returns the commands whose answers the field may show, newest first. A story's captions say what its own commands do.
-fn list_answered(model: &Model) -> impl Iterator<Item = Listed<'_>> {
-    let is_story = notes::are_told(model);
-    model.run.listing().list_answered().take_while(move |command| !(command.is_reopened && is_story))
+fn list_answered<'a>(page: &'a RunPage) -> impl Iterator<Item = Listed<'a>> {
+    let is_story = notes::are_told(page);
+    page.run.listing().list_answered().take_while(move |command| !(command.is_reopened && is_story))
 }
 
 /// Returns the answers under the field, newest first, each with whether it is news. That is an older command whose answer
 /// has changed since the newest command; it takes the second place.
-pub fn under_field(model: &Model) -> Vec<(Answer, bool)> {
-    if model.screen.present {
-        return list_for_class(model).into_iter().map(|answer| (answer, false)).collect();
+pub fn under_field(page: &RunPage) -> Vec<(Answer, bool)> {
+    if page.surface.is_presenting {
+        return list_for_class(page).into_iter().map(|answer| (answer, false)).collect();
     }
-    let mut answers = latest(model).into_iter().map(|answer| (answer, false));
+    let mut answers = latest(page).into_iter().map(|answer| (answer, false));
     let Some(newest) = answers.next() else { return Vec::new() };
-    let news = model.run.transcript.news.last().and_then(|line| model.run.transcript.find_answer(*line));
+    let news = page.run.transcript.news.last().and_then(|line| page.run.transcript.find_answer(*line));
     let older = news.map(|answer| (answer.clone(), true)).or(answers.next());
     let older = older.filter(|_| !newest.0.is_explained);
     [newest].into_iter().chain(older).collect()
@@ -75,24 +77,24 @@ pub fn under_field(model: &Model) -> Vec<(Answer, bool)> {
 /// Returns what a class sees, newest first: the two newest store commands. Another command comes before them only while it
 /// is the newest, has more to say than "Done", and no mistake in the field needs its room.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn list_for_class(model: &Model) -> Vec<Answer> {
+fn list_for_class(page: &RunPage) -> Vec<Answer> {
     let is_request = |statement: Option<&Statement>| matches!(statement, Some(Statement::Ask { .. }));
-    let waiting = model
+    let waiting = page
         .run
         .stage
         .queue
         .commands()
         .rev()
-        .map(|it| (is_request(Some(&it.statement)), of_waiting(model, it)));
-    let issued = list_answered(model)
+        .map(|it| (is_request(Some(&it.statement)), of_waiting(page.run, it)));
+    let issued = list_answered(page)
         .enumerate()
         .filter(|(nth, command)| *nth == 0 || is_request(command.statement()))
-        .map(|(_, command)| (is_request(command.statement()), of_command(model, &command)));
+        .map(|(_, command)| (is_request(command.statement()), of_command(page, &command)));
     let mut answers = Vec::new();
     let mut requests = 0;
     for (nth, (is_request, answer)) in waiting.chain(issued).enumerate() {
         let is_notable =
-            nth == 0 && model.run.stage.mistake.is_none() && (answer.has_failed || !answer.detail.is_empty());
+            nth == 0 && page.run.stage.mistake.is_none() && (answer.has_failed || !answer.detail.is_empty());
         if is_request || is_notable {
             answers.push(answer);
         }
@@ -106,18 +108,18 @@ fn list_for_class(model: &Model) -> Vec<Answer> {
 
 /// Returns the newest command with its answer, for the empty field while presenting; `None` if `list_for_class` has it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn describe_unlisted(model: &Model) -> Option<String> {
-    let newest = latest(model).into_iter().next().filter(|it| it.is_typed && !it.result.is_empty())?;
-    let is_listed = list_for_class(model).first() == Some(&newest);
+pub fn describe_unlisted(page: &RunPage) -> Option<String> {
+    let newest = latest(page).into_iter().next().filter(|it| it.is_typed && !it.result.is_empty())?;
+    let is_listed = list_for_class(page).first() == Some(&newest);
     (!is_listed).then(|| format!("{} → {}", newest.command, newest.result))
 }
 
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn of_waiting(model: &Model, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
-    let cluster = &model.run.frame.cluster;
+pub fn of_waiting(run: &Run, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
+    let cluster = &run.frame.cluster;
     let scene = Scene::of(cluster);
-    let detail = waiting::describe(&model.run.stage, cluster, statement);
+    let detail = waiting::describe(&run.stage, cluster, statement);
     Answer {
         command: line.text.as_deref().map_or_else(|| print_statement(statement), shown::line),
         is_typed: line.author == Author::Typed,
@@ -143,10 +145,10 @@ fn print_statement(statement: &Statement) -> String {
 
 /// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn of_command(model: &Model, command: &Listed) -> Answer {
-    let cluster = &model.run.frame.cluster;
+pub(super) fn of_command(page: &RunPage, command: &Listed) -> Answer {
+    let cluster = &page.run.frame.cluster;
     let has_outcome = command.has_answer() && !command.is_later && !command.is_undone;
-    let mut answer = if has_outcome { describe_outcome(&model.run, command) } else { Answer::default() };
+    let mut answer = if has_outcome { describe_outcome(page.run, command) } else { Answer::default() };
     answer.is_typed = command.is_typed();
     let text = command.text();
     answer.command = text
@@ -161,7 +163,7 @@ pub(super) fn of_command(model: &Model, command: &Listed) -> Answer {
         answer.fault = Some(*fault);
     }
     // In a lesson or a story, the button would give the answer away.
-    if model.activity() == Activity::FreePlay {
+    if matches!(page.role, Role::FreePlay) {
         offer_unchecked_read(&mut answer, cluster);
     }
     answer

@@ -4,14 +4,17 @@ use std::rc::Rc;
 
 use crate::base::selection::Selection;
 use crate::commands;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::compare_runs::{Pressed, RunComparison, WhatIfAction};
+use crate::model::context::Context;
 use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
 use crate::model::policy::{Policy, Refusal};
+use crate::model::run::Run;
 use crate::model::stage::{Mistake, Stage};
 use crate::run::compare_runs::what_if::Order;
 use crate::script::Line;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Pattern;
 use crate::sim::statement::Statement;
@@ -19,10 +22,10 @@ use crate::tools::console::{command, mistakes};
 use crate::words::language::phrase;
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: WhatIfAction) {
-    let policy = model.policy();
-    let Some(both) = model.run.run_comparison.as_mut().map(Rc::make_mut) else { return };
-    let is_item = model.lecture.is_at_comparison();
+pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: WhatIfAction) {
+    let policy = cx.page(run, role).policy();
+    let Some(both) = run.run_comparison.as_mut().map(Rc::make_mut) else { return };
+    let is_item = cx.lecture.is_at_comparison();
     let pressed = both.pressed.take();
     let refusal = std::mem::take(&mut both.refusal);
     both.edition = both.edition.wrapping_add(1);
@@ -38,26 +41,26 @@ pub fn update(model: &mut Model, msg: WhatIfAction) {
         WhatIfAction::Escape if pressed.is_some() || !refusal.is_empty() => {}
         WhatIfAction::Escape if both.what_if.is_some() => both.resume(),
         // As in any other item of a lecture, the stop stays.
-        WhatIfAction::Escape if is_item && model.screen.present => {
-            model.screen.set_presenting(false);
-            model.effects.push(Effect::Paint);
+        WhatIfAction::Escape if is_item && cx.surface.is_presenting => {
+            cx.request(crate::model::context::Request::EndPresenting);
+            cx.effects.push(Effect::Paint);
         }
-        WhatIfAction::Escape => model.screen.dialog = None,
+        WhatIfAction::Escape => cx.screen.dialog = None,
         WhatIfAction::CrashOrStart => {
             let Some(Pressed { side, subject: Selection::Server(id), .. }) = pressed else { return };
             let machine = both.players[side].checked().cluster.machines.get(&id);
             let is_up = machine.is_some_and(|machine| machine.host.is_some());
             let statement = if is_up { Statement::Kill(id) } else { Statement::Start(id) };
-            run(both, &policy, side, &statement.to_string());
+            run_lines(both, &policy, side, &statement.to_string());
         }
-        WhatIfAction::Run(side, lines) => run(both, &policy, side, &lines),
+        WhatIfAction::Run(side, lines) => run_lines(both, &policy, side, &lines),
         WhatIfAction::Submit(line) if line.trim().is_empty() => {}
-        WhatIfAction::Submit(line) => run(both, &policy, 0, &line),
+        WhatIfAction::Submit(line) => run_lines(both, &policy, 0, &line),
     }
 }
 
 /// Runs lines in both runs. `side` is the run in which they were chosen.
-fn run(both: &mut RunComparison, policy: &Policy, side: usize, lines: &str) {
+fn run_lines(both: &mut RunComparison, policy: &Policy, side: usize, lines: &str) {
     let mut orders = both.players.each_ref().map(|player| read(&player.checked().cluster, policy, lines));
     // In the other run, the same number may belong to quite another message.
     if orders[side].iter().flatten().any(|statement| matches!(statement.handles(), Some(Pattern::Number(_))))

@@ -5,16 +5,20 @@ use std::rc::Rc;
 use crate::commands::{self, EnteredLine, Manner};
 use crate::first_screen::guide;
 use crate::first_screen::stage::{next_server, skip};
-use crate::model::Model;
 use crate::model::action::{Action, Command, UserAction};
+use crate::model::activity::Role;
 use crate::model::console::line::LineContent;
+use crate::model::context::Context;
 use crate::model::layout::{Section, Tool};
 use crate::model::msg::Effect;
+use crate::model::page::Page;
+use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::stage::{Mistake, SkipTarget, Stage};
 use crate::recording::Author;
 use crate::run::actions;
 use crate::script::{self, Line};
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::story::{self, Action as Button, Scene};
 use crate::tools::console::command::{self, Entrance, Failure};
@@ -24,28 +28,32 @@ use crate::tools::screen;
 /// The beginning of the command that stores the visitor's name.
 pub const NAME_COMMAND: &str = "SET name ";
 
-pub fn run_command(model: &mut Model, command: Command) {
+pub fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, command: Command) {
     match command {
-        Command::Pressed(statement) => commands::press(model, [statement]),
-        Command::Shortcut(action) => run_shortcut(model, action),
-        Command::Remedy(statements) => guide::apply_remedy(model, statements),
-        Command::Button(button) => press_button(model, button),
+        Command::Pressed(statement) => commands::press(run, role, cx, [statement]),
+        Command::Shortcut(action) => run_shortcut(run, role, cx, action),
+        Command::Remedy(statements) => guide::apply_remedy(run, role, cx, statements),
+        Command::Button(button) => press_button(run, role, cx, button),
         Command::AddServer => {
-            if let Some(server) = next_server(model) {
-                run_pressed_line(model, &format!("add {server}"));
+            if let Some(server) = next_server(run) {
+                run_pressed_line(run, role, cx, &format!("add {server}"));
             }
         }
-        Command::Offered(lines) => run_offer(model, &lines),
-        Command::Typed(text) => run_typed(model, &text),
-        Command::Submit if model.field.input.trim().is_empty() && skip::is_offered(model) => {
-            skip::start(model, SkipTarget::Answers)
+        Command::Offered(lines) => run_offer(run, role, cx, &lines),
+        Command::Typed(text) => run_typed(run, role, cx, &text),
+        Command::Submit
+            if cx.screen.field.input.trim().is_empty() && skip::is_offered(&cx.page(run, role)) =>
+        {
+            skip::start(run, role, cx, SkipTarget::Answers)
         }
-        Command::Submit => submit(model),
-        Command::RunRest => pasting::run_rest(model, choose_entrance(model, Author::Typed)),
-        Command::Scripted(line) => run_scripted(model, &line, Author::Pressed),
+        Command::Submit => submit(run, role, cx),
+        Command::RunRest => {
+            pasting::run_rest(run, role, cx, choose_entrance(&cx.page(run, role), Author::Typed))
+        }
+        Command::Scripted(line) => run_scripted(run, role, cx, &line, Author::Pressed),
         Command::InConsole(line) => {
-            run_scripted(model, &line, Author::Typed);
-            screen::go_to_console(&mut model.screen, &mut model.effects, &model.lesson);
+            run_scripted(run, role, cx, &line, Author::Typed);
+            screen::go_to_console(role, cx);
         }
     }
 }
@@ -66,104 +74,104 @@ pub fn before_action(stage: &mut Stage, action: &Action) {
 }
 
 /// Returns how a line of this author is run. With exact lines, the open tool *Commands* works as a terminal.
-fn choose_entrance(model: &Model, author: Author) -> Entrance {
-    let screen = &model.screen;
-    let is_exact = screen.runs_lines_exactly || model.lesson.link.is_some();
+fn choose_entrance(page: &Page, author: Author) -> Entrance {
+    let is_exact = page.visitor.runs_lines_exactly || page.lesson().is_some();
     Entrance {
         author,
         manner: if is_exact { Manner::Exact } else { Manner::Managed },
         is_terminal: author == Author::Typed
-            && screen.runs_lines_exactly
-            && screen.tool() == Some(Tool::Commands),
+            && page.visitor.runs_lines_exactly
+            && page.screen.tool() == Some(Tool::Commands),
     }
 }
 
 /// Runs the statements that a shortcut stands for, or says why there are none.
-fn run_shortcut(model: &mut Model, action: UserAction) {
-    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
-    match actions::statements(model, action) {
-        Ok(statements) => commands::press(model, statements),
+fn run_shortcut(run: &mut Run, role: &mut Role, cx: &mut Context, action: UserAction) {
+    cx.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
+    match actions::statements(&cx.page(run, role), action) {
+        Ok(statements) => commands::press(run, role, cx, statements),
         Err(why) => {
-            model.run.print(LineContent::Remark(why.into()));
-            model.run.caption.refuse(model.run.now, why);
+            run.print(LineContent::Remark(why.into()));
+            run.caption.refuse(run.now, why);
         }
     }
 }
 
 /// Runs the action of one of the three buttons, and resumes playback.
-fn press_button(model: &mut Model, action: Button) {
-    model.run.guide.pressed_at = Some(model.run.now);
-    model.run.stage.target.take_if(|_| action == Button::Split);
+fn press_button(run: &mut Run, role: &mut Role, cx: &mut Context, action: Button) {
+    run.guide.pressed_at = Some(run.now);
+    run.stage.target.take_if(|_| action == Button::Split);
     // The leader may change while a write waits. In a split, the button has chosen a side.
-    let keeps_server = !model.policy().takes_turns() || Scene::of(&model.run.frame.cluster).is_split();
-    for mut statement in guide::adapt_offer(model, story::offer(&model.run.frame.cluster, action)).statements
+    let keeps_server = !cx.page(run, role).policy().takes_turns() || Scene::of(&run.frame.cluster).is_split();
+    for mut statement in
+        guide::adapt_offer(&cx.page(run, role), story::offer(&run.frame.cluster, action)).statements
     {
         if let Statement::Ask { operation, .. } = &mut statement {
             operation.at.take_if(|_| !keeps_server);
         }
         // The caption and *Commands* show a refusal.
-        _ = commands::execute(model, EnteredLine::of(statement, Author::Pressed), Manner::Managed);
+        _ = commands::execute(run, role, cx, EnteredLine::of(statement, Author::Pressed), Manner::Managed);
     }
-    screen::watch_command(&mut model.run, &mut model.screen);
+    screen::watch_command(run, cx.screen);
 }
 
 /// Runs the lines of a button. Only one that corrects the field's text takes that text away.
-fn run_offer(model: &mut Model, lines: &str) {
+fn run_offer(run: &mut Run, role: &mut Role, cx: &mut Context, lines: &str) {
     let is_correction =
         |mistake: &mut Mistake| [&mistake.offer, &mistake.alternative].contains(&&Some(lines.into()));
-    if model.run.stage.mistake.take_if(is_correction).is_some() {
-        Rc::make_mut(&mut model.field).take_input();
+    if run.stage.mistake.take_if(is_correction).is_some() {
+        Rc::make_mut(&mut cx.screen.field).take_input();
     }
-    screen::close_menu(&mut model.screen, &mut model.run.selection);
+    screen::close_menu(cx.screen, &mut run.selection);
     for line in lines.lines() {
         // A wall needs the ring's full size, and the next press is usually *Write*.
         if matches!(script::parse_line(line), Ok(Some(Line::Act(Statement::Partition(_))))) {
-            model.screen.close_if_open(Tool::Settings);
+            cx.screen.close_if_open(Tool::Settings);
         }
-        run_pressed_line(model, line);
+        run_pressed_line(run, role, cx, line);
     }
 }
 
-fn run_pressed_line(model: &mut Model, line: &str) {
-    model.run.stage.help = None;
-    let entrance = choose_entrance(model, Author::Pressed);
-    if let Err(Failure::Mistake(mistake)) = command::run_line(model, line, line, entrance) {
-        model.run.stage.mistake = Some(*mistake);
+fn run_pressed_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str) {
+    run.stage.help = None;
+    let entrance = choose_entrance(&cx.page(run, role), Author::Pressed);
+    if let Err(Failure::Mistake(mistake)) = command::run_line(run, role, cx, line, line, entrance) {
+        run.stage.mistake = Some(*mistake);
     }
 }
 
-fn run_scripted(model: &mut Model, line: &str, author: Author) {
-    let entrance = Entrance { is_terminal: true, ..choose_entrance(model, author) };
+fn run_scripted(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str, author: Author) {
+    let entrance = Entrance { is_terminal: true, ..choose_entrance(&cx.page(run, role), author) };
     // The caption and *Commands* show a failure.
-    _ = command::run_line(model, line, line, entrance);
+    _ = command::run_line(run, role, cx, line, line, entrance);
 }
 
-fn run_typed(model: &mut Model, text: &str) {
+fn run_typed(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
     // A phone's transcript covers the ring.
-    if !text.is_empty() && model.screen.section() == Some(Section::Transcript) {
-        model.screen.open_tool(Tool::Commands);
+    if !text.is_empty() && cx.screen.section() == Some(Section::Transcript) {
+        cx.screen.open_tool(Tool::Commands);
     }
-    pasting::run(model, text, choose_entrance(model, Author::Typed));
-    model.effects.push(Effect::SaveInputHistory);
+    pasting::run(run, role, cx, text, choose_entrance(&cx.page(run, role), Author::Typed));
+    cx.effects.push(Effect::SaveInputHistory);
 }
 
 /// Runs the text in the field. A mistake stays there, so that it can be corrected.
-fn submit(model: &mut Model) {
-    let text = Rc::make_mut(&mut model.field).take_input();
+fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let text = Rc::make_mut(&mut cx.screen.field).take_input();
     // Several lines join the history one by one, as they run.
     if !text.contains('\n') {
-        model.input_history.add(&text);
+        cx.request(crate::model::context::Request::Remember(text.clone()));
     }
-    run_typed(model, &text);
-    let is_name = std::mem::take(&mut model.run.stage.asks_name) && text.starts_with(NAME_COMMAND);
-    let mistake = model.run.stage.mistake.clone().filter(|_| is_name);
+    run_typed(run, role, cx, &text);
+    let is_name = std::mem::take(&mut run.stage.asks_name) && text.starts_with(NAME_COMMAND);
+    let mistake = run.stage.mistake.clone().filter(|_| is_name);
     if let Some(quoted) = mistake.and_then(|it| it.alternative.or(it.offer)) {
-        run_typed(model, &quoted);
+        run_typed(run, role, cx, &quoted);
     }
-    model.effects.push(Effect::FillLine);
+    cx.effects.push(Effect::FillLine);
     // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
     // command does.
-    let covers_ring = model.screen.is_small && model.screen.tool() != Some(Tool::Commands);
-    let releases_field = (model.screen.present || covers_ring) && model.field.input.is_empty();
-    model.effects.extend(releases_field.then_some(Effect::LeaveLine));
+    let covers_ring = cx.surface.is_small && cx.screen.tool() != Some(Tool::Commands);
+    let releases_field = (cx.surface.is_presenting || covers_ring) && cx.screen.field.input.is_empty();
+    cx.effects.extend(releases_field.then_some(Effect::LeaveLine));
 }

@@ -7,9 +7,10 @@ use std::mem::discriminant;
 
 use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
 use crate::first_screen::stage::network::{Choice, custom_links, link_values, set_everywhere};
-use crate::model::Model;
+use crate::model::page::RunPage;
 use crate::raft::Micros;
 use crate::script::settings::{all, changed_settings, name_and_value};
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::{Ends, Setup, Statement};
@@ -24,26 +25,26 @@ type Fault = (Phrase, Vec<Statement>);
 
 /// Returns a button for each fault, and then for each changed setting.
 /// Returns no buttons while a story or a script is open, because those explain their faults themselves.
-pub fn list(model: &Model) -> Vec<Choice> {
-    let is_narrated = notes::are_told(model) || model.run.script.is_some();
-    let run = model.run.player.recording();
-    let is_fresh = run.acts.is_empty() && run.setup == Model::first_setup();
-    if is_narrated || is_fresh || run.is_real() || !model.policy().offers_setup() {
+pub fn list(page: &RunPage) -> Vec<Choice> {
+    let is_narrated = notes::are_told(page) || page.run.script.is_some();
+    let run = page.run.player.recording();
+    let is_fresh = run.acts.is_empty() && run.setup == crate::model::run::first_setup();
+    if is_narrated || is_fresh || run.is_real() || !page.policy().offers_setup() {
         Vec::new()
     } else {
-        find(model)
+        find(page)
     }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn find(model: &Model) -> Vec<Choice> {
-    let cluster = &model.run.frame.cluster;
+fn find(page: &RunPage) -> Vec<Choice> {
+    let cluster = &page.run.frame.cluster;
     let faults = others(cluster)
         .into_iter()
         .chain(machines(cluster))
         .chain(links(cluster))
-        .chain(settings(cluster, &model.run.player.recording().setup));
-    faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
+        .chain(settings(cluster, &page.run.player.recording().setup));
+    faults.map(|(text, undo)| Choice::of_statements(page, text.to_string(), &undo)).collect()
 }
 
 /// Returns the changed settings as faults, one for each. The settings with which the search controls a run are one fault together.

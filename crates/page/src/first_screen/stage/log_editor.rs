@@ -3,33 +3,35 @@
 use std::rc::Rc;
 
 use crate::activities::puzzles;
-use crate::model::Model;
+use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::log_editor::{LogEditor, LogEditorAction};
 use crate::model::notice::Notice;
+use crate::model::page::Page;
 use crate::model::puzzles::{Mode, PuzzleAction};
+use crate::model::run::Run;
 use crate::puzzle::{Table, name};
 use crate::run::starting_logs;
+use crate::shell::model::Model;
 use crate::words::language::{Phrase, phrase};
 
 /// Opens the editor with the present logs. Earlier edits of the same logs are kept.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open(model: &mut Model) {
-    model.screen.dialog = None;
-    let logs = starting_logs::read(&model.run.frame.cluster);
+pub fn open(run: &mut Run, cx: &mut Context) {
+    cx.screen.dialog = None;
+    let logs = starting_logs::read(&run.frame.cluster);
     let text = print(&logs.table);
-    if model.run.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {
-        model.run.stage.log_editor =
-            Some(Rc::new(LogEditor { first_text: text.clone(), text, logs, error: None }));
+    if run.stage.log_editor.as_ref().is_none_or(|editor| editor.first_text != text) {
+        run.stage.log_editor = Some(Rc::new(LogEditor { first_text: text.clone(), text, logs, error: None }));
     }
-    model.screen.open_tool(Tool::Editor);
+    cx.screen.open_tool(Tool::Editor);
 }
 
 /// Opens the editor with the text that it had before a reload; without one, with the present logs.
-pub fn reopen(model: &mut Model, text: Option<String>) {
-    open(model);
+pub fn reopen(run: &mut Run, cx: &mut Context, text: Option<String>) {
+    open(run, cx);
     if let Some((editor, text)) =
-        model.run.stage.log_editor.as_mut().zip(text).filter(|(it, text)| it.text != *text)
+        run.stage.log_editor.as_mut().zip(text).filter(|(it, text)| it.text != *text)
     {
         retype(Rc::make_mut(editor), text);
     }
@@ -37,21 +39,21 @@ pub fn reopen(model: &mut Model, text: Option<String>) {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update(model: &mut Model, msg: LogEditorAction) {
-    let Some(mut editor) = current(model) else { return };
+    let Some(mut editor) = current(&model.page()) else { return };
     if msg == LogEditorAction::Start {
         return start(model, &editor);
     }
     edit(Rc::make_mut(&mut editor), msg);
-    match model.shows_puzzles() {
-        true => puzzles::update(model, PuzzleAction::Type(editor.text.clone())),
-        false => model.run.stage.log_editor = Some(editor),
+    match model.page().shows_puzzles() {
+        true => crate::shell::exercises::update_puzzle(model, PuzzleAction::Type(editor.text.clone())),
+        false => model.with_run(|run, _, _| run.stage.log_editor = Some(editor)),
     }
 }
 
 /// Returns what the editor shows: the typed table of the open log puzzle, or else its own copy of the run's logs.
-pub fn current(model: &Model) -> Option<Rc<LogEditor>> {
-    let Some(Mode::Own { text, .. }) = model.puzzles.as_ref().map(|open| &open.mode) else {
-        return model.run.stage.log_editor.clone();
+pub fn current(page: &Page) -> Option<Rc<LogEditor>> {
+    let Some(Mode::Own { text, .. }) = page.puzzles().map(|open| &open.mode) else {
+        return page.run()?.stage.log_editor.clone();
     };
     let mut editor = LogEditor::default();
     retype(&mut editor, text.clone());
@@ -103,13 +105,14 @@ fn start(model: &mut Model, editor: &LogEditor) {
     if editor.error.is_some() {
         return;
     }
-    let setup = starting_logs::setup(model, &editor.logs, None);
+    let setup = starting_logs::setup(model.activity().run(), &editor.logs, None);
     if let Err(why) = starting_logs::start(model, setup, &editor.logs.table.down) {
         let text = phrase!("open.cannot_begin", why = why).to_string();
-        if model.shows_puzzles() {
-            model.notice = Some(Notice { text, offer: None });
+        if model.page().shows_puzzles() {
+            model.place.screen.notice = Some(Notice { text, offer: None });
         } else {
-            model.run.stage.log_editor = Some(Rc::new(LogEditor { error: Some(text), ..editor.clone() }));
+            let editor = Rc::new(LogEditor { error: Some(text), ..editor.clone() });
+            model.with_run(|run, _, _| run.stage.log_editor = Some(editor));
         }
     }
 }

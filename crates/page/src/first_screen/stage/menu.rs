@@ -3,11 +3,13 @@
 use crate::base::selection::Selection;
 use crate::facts::{Connection, find_refusal, is_slow_link};
 use crate::first_screen::stage::network::{self, Choice};
-use crate::model::Model;
 use crate::model::action::{Action, Command};
+use crate::model::page::Page;
+use crate::model::page::RunPage;
 use crate::raft::ServerId;
 use crate::run::action_list::{self, ListedAction, Symbol};
 use crate::run::set_button::NextSetCommand;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::network::Flight;
 use crate::sim::packet::Packet;
@@ -39,16 +41,16 @@ pub struct MenuItem {
 }
 
 /// Returns the open menu, if there is one.
-pub fn open(model: &Model) -> Option<Menu> {
-    let subject = model.run.selection.filter(|_| model.has_menu())?;
+pub fn open(page: &RunPage) -> Option<Menu> {
+    let subject = page.run.selection.filter(|_| page.has_menu())?;
     let mut menu = match subject {
-        Selection::Client(id) => of_client(model, id)?,
-        _ => of_part(&model.run.frame.cluster, subject)?,
+        Selection::Client(id) => of_client(page, id)?,
+        _ => of_part(&page.run.frame.cluster, subject)?,
     };
-    let policy = model.policy();
+    let policy = page.policy();
     menu.items.retain(|item| policy.allows(&item.action));
     if let Selection::Server(_) = subject {
-        add_page_actions(&mut menu.items, model);
+        add_page_actions(&mut menu.items, page);
     }
     Some(menu)
 }
@@ -64,17 +66,17 @@ pub fn of_part(cluster: &Cluster, subject: Selection) -> Option<Menu> {
 }
 
 /// Says what a message refuses, and why. Returns `None` if it is no refusal, or if a lesson's question is open.
-pub fn explain_refusal(model: &Model, packet: &Packet) -> Option<String> {
-    let refusal = find_refusal(model.run.player.events(), packet).filter(|_| !model.lesson.is_asking())?;
+pub fn explain_refusal(page: &RunPage, packet: &Packet) -> Option<String> {
+    let refusal = find_refusal(page.run.player.events(), packet).filter(|_| !page.is_asking())?;
     Some(words::explain_refusal(refusal).in_selected_words().to_string())
 }
 
 /// Says why the votes that are drawn on a link were refused. Returns `None` if it has none, or if a lesson's question is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn explain_refused_votes(model: &Model, Ends { from, to, .. }: Ends) -> Option<String> {
-    let tallies = Tallies::of(&model.run.frame.cluster, model.run.player.events());
+pub fn explain_refused_votes(page: &RunPage, Ends { from, to, .. }: Ends) -> Option<String> {
+    let tallies = Tallies::of(&page.run.frame.cluster, page.run.player.events());
     let mut sentences = Vec::new();
-    for ballot in tallies.ballots.iter().filter(|it| it.denial.is_some() && !model.lesson.is_asking()) {
+    for ballot in tallies.ballots.iter().filter(|it| it.denial.is_some() && !page.is_asking()) {
         if [ballot.voter, ballot.candidate].iter().all(|id| [from, to].contains(&(*id).into())) {
             sentences.push(phrase!("menu.refusal", s = ballot.voter, answer = ballot.describe()));
         }
@@ -91,8 +93,8 @@ fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn add_page_actions(items: &mut Vec<MenuItem>, model: &Model) {
-    if let Choice { label, msg: Some(action), .. } = network::edit_logs(model) {
+fn add_page_actions(items: &mut Vec<MenuItem>, page: &Page) {
+    if let Choice { label, msg: Some(action), .. } = network::edit_logs(page) {
         items.push(MenuItem { symbol: Symbol::Log, label, action, is_main: false });
     }
 }
@@ -146,16 +148,16 @@ fn of_message(flight: &Flight) -> Menu {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn of_client(model: &Model, id: ClientId) -> Option<Menu> {
+fn of_client(page: &RunPage, id: ClientId) -> Option<Menu> {
     let item = |symbol, label: String, statement: Statement| MenuItem {
         symbol,
         label,
         action: Action::Command(Command::Offered(statement.to_string())),
         is_main: true,
     };
-    let write = NextSetCommand::of(model).statement();
+    let write = NextSetCommand::of(page).statement();
     let mut items = vec![item(Symbol::Log, write.to_string(), write)];
-    if model.run.frame.cluster.clients.get(&id)?.open.is_some() {
+    if page.run.frame.cluster.clients.get(&id)?.open.is_some() {
         items.push(item(Symbol::Slow, phrase!("bar.ask_next").to_string(), Statement::Timeout(id.into())));
     }
     Some(Menu { subject: Selection::Client(id), title: id.to_string(), state: String::new(), items })

@@ -1,11 +1,13 @@
 //! The choices of *Network and size*.
 
 use crate::facts::Connection;
-use crate::model::Model;
 use crate::model::action::{Action, Command, OpenAction, ToolAction};
+use crate::model::page::Page;
+use crate::model::page::RunPage;
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};
 use crate::run::rewiring::split_off;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{LinkSettings, Setting, Settings, Share};
 use crate::sim::statement::{Ends, Party, Statement};
@@ -35,31 +37,31 @@ pub struct Choice {
 }
 
 impl Choice {
-    pub(super) fn of_statements(model: &Model, label: String, statements: &[Statement]) -> Choice {
+    pub(super) fn of_statements(page: &Page, label: String, statements: &[Statement]) -> Choice {
         let lines = statements.iter().map(|statement| format!("{statement}\n")).collect();
         Choice {
             label,
-            msg: model.policy().allows_all(statements).then_some(Action::Command(Command::Offered(lines))),
+            msg: page.policy().allows_all(statements).then_some(Action::Command(Command::Offered(lines))),
             is_current: None,
         }
     }
 
-    pub(super) fn of_message(model: &Model, label: String, msg: Action) -> Choice {
-        let msg = Some(msg).filter(|msg| model.policy().allows(msg));
+    pub(super) fn of_message(page: &Page, label: String, msg: Action) -> Choice {
+        let msg = Some(msg).filter(|msg| page.policy().allows(msg));
         Choice { label, msg, is_current: None }
     }
 }
 
 /// Returns the rows of buttons, which come below the part where the user chooses servers to split off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn rows(model: &Model) -> Vec<Row> {
-    let cluster = &model.run.frame.cluster;
+pub fn rows(page: &RunPage) -> Vec<Row> {
+    let cluster = &page.run.frame.cluster;
     let setting = |label: String, setting: Setting| Choice {
         is_current: Some(
             link_values(&cluster.settings.link).contains(&setting)
                 || setting == Setting::BackUp(cluster.settings.server.back_up),
         ),
-        ..Choice::of_statements(model, label, &set_everywhere(cluster, setting))
+        ..Choice::of_statements(page, label, &set_everywhere(cluster, setting))
     };
     let share = |percent: u32, kind: fn(Share) -> Setting| {
         setting(format!("{percent} %"), kind(Share(percent * 10_000)))
@@ -72,12 +74,12 @@ pub fn rows(model: &Model) -> Vec<Row> {
     ];
     let repairs = [(phrase!("network.by_term"), BackUp::Term), (phrase!("network.by_entry"), BackUp::Entry)];
     let size = |servers: u16| {
-        Choice::of_message(model, servers.to_string(), Action::Open(OpenAction::FreshCluster(servers)))
+        Choice::of_message(page, servers.to_string(), Action::Open(OpenAction::FreshCluster(servers)))
     };
     let row = |title: &'static str, choices: &[Choice]| Row { title, choices: choices.to_vec() };
     // A new cluster would end a lesson or a challenge.
     let mut rows = Vec::from_iter(
-        model.lesson.link.is_none().then(|| row(phrase!("network.size").text(), &SIZES.map(size))),
+        page.lesson().is_none().then(|| row(phrase!("network.size").text(), &SIZES.map(size))),
     );
     rows.extend([
         row(phrase!("network.loss").text(), &LOSS_PERCENTS.map(|percent| share(percent, Setting::Loss))),
@@ -95,16 +97,16 @@ pub fn rows(model: &Model) -> Vec<Row> {
 }
 
 /// Returns the button that opens the log editor.
-pub fn edit_logs(model: &Model) -> Choice {
-    Choice::of_message(model, phrase!("editor.title").to_string(), Action::Tool(ToolAction::EditLogs))
+pub fn edit_logs(page: &Page) -> Choice {
+    Choice::of_message(page, phrase!("editor.title").to_string(), Action::Tool(ToolAction::EditLogs))
 }
 
 /// Returns the servers that can be split off. The list is empty if splitting is forbidden.
-pub fn separable_servers(model: &Model) -> Vec<ServerId> {
-    let cluster = &model.run.frame.cluster;
+pub fn separable_servers(page: &RunPage) -> Vec<ServerId> {
+    let cluster = &page.run.frame.cluster;
     let servers: Vec<ServerId> =
         cluster.machines.keys().copied().filter(|id| !is_gone(cluster, *id)).collect();
-    if model.policy().allows_all(&[Statement::Partition(vec![servers.clone()])]) {
+    if page.policy().allows_all(&[Statement::Partition(vec![servers.clone()])]) {
         servers
     } else {
         Vec::new()

@@ -3,10 +3,13 @@
 use super::comparison;
 use crate::activities::story::find_way_back;
 use crate::commands;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::compare_runs::WhatIfAction;
+use crate::model::context::Context;
+use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
+use crate::shell::model::Model;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::Scene;
@@ -16,29 +19,29 @@ use crate::words::language::phrase;
 const MAX_FORESEEN_EVENTS: usize = 5_000;
 
 /// Starts the timers if the open "what if" needs them, says so, and waits for the next press. Returns whether it did.
-pub fn start_if_needed(model: &mut Model) -> bool {
+pub fn start_if_needed(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
     let start = Statement::Set(vec![Setting::Timers(true)]);
-    if let Some(both) = model.comparison_shown() {
+    if let Some(both) = cx.page(run, role).comparison_shown() {
         if both.what_if.is_none() || !both.players.iter().any(is_stuck) {
             return false;
         }
         // The line about the "what if" names this statement.
-        comparison::update(model, WhatIfAction::Submit(start.to_string()));
-        return model.comparison_shown().is_some_and(|both| both.refusal.is_empty());
+        comparison::update(run, role, cx, WhatIfAction::Submit(start.to_string()));
+        return cx.page(run, role).comparison_shown().is_some_and(|both| both.refusal.is_empty());
     }
     // After Undo, a step is as its lesson left it, and starting the timers would begin another "what if".
-    if find_way_back(model).is_none() || model.run.branches.is_step_again || !is_stuck(&model.run.player) {
+    if find_way_back(&cx.page(run, role)).is_none() || run.branches.is_step_again || !is_stuck(&run.player) {
         return false;
     }
-    commands::press(model, [start]);
+    commands::press(run, role, cx, [start]);
     // A lock may have refused the statement, and must not trap the clicker.
-    let has_started = model.run.player.checked().cluster.settings.timers;
+    let has_started = run.player.checked().cluster.settings.timers;
     if has_started {
-        model.run.segment = None;
+        run.segment = None;
         // A pause that counts as chosen would show its own hint in place of the remark.
-        model.run.playback.forget_choice();
-        model.run.playback.pause(Pause::Waiting);
-        model.run.caption.remark(model.run.now, phrase!("stops.timers_started").to_string());
+        run.playback.forget_choice();
+        run.playback.pause(Pause::Waiting);
+        run.caption.remark(run.now, phrase!("stops.timers_started").to_string());
     }
     has_started
 }

@@ -4,6 +4,7 @@ use crate::activities::lesson::{LessonAction, LoadState, homework, slide, steps}
 use crate::base::direction::Direction;
 use crate::lesson::data::Part;
 use crate::model::action::{Action, LeaveAction, PageAction};
+use crate::model::course::Course;
 use crate::model::lecture::LectureAction;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::link::Link;
@@ -13,13 +14,13 @@ use crate::model::stops::{Control, Stop, Stops};
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the stops. `is_playing` says whether the step is still playing its part of the run.
-pub fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops<Action> {
+pub fn of(learning: &LessonState, course: &Course, is_playing: bool, is_presented: bool) -> Stops<Action> {
     let mut stops = super::untitled(Action::Leave(LeaveAction::Course));
-    stops.title = title(learning);
-    stops.list = list(learning);
+    stops.title = title(learning, course);
+    stops.list = list(learning, course);
     stops.extras = extras(learning, is_playing);
     stops.is_unfinished = !is_done(learning) && !learning.is_in_lecture;
-    stops.next = next(learning, is_playing);
+    stops.next = next(learning, course, is_playing);
     let can_hide_answer = is_presented && learning.at.answer != AnswerState::Open;
     stops.back = stops
         .back
@@ -31,7 +32,7 @@ pub fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops
         stops.leave.label = phrase!("puzzle.back").text();
     }
     if let Some(position) = learning.homework_position() {
-        list_homework(&mut stops, learning, position);
+        list_homework(&mut stops, learning, course, position);
     }
     // While presenting, Next shows the rest of the step, its answer and the reason. In a "what if", it goes from
     // stop to stop. A learner gets the step's remaining notes first, but may skip those of an answer.
@@ -53,10 +54,10 @@ pub fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops
 }
 
 /// Makes the homework's challenges the stops.
-fn list_homework(stops: &mut Stops<Action>, learning: &LessonState, position: usize) {
-    let known = if let LoadState::Here(index) = &learning.index { &index.challenges[..] } else { &[] };
+fn list_homework(stops: &mut Stops<Action>, learning: &LessonState, course: &Course, position: usize) {
+    let known = if let LoadState::Here(index) = &course.index { &index.challenges[..] } else { &[] };
     for (nth, id) in learning.homework.iter().enumerate() {
-        let is_solved = learning.progress.solution(id).is_some();
+        let is_solved = course.progress.solution(id).is_some();
         stops.list.push(Stop {
             title: known.iter().find(|listed| listed.id == *id).map_or(id, |listed| &listed.title).clone(),
             result: if is_solved { ("✓", phrase!("lesson.step_right").text()) } else { ("", "") },
@@ -69,7 +70,7 @@ fn list_homework(stops: &mut Stops<Action>, learning: &LessonState, position: us
     stops.back = control(&phrase!("dock.back"), LessonAction::Back).only_if(position > 0);
     // There is no button that finishes the homework, because leaving would hide the codes to hand in.
     stops.next = control(&phrase!("stops.next_challenge"), LessonAction::Next)
-        .only_if(homework::next(learning).is_some());
+        .only_if(homework::next(learning, course).is_some());
 }
 
 fn control(label: &Phrase, msg: LessonAction) -> Control<Action> {
@@ -88,7 +89,7 @@ fn is_done(learning: &LessonState) -> bool {
     }
 }
 
-fn next(learning: &LessonState, is_playing: bool) -> Control<Action> {
+fn next(learning: &LessonState, course: &Course, is_playing: bool) -> Control<Action> {
     if learning.is_in_lecture {
         return if learning.has_ended_plan() {
             Control::new(phrase!("lesson.finish").text(), LectureAction::Finish.into())
@@ -97,12 +98,12 @@ fn next(learning: &LessonState, is_playing: bool) -> Control<Action> {
         };
     }
     let Some(lesson) = &learning.lesson else {
-        let next = learning.next_challenge().map(|next| LessonAction::Open(Link::challenge(&next.id)));
+        let next = course.next_challenge(learning).map(|next| LessonAction::Open(Link::challenge(&next.id)));
         return Control { label: phrase!("stops.next_challenge").text(), msg: next.map(Action::Lesson) };
     };
     if is_playing && matches!(learning.at.answer, AnswerState::Given(_)) {
         control(&phrase!("lesson.skip_end"), LessonAction::Skip)
-    } else if let Some(next) = learning.is_review.then(|| learning.find_next_missed()).flatten() {
+    } else if let Some(next) = learning.is_review.then(|| course.find_next_missed(learning)).flatten() {
         Control::new(phrase!("practice.next_missed").text(), Action::Practice(next.ask_again()))
     } else if learning.is_review {
         control(&phrase!("lesson.done"), LessonAction::Leave)
@@ -113,18 +114,18 @@ fn next(learning: &LessonState, is_playing: bool) -> Control<Action> {
         )
     } else if learning.is_generated() {
         control(&phrase!("puzzle.back"), LessonAction::Leave)
-    } else if steps::next_lesson(learning).is_some() {
+    } else if steps::next_lesson(learning, course).is_some() {
         control(&phrase!("lesson.next_lesson"), LessonAction::Next)
     } else {
         control(&phrase!("lesson.finish"), LessonAction::Leave)
     }
 }
 
-fn list(learning: &LessonState) -> Vec<Stop<Action>> {
+fn list(learning: &LessonState, course: &Course) -> Vec<Stop<Action>> {
     let Some(lesson) = learning.lesson.as_ref().filter(|_| !learning.is_review) else { return Vec::new() };
     let mut list = Vec::new();
     for (nth, step) in lesson.steps.iter().enumerate() {
-        let result = match learning.progress.of(&lesson.id, &step.id) {
+        let result = match course.progress.of(&lesson.id, &step.id) {
             None => ("", ""),
             Some(StepOutcome::Seen) => ("·", phrase!("lesson.step_seen").text()),
             Some(StepOutcome::Wrong) => ("✕", phrase!("lesson.step_wrong").text()),
@@ -152,13 +153,13 @@ fn extras(learning: &LessonState, is_playing: bool) -> Vec<Control<Action>> {
     extras
 }
 
-fn title(learning: &LessonState) -> String {
+fn title(learning: &LessonState, course: &Course) -> String {
     match (&learning.lesson, &learning.sheet) {
         (Some(lesson), _) if learning.is_review => {
             phrase!("lesson.review", title = &lesson.title).to_string()
         }
         (Some(lesson), _) => {
-            let listed = if let LoadState::Here(index) = &learning.index { &index.lessons[..] } else { &[] };
+            let listed = if let LoadState::Here(index) = &course.index { &index.lessons[..] } else { &[] };
             let position = listed.iter().position(|listed| listed.id == lesson.id);
             position.map_or_else(
                 || lesson.title.clone(),
@@ -166,7 +167,7 @@ fn title(learning: &LessonState) -> String {
             )
         }
         (None, Some(sheet)) => {
-            let kind = match learning.daily_challenge().filter(|daily| daily.id == sheet.challenge.id) {
+            let kind = match course.daily_challenge().filter(|daily| daily.id == sheet.challenge.id) {
                 Some(daily) if daily.breaks_rule => phrase!("lesson.todays_rule").text(),
                 Some(_) => phrase!("lesson.todays_challenge").text(),
                 None => phrase!("lesson.challenge").text(),

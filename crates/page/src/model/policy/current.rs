@@ -1,47 +1,52 @@
 //! Works out the policy of the open place.
 
 use super::{Awaited, Owner, Policy, RunOrigin, TaskLimits};
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Story};
 use crate::model::live::Tracking;
+use crate::model::page::ActivityRef;
+use crate::model::page::Page;
+use crate::shell::model::Model;
 
-impl Model {
+impl Page<'_> {
     pub fn policy(&self) -> Policy {
-        let has_task = self.lesson.is_staged() && self.lesson.task().is_some() && !self.screen.present;
-        let player = &self.run.player;
+        let task = self
+            .lesson()
+            .filter(|lesson| lesson.is_staged() && lesson.task().is_some() && !self.surface.is_presenting);
         Policy {
             owner: find_owner(self),
-            locks: self.locks,
-            limits: has_task.then(|| TaskLimits(self.lesson.clone())),
-            origin: match (player.checked().cluster.is_replay(), player.recording().is_real()) {
-                (true, _) => RunOrigin::RealServers,
-                (false, true) => RunOrigin::BranchOfRealServers,
-                (false, false) => RunOrigin::Simulator,
+            locks: self.visitor.locks,
+            limits: task.cloned().map(TaskLimits),
+            origin: match self.run().map(|run| &run.player) {
+                Some(player) if player.checked().cluster.is_replay() => RunOrigin::RealServers,
+                Some(player) if player.recording().is_real() => RunOrigin::BranchOfRealServers,
+                Some(_) | None => RunOrigin::Simulator,
             },
-            is_embedded: self.screen.embedded,
+            is_embedded: self.surface.is_embedded,
             is_comparing: self.comparison_shown().is_some(),
         }
     }
 }
 
-fn find_owner(model: &Model) -> Owner {
-    let has_lines_left = model.run.script.as_ref().is_some_and(|script| script.next().is_some());
-    match model.activity() {
-        Activity::Puzzles | Activity::Decide => Owner::NoRun,
-        Activity::Course if model.lesson.lesson.is_none() && model.lesson.sheet.is_none() => {
-            Owner::Loading(Awaited::Lesson)
-        }
-        Activity::Course => Owner::Task,
-        Activity::Live if model.run.tracking == Tracking::Soon || !model.run.player.recording().is_real() => {
+fn find_owner(page: &Page) -> Owner {
+    let (run, role) = match page.activity {
+        ActivityRef::Run(run, role) => (run, role),
+        ActivityRef::Loading(_) => return Owner::Loading(Awaited::Lesson),
+        ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => return Owner::NoRun,
+    };
+    let has_lines_left = run.script.as_ref().is_some_and(|script| script.next().is_some());
+    match role {
+        Role::Lesson(_) => Owner::Task,
+        Role::Live if run.tracking == Tracking::Soon || !run.player.recording().is_real() => {
             Owner::Loading(Awaited::RealServers)
         }
-        Activity::Live if model.is_live() => {
-            Owner::RealServers { has_orders: model.live.as_ref().is_some_and(|live| !live.answer.is_empty()) }
-        }
-        Activity::FreePlay | Activity::Story(Story::Demo) if has_lines_left => Owner::Script,
-        Activity::Story(Story::Demo) if model.is_run_of_figure_2() => Owner::Story,
-        Activity::FreePlay | Activity::Live | Activity::Story(Story::Demo) => Owner::Visitor,
-        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => {
+        Role::Live if run.is_live() => Owner::RealServers {
+            has_orders: page.services.live.as_ref().is_some_and(|live| !live.answer.is_empty()),
+        },
+        Role::FreePlay | Role::Story(Story::Demo) if has_lines_left => Owner::Script,
+        Role::Story(Story::Demo) if page.is_run_of_figure_2() => Owner::Story,
+        Role::FreePlay | Role::Live | Role::Story(Story::Demo) => Owner::Visitor,
+        Role::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Solution) => {
             Owner::Story
         }
     }

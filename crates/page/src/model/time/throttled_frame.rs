@@ -29,8 +29,6 @@ pub struct ThrottledFrame {
     pub frame: Rc<Frame>,
     /// What the caption says.
     pub told: Rc<CaptionText>,
-    /// A counter whose change causes a redraw.
-    pub edition: u32,
     age: f64,
     /// The microseconds by which slow frames have postponed the next update.
     delay: f64,
@@ -41,7 +39,7 @@ pub struct ThrottledFrame {
 impl ThrottledFrame {
     /// Starts at this frame.
     pub fn new(frame: Rc<Frame>) -> ThrottledFrame {
-        ThrottledFrame { frame, told: Rc::default(), edition: 0, age: 0.0, delay: 0.0, last_delay: 0.0 }
+        ThrottledFrame { frame, told: Rc::default(), age: 0.0, delay: 0.0, last_delay: 0.0 }
     }
 
     /// Switches to `frame` if the last update is old enough. `wall` is the real time elapsed; `None` forces the

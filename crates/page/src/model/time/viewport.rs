@@ -140,11 +140,6 @@ impl Viewport {
         self.size = Some((width, height)).filter(|_| width > 0.0 && height > 0.0).or(self.size);
     }
 
-    /// Takes over the size that another viewport has measured, because the History reports only changes of its size.
-    pub fn keep_size_of(&mut self, other: &Viewport) {
-        self.size = other.size;
-    }
-
     /// Forgets the layout, because the History is closed or shows another run.
     pub fn clear(&mut self) {
         (self.sheet, self.scene, self.is_panned, self.gesture.press) = (None, None, false, None);

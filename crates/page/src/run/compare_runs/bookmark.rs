@@ -1,7 +1,10 @@
 //! Keeps a comparison over a reload: what is compared, the stop, the view and a "what if".
 
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::compare_runs::RunComparison;
+use crate::model::context::Context;
+use crate::model::run::Run;
+use crate::shell::model::Model;
 use crate::stored::comparison::ComparisonBookmark;
 
 /// Returns the comparison's bookmark. If the runs are on their way to a stop, the bookmark names that stop.
@@ -22,8 +25,10 @@ pub fn write(both: &RunComparison) -> ComparisonBookmark {
 /// Opens a comparison again, after the run and its branches have been reopened. If the other run doesn't exist, nothing
 /// opens. If the stop doesn't exist, the comparison opens where a new one would.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn restore(model: &mut Model, bookmark: &ComparisonBookmark) {
-    let Ok(Some(mut both)) = super::compare(model, bookmark.other.clone().into()) else { return };
+pub fn restore(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &ComparisonBookmark) {
+    let Ok(Some(mut both)) = super::compare(&cx.page(run, role), bookmark.other.clone().into()) else {
+        return;
+    };
     both.view = bookmark.view.into();
     if let Some((left_at, actions)) = &bookmark.what_if {
         both.arrive(left_at.clone().into());
@@ -32,5 +37,5 @@ pub fn restore(model: &mut Model, bookmark: &ComparisonBookmark) {
         }
     }
     both.arrive(bookmark.stop.clone().into());
-    super::show(model, both);
+    super::show(run, cx, both);
 }

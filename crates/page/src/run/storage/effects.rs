@@ -4,17 +4,19 @@ use std::mem::take;
 use std::rc::Rc;
 
 use super::{SavedWork, Storage, backup, describe_runs, is_seen, load_latest};
-use crate::model::Model;
 use crate::model::activity::Activity;
+use crate::model::activity::Role;
 use crate::model::lecture::NamedRun;
 use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::{Effect, Msg};
 use crate::model::reply::{Reply, Ticket};
+use crate::model::runs::TextHash;
 use crate::model::runs::is_numbered;
 use crate::model::storage::{Request, StorageReport};
 use crate::model::tickets;
 use crate::run::branches::undo;
 use crate::run::{autosave, saved_run};
+use crate::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Runs a side effect. One that doesn't concern the storage does nothing.
@@ -23,17 +25,17 @@ pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> 
     let mut access = Access::new(storage, model);
     match effect {
         Effect::FetchRun(name) => {
-            return vec![Msg::Reply(tickets::issue(access.model, effect), access.fetch_run(name))];
+            return vec![Msg::Reply(tickets::issue(&access.model.page(), effect), access.fetch_run(name))];
         }
         Effect::Learn(LessonEffect::SaveProgress(text)) => access.work().save_progress(text),
         // An embed neither restores nor saves the visitor's runs.
-        _ if access.model.screen.embedded => return Vec::new(),
+        _ if access.model.surface.is_embedded => return Vec::new(),
         Effect::SaveRun => access.save_open_run(),
         Effect::SaveClosedRun { name, text } => access.save_closed_run(name, text),
         Effect::RenameRun(old) => access.rename_open_run(old),
         Effect::DeleteRun(name) => access.work().delete_run(name),
         Effect::TrashRun { name, was_open } => {
-            let position = undo::find_position(access.model);
+            let position = undo::find_position(&access.model.page());
             access.work().delete_for_undo(name, *was_open, position);
         }
         Effect::OpenNoRun => access.work().set_open(""),
@@ -48,7 +50,10 @@ pub fn run_effect(storage: &dyn Storage, model: &mut Model, effect: &Effect) -> 
 pub fn save_by_copy(storage: &dyn Storage, model: &Model) -> (Model, Vec<Msg>) {
     let mut copy = model.clone();
     let mut replies = run_effect(storage, &mut copy, &Effect::SaveRun);
-    let report = StorageReport::SavedByCopy { pending: Box::new(copy.pending.clone()), seen: copy.runs.seen };
+    let report = StorageReport::SavedByCopy {
+        pending: Box::new(copy.services.pending.clone()),
+        seen: copy.activity().run().and_then(|run| run.seen),
+    };
     replies.insert(0, Msg::Reply(Ticket::Page, Reply::Storage(report)));
     (copy, replies)
 }
@@ -56,7 +61,7 @@ pub fn save_by_copy(storage: &dyn Storage, model: &Model) -> (Model, Vec<Msg>) {
 /// Runs the pending requests. Call it after the side effects, which may save a run that a request needs.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn run_requests(storage: &dyn Storage, model: &mut Model) -> Vec<Msg> {
-    let requests = take(&mut model.pending.requests);
+    let requests = take(&mut model.services.pending.requests);
     if requests.is_empty() {
         return Vec::new();
     }
@@ -65,17 +70,17 @@ pub fn run_requests(storage: &dyn Storage, model: &mut Model) -> Vec<Msg> {
         match request {
             Request::Refresh => access.report_if_outdated(),
             // Redo may have brought the run back meanwhile.
-            Request::Withdraw { name, .. } if name == access.name && autosave::needs_saving(access.model) => {
-            }
+            Request::Withdraw { name, .. }
+                if name == access.name && autosave::needs_saving(&access.model.page()) => {}
             Request::Withdraw { name, seen } => access.work().withdraw_run(&name, seen),
             Request::RestoreRun => {
-                let position = undo::find_position(access.model);
+                let position = undo::find_position(&access.model.page());
                 if let Some(report) = access.work().restore_run(position) {
                     access.report(report);
                 }
             }
             Request::SaveLecture { runs, presents } => access.keep_lecture(&runs, presents),
-            Request::SaveLecturePlace(_) if access.model.screen.embedded => {}
+            Request::SaveLecturePlace(_) if access.model.surface.is_embedded => {}
             Request::SaveLecturePlace(place) => access.work().save_lecture_place(place),
             Request::SaveBackup => access.save_backup(),
             Request::MergeBackup(backup) => {
@@ -100,16 +105,21 @@ struct Access<'a> {
 
 impl<'a> Access<'a> {
     fn new(storage: &'a dyn Storage, model: &'a mut Model) -> Access<'a> {
-        let name = model.runs.name.clone();
+        let name = model.page().run_name().unwrap_or_default().into();
         Access { storage, model, name, is_reused: false, replies: Vec::new() }
     }
 
     fn work(&mut self) -> SavedWork<'_> {
-        SavedWork { storage: self.storage, pending: &mut self.model.pending }
+        SavedWork { storage: self.storage, pending: &mut self.model.services.pending }
+    }
+
+    /// Returns the version of the open run that this tab has last read or written.
+    fn seen(&self) -> Option<TextHash> {
+        self.model.activity().run()?.seen
     }
 
     fn load_run(&self, name: &str) -> Option<String> {
-        load_latest(self.storage, &self.model.pending.runs, name)
+        load_latest(self.storage, &self.model.services.pending.runs, name)
     }
 
     fn report(&mut self, msg: StorageReport) {
@@ -123,19 +133,19 @@ impl<'a> Access<'a> {
 
     /// Returns whether the run with this name is the version that the model last read or wrote.
     fn is_open_version(&self, name: &str) -> bool {
-        self.load_run(name).is_some_and(|text| is_seen(self.model.runs.seen, &text))
+        self.load_run(name).is_some_and(|text| is_seen(self.seen(), &text))
     }
 
     fn report_if_outdated(&mut self) {
-        if self.model.runs.seen.is_some() && !self.is_open_version(&self.name) {
+        if self.seen().is_some() && !self.is_open_version(&self.name) {
             self.report(StorageReport::Outdated(self.name.clone()));
         }
     }
 
     /// Returns the saved run that has the name and the content of the file that was just opened, if there is one.
     fn find_copy_of_file(&mut self, text: &str) -> Option<String> {
-        let is_new = self.model.runs.seen.is_none();
-        let stem = self.model.pending.opened_file.take_if(|_| is_new)?;
+        let is_new = self.seen().is_none();
+        let stem = self.model.services.pending.opened_file.take_if(|_| is_new)?;
         let has_files_name = |name: &str| name == stem || is_numbered(name, &stem);
         if !has_files_name(&self.name) {
             return None;
@@ -146,17 +156,18 @@ impl<'a> Access<'a> {
     }
 
     fn save_open_run(&mut self) {
-        let text = saved_run::write(&self.model.run);
+        let Some(text) = self.model.activity().run().map(saved_run::write) else { return };
         if let Some(name) = self.find_copy_of_file(&text) {
             self.name = name;
             self.is_reused = true;
         }
-        let mut work = SavedWork { storage: self.storage, pending: &mut self.model.pending };
-        self.name = work.save_run(&self.name, &text, &mut self.model.runs.seen);
+        let Some(run) = self.model.place.activity.run_mut() else { return };
+        let mut work = SavedWork { storage: self.storage, pending: &mut self.model.services.pending };
+        self.name = work.save_run(&self.name, &text, &mut run.seen);
         if super::load_run(self.storage, &self.name).is_some() {
             self.set_open();
         }
-        if undo::has_written_words(self.model) {
+        if self.model.activity().run().is_some_and(|run| undo::has_written_words(run)) {
             self.storage.ask_to_persist();
         }
         self.report_if_outdated();
@@ -164,25 +175,25 @@ impl<'a> Access<'a> {
 
     /// Lets the next visit begin with the open run, unless that run is a "what if" in a lesson or a built-in story.
     fn set_open(&mut self) {
-        let activity = self.model.activity();
-        if activity != Activity::Course && !activity.is_built_in_story() {
+        if self.model.page().role().is_some_and(|role| role.lesson().is_none() && !role.is_built_in_story()) {
             let name = self.name.clone();
             self.work().set_open(&name);
         }
     }
 
     fn rename_open_run(&mut self, old: &str) {
-        let text = saved_run::write(&self.model.run);
-        let mut work = SavedWork { storage: self.storage, pending: &mut self.model.pending };
-        self.name = work.rename_run(old, &self.name, &text, &mut self.model.runs.seen);
+        let Some(run) = self.model.place.activity.run_mut() else { return };
+        let text = saved_run::write(run);
+        let mut work = SavedWork { storage: self.storage, pending: &mut self.model.services.pending };
+        self.name = work.rename_run(old, &self.name, &text, &mut run.seen);
         self.set_open();
         self.storage.ask_to_persist();
     }
 
     fn save_closed_run(&mut self, name: &str, text: &str) {
-        let position = self.model.pending.closing.iter().position(|(other, _)| other == name);
+        let position = self.model.services.pending.closing.iter().position(|(other, _)| other == name);
         let mut seen = match position {
-            Some(position) => self.model.pending.closing.remove(position).1,
+            Some(position) => self.model.services.pending.closing.remove(position).1,
             // A program that makes this side effect by itself means to replace the run.
             None => self.load_run(name).as_deref().map(saved_run::hash_content),
         };
@@ -199,7 +210,7 @@ impl<'a> Access<'a> {
     }
 
     fn save_backup(&mut self) {
-        if autosave::needs_saving(self.model) && !self.model.screen.embedded {
+        if autosave::needs_saving(&self.model.page()) && !self.model.surface.is_embedded {
             self.save_open_run();
         }
         let text = backup::write(self.work().make_backup());
@@ -216,7 +227,7 @@ impl<'a> Access<'a> {
         let runs = self.work().load_all_runs();
         let mut lecture = self.work().load_lecture();
         lecture.retain(|item| item.run_name().is_none_or(|name| runs.contains_key(name)));
-        self.model.pending.lecture_place = self.work().load_lecture_place();
+        self.model.services.pending.lecture_place = self.work().load_lecture_place();
         let listed = StorageReport::Listed {
             runs: describe_runs(&runs),
             lecture,
@@ -224,12 +235,12 @@ impl<'a> Access<'a> {
             is_available: self.storage.is_available(),
         };
         // An embed stores no runs, so its places need the texts that it has closed.
-        if !self.model.screen.embedded {
-            self.model.pending.texts = Rc::new(runs);
+        if !self.model.surface.is_embedded {
+            self.model.services.pending.texts = Rc::new(runs);
         }
         let moved = match self.is_reused {
             true => Some(Msg::Reply(Ticket::Page, Reply::Storage(StorageReport::Reused(self.name)))),
-            false => (self.name != self.model.runs.name)
+            false => (self.model.page().run_name().is_some_and(|open| open != self.name))
                 .then_some(Msg::Reply(Ticket::Page, Reply::Storage(StorageReport::Moved(self.name)))),
         };
         moved

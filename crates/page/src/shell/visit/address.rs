@@ -12,94 +12,99 @@ use std::cmp::Ordering;
 
 use crate::activities::lesson::homework;
 use crate::activities::lesson::opening::LESSONS_FRAGMENT;
-use crate::activities::lesson::results::VERIFY_FRAGMENT;
 use crate::activities::live;
 use crate::base::selection::Selection;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, HistoryChange, HistoryEntry, Move, Story};
+use crate::model::course::VERIFY_FRAGMENT;
 use crate::model::decide::Source;
 use crate::model::figure_2;
 use crate::model::layout::Shelf;
+use crate::model::page::ActivityRef;
+use crate::model::page::Page;
 use crate::model::screen::{Dialog, Screen};
+use crate::model::visit::Place;
 use crate::model::visit::{AddressBar, Visit};
 use crate::run::assignment::append_locks;
+use crate::shell::model::Model;
 use crate::tools::route::{Route, Target};
 use crate::tools::screen;
 use crate::tools::sharing;
 
 /// Returns the fragment that the address bar should have; empty for none.
-pub fn derive(model: &Model) -> String {
-    let is_own = model.activity().is_own() && model.drafts.is_none() && model.visit.here.link.is_empty();
-    match model.screen.shelf() {
-        Some(Shelf::Teaching) if model.lesson.results.is_some() => VERIFY_FRAGMENT.into(),
-        Some(Shelf::Figure2(marked)) => append_locks(&figure_2::fragment(marked), model.locks),
-        Some(Shelf::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, model.locks),
-        _ => of_place(model),
+pub fn derive(page: &Page) -> String {
+    let is_own = page.is_own() && page.services.drafts.is_none() && page.visit.here.link.is_empty();
+    match page.screen.shelf() {
+        Some(Shelf::Teaching) if page.visitor.course.results.is_some() => VERIFY_FRAGMENT.into(),
+        Some(Shelf::Figure2(marked)) => append_locks(&figure_2::fragment(marked), page.visitor.locks),
+        Some(Shelf::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, page.visitor.locks),
+        _ => of_place(page),
     }
 }
 
 /// Returns the fragment of the place itself, whatever dialog is open. An assignment's locks are part of it.
-pub(super) fn of_place(model: &Model) -> String {
-    let parcel = model.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());
-    let puzzle = model.puzzles.as_ref().map(|open| append_locks(&open.fragment(), model.locks));
-    let fragment = match model.activity() {
-        Activity::Live => return live::FRAGMENT.into(),
-        Activity::Puzzles => return puzzle.unwrap_or_default(),
-        Activity::Decide => model.practice.as_ref().map(|round| round.source.fragment()).unwrap_or_default(),
-        Activity::Story(Story::Mistake(number)) => Source::Single(number).fragment() + "&watch",
-        Activity::Course if let Some(puzzle) = puzzle => return puzzle + "&watch",
-        Activity::Course => {
-            let Some(link) = &model.lesson.link else { return String::new() };
-            let plan = model.lecture.plan().map(|minutes| format!("#plan={minutes}"));
-            let route = parcel.or(plan).or_else(|| homework::fragment(&model.lesson));
-            route.map_or_else(|| link.fragment(), |route| link.append_to(&route))
-        }
-        Activity::Story(Story::Scenario(scenario)) => scenario.fragment(),
-        Activity::FreePlay | Activity::Story(Story::Situation(_) | Story::Solution | Story::Demo) => {
-            match parcel {
-                _ if !model.visit.here.link.is_empty() => return model.visit.here.link.clone(),
-                Some(parcel) => parcel,
-                None if model.locks.is_empty() => return String::new(),
-                None => LESSONS_FRAGMENT.into(),
-            }
-        }
+pub(super) fn of_place(page: &Page) -> String {
+    let parcel = page.services.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());
+    let puzzle = page.puzzles().map(|open| append_locks(&open.fragment(), page.visitor.locks));
+    let role = match page.activity {
+        ActivityRef::Puzzle(_) => return puzzle.unwrap_or_default(),
+        ActivityRef::Practice(round) => return append_locks(&round.source.fragment(), page.visitor.locks),
+        ActivityRef::Loading(lesson) => &Role::Lesson(lesson.clone()),
+        ActivityRef::Run(_, role) => role,
     };
-    append_locks(&fragment, model.locks)
+    let fragment = match role {
+        Role::Live => return live::FRAGMENT.into(),
+        Role::Story(Story::Mistake(number)) => Source::Single(*number).fragment() + "&watch",
+        Role::Lesson(_) if let Some(puzzle) = puzzle => return puzzle + "&watch",
+        Role::Lesson(lesson) => {
+            let plan = page.lecture.plan().map(|minutes| format!("#plan={minutes}"));
+            let route = parcel.or(plan).or_else(|| homework::fragment(lesson));
+            route.map_or_else(|| lesson.link.fragment(), |route| lesson.link.append_to(&route))
+        }
+        Role::Story(Story::Scenario(scenario)) => scenario.fragment(),
+        Role::FreePlay | Role::Story(Story::Situation(_) | Story::Solution | Story::Demo) => match parcel {
+            _ if !page.visit.here.link.is_empty() => return page.visit.here.link.clone(),
+            Some(parcel) => parcel,
+            None if page.visitor.locks.is_empty() => return String::new(),
+            None => LESSONS_FRAGMENT.into(),
+        },
+    };
+    append_locks(&fragment, page.visitor.locks)
 }
 
 /// Returns the number of covers that are open.
-pub fn count_covers(model: &Model) -> usize {
-    let has_tool = model.screen.is_small && model.screen.tool().is_some() && !model.shows_puzzles();
-    let is_item = model.comparison_shown().is_some() && model.lecture.is_at_comparison();
-    usize::from(model.screen.sheet().is_some() && !is_item) + usize::from(has_tool)
+pub fn count_covers(page: &Page) -> usize {
+    let has_tool = page.surface.is_small && page.screen.tool().is_some() && !page.shows_puzzles();
+    let is_item = page.comparison_shown().is_some() && page.lecture.is_at_comparison();
+    usize::from(page.screen.sheet().is_some() && !is_item) + usize::from(has_tool)
 }
 
 /// Brings the browser's history up to date with the model.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn sync(model: &mut Model) {
-    let is_embedded = model.screen.embedded;
+    let is_embedded = model.surface.is_embedded;
     let place = model.visit.here.id;
     if std::mem::take(&mut model.visit.bar.is_unmarked) {
         let bar = &mut model.visit.bar;
         bar.changes.push(HistoryChange::Replace(bar.entry, None));
     }
     if model.visit.bar.entry.place != place {
-        let address = of_place(model);
+        let address = of_place(&model.page());
         let entry = model.visit.bar.entry;
         // The current entry is reused if it leads nowhere, or only to a cover that has been closed.
         let left = model.visit.find(entry.place).map(|left| &left.bookmark);
         // A lecture has one entry, which also serves a case's mistake and a puzzle's run.
-        let stays_in_lecture = model.lecture.is_on() && left.is_some_and(|left| left.is_in_lecture);
+        let stays_in_lecture = model.place.lecture.is_on() && left.is_some_and(|left| left.is_in_lecture);
         let is_needed = !stays_in_lecture && left.is_some_and(|left| !entry.is_cover || left.is_covered);
         // An embed shares the browser's history with the article around it.
         model.visit.bar.write(HistoryEntry::new(place, 0), address, is_needed && !is_embedded);
         model.visit.bar.covers = 0;
     }
-    let address = derive(model);
-    let covers = count_covers(model);
+    let address = derive(&model.page());
+    let covers = count_covers(&model.page());
     let bar = &mut model.visit.bar;
     // The size of the screen is known only from the first message on.
-    if model.screen.is_small && std::mem::take(&mut bar.began_covered) {
+    if model.surface.is_small && std::mem::take(&mut bar.began_covered) {
         bar.covers = 0;
     }
     let is_newly_covered = covers > std::mem::replace(&mut bar.covers, covers);
@@ -141,8 +146,8 @@ pub fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEntry>) {
     model.visit.bar.address = fragment.into();
     model.visit.bar.is_unmarked = false;
     model.visit.bar.began_covered = false;
-    let covers = count_covers(model);
-    let address = derive(model);
+    let covers = count_covers(&model.page());
+    let address = derive(&model.page());
     // A link to the open place adds an ordinary entry after those of its covers. Skipping between the two would never end.
     let direction = entry.position.cmp(&before.position);
     let change = entry.covers().cmp(&before.covers());
@@ -152,32 +157,32 @@ pub fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEntry>) {
         Ordering::Less if covers > entry.covers() => close_covers_beyond(model, entry),
         Ordering::Less => model.visit.bar.skip_entry(HistoryChange::SkipBack, address),
         Ordering::Greater if let Some(dialog) = model.visit.here.closed_dialog.take() => {
-            model.screen.dialog = Some(dialog)
+            model.place.screen.dialog = Some(dialog)
         }
         Ordering::Greater if covers < entry.covers() => {
             model.visit.bar.skip_entry(HistoryChange::SkipForward, address)
         }
         // A typed address can add an entry for another step of the same lesson.
-        Ordering::Equal if !entry.is_cover && model.activity() == Activity::Course && fragment != address => {
+        Ordering::Equal if !entry.is_cover && model.page().lesson().is_some() && fragment != address => {
             open(model, fragment)
         }
-        Ordering::Equal if model.screen.is_small && direction.is_lt() => close_covers_beyond(model, entry),
+        Ordering::Equal if model.surface.is_small && direction.is_lt() => close_covers_beyond(model, entry),
         Ordering::Equal | Ordering::Greater => {}
     }
     // Adding an entry now would discard the entries that Forward leads to.
-    model.visit.bar.covers = count_covers(model);
+    model.visit.bar.covers = count_covers(&model.page());
 }
 
 fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
     if model.go(Move::Return(entry.place)) {
         if !entry.is_cover {
-            model.screen.close_library();
+            model.place.screen.close_library();
         }
-        if model.screen.is_small {
+        if model.surface.is_small {
             close_covers_beyond(model, entry);
         }
         if let Target::Figure2(id) = Route::parse(fragment).target {
-            model.screen.open_library(figure_2::find_shelf(&id));
+            model.place.screen.open_library(figure_2::find_shelf(&id));
         }
         return;
     }
@@ -189,33 +194,36 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
 
 /// Closes the covers that this entry doesn't stand for, because no further press of Back would close them.
 fn close_covers_beyond(model: &mut Model, entry: HistoryEntry) {
-    for _ in entry.covers()..count_covers(model) {
-        close_cover(&mut model.visit, &mut model.screen, &mut model.run.selection);
+    for _ in entry.covers()..count_covers(&model.page()) {
+        close_cover(&mut model.visit, &mut model.place);
     }
 }
 
-fn close_cover(visit: &mut Visit, screen: &mut Screen, selection: &mut Option<Selection>) {
+fn close_cover(visit: &mut Visit, place: &mut Place) {
+    let screen = &mut place.screen;
     if screen.sheet().is_some() {
         // The search and Share are filled when they open, so they can't simply be shown again.
         let is_filled = |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
         visit.here.closed_dialog = screen.dialog.take().filter(|dialog| !is_filled(dialog));
+    } else if let Some(run) = place.activity.run_mut() {
+        screen::close_tool(screen, &mut run.selection);
     } else {
-        screen::close_tool(screen, selection);
+        screen.close_tool();
     }
 }
 
 fn open(model: &mut Model, fragment: &str) {
     let place = model.visit.here.id;
-    let dialog = model.screen.dialog;
+    let dialog = model.place.screen.dialog;
     if fragment.is_empty() {
         model.go(Move::Home);
     } else {
         open_route(model, fragment, Route::parse(fragment), sharing::open_route);
     }
     // A dialog would hide the notice about a link that can't be opened.
-    let has_failed = model.notice.is_some() || fragment.is_empty();
-    if has_failed && model.visit.here.id == place && model.screen.dialog == dialog {
-        model.screen.dialog = None;
+    let has_failed = model.place.screen.notice.is_some() || fragment.is_empty();
+    if has_failed && model.visit.here.id == place && model.place.screen.dialog == dialog {
+        model.place.screen.dialog = None;
     }
 }
 
@@ -224,14 +232,14 @@ fn open(model: &mut Model, fragment: &str) {
 /// instead, because that reload would end the lock.
 fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model)) {
     let place = model.visit.here.id;
-    let address_before = derive(model);
+    let address_before = derive(&model.page());
     open(model);
-    let address = derive(model);
+    let address = derive(&model.page());
     let has_moved = model.visit.here.id != place;
     let has_opened = has_moved || address != address_before || address == fragment;
-    let is_locked = !model.locks.is_empty();
-    let is_course = model.activity() == Activity::Course;
-    let covers = count_covers(model);
+    let is_locked = !model.visitor.locks.is_empty();
+    let is_course = model.page().lesson().is_some();
+    let covers = count_covers(&model.page());
     let mut entry = HistoryEntry::new(model.visit.here.id, 0);
     entry.position = model.visit.bar.entry.position + 1;
     let bar = &mut model.visit.bar;
@@ -250,7 +258,7 @@ fn open_route(model: &mut Model, fragment: &str, route: Route, open: fn(&mut Mod
     let has_run = route.has_run();
     open(model, route);
     let here = &mut model.visit.here;
-    if here.id > latest_id && here.activity.is_own() && has_run {
+    if here.id > latest_id && model.place.activity.is_own() && has_run {
         here.link = fragment.into();
     }
 }
@@ -263,10 +271,10 @@ pub fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
     let open = if has_run { sharing::reopen_route } else { sharing::open_route };
     follow_link(model, fragment, |model| open_route(model, fragment, route, open));
     let here = &mut model.visit.here;
-    if here.activity.is_own() {
+    if model.place.activity.is_own() {
         // There is nothing to undo before the page's first run.
         here.came_from = None;
-        if has_run && is_run_link && model.notice.is_none() {
+        if has_run && is_run_link && model.place.screen.notice.is_none() {
             here.link = fragment.into();
             model.visit.bar.address = fragment.into();
             model.visit.bar.is_unmarked = true;
@@ -283,6 +291,6 @@ pub fn accept(model: &mut Model, fragment: &str) {
     if fragment.starts_with(figure_2::FRAGMENT) {
         sharing::open(model, fragment);
     }
-    model.visit.bar.address = derive(model);
-    model.visit.bar.covers = count_covers(model);
+    model.visit.bar.address = derive(&model.page());
+    model.visit.bar.covers = count_covers(&model.page());
 }

@@ -4,18 +4,25 @@ use std::mem::take;
 use std::rc::Rc;
 
 use crate::activities::live::tracking;
+use crate::activities::story::Navigator;
 use crate::activities::{lesson, puzzles, story};
 use crate::examples::scenarios::Scenario;
 use crate::first_screen::stage::log_editor;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Story};
 use crate::model::branches::BranchAction;
+use crate::model::context::Context;
 use crate::model::figure_2;
 use crate::model::layout::{Shelf, Tool};
+use crate::model::page::ActivityRef;
+use crate::model::page::Page;
+use crate::model::page::RunPage;
 use crate::model::panes::Pane;
+use crate::model::run::Run;
 use crate::model::runs::{TextHash, hash_text};
 use crate::model::script_runner::{Cases, ScriptRunner};
 use crate::model::time::playback::Pause;
+use crate::model::visit::PlaceInfo;
 use crate::model::visit::{Place, Visit};
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
@@ -23,6 +30,8 @@ use crate::run::autosave;
 use crate::run::branches;
 use crate::run::notes::open_story;
 use crate::run::{compare_runs, loading, saved_run};
+use crate::shell::exercises;
+use crate::shell::model::Model;
 use crate::shell::visit::{address, named_run};
 use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::story::turning::stops::moment_of;
@@ -33,59 +42,63 @@ use crate::tools::sharing;
 
 /// Describes the open place. The bookmark still has the text of a saved run, for [`named_run::take_text`].
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn write(model: &Model) -> Bookmark {
-    let here = &model.visit.here;
+pub(super) fn write(page: &Page) -> Bookmark {
+    let here = &page.visit.here;
     if let Some(pending) = &here.pending {
         return Bookmark { id: here.id, came_from: here.came_from, ..(**pending).clone() };
     }
-    let has_run = match here.activity {
-        Activity::FreePlay | Activity::Story(_) => true,
-        Activity::Course => lesson::bookmark::has_own_run(model),
-        Activity::Puzzles | Activity::Decide => false,
-        Activity::Live => !model.run.branches.all.is_empty(),
-    };
-    let is_in_real_past = here.activity == Activity::Live
-        && model.run.player.recording().is_real()
-        && !model.run.tracks_real_time();
-    let results = model.lesson.results.as_ref();
-    let Moment { at, after } = model.run.moment();
-    Bookmark {
+    let results = page.visitor.course.results.as_ref();
+    let bookmark = Bookmark {
         id: here.id,
         came_from: here.came_from,
-        kind: describe(here.activity),
-        address: address::of_place(model),
+        kind: describe(page.activity),
+        address: address::of_place(page),
         link: here.link.clone(),
-        is_in_lecture: model.lecture.is_on(),
-        lecture: model.lecture.cursor.clone().map(Into::into),
-        is_presenting: model.screen.present,
-        is_covered: address::count_covers(model) > 0,
-        figure_2: figure_2::find_open_row(model.screen.shelf()).map(String::from),
-        run_name: model.runs.name.clone(),
-        run: has_run.then(|| saved_run::write(&model.run)),
-        is_saved: has_run && autosave::needs_saving(model),
-        is_claimed: model.visit.is_claimed(&model.runs.name),
-        seen: model.runs.seen,
-        playhead: Some(PlayheadBookmark {
-            branch: model.run.branches.open,
-            at,
-            after,
-            latest: model.run.latest,
-        }),
-        has_only_auto_write: model.run.guide.has_only_auto_write,
-        waiting: Vec::new(),
-        typed: model.field.input.clone(),
-        script: model.run.script.as_deref().map(write_script),
-        step: lesson::bookmark::write(model),
-        puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.lesson.at.step)),
-        round: model.practice.as_ref().map(|round| round.state.clone().into()),
-        comparison: model.comparison_shown().map(compare_runs::bookmark::write),
+        is_in_lecture: page.lecture.is_on(),
+        lecture: page.lecture.cursor.clone().map(Into::into),
+        is_presenting: page.surface.is_presenting,
+        is_covered: address::count_covers(page) > 0,
+        figure_2: figure_2::find_open_row(page.screen.shelf()).map(String::from),
+        typed: page.screen.field.input.clone(),
+        puzzle: page.puzzles().map(|open| open.bookmark(page.lesson().map_or(0, |lesson| lesson.at.step))),
+        round: page.practice().map(|round| round.state.clone().into()),
         result_codes: results.map(|results| results.text.clone()),
         marked_homework: results.map(|results| results.homework.clone()).unwrap_or_default(),
         student_columns: results.and_then(|results| results.student_columns.clone()),
-        shows_result_codes: model.screen.shelf() == Some(Shelf::Teaching),
-        real_past: is_in_real_past
-            .then(|| (model.run.player.time_and_event_count(), hash_setup(&model.run.player))),
-        view: Some(write_view(model)),
+        shows_result_codes: page.screen.shelf() == Some(Shelf::Teaching),
+        ..Bookmark::default()
+    };
+    match page.with_run() {
+        Some(page) => add_run(bookmark, &page),
+        None => bookmark,
+    }
+}
+
+/// Adds what a bookmark says about the run.
+fn add_run(bookmark: Bookmark, page: &RunPage) -> Bookmark {
+    let run = page.run;
+    let has_run = match page.role {
+        Role::FreePlay | Role::Story(_) => true,
+        Role::Lesson(open) => lesson::bookmark::has_own_run(open, run),
+        Role::Live => !run.branches.all.is_empty(),
+    };
+    let is_in_real_past =
+        matches!(page.role, Role::Live) && run.player.recording().is_real() && !run.tracks_real_time();
+    let Moment { at, after } = run.moment();
+    Bookmark {
+        run_name: run.name.clone(),
+        run: has_run.then(|| saved_run::write(run)),
+        is_saved: has_run && autosave::needs_saving(page),
+        is_claimed: page.visit.is_claimed(&run.name),
+        seen: run.seen,
+        playhead: Some(PlayheadBookmark { branch: run.branches.open, at, after, latest: run.latest }),
+        has_only_auto_write: run.guide.has_only_auto_write,
+        script: run.script.as_deref().map(write_script),
+        step: page.lesson().and_then(|open| lesson::bookmark::write(open, run)),
+        comparison: page.comparison_shown().map(compare_runs::bookmark::write),
+        real_past: is_in_real_past.then(|| (run.player.time_and_event_count(), hash_setup(&run.player))),
+        view: Some(write_view(page)),
+        ..bookmark
     }
 }
 
@@ -95,37 +108,38 @@ fn hash_setup(player: &Player) -> TextHash {
     hash_text(&beginning.to_script(Time(0)))
 }
 
-fn describe(activity: Activity) -> Kind {
-    match activity {
-        Activity::FreePlay => Kind::FreePlay,
-        Activity::Story(Story::Scenario(scenario)) => Kind::Scenario(scenario.id.into()),
-        Activity::Story(Story::Situation(example)) => Kind::Situation(example.id.into()),
-        Activity::Story(Story::Demo) => Kind::Demo,
-        Activity::Course => Kind::Course,
-        Activity::Puzzles => Kind::Puzzles,
-        Activity::Decide => Kind::Decide,
-        Activity::Story(Story::Mistake(number)) => Kind::Mistake(number),
-        Activity::Story(Story::Solution) => Kind::Solution,
-        Activity::Live => Kind::Live,
+pub(super) fn describe(activity: ActivityRef) -> Kind {
+    let role = match activity {
+        ActivityRef::Run(_, role) => role,
+        ActivityRef::Loading(_) => return Kind::Course,
+        ActivityRef::Puzzle(_) => return Kind::Puzzles,
+        ActivityRef::Practice(_) => return Kind::Decide,
+    };
+    match role {
+        Role::FreePlay => Kind::FreePlay,
+        Role::Story(Story::Scenario(scenario)) => Kind::Scenario(scenario.id.into()),
+        Role::Story(Story::Situation(example)) => Kind::Situation(example.id.into()),
+        Role::Story(Story::Demo) => Kind::Demo,
+        Role::Story(Story::Mistake(number)) => Kind::Mistake(*number),
+        Role::Story(Story::Solution) => Kind::Solution,
+        Role::Lesson(_) => Kind::Course,
+        Role::Live => Kind::Live,
     }
 }
 
-/// Returns the activity of a bookmark. A scenario or situation that this release lacks is played as a demo.
-fn find_activity(kind: &Kind) -> Activity {
-    match kind {
-        Kind::FreePlay => Activity::FreePlay,
-        Kind::Scenario(id) => Activity::Story(Scenario::find_by_id(id).map_or(Story::Demo, Story::Scenario)),
-        Kind::Situation(title) => {
-            Activity::Story(find_situation(title).map_or(Story::Demo, Story::Situation))
-        }
-        Kind::Demo => Activity::Story(Story::Demo),
-        Kind::Course => Activity::Course,
-        Kind::Puzzles => Activity::Puzzles,
-        Kind::Decide => Activity::Decide,
-        Kind::Mistake(number) => Activity::Story(Story::Mistake(*number)),
-        Kind::Solution => Activity::Story(Story::Solution),
-        Kind::Live => Activity::Live,
-    }
+/// Returns the role of a bookmark's run; `None` if only the address can open the activity. A scenario or situation that
+/// this release lacks is played as a demo.
+fn find_role(kind: &Kind) -> Option<Role> {
+    Some(match kind {
+        Kind::FreePlay => Role::FreePlay,
+        Kind::Scenario(id) => Role::Story(Scenario::find_by_id(id).map_or(Story::Demo, Story::Scenario)),
+        Kind::Situation(title) => Role::Story(find_situation(title).map_or(Story::Demo, Story::Situation)),
+        Kind::Demo => Role::Story(Story::Demo),
+        Kind::Mistake(number) => Role::Story(Story::Mistake(*number)),
+        Kind::Solution => Role::Story(Story::Solution),
+        Kind::Live => Role::Live,
+        Kind::Course | Kind::Puzzles | Kind::Decide => return None,
+    })
 }
 
 fn write_script(script: &ScriptRunner) -> ScriptBookmark {
@@ -137,46 +151,48 @@ fn write_script(script: &ScriptRunner) -> ScriptBookmark {
     }
 }
 
-fn write_view(model: &Model) -> ViewBookmark {
-    let stop = model.run.segment.as_ref().filter(|_| story::is_under_way(model)).map(|segment| segment.end);
+fn write_view(page: &RunPage) -> ViewBookmark {
+    let stop = page.run.segment.as_ref().filter(|_| story::is_under_way(page.run)).map(|segment| segment.end);
     let sentence = match stop {
-        Some(_) => model.run.guide.upcoming_sentence.clone(),
-        None => model.run.guide.shows_events.then(|| model.run.caption.told.text.clone()),
+        Some(_) => page.run.guide.upcoming_sentence.clone(),
+        None => page.run.guide.shows_events.then(|| page.run.caption.told.text.clone()),
     };
     ViewBookmark {
-        tool: model.screen.tool().map(|tool| tool.id().into()),
-        inside: model.run.inside.server,
-        edited_logs: model.run.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
-        guesses_first: model.run.inside.guesses_first,
-        has_history: model.screen.open.has(Pane::History),
-        prefers_logs: model.screen.prefers_logs,
-        speed: model.run.playback.stop,
-        is_playing: model.run.playback.plays_without_panels() && stop.is_none(),
-        is_pause_chosen: model.run.playback.is_pause_chosen() || stop.is_some(),
+        tool: page.screen.tool().map(|tool| tool.id().into()),
+        inside: page.run.inside.server,
+        edited_logs: page.run.stage.log_editor.as_ref().map(|editor| editor.text.clone()),
+        guesses_first: page.run.inside.guesses_first,
+        has_history: page.screen.open.has(Pane::History),
+        prefers_logs: page.screen.prefers_logs,
+        speed: page.run.playback.stop,
+        is_playing: page.run.playback.plays_without_panels() && stop.is_none(),
+        is_pause_chosen: page.run.playback.is_pause_chosen() || stop.is_some(),
         stop,
         sentence,
     }
 }
 
-/// Opens a bookmark in a blank model. A lesson or the past of real servers has to load first, and [`finish`] then does
+/// Opens a bookmark in a fresh place. A lesson or the past of real servers has to load first, and [`finish`] then does
 /// the rest.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
-    let is_opened_by_address = matches!(bookmark.kind, Kind::Course | Kind::Puzzles) || !bookmark.has_run();
-    let activity = match is_opened_by_address {
-        true => open_address(model, bookmark),
-        false => find_activity(&bookmark.kind),
-    };
-    model.lecture.cursor = bookmark.lecture.clone().map(Into::into).or(model.lecture.cursor.take());
+    let stored_role = find_role(&bookmark.kind).filter(|_| bookmark.has_run());
+    match stored_role.clone() {
+        Some(stored) => model.with_run(|_, role, _| *role = stored),
+        None => open_address(model, bookmark),
+    }
+    model.place.lecture.cursor =
+        bookmark.lecture.clone().map(Into::into).or(model.place.lecture.cursor.take());
     let Bookmark { id, came_from, .. } = **bookmark;
-    model.visit.here = Place { id, activity, came_from, link: bookmark.link.clone(), ..Place::default() };
-    if activity == Activity::Course {
+    model.visit.here = PlaceInfo { id, came_from, link: bookmark.link.clone(), ..PlaceInfo::default() };
+    let is_lesson = model.page().lesson().is_some();
+    if is_lesson {
         model.visit.here.pending = Some(bookmark.clone());
-    } else if !is_opened_by_address {
+    } else if stored_role.is_some() {
         open_run(model, bookmark);
-        restore_screen(model, bookmark);
-    } else if activity == Activity::Live {
-        bookmark.view.iter().for_each(|view| restore_tools(model, view));
+        model.with_run(|run, role, cx| restore_screen(run, role, cx, bookmark));
+    } else if matches!(model.page().role(), Some(Role::Live)) {
+        bookmark.view.iter().for_each(|view| model.with_run(|run, _, cx| restore_tools(run, cx, view)));
         model.visit.here.pending = bookmark.real_past.map(|_| bookmark.clone());
     }
     if let Some(codes) = bookmark.result_codes.clone() {
@@ -187,155 +203,167 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
             bookmark.student_columns.clone(),
         );
     }
-    if bookmark.shows_result_codes && model.lesson.results.is_some() && activity != Activity::Course {
+    if bookmark.shows_result_codes && model.visitor.course.results.is_some() && !is_lesson {
         lesson::results::show(model, None);
     }
 }
 
-/// Opens the bookmark's address as a link would, and returns the activity. The places that this makes are dropped.
-fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
+/// Opens the bookmark's address as a link would. The places that this makes are dropped.
+fn open_address(model: &mut Model, bookmark: &Bookmark) {
     let visit = take(&mut model.visit);
     sharing::open(model, &bookmark.address);
-    bookmark.puzzle.iter().for_each(|puzzle| puzzles::restore(model, puzzle));
-    if let Some((round, state)) = model.practice.as_mut().map(Rc::make_mut).zip(bookmark.round.clone()) {
-        round.state = state.into();
-        round.sync(&model.lesson);
+    if let Some(puzzle) = &bookmark.puzzle {
+        exercises::with_puzzle(model, |open, cx| puzzles::restore(open, cx, puzzle));
     }
-    let Visit { here, .. } = std::mem::replace(&mut model.visit, visit);
-    here.activity
+    if let Some(state) = bookmark.round.clone() {
+        exercises::with_round(model, |round, cx| {
+            round.state = state.into();
+            round.sync(&cx.visitor.course);
+        });
+    }
+    model.visit = visit;
 }
 
 fn open_run(model: &mut Model, bookmark: &Bookmark) {
-    let Some(text) = named_run::find_text(model, bookmark) else { return };
-    let has_opened = saved_run::read(&text).is_ok_and(|mut run| {
-        let branch = bookmark.playhead.map_or(run.open_id(), |playhead| playhead.branch);
-        saved_run::unsent::restore(&mut run, branch, &bookmark.waiting);
-        loading::open_saved_run(model, &run).is_ok()
-    });
-    if !has_opened {
-        // The stored text is damaged, so the fresh cluster stays.
-        model.visit.here.activity = Activity::FreePlay;
-        model.runs.name = model.runs.new_name();
-        return;
-    }
-    model.runs.name.clone_from(&bookmark.run_name);
-    model.runs.seen = bookmark.seen;
-    if bookmark.is_claimed {
+    let Some(text) = named_run::find_text(&model.page(), bookmark) else { return };
+    let has_opened = model.try_with_run(|run, role, cx| restore_run(run, role, cx, bookmark, &text));
+    if has_opened == Some(true) && bookmark.is_claimed {
         model.visit.claim_run(&bookmark.run_name);
     }
+}
+
+/// Replaces the run with the one in `text`. Returns `false` if that text is damaged, and the fresh cluster then stays.
+fn restore_run(run: &mut Run, role: &mut Role, cx: &mut Context, bookmark: &Bookmark, text: &str) -> bool {
+    let has_opened = saved_run::read(text).is_ok_and(|mut saved| {
+        let branch = bookmark.playhead.map_or(saved.open_id(), |playhead| playhead.branch);
+        saved_run::unsent::restore(&mut saved, branch, &bookmark.waiting);
+        loading::open_saved_run(run, role, cx, &saved).is_ok()
+    });
+    if !has_opened {
+        *role = Role::FreePlay;
+        run.name = cx.visitor.saved_runs.new_name(None);
+        return false;
+    }
+    run.name.clone_from(&bookmark.run_name);
+    run.seen = bookmark.seen;
     if bookmark.is_saved {
-        restore_playhead(model, bookmark);
+        restore_playhead(run, role, cx, bookmark);
     }
-    if notes::are_told(model) {
-        notes::show_as_story(model);
+    if notes::are_told(&cx.page(run, role)) {
+        notes::show_as_story(run, role, cx);
     }
-    model.run.guide.has_only_auto_write = bookmark.has_only_auto_write;
-    model.run.script = bookmark.script.clone().map(|script| {
+    run.guide.has_only_auto_write = bookmark.has_only_auto_write;
+    run.script = bookmark.script.clone().map(|script| {
         let said = script.done.min(script.lines.len());
         let cases = script.cases.filter(|(names, _, open)| *open < names.len());
         let cases = cases.map(|(names, text, open)| (Rc::new(Cases { names, text }), open));
-        let fresh = ScriptRunner::of(model.run.player.recording().setup.clone(), script.lines);
+        let fresh = ScriptRunner::of(run.player.recording().setup.clone(), script.lines);
         Rc::new(ScriptRunner { said, failed: script.failed, cases, ..fresh })
     });
+    true
 }
 
 /// Goes to the place's own branch and moment, because another place or tab may have saved the run elsewhere.
-fn restore_playhead(model: &mut Model, bookmark: &Bookmark) {
+fn restore_playhead(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Bookmark) {
     if let Some(PlayheadBookmark { branch, at, after, latest }) = bookmark.playhead {
-        branches::change(model, BranchAction::Open(branch));
+        branches::change(run, role, cx, BranchAction::Open(branch));
         let now = Moment { at, after };
-        let latest = latest.max(model.run.latest);
-        if (now, latest) != (model.run.moment(), model.run.latest) {
-            model.run.restore(now, latest);
-            model.run.sync();
+        let latest = latest.max(run.latest);
+        if (now, latest) != (run.moment(), run.latest) {
+            run.restore(now, latest);
+            run.sync();
         }
     } else {
-        open_story(model);
+        open_story(run, role, cx);
     }
-    model.run.branches.clear_undo_stack();
+    run.branches.clear_undo_stack();
 }
 
 /// Returns to the stop of a bookmark once its lesson, or the recording of the real servers, has loaded.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn finish(model: &mut Model) {
-    if model.activity() != Activity::Course {
+    if model.page().lesson().is_none() {
         return return_to_real_past(model);
     }
-    let is_loaded = model.lesson.is_staged() && lesson::steps::pending_file(&model.lesson).is_none();
+    let is_loaded = model.page().is_staged()
+        && model.page().lesson().is_some_and(|open| lesson::steps::pending_file(open).is_none());
     let Some(bookmark) = model.visit.here.pending.take_if(|_| is_loaded) else { return };
-    let bookmark = named_run::catch_up(model, bookmark);
-    let fragment = model.lesson.link.as_ref().map(|link| link.fragment());
+    let bookmark = named_run::catch_up(&model.page(), bookmark);
+    let fragment = model.page().lesson().map(|lesson| &lesson.link).map(|link| link.fragment());
     let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
         return;
     };
-    lesson::bookmark::restore(model, step);
+    model.with_lesson(|learning, run, cx| lesson::bookmark::restore(learning, run, cx, step));
     if step.is_away && bookmark.is_saved {
         open_run(model, &bookmark);
         // The storage may have refused this "what if" before the reload.
         autosave::schedule_save(model);
-    } else if let Some(text) = named_run::find_text(model, &bookmark) {
-        lesson::bookmark::restore_attempt(model, &text);
+    } else if let Some(text) = named_run::find_text(&model.page(), &bookmark) {
+        model.with_run(|run, role, cx| lesson::bookmark::restore_attempt(run, role, cx, &text));
     }
-    if let Some((shows, end)) = step.effect.filter(|_| model.run.goal.is_none()) {
-        lesson::consequence::resume(&mut model.run, shows.into(), end);
-    }
-    // The step chooses its picture first, so that the visitor's choice wins.
-    lesson::sync::sync_step(model);
-    history::sync(model, None);
-    restore_screen(model, &bookmark);
+    model.with_run(|run, role, cx| {
+        if let Some((shows, end)) = step.effect.filter(|_| run.seek_goal().is_none()) {
+            lesson::consequence::resume(run, shows.into(), end);
+        }
+        // The step chooses its picture first, so that the visitor's choice wins.
+        lesson::sync::sync_step(run, role, cx);
+        history::sync(run, role, cx, None);
+        restore_screen(run, role, cx, &bookmark);
+    });
 }
 
 /// Goes back to the moment at which the real servers were left. If their recording no longer has that moment, or the
 /// visitor has done something else meanwhile, the present stays.
 fn return_to_real_past(model: &mut Model) {
-    let is_loading = model.run.tracks_real_time() && !model.is_live();
+    let Some(run) = model.place.activity.run_mut() else { return };
+    let is_loading = run.tracks_real_time() && !run.is_live();
     let Some(bookmark) = model.visit.here.pending.take_if(|_| !is_loading) else { return };
     let (Some((position, setup)), Some(view)) = (bookmark.real_past, &bookmark.view) else { return };
-    if model.is_live() && position.0 <= model.run.latest && setup == hash_setup(&model.run.player) {
-        model.run.go_to_event(moment_of(position));
-        restore_view(model, view);
+    if run.is_live() && position.0 <= run.latest && setup == hash_setup(&run.player) {
+        run.go_to_event(moment_of(position));
+        model.with_run(|run, role, cx| restore_view(run, role, cx, view));
         tracking::sync(model);
     }
 }
 
-fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
+fn restore_screen(run: &mut Run, role: &Role, cx: &mut Context, bookmark: &Bookmark) {
     // The visitor may have typed while the place was loading.
-    if model.field.input.is_empty() {
-        Rc::make_mut(&mut model.field).type_in(bookmark.typed.clone());
+    if cx.screen.field.input.is_empty() {
+        Rc::make_mut(&mut cx.screen.field).type_in(bookmark.typed.clone());
     }
     if let Some(view) = &bookmark.view {
-        restore_view(model, view);
+        restore_view(run, role, cx, view);
     }
     if let Some(comparison) = &bookmark.comparison {
-        compare_runs::bookmark::restore(model, comparison);
+        compare_runs::bookmark::restore(run, role, cx, comparison);
     }
 }
 
-fn restore_view(model: &mut Model, view: &ViewBookmark) {
+fn restore_view(run: &mut Run, role: &Role, cx: &mut Context, view: &ViewBookmark) {
     // The tools come first, because the stop that *Next* was playing to may open or close one.
-    restore_tools(model, view);
-    let here = model.run.player.time_and_event_count();
+    restore_tools(run, cx, view);
+    let here = run.player.time_and_event_count();
     match view.stop {
-        _ if model.run.goal.is_some() => {}
-        Some(stop) => model.navigator().arrive(stop, view.sentence.clone()),
-        None if view.sentence.is_some() => model.run.go_to_stop(here, view.sentence.clone()),
+        _ if run.seek_goal().is_some() => {}
+        Some(stop) => Navigator::new(run, role, cx).arrive(stop, view.sentence.clone()),
+        None if view.sentence.is_some() => run.go_to_stop(here, view.sentence.clone()),
         None => {}
     }
-    model.run.playback.choose_speed(view.speed);
-    model.run.playback.play();
+    run.playback.choose_speed(view.speed);
+    run.playback.play();
     if !view.is_playing {
-        model.run.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
+        run.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
     }
 }
 
-fn restore_tools(model: &mut Model, view: &ViewBookmark) {
+fn restore_tools(run: &mut Run, cx: &mut Context, view: &ViewBookmark) {
     match Tool::ALL.into_iter().find(|tool| Some(tool.id()) == view.tool.as_deref()) {
-        Some(Tool::Editor) => log_editor::reopen(model, view.edited_logs.clone()),
-        Some(tool) => model.screen.open_tool(tool),
-        None => model.screen.close_tool(),
+        Some(Tool::Editor) => log_editor::reopen(run, cx, view.edited_logs.clone()),
+        Some(tool) => cx.screen.open_tool(tool),
+        None => cx.screen.close_tool(),
     }
-    model.run.inside.server = view.inside;
-    model.run.inside.guesses_first = view.guesses_first;
-    model.screen.open.set(Pane::History, view.has_history);
-    model.screen.prefers_logs = view.prefers_logs;
+    run.inside.server = view.inside;
+    run.inside.guesses_first = view.guesses_first;
+    cx.screen.open.set(Pane::History, view.has_history);
+    cx.screen.prefers_logs = view.prefers_logs;
 }

@@ -4,8 +4,11 @@
 
 use std::rc::Rc;
 
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Move, Story};
+use crate::model::context::Context;
+use crate::model::run::Run;
+use crate::shell::model::Model;
 use crate::shell::visit::bookmark;
 use crate::stored::bookmark::Bookmark;
 use crate::stored::tab::FirstBookmark;
@@ -15,23 +18,30 @@ use crate::tools::scenario;
 /// Returns to a bookmark, after the page has opened what its address names. A damaged bookmark is ignored.
 pub(super) fn restore(model: &mut Model, text: &str) {
     let Ok(first) = serde_json::from_str::<FirstBookmark>(text) else { return };
-    model.screen.set_presenting(first.is_presenting);
-    if model.activity() == Activity::Course {
-        let pending = Bookmark { step: first.step, view: None, ..bookmark::write(model) };
+    model.set_presenting(first.is_presenting);
+    if model.page().lesson().is_some() {
+        let pending = Bookmark { step: first.step, view: None, ..bookmark::write(&model.page()) };
         model.visit.here.pending = Some(Rc::new(pending));
         return;
     }
     if let Some(example) = first.situation.as_deref().and_then(scenario::find_situation) {
         scenario::open_situation(model, example, &example.title());
     }
-    if model.run.player.recording().acts.len() != first.statements || model.activity() == Activity::Live {
+    model.with_run(|run, role, cx| restore_stop(run, role, cx, first));
+}
+
+fn restore_stop(run: &mut Run, role: &mut Role, cx: &Context, first: FirstBookmark) {
+    if run.player.recording().acts.len() != first.statements || matches!(role, Role::Live) {
         return;
     }
-    model.run.go_to_stop(first.position, first.sentence);
+    run.go_to_stop(first.position, first.sentence);
     if first.is_playing {
-        model.run.playback.play();
+        run.playback.play();
     }
-    if first.has_left_script && model.activity() == Activity::Story(Story::Demo) && notes::are_told(model) {
-        model.go(Move::Become(Activity::FreePlay));
+    if first.has_left_script
+        && matches!(role, Role::Story(Story::Demo))
+        && notes::are_told(&cx.page(run, role))
+    {
+        *role = Role::FreePlay;
     }
 }

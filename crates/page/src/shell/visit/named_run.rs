@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::model::Model;
+use crate::model::page::Page;
 use crate::model::runs::is_numbered;
 use crate::run::saved_run::hash_content;
 use crate::run::storage::is_seen;
+use crate::shell::model::Model;
 use crate::stored::bookmark::{Bookmark, ViewBookmark};
 
 /// Takes the text of a saved run out of a bookmark, which keeps the run's name and version.
@@ -16,17 +17,17 @@ pub(super) fn take_text(bookmark: &mut Bookmark) -> Option<String> {
 }
 
 /// Returns the text of the run that a bookmark has or names; `None` if there is no such run.
-pub(super) fn find_text(model: &Model, bookmark: &Bookmark) -> Option<String> {
+pub(super) fn find_text(page: &Page, bookmark: &Bookmark) -> Option<String> {
     match bookmark.is_saved {
-        true => model.pending.texts.get(&bookmark.run_name).cloned(),
+        true => page.services.pending.texts.get(&bookmark.run_name).cloned(),
         false => bookmark.run.clone(),
     }
 }
 
 /// Returns the bookmark that opens a place now. That is the same `Rc` unless the place's saved run has changed.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn catch_up(model: &Model, bookmark: Rc<Bookmark>) -> Rc<Bookmark> {
-    let pending = &model.pending;
+pub(super) fn catch_up(page: &Page, bookmark: Rc<Bookmark>) -> Rc<Bookmark> {
+    let pending = &page.services.pending;
     let text = pending.texts.get(&bookmark.run_name);
     if !bookmark.is_saved || text.is_some_and(|text| is_seen(bookmark.seen, text)) {
         return bookmark;

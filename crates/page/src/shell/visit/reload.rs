@@ -4,13 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::model::Model;
 use crate::model::activity::HistoryEntry;
+use crate::model::page::Page;
 use crate::model::storage::UnsavedRun;
 use crate::model::visit::Snapshot;
 use crate::recording::link::locks::Locks;
 use crate::run::{saved_run, storage};
 use crate::script::conversion::Conversion;
+use crate::shell::model::Model;
 use crate::shell::visit::moves::MAX_LEFT_PLACES;
 use crate::shell::visit::{bookmark, first_bookmark, named_run};
 use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark};
@@ -38,21 +39,23 @@ pub struct TabMemory {
 /// Returns the text to store as the page closes; `None` if the visitor has only watched the opening screen.
 /// The caller must first save the open run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn write(model: &Model) -> Option<String> {
-    if model.screen.embedded || model.run.guide.idle_time.is_some() && model.visit.left.is_empty() {
+pub fn write(page: &Page) -> Option<String> {
+    if page.surface.is_embedded
+        || page.run().is_some_and(|run| run.guide.idle_time.is_some()) && page.visit.left.is_empty()
+    {
         return None;
     }
     let mut room = MAX_STORED_BYTES;
     let mut unsaved = Vec::new();
-    for (name, run) in &model.pending.runs {
+    for (name, run) in &page.services.pending.runs {
         if let Some(rest) = room.checked_sub(run.text.len()) {
             room = rest;
             unsaved.push((name.clone(), run.clone().into()));
         }
     }
-    let left = model.visit.left.iter().map(|left| (*left.bookmark).clone());
+    let left = page.visit.left.iter().map(|left| (*left.bookmark).clone());
     let mut places = Vec::new();
-    for mut place in left.chain([bookmark::write(model)]).rev() {
+    for mut place in left.chain([bookmark::write(page)]).rev() {
         named_run::take_text(&mut place);
         // After a reload, the page must connect to the real servers again.
         if place.kind == Kind::Live {
@@ -68,7 +71,7 @@ pub fn write(model: &Model) -> Option<String> {
     serde_json::to_string(&StoredVisit {
         version: VERSION,
         language,
-        locks: model.locks.print(),
+        locks: page.visitor.locks.print(),
         places,
         unsaved,
     })
@@ -109,14 +112,14 @@ pub fn restore(model: &mut Model, memory: &TabMemory) -> bool {
         }
     }
     restore_runs(model, &memory.runs, unsaved, &mut places);
-    let here = named_run::catch_up(model, Rc::new(places.remove(position)));
-    model.locks = Locks::read(&locks);
+    let here = named_run::catch_up(&model.page(), Rc::new(places.remove(position)));
+    model.visitor.locks = Locks::read(&locks);
     bookmark::open(model, &here);
-    model.screen.present = here.is_presenting;
+    model.surface.is_presenting = here.is_presenting;
     let visit = &mut model.visit;
     for place in places.into_iter().rev().take(MAX_LEFT_PLACES) {
         visit.latest_id = visit.latest_id.max(place.id);
-        visit.left.insert(0, Snapshot { bookmark: Rc::new(place), model: None });
+        visit.left.insert(0, Snapshot { bookmark: Rc::new(place), place: None });
     }
     visit.latest_id = visit.latest_id.max(here.id);
     visit.bar.entry = entry;
@@ -131,7 +134,7 @@ fn restore_runs(
     unsaved: Vec<(String, StoredUnsavedRun)>,
     places: &mut [Bookmark],
 ) {
-    let pending = &mut model.pending;
+    let pending = &mut model.services.pending;
     pending.texts = Rc::new(stored.clone());
     for (name, run) in unsaved {
         pending.texts_mut().insert(name.clone(), run.text.clone());

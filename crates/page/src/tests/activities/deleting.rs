@@ -36,8 +36,8 @@ fn a_deleted_run_comes_back_with_its_item_and_its_note() {
         let mut tab = tab_with_a_lecture();
         let before = (tab.storage.runs(), tab.storage.get("playlist"));
         delete(&mut tab, "Run 1");
-        assert_eq!(tab.model.runs.said, "“Run 1” is deleted, and has left your lecture.");
-        assert_eq!((tab.storage.runs().len(), tab.model.lecture.items.len()), (0, 2));
+        assert_eq!(tab.model.place.screen.status, "“Run 1” is deleted, and has left your lecture.");
+        assert_eq!((tab.storage.runs().len(), tab.model.visitor.lecture.items.len()), (0, 2));
         tab.send(undo);
         assert_eq!((tab.storage.runs(), tab.storage.get("playlist")), before);
         assert!(statements(&tab.model).is_empty(), "the open run stays");
@@ -52,12 +52,12 @@ fn a_deleted_open_run_opens_again_with_its_waiting_commands() {
             enter(&mut tab.model, line);
             tab.send(Msg::Frame(1.0));
         }
-        assert_eq!(tab.model.run.stage.queue.print(), ["SET x 1"]);
+        assert_eq!(tab.model.run().stage.queue.print(), ["SET x 1"]);
         delete(&mut tab, "Run 1");
         assert!(tab.storage.runs().is_empty());
         tab.send(undo);
-        assert_eq!((&*tab.model.runs.name, statements(&tab.model)), ("Run 1", vec!["kill S1".into()]));
-        assert_eq!(tab.model.run.stage.queue.print(), ["SET x 1"]);
+        assert_eq!((&*tab.model.run().name, statements(&tab.model)), ("Run 1", vec!["kill S1".into()]));
+        assert_eq!(tab.model.run().stage.queue.print(), ["SET x 1"]);
         assert_eq!(Vec::from_iter(tab.storage.runs().into_keys()), ["Run 1"]);
     }
 }
@@ -71,7 +71,7 @@ fn the_key_undoes_deletions_and_actions_in_reverse_order() {
     type_line(&mut tab, "kill S3");
     let states = [(); 3].map(|()| {
         tab.send(UNDO_KEY);
-        (statements(&tab.model).len(), tab.model.runs.has("Run 1"))
+        (statements(&tab.model).len(), tab.model.visitor.saved_runs.has("Run 1"))
     });
     assert_eq!(states, [(1, false), (1, true), (0, true)]);
 }
@@ -86,7 +86,10 @@ fn a_run_that_comes_back_overwrites_none_that_has_taken_its_name() {
     tab.send(UNDO_BUTTON);
     let runs = tab.storage.runs();
     assert!(runs["Run 1"].contains("kill S4") && runs["Run 1 2"].contains("kill S1"), "{runs:?}");
-    assert_eq!(tab.model.lecture.items[1], Item { note: "Ask who leads".into(), ..Item::of_run("Run 1 2") });
+    assert_eq!(
+        tab.model.visitor.lecture.items[1],
+        Item { note: "Ask who leads".into(), ..Item::of_run("Run 1 2") }
+    );
 }
 
 #[test]
@@ -95,7 +98,7 @@ fn a_run_comes_back_unsaved_if_the_storage_has_filled_up() {
     delete(&mut tab, "Run 1");
     tab.storage.leave_room(0);
     tab.send(UNDO_BUTTON);
-    assert!(tab.model.has_unsaved_work());
+    assert!(tab.model.page().has_unsaved_work());
     tell(&mut tab, RunsAction::SaveBackup);
     assert!(tab.download.contains("kill S1") && tab.download.contains("Ask who leads"));
 }
@@ -103,12 +106,12 @@ fn a_run_comes_back_unsaved_if_the_storage_has_filled_up() {
 #[test]
 fn a_removed_item_keeps_its_note_while_its_run_is_deleted() {
     let mut tab = tab_with_a_lecture();
-    let before = tab.model.lecture.items.clone();
+    let before = tab.model.visitor.lecture.items.clone();
     edit_lecture(&mut tab, LectureAction::Remove(Item::of_run("Run 1")));
     delete(&mut tab, "Run 1");
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
     tab.send(UNDO_BUTTON);
-    assert_eq!(tab.model.lecture.items, before);
+    assert_eq!(tab.model.visitor.lecture.items, before);
 }
 
 #[test]
@@ -129,9 +132,9 @@ fn the_discarded_text_of_a_script_comes_back_with_its_corrections() {
     drop_file(&mut tab, "a.raft", "kill S9");
     tell(&mut tab, RunsAction::EditDraft(Some("kill S1\nkill S9".into())));
     tell(&mut tab, RunsAction::EditDraft(None));
-    assert!(tab.model.run.script_progress.draft.is_none());
+    assert!(tab.model.place.screen.script_draft.is_none());
     press_offer(&mut tab);
-    assert_eq!(tab.model.run.script_progress.draft.as_ref().unwrap().text, "kill S1\nkill S9");
+    assert_eq!(tab.model.place.screen.script_draft.as_ref().unwrap().text, "kill S1\nkill S9");
 }
 
 #[test]
@@ -141,10 +144,10 @@ fn pasted_result_codes_outlast_their_tables_closing() {
         let mut tab = Tab::open("");
         tab.send(LessonAction::ShowResults(Some("Ann: elect-s3.AQ".into())));
         tab.send(close);
-        assert!(tab.model.lesson.results.is_none());
+        assert!(tab.model.visitor.course.results.is_none());
         tab.click_link(QUESTION);
         tab.send(LessonAction::ShowResults(None));
-        assert_eq!(tab.model.lesson.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
+        assert_eq!(tab.model.visitor.course.results.as_ref().unwrap().text, "Ann: elect-s3.AQ");
     }
 }
 
@@ -155,7 +158,7 @@ fn edited_logs_outlast_a_look_at_another_tool() {
     tab.send(LogEditorAction::Type("S1: 1 2\nS2: 1".into()));
     tab.send(ToolAction::Open(Tool::Commands));
     tab.send(ToolAction::Open(Tool::Editor));
-    assert_eq!(tab.model.run.stage.log_editor.as_ref().unwrap().text, "S1: 1 2\nS2: 1");
+    assert_eq!(tab.model.run().stage.log_editor.as_ref().unwrap().text, "S1: 1 2\nS2: 1");
 }
 
 #[test]
@@ -166,13 +169,17 @@ fn an_attempt_comes_back_after_reset_and_still_earns_its_code() {
         type_line(&mut tab, line);
     }
     tab.send(LessonAction::Again);
-    assert_eq!(tab.model.lesson.at.actions, 0);
+    assert_eq!(tab.model.open_lesson().at.actions, 0);
     press_offer(&mut tab);
-    assert_eq!(tab.model.lesson.at.actions, 3);
+    assert_eq!(tab.model.open_lesson().at.actions, 3);
     type_line(&mut tab, "SET x 2");
     type_line(&mut tab, "run 3s");
     tab.send(LessonAction::Skip);
-    assert!(matches!(tab.model.lesson.at.reached, Some(Ok((_, Some(_))))), "{:?}", tab.model.lesson.at);
+    assert!(
+        matches!(tab.model.open_lesson().at.reached, Some(Ok((_, Some(_))))),
+        "{:?}",
+        tab.model.open_lesson().at
+    );
 }
 
 #[test]
@@ -182,5 +189,5 @@ fn a_played_solution_does_not_come_back_after_reset() {
         tab.send(Action::Lesson(msg));
     }
     tab.send(UNDO_KEY);
-    assert_eq!(tab.model.lesson.at.actions, 0);
+    assert_eq!(tab.model.open_lesson().at.actions, 0);
 }

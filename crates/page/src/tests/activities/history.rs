@@ -15,7 +15,7 @@ fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
     let without_run = ["a puzzle", "a round", "real servers"];
     for entrance in list_entrances().into_iter().filter(|it| !without_run.contains(&it.name)) {
         let mut tab = Tab::open("");
-        tab.model.screen.is_small = true;
+        tab.model.surface.is_small = true;
         entrance.enter(&mut tab);
         let place = tab.place();
         tab.send(ToolAction::Open(Tool::Events));
@@ -24,7 +24,7 @@ fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
         assert_eq!(Vec::from_iter(entries.map(|entry| entry.covers())), [0, 1, 2], "{}", entrance.name);
         for expected in [Some(Tool::Events), None] {
             tab.go_back();
-            let screen = &tab.model.screen;
+            let screen = &tab.model.place.screen;
             assert_eq!(
                 (screen.sheet(), screen.tool(), tab.place()),
                 (None, expected, place),
@@ -49,7 +49,7 @@ fn on_a_phone_back_never_leaves_the_site_while_something_is_open() {
     ];
     for address in ["", "#lessons"] {
         let mut start = Tab::open(address);
-        start.model.screen.is_small = true;
+        start.model.surface.is_small = true;
         start.send(Input::ReducedMotion(false));
         for path in 0..steps.len().pow(3) {
             let mut tab = start.clone();
@@ -58,7 +58,7 @@ fn on_a_phone_back_never_leaves_the_site_while_something_is_open() {
             }
             tab.has_left_site = false;
             for _ in 0..tab.history.len() {
-                let was_covered = address::count_covers(&tab.model) > 0;
+                let was_covered = address::count_covers(&tab.model.page()) > 0;
                 tab.go_back();
                 assert!(!(was_covered && tab.has_left_site), "{address}, path {path}");
             }
@@ -79,7 +79,7 @@ fn a_dialog_that_was_closed_costs_no_press_of_back() {
     tab.send(OpenAction::Scenario("crash"));
     assert_eq!(tab.history.len(), 2);
     tab.go_back();
-    assert_eq!((tab.model.screen.sheet(), tab.model.screen.tool()), (None, Some(Tool::Events)));
+    assert_eq!((tab.model.place.screen.sheet(), tab.model.place.screen.tool()), (None, Some(Tool::Events)));
     tab.send(Action::Show(Dialog::Menu));
     tab.send(PageAction::CloseDialog);
     tab.go_back();
@@ -90,29 +90,29 @@ fn a_dialog_that_was_closed_costs_no_press_of_back() {
 fn back_returns_to_the_list_from_which_a_lesson_was_opened() {
     let mut tab = Tab::open("");
     tab.send(LessonAction::Show);
-    let list = tab.model.screen.sheet();
+    let list = tab.model.place.screen.sheet();
     tab.click_link(QUESTION);
     tab.go_back();
-    assert_eq!((tab.model.screen.sheet(), tab.address()), (list, "#lessons"));
+    assert_eq!((tab.model.place.screen.sheet(), tab.address()), (list, "#lessons"));
     tab.go_back();
-    assert_eq!((tab.model.screen.sheet(), tab.address(), tab.has_left_site), (None, "", false));
+    assert_eq!((tab.model.place.screen.sheet(), tab.address(), tab.has_left_site), (None, "", false));
 }
 
 #[test]
 fn back_closes_the_table_of_results_and_forward_opens_it_again() {
     let mut tab = Tab::open("");
     tab.send(LessonAction::ShowResults(None));
-    let table = tab.model.screen.sheet();
+    let table = tab.model.place.screen.sheet();
     tab.go_back();
-    assert_eq!((tab.model.screen.sheet(), tab.address()), (None, ""));
+    assert_eq!((tab.model.place.screen.sheet(), tab.address()), (None, ""));
     tab.go_forward();
-    assert_eq!((tab.model.screen.sheet(), tab.address()), (table, "#verify"));
+    assert_eq!((tab.model.place.screen.sheet(), tab.address()), (table, "#verify"));
 }
 
 #[test]
 fn an_embed_adds_no_entry() {
     let mut tab = Tab::open("#scenario=crash");
-    tab.model.screen.embedded = true;
+    tab.model.surface.is_embedded = true;
     tab.send(Action::Show(Dialog::Palette));
     tab.send(OpenAction::Scenario("split-brain"));
     assert_eq!((tab.history.len(), tab.address()), (1, "#scenario=split-brain"));
@@ -127,7 +127,7 @@ fn the_own_run_is_remembered_after_any_number_of_other_places() {
         tab.click_link(&format!("#puzzle={number}"));
     }
     (0..11).for_each(|_| tab.go_back());
-    assert_eq!(address::derive(&tab.model), "#puzzle=1", "a forgotten place opens from its address");
+    assert_eq!(address::derive(&tab.model.page()), "#puzzle=1", "a forgotten place opens from its address");
     tab.go_back();
     assert_eq!(describe(&tab.model), own);
 }
@@ -140,7 +140,7 @@ fn a_run_that_is_too_long_for_a_snapshot_comes_back_from_its_bookmark() {
     }
     tab.send(TimeAction::Speed(0));
     let own = describe(&tab.model);
-    assert!(tab.model.run.player.timeline().last().0 > 3_000);
+    assert!(tab.model.run().player.timeline().last().0 > 3_000);
     tab.click_link("#scenario=crash");
     tab.go_back();
     assert_eq!(describe(&tab.model), own);
@@ -150,7 +150,7 @@ fn a_run_that_is_too_long_for_a_snapshot_comes_back_from_its_bookmark() {
 fn an_earlier_copy_of_a_saved_run_never_comes_back() {
     let mut tab = Tab::open("");
     run(&mut tab, "kill S1");
-    let name = tab.model.runs.name.clone();
+    let name = tab.model.run().name.clone();
     tab.send(OpenAction::OpeningScreen);
     tab.send(OpenAction::Saved(name.clone()));
     run(&mut tab, "kill S2");
@@ -167,6 +167,6 @@ fn undo_and_redo_go_between_a_new_run_and_the_one_before() {
     tab.send(OpenAction::FreshCluster(3));
     for (step, servers) in [(BranchAction::Undo, 5), (BranchAction::Redo, 3), (BranchAction::Undo, 5)] {
         tab.send(Action::Branch(step));
-        assert_eq!(tab.model.run.frame.cluster.machines.len(), servers);
+        assert_eq!(tab.model.run().frame.cluster.machines.len(), servers);
     }
 }

@@ -13,8 +13,8 @@ fn unfinished_texts_are_kept() {
     tab.send(ToolAction::EditLogs);
     tab.send(LogEditorAction::Type("S1: 1 2\nS2: 1".into()));
     tab.change_language();
-    assert_eq!(tab.model.field.input, "SET half");
-    assert_eq!(tab.model.run.stage.log_editor.unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
+    assert_eq!(tab.model.place.screen.field.input, "SET half");
+    assert_eq!(tab.model.run().stage.log_editor.as_ref().unwrap().logs.table.logs, [vec![1, 2], vec![1]]);
 }
 
 #[test]
@@ -22,9 +22,9 @@ fn only_a_reload_in_the_same_language_keeps_the_sentence() {
     let mut tab = Tab::open("");
     tab.send(SeekAction::Step(Direction::Onward));
     tab.reload();
-    assert!(tab.model.run.guide.shows_events);
-    let moment = tab.model.run.moment();
+    assert!(tab.model.run().guide.shows_events);
+    let moment = tab.model.run().moment();
     tab.change_language();
-    assert!(!tab.model.run.guide.shows_events);
-    assert_eq!(tab.model.run.moment(), moment);
+    assert!(!tab.model.run().guide.shows_events);
+    assert_eq!(tab.model.run().moment(), moment);
 }

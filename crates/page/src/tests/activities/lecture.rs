@@ -38,8 +38,8 @@ fn present_specimen() -> Tab {
 }
 
 pub(super) fn make_link(tab: &Tab) -> String {
-    let load_run = |name: &str| load_latest(&*tab.storage, &tab.model.pending.runs, name);
-    link::encode(&load_run, &tab.model.lecture.items, tab.model.screen.wants_paper_words).unwrap()
+    let load_run = |name: &str| load_latest(&*tab.storage, &tab.model.services.pending.runs, name);
+    link::encode(&load_run, &tab.model.visitor.lecture.items, tab.model.visitor.wants_paper_words).unwrap()
 }
 
 pub(super) fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(&Tab) -> bool) {
@@ -49,33 +49,36 @@ pub(super) fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(
             return;
         }
     }
-    panic!("{direction:?} is stuck at {:?}", tab.model.lecture.cursor);
+    panic!("{direction:?} is stuck at {:?}", tab.model.place.lecture.cursor);
 }
 
 #[track_caller]
 fn assert_presents(tab: &Tab, position: usize) {
     let model = &tab.model;
-    assert_eq!(items::find_shown(model).unwrap().key(), model.lecture.items[position].key());
-    let heading = heading::of(model).unwrap();
+    assert_eq!(items::find_shown(&model.page()).unwrap().key(), model.visitor.lecture.items[position].key());
+    let heading = heading::of(&model.page()).unwrap();
     assert!(heading.stops.title.starts_with(&format!("Lecture · {} of", position + 1)), "{heading:?}");
     assert_eq!(heading.items.iter().position(|item| item.is_current), Some(position));
-    assert_eq!((SpeakerNotes::of(model).step, model.screen.present), (position as u64 + 1, true));
+    assert_eq!(
+        (SpeakerNotes::of(&model.page()).step, model.surface.is_presenting),
+        (position as u64 + 1, true)
+    );
 }
 
 #[test]
 fn the_clicker_visits_every_known_item_in_both_directions() {
     let mut tab = present_specimen();
     for pair in KNOWN.windows(2) {
-        press_until(&mut tab, Onward, |tab| tab.model.lecture.position() != Some(pair[0]));
+        press_until(&mut tab, Onward, |tab| tab.model.page().lecture_position() != Some(pair[0]));
         assert_presents(&tab, pair[1]);
     }
     press_until(&mut tab, Onward, |tab| notice(tab).contains("end of the lecture"));
     tab.send(Action::GoToStop(Back));
     assert_eq!(notice(&tab), "");
     for pair in KNOWN.windows(2).rev() {
-        press_until(&mut tab, Back, |tab| tab.model.lecture.position() != Some(pair[1]));
+        press_until(&mut tab, Back, |tab| tab.model.page().lecture_position() != Some(pair[1]));
         assert_presents(&tab, pair[0]);
-        assert!(heading::of(&tab.model).unwrap().stops.list.last().unwrap().is_current, "{pair:?}");
+        assert!(heading::of(&tab.model.page()).unwrap().stops.list.last().unwrap().is_current, "{pair:?}");
     }
 }
 
@@ -83,16 +86,19 @@ fn the_clicker_visits_every_known_item_in_both_directions() {
 fn every_item_survives_a_reload_and_the_browsers_back_leaves_the_lecture() {
     let mut tab = present_specimen();
     for position in KNOWN {
-        tab.send(heading::of(&tab.model).unwrap().items[position].open.clone());
+        tab.send(heading::of(&tab.model.page()).unwrap().items[position].open.clone());
         // With reduced motion, Next jumps to its stop.
         tab.send(Input::ReducedMotion(true));
         tab.send(Action::GoToStop(Onward));
-        let stops = heading::of(&tab.model).unwrap().stops.list;
+        let stops = heading::of(&tab.model.page()).unwrap().stops.list;
         tab.reload();
         assert_presents(&tab, position);
-        assert_eq!(heading::of(&tab.model).unwrap().stops.list, stops);
+        assert_eq!(heading::of(&tab.model.page()).unwrap().stops.list, stops);
         tab.go_back();
-        assert!(!tab.model.lecture.is_on() && !tab.model.screen.present && !tab.has_left_site, "{position}");
+        assert!(
+            !tab.model.place.lecture.is_on() && !tab.model.surface.is_presenting && !tab.has_left_site,
+            "{position}"
+        );
         tab.go_forward();
         assert_presents(&tab, position);
     }
@@ -105,32 +111,34 @@ fn the_browsers_back_leaves_the_lecture_after_a_played_mistake() {
         edit_lecture(&mut tab, LectureAction::Add(Item::of_address(&link_to_story())));
         edit_lecture(&mut tab, LectureAction::Add(Item::of_address("#puzzle=3")));
         edit_lecture(&mut tab, LectureAction::Present(0));
-        press_until(&mut tab, Onward, |tab| tab.model.activity().is_mistake());
+        press_until(&mut tab, Onward, |tab| {
+            tab.model.page().role().is_some_and(crate::model::activity::Role::is_mistake)
+        });
         tab.send(onward);
-        press_until(&mut tab, Onward, |tab| tab.model.lecture.position() == Some(1));
+        press_until(&mut tab, Onward, |tab| tab.model.page().lecture_position() == Some(1));
         tab.reload();
         tab.go_back();
-        assert!(!tab.model.lecture.is_on() && !tab.has_left_site);
+        assert!(!tab.model.place.lecture.is_on() && !tab.has_left_site);
     }
 }
 
 #[test]
 fn undo_restores_items_and_notes_despite_a_new_name_and_another_tab() {
     let mut tab = present_specimen();
-    let mut expected = tab.model.lecture.items.clone();
+    let mut expected = tab.model.visitor.lecture.items.clone();
     edit_lecture(&mut tab, LectureAction::Remove(expected[5].clone()));
     edit_lecture(&mut tab, LectureAction::Present(4));
     edit_lecture(&mut tab, LectureAction::Tick(expected[4].clone()));
     edit_lecture(&mut tab, LectureAction::RemoveUnticked);
     tab.send(RunsAction::Name("Signal".into()));
-    assert_eq!(tab.model.lecture.items, [Item::of_run("Signal")]);
+    assert_eq!(tab.model.visitor.lecture.items, [Item::of_run("Signal")]);
     expected[4..6].iter_mut().for_each(|item| item.subject = Item::of_run("Signal").subject);
     expected.push(Item::of_address("#puzzle=9"));
     edit_lecture(&mut tab.open_beside(), LectureAction::Add(Item::of_address("#puzzle=9")));
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
     tab.reload();
-    assert_eq!(tab.model.lecture.items, expected);
+    assert_eq!(tab.model.visitor.lecture.items, expected);
 }
 
 #[test]
@@ -138,7 +146,7 @@ fn an_unanswered_question_about_a_plan_hides_no_lecture_that_arrives() {
     let mut tab = present_specimen();
     edit_lecture(&mut tab, LectureAction::CopyPlan(45));
     tab.click_link(&make_link(&tab));
-    assert!(tab.model.lecture.received.is_some() && tab.model.lecture.replacement.is_none());
+    assert!(tab.model.place.lecture.received.is_some() && tab.model.place.lecture.replacement.is_none());
 }
 
 #[test]
@@ -147,8 +155,8 @@ fn a_what_if_returns_to_its_item() {
     for position in [0, 1, 4] {
         edit_lecture(&mut tab, LectureAction::Jump(position, Back));
         type_line(&mut tab, "kill S2");
-        assert!(heading::of(&tab.model).unwrap().is_what_if, "{position}");
-        press_until(&mut tab, Onward, |tab| find_way_back(&tab.model).is_none());
+        assert!(heading::of(&tab.model.page()).unwrap().is_what_if, "{position}");
+        press_until(&mut tab, Onward, |tab| find_way_back(&tab.model.run_page()).is_none());
         assert_presents(&tab, position);
     }
 }
@@ -158,17 +166,20 @@ fn a_what_if_returns_to_its_comparison_even_at_the_first_and_the_last_stop() {
     let mut tab = present_specimen();
     for (entering, leaving) in [(Back, Onward), (Onward, Back)] {
         edit_lecture(&mut tab, LectureAction::Jump(5, entering));
-        let stops = heading::of(&tab.model).unwrap().stops.list;
+        let stops = heading::of(&tab.model.page()).unwrap().stops.list;
         tab.send(WhatIfAction::Submit("kill S2".into()));
         tab.reload();
-        let heading = heading::of(&tab.model).unwrap();
+        let heading = heading::of(&tab.model.page()).unwrap();
         assert!(heading.is_what_if && heading.stops.list == stops);
-        press_until(&mut tab, leaving, |tab| !heading::of(&tab.model).unwrap().is_what_if);
+        press_until(&mut tab, leaving, |tab| !heading::of(&tab.model.page()).unwrap().is_what_if);
         assert_presents(&tab, 5);
     }
     for stays_open in [true, false] {
         tab.send(WhatIfAction::Escape);
-        assert_eq!((tab.model.comparison_shown().is_some(), tab.model.screen.present), (stays_open, false));
+        assert_eq!(
+            (tab.model.page().comparison_shown().is_some(), tab.model.surface.is_presenting),
+            (stays_open, false)
+        );
     }
 }
 
@@ -180,7 +191,7 @@ fn two_compared_branches_are_an_item_whichever_branch_is_open() {
         tab.send(SeekAction::Start);
         type_line(&mut tab, "kill S2");
         tab.send(CompareAction::Branch(0));
-        tab.send(stops::lecture::offer_to_add(&tab.model).unwrap().msg.unwrap());
+        tab.send(stops::lecture::offer_to_add(&tab.model.page()).unwrap().msg.unwrap());
         tab.send(PageAction::CloseDialog);
         tab.send(BranchAction::Open(0));
 
@@ -188,7 +199,7 @@ fn two_compared_branches_are_an_item_whichever_branch_is_open() {
         present(&mut other, &make_link(&tab));
         other.reload();
         assert_presents(&other, 0);
-        let both = other.model.comparison_shown().unwrap();
+        let both = other.model.page().comparison_shown().unwrap();
         assert_eq!(both.names, ["kill S2", "Main"]);
         assert_eq!(both.players[0].recording().acts.last().unwrap().statement.to_string(), "kill S2");
 
@@ -203,20 +214,25 @@ fn two_compared_branches_are_an_item_whichever_branch_is_open() {
 #[test]
 fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
     let first = present_specimen();
-    let sent = &first.model.lecture.items;
+    let sent = &first.model.visitor.lecture.items;
     assert!(
-        SpeakerNotes::of(&first.model).notes.starts_with("<p>Ask &lt;b&gt;first&lt;/b&gt;</p><p>¿Quién?</p>")
+        SpeakerNotes::of(&first.model.page())
+            .notes
+            .starts_with("<p>Ask &lt;b&gt;first&lt;/b&gt;</p><p>¿Quién?</p>")
     );
-    assert_eq!(items::describe(&first.model, &sent[6]), r#"Unknown, and so skipped: {"video":"intro"}"#);
+    assert_eq!(
+        items::describe(&first.model.page(), &sent[6]),
+        r#"Unknown, and so skipped: {"video":"intro"}"#
+    );
 
     let mut second = Tab::open("");
     edit_lecture(&mut second, LectureAction::Add(Item::of_address("#puzzle=9")));
     edit_lecture(&mut second, LectureAction::Add(Item { note: "Mine".into(), ..sent[0].clone() }));
     present(&mut second, &make_link(&first));
     assert_presents(&second, 1);
-    assert_eq!(second.model.lecture.items[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
-    assert_eq!(second.model.lecture.items[2..], sent[1..]);
-    assert_eq!(second.model.screen.wants_paper_words, Some(true));
+    assert_eq!(second.model.visitor.lecture.items[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
+    assert_eq!(second.model.visitor.lecture.items[2..], sent[1..]);
+    assert_eq!(second.model.visitor.wants_paper_words, Some(true));
 }
 
 #[test]
@@ -230,31 +246,31 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
     for outcome in ["2 items have joined", "already had all"] {
         hall.click_link(&make_link(&author));
         edit_lecture(&mut hall, LectureAction::Keep { presents: false });
-        assert!(hall.model.lecture.status.contains(outcome), "{}", hall.model.lecture.status);
+        assert!(hall.model.place.lecture.status.contains(outcome), "{}", hall.model.place.lecture.status);
     }
-    let old = hall.model.lecture.items.clone();
+    let old = hall.model.visitor.lecture.items.clone();
 
     let corrected = Item { note: "Right".into(), ..scenario };
     edit_lecture(&mut author, LectureAction::Annotate(corrected.clone()));
     edit_lecture(&mut author, LectureAction::Move(corrected.clone(), Back));
     type_line(&mut author, "kill S3");
-    author.model.screen.wants_paper_words = Some(true);
+    author.model.visitor.wants_paper_words = Some(true);
     hall.click_link(&make_link(&author));
     edit_lecture(&mut hall, LectureAction::Replace);
-    assert_eq!(hall.model.lecture.items, [corrected, Item::of_run("Run 1 2")]);
+    assert_eq!(hall.model.visitor.lecture.items, [corrected, Item::of_run("Run 1 2")]);
     assert_eq!(hall.storage.get("playlist").unwrap().lines().count(), 2);
-    assert_eq!(hall.model.screen.wants_paper_words, Some(true));
+    assert_eq!(hall.model.visitor.wants_paper_words, Some(true));
 
     hall.send(OpenAction::Saved("Run 1 2".into()));
     hall.send(RunsAction::Name("Revised".into()));
     edit_lecture(&mut hall, LectureAction::UndoRemoval);
-    assert_eq!(hall.model.screen.wants_paper_words, Some(false));
+    assert_eq!(hall.model.visitor.wants_paper_words, Some(false));
     hall.reload();
-    assert_eq!(hall.model.lecture.items, old);
+    assert_eq!(hall.model.visitor.lecture.items, old);
 
     hall.click_link(&make_link(&author));
     edit_lecture(&mut hall, LectureAction::Keep { presents: false });
-    assert_eq!(hall.model.lecture.status, "1 item has joined your lecture.");
+    assert_eq!(hall.model.place.lecture.status, "1 item has joined your lecture.");
 }
 
 #[test]
@@ -264,10 +280,10 @@ fn undoing_a_replacement_keeps_the_notes_that_were_typed_since() {
     edit_lecture(&mut tab, LectureAction::Add(own.clone()));
     edit_lecture(&mut tab, LectureAction::CopyPlan(45));
     edit_lecture(&mut tab, LectureAction::Replace);
-    let annotated = Item { note: "Ask first".into(), ..tab.model.lecture.items[1].clone() };
+    let annotated = Item { note: "Ask first".into(), ..tab.model.visitor.lecture.items[1].clone() };
     edit_lecture(&mut tab.open_beside(), LectureAction::Annotate(annotated.clone()));
     edit_lecture(&mut tab, LectureAction::UndoRemoval);
-    assert_eq!(tab.model.lecture.items, [own, annotated]);
+    assert_eq!(tab.model.visitor.lecture.items, [own, annotated]);
 }
 
 #[test]
@@ -290,7 +306,7 @@ fn a_tab_in_a_note_is_shown_as_a_space() {
         LectureAction::Add(Item { note: "1.\tAsk".into(), ..Item::of_address("#puzzle=3") }),
     );
     edit_lecture(&mut tab, LectureAction::Present(0));
-    assert_eq!(SpeakerNotes::of(&tab.model).notes, "<p>1. Ask</p>");
+    assert_eq!(SpeakerNotes::of(&tab.model.page()).notes, "<p>1. Ask</p>");
 }
 
 #[test]
@@ -304,10 +320,16 @@ fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
         edit_lecture(&mut tab, LectureAction::CopyPlan(45));
         edit_lecture(&mut tab, answer);
         assert!(
-            tab.model.lecture.items.iter().map(Item::key).eq(plan::list_items(minutes).iter().map(Item::key))
+            tab.model
+                .visitor
+                .lecture
+                .items
+                .iter()
+                .map(Item::key)
+                .eq(plan::list_items(minutes).iter().map(Item::key))
         );
     }
-    let all = tab.model.lecture.items.clone();
+    let all = tab.model.visitor.lecture.items.clone();
     let noted = Item { note: "Slowly".into(), ..all[7].clone() };
     [7, 1, 3, 1]
         .into_iter()
@@ -316,7 +338,7 @@ fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
     edit_lecture(&mut tab, LectureAction::RemoveUnticked);
     edit_lecture(&mut tab, LectureAction::Move(noted.clone(), Back));
     tab.reload();
-    assert_eq!(tab.model.lecture.items, [noted, all[3].clone()]);
+    assert_eq!(tab.model.visitor.lecture.items, [noted, all[3].clone()]);
 }
 
 #[test]
@@ -324,8 +346,11 @@ fn every_situation_can_be_added_and_is_known_by_its_address() {
     let mut tab = Tab::open("");
     for (position, example) in EXAMPLES.iter().enumerate() {
         tab.send(stops::open_situation(example));
-        tab.send(stops::lecture::offer_to_add(&tab.model).unwrap().msg.unwrap());
-        assert_eq!(items::describe(&tab.model, &tab.model.lecture.items[position]), example.title());
+        tab.send(stops::lecture::offer_to_add(&tab.model.page()).unwrap().msg.unwrap());
+        assert_eq!(
+            items::describe(&tab.model.page(), &tab.model.visitor.lecture.items[position]),
+            example.title()
+        );
     }
     edit_lecture(&mut tab, LectureAction::Present(1));
     assert_presents(&tab, 1);
@@ -338,12 +363,12 @@ fn the_lecture_that_was_left_is_resumed_even_after_a_reload() {
     tab.click_link("#situation=figure-7");
     tab.reload();
     edit_lecture(&mut tab, LectureAction::Resume);
-    assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(45), Some(14)));
-    assert!(tab.model.screen.present && tab.address().contains("two-and-three"), "{}", tab.address());
+    assert_eq!((tab.model.place.lecture.plan(), tab.model.page().lecture_position()), (Some(45), Some(14)));
+    assert!(tab.model.surface.is_presenting && tab.address().contains("two-and-three"), "{}", tab.address());
 }
 
 fn find_resumed_position(tab: &Tab) -> Option<usize> {
-    playing::find_latest(&tab.model).map(|(_, position, _)| position)
+    playing::find_latest(&tab.model.page()).map(|(_, position, _)| position)
 }
 
 #[test]
@@ -354,14 +379,14 @@ fn a_new_tab_resumes_a_lecture_that_was_finished_early() {
     let mut tab = first.open_beside();
     tab.send(PageAction::Present);
     edit_lecture(&mut tab, LectureAction::Resume);
-    assert_eq!((tab.model.lecture.plan(), tab.model.lecture.position()), (Some(90), Some(26)));
+    assert_eq!((tab.model.place.lecture.plan(), tab.model.page().lecture_position()), (Some(90), Some(26)));
 }
 
 #[test]
 fn going_back_to_the_first_item_moves_the_place_to_resume() {
     let mut tab = Tab::open("#plan=45");
     edit_lecture(&mut tab, LectureAction::Jump(1, Onward));
-    press_until(&mut tab, Back, |tab| tab.model.lecture.position() == Some(0));
+    press_until(&mut tab, Back, |tab| tab.model.page().lecture_position() == Some(0));
     assert_eq!(find_resumed_position(&tab), Some(0));
 }
 
@@ -370,9 +395,9 @@ fn neither_a_detour_to_another_item_nor_a_false_start_moves_the_place_to_resume(
     let mut tab = Tab::open("#plan=90");
     edit_lecture(&mut tab, LectureAction::Jump(26, Onward));
     tab.send(LessonAction::Open(Link::lesson("02-leader-election", None)));
-    assert_eq!((tab.model.lecture.position(), find_resumed_position(&tab)), (Some(5), Some(26)));
+    assert_eq!((tab.model.page().lecture_position(), find_resumed_position(&tab)), (Some(5), Some(26)));
     tab.click_link("#plan=45");
-    assert_eq!((tab.model.lecture.position(), find_resumed_position(&tab)), (Some(0), Some(26)));
+    assert_eq!((tab.model.page().lecture_position(), find_resumed_position(&tab)), (Some(0), Some(26)));
 }
 
 #[test]
@@ -383,7 +408,7 @@ fn the_place_to_resume_follows_a_renamed_run() {
     edit_lecture(&mut tab, LectureAction::AddOpenRun);
     edit_lecture(&mut tab, LectureAction::Present(1));
     tab.send(RunsAction::Name("Second week".into()));
-    assert_eq!(tab.model.lecture.items[1].run_name(), Some("Second week"));
+    assert_eq!(tab.model.visitor.lecture.items[1].run_name(), Some("Second week"));
     assert_eq!(find_resumed_position(&tab), Some(1));
 }
 
@@ -391,15 +416,15 @@ fn the_place_to_resume_follows_a_renamed_run() {
 fn the_summary_of_a_plan_is_a_stop_after_the_last_goal() {
     let mut tab = Tab::open("#plan=45");
     edit_lecture(&mut tab, LectureAction::Jump(22, Onward));
-    press_until(&mut tab, Onward, |tab| tab.model.lesson.has_ended_plan());
-    assert!(!slide::shows_summary(&tab.model.lesson));
+    press_until(&mut tab, Onward, |tab| tab.model.open_lesson().has_ended_plan());
+    assert!(!slide::shows_summary(tab.model.open_lesson()));
     tab.send(Action::GoToStop(Onward));
-    assert!(slide::shows_summary(&tab.model.lesson));
-    let finish = heading::of(&tab.model).unwrap().stops.next.msg.unwrap();
+    assert!(slide::shows_summary(tab.model.open_lesson()));
+    let finish = heading::of(&tab.model.page()).unwrap().stops.next.msg.unwrap();
     tab.send(Action::GoToStop(Back));
-    assert!(tab.model.lesson.has_ended_plan() && !slide::shows_summary(&tab.model.lesson));
+    assert!(tab.model.open_lesson().has_ended_plan() && !slide::shows_summary(tab.model.open_lesson()));
     tab.send(finish);
-    assert!(!tab.model.lecture.is_on() && !tab.model.screen.present);
+    assert!(!tab.model.place.lecture.is_on() && !tab.model.surface.is_presenting);
 }
 
 #[test]
@@ -410,12 +435,15 @@ fn the_clicker_lets_an_election_finish_and_says_when_it_will_return() {
     type_line(&mut tab, "timeout S2");
     let mut said = String::new();
     for _ in 0..MAX_PRESSES_IN_ITEM {
-        if find_way_back(&tab.model).is_none() {
+        if find_way_back(&tab.model.run_page()).is_none() {
             break;
         }
-        assert!(!tab.model.run.frame.cluster.settings.timers);
-        said.clone_from(&tab.model.run.caption.told.text);
+        assert!(!tab.model.run().frame.cluster.settings.timers);
+        said.clone_from(&tab.model.run().caption.told.text);
         tab.send(Action::GoToStop(Onward));
     }
-    assert!(find_way_back(&tab.model).is_none() && said.contains("The next press returns"), "{said}");
+    assert!(
+        find_way_back(&tab.model.run_page()).is_none() && said.contains("The next press returns"),
+        "{said}"
+    );
 }

@@ -15,7 +15,7 @@ const CODES: &str = include_str!("../../../../../tests/specimens/codes.txt");
 
 fn send(tab: &mut Tab, msg: MarksAction) {
     // In the page, the open table asks for the verdicts.
-    while tab.model.lesson.results.as_ref().unwrap().marks.is_none() {
+    while tab.model.visitor.course.results.as_ref().unwrap().marks.is_none() {
         tab.send(Input::JudgeNext);
     }
     tab.send(Action::Marks(msg));
@@ -47,14 +47,14 @@ fn the_marks_are_still_there_after_a_solution() {
             if reloads {
                 tab.reload();
             }
-            assert_eq!(stops::current(&tab.model).unwrap().title, "Ada · Elect S3");
-            assert_eq!(notes::texts(&tab.model)[1], "Action 1 of 1: timeout S3");
+            assert_eq!(stops::current(&tab.model.page()).unwrap().title, "Ada · Elect S3");
+            assert_eq!(notes::texts(tab.model.run())[1], "Action 1 of 1: timeout S3");
             come_back(&mut tab);
-            assert_eq!(tab.model.screen.shelf(), Some(Shelf::Teaching));
+            assert_eq!(tab.model.place.screen.shelf(), Some(Shelf::Teaching));
             send(&mut tab, MarksAction::Save);
             assert!(tab.download.ends_with("\nAda,1,0,1,Outlive two,\r\n"), "{}", tab.download);
             assert!(tab.storage.runs().is_empty());
-            assert!(tab.model.lesson.progress.solution("elect-s3").is_none());
+            assert!(tab.model.visitor.course.progress.solution("elect-s3").is_none());
         }
     }
 }
@@ -84,7 +84,7 @@ fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
     let mut tab = paste(&format!("Ann {code}"));
     send(&mut tab, MarksAction::Save);
     assert!(tab.download.ends_with("\nAnn,1,1,,\r\n"), "{}", tab.download);
-    let LoadState::Here(sheets) = &mut Rc::make_mut(&mut tab.model.lesson).editions else { panic!() };
+    let LoadState::Here(sheets) = &mut Rc::make_mut(&mut tab.model.visitor.course).editions else { panic!() };
     let mut today = sheets.iter().find(|sheet| sheet.challenge.id == "elect-s3").unwrap().clone();
     today.challenge.goals = vec![Passage::from("leader S2".to_owned()).try_into().unwrap()];
     Rc::make_mut(sheets).insert(0, today);
@@ -97,7 +97,7 @@ fn a_code_that_misses_todays_goal_counts_and_is_pointed_out() {
 fn a_solution_with_captions_has_the_events_that_were_graded() {
     let mut tab = paste(CODES);
     send(&mut tab, MarksAction::Save);
-    let results = tab.model.lesson.results.clone().unwrap();
+    let results = tab.model.visitor.course.results.clone().unwrap();
     for (position, submission) in results.submissions.iter().enumerate() {
         let code = Code::read(&submission.code).unwrap();
         let challenge = &(*results.verdicts[position]).as_ref().unwrap().challenge;
@@ -105,7 +105,12 @@ fn a_solution_with_captions_has_the_events_that_were_graded() {
         send(&mut tab, MarksAction::OpenSolution(position));
         let captions = grade.actions + 2;
         tab.send(StoryAction::GoTo(captions));
-        tab.model.run.finish_seek();
-        assert_eq!(tab.model.run.player.events().len(), graded.events().len() + captions, "{}", challenge.id);
+        tab.model.run_mut().finish_seek();
+        assert_eq!(
+            tab.model.run().player.events().len(),
+            graded.events().len() + captions,
+            "{}",
+            challenge.id
+        );
     }
 }

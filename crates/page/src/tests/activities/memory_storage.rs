@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::run::storage::Storage;
 
 #[derive(Clone, Default)]
-pub(super) struct MemoryStorage {
+pub struct MemoryStorage {
     pub items: RefCell<BTreeMap<String, String>>,
     /// The maximum size of all keys and values; `None` for no limit.
     pub quota: Cell<Option<usize>>,

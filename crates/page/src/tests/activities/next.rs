@@ -15,7 +15,7 @@ fn list_narrations() -> Vec<(&'static str, Tab)> {
     let open = |entrance: Entrance| {
         let mut tab = entrance.open_in_fresh_tab();
         tab.send(Input::ReducedMotion(true));
-        let is_lesson = tab.model.activity() == Activity::Course;
+        let is_lesson = tab.model.page().lesson().is_some();
         tab.send(if is_lesson { Action::Lesson(LessonAction::Skip) } else { NEXT });
         (entrance.name, tab)
     };
@@ -24,12 +24,23 @@ fn list_narrations() -> Vec<(&'static str, Tab)> {
 
 /// Returns the message of the guide's button for going on.
 fn find_next_button(model: &Model) -> Option<Action> {
-    let is_playing = crate::activities::lesson::show::is_under_way(model);
-    match model.layout().narrator? {
-        Narrator::Notes => stops::of_notes(model).0.next.msg,
-        Narrator::Lesson => stops::lesson::of(&model.lesson, is_playing, model.screen.present).next.msg,
-        Narrator::Script => stops::of_script(model.run.script.as_ref()?).next.msg,
-        Narrator::Puzzle => stops::of_puzzles(model.puzzles.as_ref()?, false).next.msg,
+    let is_playing = model.activity().run().is_some_and(crate::activities::lesson::show::is_under_way);
+    match model.page().layout().narrator? {
+        Narrator::Notes => stops::of_notes(&model.run_page()).0.next.msg,
+        Narrator::Lesson => {
+            stops::lesson::of(
+                model.open_lesson(),
+                &model.visitor.course,
+                is_playing,
+                model.surface.is_presenting,
+            )
+            .next
+            .msg
+        }
+        Narrator::Script => {
+            stops::of_script(model.run().script.as_ref()?, model.run().runs_script()).next.msg
+        }
+        Narrator::Puzzle => stops::of_puzzles(model.page().puzzles()?, false).next.msg,
         Narrator::Card | Narrator::Case => None,
     }
 }
@@ -48,7 +59,7 @@ fn opening_and_closing_panels_in_any_order_keeps_play_or_pause() {
                 }
                 let played = order.map(|msg| {
                     update(&mut model, msg.clone());
-                    model.run.playback.playing
+                    model.run().playback.playing
                 });
                 assert_eq!(played, [false, false, false, is_playing], "{order:?}");
             }
@@ -82,7 +93,7 @@ fn the_key_the_button_and_the_notes_window_are_one_next() {
 #[test]
 fn on_a_blank_screen_every_next_only_brings_the_picture_back() {
     for (name, mut tab) in list_narrations() {
-        tab.model.screen.present = true;
+        tab.model.surface.is_presenting = true;
         let before = describe(&tab.model);
         for next in [
             NEXT.into(),
@@ -91,7 +102,11 @@ fn on_a_blank_screen_every_next_only_brings_the_picture_back() {
         ] {
             tab.send(PageAction::Blank);
             tab.send(next);
-            assert_eq!((describe(&tab.model), tab.model.is_blank), (before.clone(), false), "{name}");
+            assert_eq!(
+                (describe(&tab.model), tab.model.place.screen.is_blank),
+                (before.clone(), false),
+                "{name}"
+            );
         }
     }
 }
@@ -103,7 +118,7 @@ fn next_goes_on_from_figure_8_to_its_other_ending() {
     let endings = crate::examples::scenarios::FIGURE_8_ENDINGS;
     let has_arrived = (0..20).any(|_| {
         tab.send(NEXT);
-        tab.model.unmodified_scenario() == Some(&endings[1])
+        tab.model.page().unmodified_scenario() == Some(&endings[1])
     });
     assert!(has_arrived);
 }
@@ -112,15 +127,15 @@ fn next_goes_on_from_figure_8_to_its_other_ending() {
 fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
     for is_presenting in [false, true] {
         for (name, mut tab) in list_narrations() {
-            tab.model.screen.present |= is_presenting;
+            tab.model.surface.is_presenting |= is_presenting;
             tab.send(PageAction::Dismiss);
             let stop = describe(&tab.model);
-            let acted_at = tab.model.run.now;
+            let acted_at = tab.model.run().now;
             let running =
-                *tab.model.run.frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
+                *tab.model.run().frame.cluster.machines.iter().find(|(_, it)| it.is_running()).unwrap().0;
             tab.send(Command::Pressed(Statement::Kill(running)));
-            assert_eq!(find_way_back(&tab.model), Some(acted_at), "{name}");
-            assert!(!(is_presenting && tab.model.run.playback.playing), "{name}: the class can predict");
+            assert_eq!(find_way_back(&tab.model.run_page()), Some(acted_at), "{name}");
+            assert!(!(is_presenting && tab.model.run().playback.playing), "{name}: the class can predict");
             let mut reloaded = tab.clone();
             reloaded.reload();
             reloaded.send(Input::ReducedMotion(true));
@@ -130,7 +145,7 @@ fn every_what_if_waits_for_next_and_every_way_back_returns_to_its_stop() {
             {
                 let has_returned = (0..30).any(|_| {
                     tab.send(way_back.clone());
-                    find_way_back(&tab.model).is_none()
+                    find_way_back(&tab.model.run_page()).is_none()
                 });
                 assert!(has_returned, "{name}, {way_back:?}");
                 assert_eq!(describe(&tab.model), stop, "{name}, {way_back:?}");
@@ -154,11 +169,11 @@ fn an_action_after_a_new_caption_extends_the_demo_until_the_presenter_goes_back(
     }
     tab.send(Command::Scripted("SET x 1".into()));
     (0..5).for_each(|_| tab.send(NEXT));
-    assert_eq!((statements(&tab.model).len(), find_way_back(&tab.model)), (2, None));
+    assert_eq!((statements(&tab.model).len(), find_way_back(&tab.model.run_page())), (2, None));
     for msg in [BACK, NEXT, Action::Command(Command::Scripted("kill S1".into()))] {
         tab.send(msg);
     }
-    assert!(find_way_back(&tab.model).is_some());
+    assert!(find_way_back(&tab.model.run_page()).is_some());
 }
 
 #[test]
@@ -167,7 +182,7 @@ fn next_leads_from_one_ending_of_figure_8_to_the_other() {
     tab.send(Input::ReducedMotion(true));
     let mut captions = (0..20).map(|_| {
         tab.send(NEXT);
-        stops::of_notes(&tab.model).1
+        stops::of_notes(&tab.model.run_page()).1
     });
     assert!(captions.any(|caption| caption.starts_with("(d)")));
     assert!(captions.any(|caption| caption.starts_with("(e)")));

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::activities::lesson::show;
+use crate::activities::story::Navigator;
 use crate::long_runs::sized;
 use crate::model::action::{Action, Command, LeaveAction, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::lesson::place::{AnswerState, SolutionState};
@@ -34,7 +35,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
     let destinations: Vec<_> = list_entrances().into_iter().map(fresh).collect();
     for (first, used) in (0..sized(1, 6)).flat_map(list_used_tabs) {
         let left = describe_fully(&used);
-        let saved = needs_saving(&used.model).then(|| saved_run::write(&used.model.run));
+        let saved = needs_saving(&used.model.page()).then(|| saved_run::write(used.model.run()));
         for (second, expected, fresh_tab) in destinations.iter().filter(|it| !continues(first, it.0.name)) {
             let pair = format!("from {first} to {}", second.name);
             let mut tab = used.clone();
@@ -44,9 +45,9 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
                 "{pair}: the run is saved"
             );
             // The presenter view is the visitor's, so it stays.
-            assert!(tab.model.screen.present || !used.model.screen.present, "{pair}");
-            tab.model.screen.present = fresh_tab.model.screen.present;
-            let servers = |tab: &Tab| tab.model.run.frame.cluster.machines.len();
+            assert!(tab.model.surface.is_presenting || !used.model.surface.is_presenting, "{pair}");
+            tab.model.surface.is_presenting = fresh_tab.model.surface.is_presenting;
+            let servers = |tab: &Tab| tab.model.run().frame.cluster.machines.len();
             assert_eq!(servers(&tab), servers(fresh_tab), "{pair}");
             assert_eq!(&describe_fully(&tab), expected, "{pair}");
 
@@ -59,7 +60,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
                 assert_eq!(describe_fully(&tab), left, "{pair}, and back");
             }
             (0..moves).for_each(|_| tab.go_forward());
-            tab.model.screen.present = fresh_tab.model.screen.present;
+            tab.model.surface.is_presenting = fresh_tab.model.surface.is_presenting;
             assert_eq!(describe(&tab.model), opened, "{pair}, back and forward");
         }
     }
@@ -77,7 +78,7 @@ fn leaving_returns_to_what_was_open_before() {
         for (link, leave) in &leaves {
             let mut tab = used.clone();
             tab.click_link(link);
-            let kind = |tab: &Tab| std::mem::discriminant(&tab.model.activity());
+            let kind = |tab: &Tab| Kind::of(&tab.model);
             let is_sequel = kind(&tab) == kind(&used) && !used.model.activity().is_own();
             tab.send(leave.clone());
             match is_sequel {
@@ -96,10 +97,12 @@ fn a_reload_restores_every_activity_and_the_way_back() {
         let mut reloaded = tab.clone();
         reloaded.reload();
         // A reload arrives where Next was going.
-        if tab.model.navigator().arrive_at_once() {
+        if tab.model.try_with_run(|run, role, cx| Navigator::new(run, role, cx).arrive_at_once())
+            == Some(true)
+        {
             tab.send(PageAction::Dismiss);
         }
-        if tab.model.comparison_shown().is_some_and(|both| both.leg.is_some()) {
+        if tab.model.page().comparison_shown().is_some_and(|both| both.leg.is_some()) {
             tab.send(NEXT);
         }
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{name}");
@@ -116,20 +119,20 @@ fn a_reload_restores_every_activity_and_the_way_back() {
 #[test]
 fn a_reload_keeps_each_stop_of_a_lesson() {
     let stop = |it: &Model| {
-        let at = &it.lesson.at;
+        let at = &it.open_lesson().at;
         (describe(it), at.remark.clone(), at.picked.clone(), at.solution)
     };
     let mut seen = Vec::new();
     for id in ["02-leader-election", "08-repairing-logs"] {
         let mut tab = Tab::open(&format!("#lesson={id}"));
         tab.send(PageAction::Present);
-        while tab.model.lesson.link.as_ref().is_some_and(|link| link.file == id) {
-            play_until(&mut tab.model, |model| !model.run.playback.playing);
+        while tab.model.page().lesson().map(|lesson| &lesson.link).is_some_and(|link| link.file == id) {
+            play_until(&mut tab.model, |model| !model.run().playback.playing);
             tab.send(LessonAction::Pick(ServerId(4)));
             let mut reloaded = tab.clone();
             reloaded.reload();
             assert_eq!(stop(&reloaded.model), stop(&tab.model), "{id}");
-            seen.push((show::is_under_way(&tab.model), tab.model.lesson.at.clone()));
+            seen.push((show::is_under_way(tab.model.run()), tab.model.open_lesson().at.clone()));
             tab.send(NEXT);
         }
     }
@@ -145,10 +148,10 @@ fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
     for line in ["timeout S1", "timeout S2"] {
         tab.send(Command::Scripted(line.into()));
     }
-    let solved = tab.model.lesson.at.reached.clone();
+    let solved = tab.model.open_lesson().at.reached.clone();
     assert!(matches!(solved, Some(Ok((_, Some(_))))), "{solved:?}");
     tab.reload();
-    assert_eq!(tab.model.lesson.at.reached, solved);
+    assert_eq!(tab.model.open_lesson().at.reached, solved);
 }
 
 #[test]
@@ -167,14 +170,14 @@ fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation
         for msg in [LessonAction::Skip.into(), msg.into(), Msg::Frame(50_000.0)] {
             tab.send(msg);
         }
-        assert!(show::is_under_way(&tab.model), "{context}");
+        assert!(show::is_under_way(tab.model.run()), "{context}");
         let mut reloaded = tab.clone();
         reloaded.reload();
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}");
 
-        play_until(&mut tab.model, |model| !model.run.playback.playing);
+        play_until(&mut tab.model, |model| !model.run().playback.playing);
         play_until(&mut reloaded.model, |model| {
-            !model.run.playback.playing || model.run.now > tab.model.run.now
+            !model.run().playback.playing || model.run().now > tab.model.run().now
         });
         assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, played on");
         reloaded.reload();
@@ -187,9 +190,9 @@ fn a_reload_keeps_pasted_result_codes_whether_their_table_is_open_or_not() {
     let mut tab = Tab::open("");
     tab.send(LessonAction::ShowResults(Some("first code\nsecond code".into())));
     for address in ["#verify", ""] {
-        let before = (describe(&tab.model), tab.model.lesson.results.clone());
+        let before = (describe(&tab.model), tab.model.visitor.course.results.clone());
         tab.reload();
-        assert_eq!((describe(&tab.model), tab.model.lesson.results.clone()), before);
+        assert_eq!((describe(&tab.model), tab.model.visitor.course.results.clone()), before);
         assert_eq!(tab.address(), address);
         tab.go_back();
     }
@@ -200,12 +203,12 @@ fn real_servers_come_back_with_their_tool_and_picture() {
     let mut tab = Tab::open("#live");
     tab.send(ToolAction::Open(Tool::Events));
     tab.send(ToolAction::Toggle(Pane::History));
-    let layout = tab.model.layout();
+    let layout = tab.model.page().layout();
     tab.click_link("#scenario=crash");
     tab.go_back();
-    assert_eq!(tab.model.layout(), layout);
+    assert_eq!(tab.model.page().layout(), layout);
     tab.reload();
-    assert_eq!(tab.model.layout(), layout);
+    assert_eq!(tab.model.page().layout(), layout);
 }
 
 #[test]
@@ -227,12 +230,12 @@ fn a_damaged_memory_falls_back_to_the_address() {
 #[test]
 fn every_address_opens_its_own_activity() {
     for (name, tab) in list_used_tabs(0).into_iter().filter(|(_, tab)| !tab.model.activity().is_own()) {
-        let address = address::derive(&tab.model);
+        let address = address::derive(&tab.model.page());
         if !address.is_empty() && !address.ends_with("&watch") {
             let opened = Tab::open(&address).model;
             assert_eq!(
-                (opened.activity(), address::derive(&opened)),
-                (tab.model.activity(), address),
+                (Kind::of(&opened), address::derive(&opened.page())),
+                (Kind::of(&tab.model), address),
                 "{name}"
             );
         }
@@ -260,7 +263,7 @@ fn a_refused_move_changes_no_place_and_a_move_keeps_the_locks() {
         tab.click_link("#lesson=05-replication&locks=hints");
         tab.go_back();
         tab.reload();
-        assert_eq!(tab.model.locks, Locks::read("hints"), "{name}");
+        assert_eq!(tab.model.visitor.locks, Locks::read("hints"), "{name}");
     }
 }
 

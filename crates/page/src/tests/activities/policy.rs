@@ -13,22 +13,25 @@ fn enter(tab: &mut Tab, line: &str) {
 }
 
 fn find_in_palette(tab: &Tab, name: &str) -> Option<Action> {
-    items::all(&tab.model).into_iter().find(|item| item.name == name).map(|item| item.does)
+    items::all(&tab.model.page()).into_iter().find(|item| item.name == name).map(|item| item.does)
 }
 
 #[test]
 fn a_line_that_starts_another_run_meets_the_lock_of_its_button() {
     let start = Tab::open("#script=run%20400ms&locks=settings");
-    assert_eq!(start.model.policy().resolve(&OpenAction::New.into()), Err(Refusal::Lock(Lock::Settings)));
+    assert_eq!(
+        start.model.page().policy().resolve(&OpenAction::New.into()),
+        Err(Refusal::Lock(Lock::Settings))
+    );
     for line in ["cluster 3", "seed 5", "case other", "at 1s cluster 3"] {
         let mut tab = start.clone();
         enter(&mut tab, line);
         assert_eq!(
-            tab.model.run.player.recording().setup,
-            start.model.run.player.recording().setup,
+            tab.model.run().player.recording().setup,
+            start.model.run().player.recording().setup,
             "{line}"
         );
-        assert!(tab.model.run.latest >= start.model.run.latest, "{line}");
+        assert!(tab.model.run().latest >= start.model.run().latest, "{line}");
     }
 }
 
@@ -48,11 +51,19 @@ fn the_palette_offers_only_what_is_allowed() {
 fn a_line_stays_in_the_field_while_its_run_loads() {
     for (address, awaited) in [("#live", Awaited::RealServers), ("#challenge=elect-s3", Awaited::Lesson)] {
         let mut tab = Tab::open_unanswered(address, false);
-        assert_eq!(tab.model.policy().owner(), Owner::Loading(awaited));
+        assert_eq!(tab.model.page().policy().owner(), Owner::Loading(awaited));
         enter(&mut tab, "SET x 1");
-        assert_eq!(tab.model.field.input, "SET x 1");
-        assert_eq!(tab.model.notice.map(|notice| notice.text), Refusal::Loading(awaited).describe());
-        assert!(tab.model.run.stage.queue.is_empty() && tab.model.run.player.recording().acts.is_empty());
+        assert_eq!(tab.model.place.screen.field.input, "SET x 1");
+        assert_eq!(
+            tab.model.place.screen.notice.clone().map(|notice| notice.text),
+            Refusal::Loading(awaited).describe()
+        );
+        assert!(
+            tab.model
+                .activity()
+                .run()
+                .is_none_or(|run| run.stage.queue.is_empty() && run.player.recording().acts.is_empty())
+        );
     }
 }
 
@@ -61,10 +72,13 @@ fn a_command_leaves_a_puzzle_for_the_visitors_run_but_play_does_not() {
     for address in ["#puzzle=4", "#decide=7"] {
         let mut tab = Tab::open(address);
         tab.send(TimeAction::PlayOrPause);
-        assert_eq!((tab.model.policy().owner(), &tab.model.notice), (Owner::NoRun, &None));
+        assert_eq!(
+            (tab.model.page().policy().owner(), &tab.model.place.screen.notice),
+            (Owner::NoRun, &None)
+        );
         tab.send(find_in_palette(&tab, "set prevote=on").unwrap());
-        assert_eq!(tab.model.policy().owner(), Owner::Visitor);
-        assert_eq!(tab.model.run.player.recording().acts[0].statement.to_string(), "set prevote=on");
+        assert_eq!(tab.model.page().policy().owner(), Owner::Visitor);
+        assert_eq!(tab.model.run().player.recording().acts[0].statement.to_string(), "set prevote=on");
     }
 }
 
@@ -75,5 +89,5 @@ fn a_link_that_a_lock_refuses_leaves_the_address_bar() {
     tab.click_link("#scenario=figure-8");
     assert_eq!(tab.address(), address);
     tab.reload();
-    assert!(tab.model.locks.has(Lock::Settings));
+    assert!(tab.model.visitor.locks.has(Lock::Settings));
 }

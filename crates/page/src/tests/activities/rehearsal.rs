@@ -52,7 +52,7 @@ fn several_changes_in_a_lecture_stay_whichever_way_it_is_left() {
         }
         let changed = statements(&tab.model);
         leave(&mut tab);
-        assert_eq!((changed.len(), tab.model.lecture.is_on(), notice(&tab)), (5, false, ""));
+        assert_eq!((changed.len(), tab.model.place.lecture.is_on(), notice(&tab)), (5, false, ""));
         assert_eq!(statements(&tab.model), changed);
         assert_eq!(statements(&tab.open_beside().model), changed);
         assert_eq!(stored_names(&tab), ["Run 1"]);
@@ -61,7 +61,7 @@ fn several_changes_in_a_lecture_stay_whichever_way_it_is_left() {
 
 #[test]
 fn a_rehearsal_offers_to_keep_a_what_if_and_marks_the_stops_that_it_changes() {
-    let list = |tab: &Tab| stops::heading::of(&tab.model).unwrap().stops;
+    let list = |tab: &Tab| stops::heading::of(&tab.model.page()).unwrap().stops;
     let find = |tab: &Tab, label: &str| list(tab).extras.into_iter().find(|it| it.label == label)?.msg;
     let mut tab = record(&["run 400ms", "note one", "run 1s", "note two"]);
     present(&mut tab);
@@ -72,7 +72,11 @@ fn a_rehearsal_offers_to_keep_a_what_if_and_marks_the_stops_that_it_changes() {
     let marked = list(&tab).list.into_iter().filter(|stop| !stop.result.0.is_empty());
     assert_eq!(Vec::from_iter(marked.map(|stop| stop.title)), ["two"]);
     tab.send(find(&tab, "Edit the demo").unwrap());
-    assert!(tab.model.run.demo.is_list_requested && !tab.model.screen.present && tab.model.lecture.is_on());
+    assert!(
+        tab.model.run().demo.is_list_requested
+            && !tab.model.surface.is_presenting
+            && tab.model.place.lecture.is_on()
+    );
 }
 
 #[test]
@@ -91,7 +95,7 @@ fn a_run_that_is_renamed_in_its_lecture_stays_one_run() {
     present(&mut tab);
     tab.send(RunsAction::Name("Demo".into()));
     edit_lecture(&mut tab, LectureAction::Finish);
-    assert_eq!((tab.model.runs.name.as_str(), notice(&tab)), ("Demo", ""));
+    assert_eq!((tab.model.run().name.as_str(), notice(&tab)), ("Demo", ""));
     type_line(&mut tab, "kill S2");
     assert_eq!(stored_names(&tab), ["Demo"]);
     assert!(tab.storage.runs()["Demo"].contains("kill S2"));
@@ -103,7 +107,7 @@ fn a_lecture_goes_on_when_another_tab_renames_its_item() {
     present(&mut tab);
     tab.open_beside().send(RunsAction::Name("Demo".into()));
     tell(&mut tab, Input::StorageChanged);
-    assert_eq!(tab.model.lecture.position(), Some(0));
+    assert_eq!(tab.model.page().lecture_position(), Some(0));
 }
 
 #[test]
@@ -114,8 +118,8 @@ fn keep_and_present_starts_the_lecture_beside_a_saved_run() {
     }
     let mut tab = Tab::open_with(&make_link(&author), record(&["SET a 1"]).storage);
     edit_lecture(&mut tab, LectureAction::Keep { presents: true });
-    assert_eq!(tab.model.lecture.position(), Some(0));
-    assert!(!tab.model.has_unsaved_work());
+    assert_eq!(tab.model.page().lecture_position(), Some(0));
+    assert!(!tab.model.page().has_unsaved_work());
 }
 
 #[test]
@@ -125,7 +129,7 @@ fn a_lecture_that_begins_by_presenting_a_run_goes_on_although_that_run_never_set
     edit_lecture(&mut tab, LectureAction::Add(Item::of_address("#puzzle=3")));
     tab.send(Input::ReducedMotion(true));
     tab.send(PageAction::Present);
-    press_until(&mut tab, Direction::Onward, |tab| tab.model.lecture.position() == Some(1));
+    press_until(&mut tab, Direction::Onward, |tab| tab.model.page().lecture_position() == Some(1));
 }
 
 #[test]
@@ -137,17 +141,17 @@ fn a_what_if_returns_to_a_run_without_captions_and_leaves_it_unchanged() {
         if direction == Direction::Onward {
             tab.send(NEXT);
         }
-        let stop = tab.model.run.player.time_and_event_count();
+        let stop = tab.model.run().player.time_and_event_count();
         type_line(&mut tab, "kill S3");
         assert_eq!(statements(&tab.clone().open_beside().model), ["kill S1"]);
         // The other tab saves the run at its story.
         tab.open_beside();
         tab.reload();
         tab.send(Input::ReducedMotion(true));
-        assert!(find_way_back(&tab.model).is_some());
-        press_until(&mut tab, Direction::Onward, |tab| find_way_back(&tab.model).is_none());
+        assert!(find_way_back(&tab.model.run_page()).is_some());
+        press_until(&mut tab, Direction::Onward, |tab| find_way_back(&tab.model.run_page()).is_none());
         assert_eq!(statements(&tab.model), ["kill S1"]);
-        assert_eq!(tab.model.run.player.time_and_event_count(), stop);
+        assert_eq!(tab.model.run().player.time_and_event_count(), stop);
         assert_eq!(stored_names(&tab), ["Run 1"]);
     }
 }
@@ -160,7 +164,7 @@ fn a_what_if_before_the_fork_of_a_demo_leads_back_to_the_demo() {
     tab.send(SeekAction::Start);
     type_line(&mut tab, "kill S3");
     edit_lecture(&mut tab, LectureAction::Finish);
-    assert_eq!((statements(&tab.model), tab.model.run.branches.all.len()), (demo, 3));
+    assert_eq!((statements(&tab.model), tab.model.run().branches.all.len()), (demo, 3));
 }
 
 #[test]
@@ -169,7 +173,7 @@ fn a_what_if_in_a_scenario_or_a_step_greets_no_visit_and_is_stored_until_it_is_u
         let mut tab = record(&["kill S1"]);
         tab.click_link(address);
         type_line(&mut tab, "kill S3");
-        assert_eq!(tab.open_beside().model.runs.name, "Run 1");
+        assert_eq!(tab.open_beside().model.run().name, "Run 1");
         for (step, count) in [(BranchAction::Undo, 1), (BranchAction::Redo, 2), (BranchAction::Undo, 1)] {
             tab.send(Action::Branch(step));
             assert_eq!(stored_names(&tab).len(), count, "{address}");
@@ -191,7 +195,7 @@ fn undo_keeps_a_what_if_that_is_named_or_in_the_lecture() {
         for claim in claims {
             let mut tab = Tab::open(address);
             type_line(&mut tab, "kill S3");
-            let item = Item { note: "Ask first".into(), ..Item::of_run(&tab.model.runs.name) };
+            let item = Item { note: "Ask first".into(), ..Item::of_run(&tab.model.run().name) };
             claim(&mut tab, item);
             let before = (stored_names(&tab), tab.storage.get("playlist"));
             for step in [BranchAction::Undo, BranchAction::Redo, BranchAction::Undo] {
@@ -220,7 +224,7 @@ fn a_deleted_ending_travels_with_the_lecture_in_one_comment() {
     author.reload();
     hall.click_link(&make_link(&author));
     edit_lecture(&mut hall, LectureAction::Replace);
-    let demo = &hall.storage.runs()[hall.model.lecture.items[0].run_name().unwrap()];
+    let demo = &hall.storage.runs()[hall.model.visitor.lecture.items[0].run_name().unwrap()];
     assert_eq!(demo.matches("# No stop after").count(), 1, "{demo}");
 }
 
@@ -236,7 +240,7 @@ fn the_clicker_starts_the_timers_of_a_step_only_until_its_what_if_is_undone() {
         }
         tab.send(Input::ReducedMotion(true));
         tab.send(Action::GoToStop(Direction::Onward));
-        assert_eq!(tab.model.run.player.checked().cluster.settings.timers, !is_undone);
+        assert_eq!(tab.model.run().player.checked().cluster.settings.timers, !is_undone);
         assert_eq!(stored_names(&tab).is_empty(), is_undone);
     }
 }
@@ -247,14 +251,14 @@ fn a_what_if_is_renamed_and_deleted_from_its_scenario() {
     type_line(&mut tab, "kill S3");
     tab.send(StoryAction::Resume);
     tab.send(BranchAction::Name(1, "Mine".into()));
-    assert!(tab.storage.runs()[&tab.model.runs.name].contains(": Mine\n"));
+    assert!(tab.storage.runs()[&tab.model.run().name].contains(": Mine\n"));
     tab.send(BranchAction::Delete(1));
     assert!(stored_names(&tab).is_empty());
 }
 
 #[test]
 fn a_run_with_an_unreadable_branch_is_refused_and_stays_as_it_is() {
-    let text = saved_run::write(&record(&["run 100ms", "kill S1", "go 50ms", "kill S2"]).model.run);
+    let text = saved_run::write(&record(&["run 100ms", "kill S1", "go 50ms", "kill S2"]).model.run());
     for (known, unknown) in
         [(" kill S1", " teleport S1"), ("0, left at", "0, parked at"), (", open:", ", shown:")]
     {
@@ -304,7 +308,7 @@ fn a_tab_keeps_the_text_of_a_run_only_if_the_storage_has_refused_it() {
 #[test]
 fn a_stale_copy_in_a_bookmark_of_version_2_opens_and_overwrites_nothing() {
     let mut tab = record(&["kill S1"]);
-    let stale = saved_run::write(&tab.model.run);
+    let stale = saved_run::write(tab.model.run());
     tab.send(Command::Scripted("kill S2".into()));
     tab.reload_with(|text| {
         let mut visit: serde_json::Value = serde_json::from_str(&text).unwrap();
@@ -317,5 +321,5 @@ fn a_stale_copy_in_a_bookmark_of_version_2_opens_and_overwrites_nothing() {
     });
     assert_eq!(statements(&tab.model), ["kill S1"]);
     assert!(tab.storage.runs()["Run 1"].contains("kill S2"));
-    assert_eq!(tab.model.runs.name, "Run 1 2");
+    assert_eq!(tab.model.run().name, "Run 1 2");
 }

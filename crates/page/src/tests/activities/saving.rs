@@ -24,8 +24,8 @@ pub(super) fn type_line(tab: &mut Tab, line: &str) {
 }
 
 pub(super) fn solve(tab: &mut Tab, challenge: &str) {
-    Rc::make_mut(&mut tab.model.lesson).progress.solve(challenge, 1, format!("{challenge}.AQ"));
-    progress_file::save(&mut tab.model.effects, &tab.model.lesson);
+    Rc::make_mut(&mut tab.model.visitor.course).progress.solve(challenge, 1, format!("{challenge}.AQ"));
+    progress_file::save(&mut tab.model.effects, &tab.model.visitor.course);
     tab.send(Input::ReducedMotion(false));
 }
 
@@ -38,11 +38,11 @@ pub(super) fn tell(tab: &mut Tab, msg: impl Into<Msg>) {
 }
 
 pub(super) fn notice(tab: &Tab) -> &str {
-    tab.model.notice.as_ref().map_or("", |notice| &notice.text)
+    tab.model.place.screen.notice.as_ref().map_or("", |notice| &notice.text)
 }
 
 pub(super) fn press_offer(tab: &mut Tab) {
-    let (_, msg) = tab.model.notice.clone().unwrap().offer.unwrap();
+    let (_, msg) = tab.model.place.screen.notice.clone().unwrap().offer.unwrap();
     tab.send(msg);
 }
 
@@ -81,7 +81,7 @@ fn a_run_that_makes_way_is_kept_and_a_notice_leads_back_to_it() {
 
 #[test]
 fn an_unchanged_file_opens_as_the_run_that_it_made_before() {
-    let recording = saved_run::write(&tab_with_a_run().model.run);
+    let recording = saved_run::write(&tab_with_a_run().model.run());
     for (file, name, text) in [
         ("mine.raft", "mine", "cluster 3\nrun 400ms\nnote one\nkill S1\n"),
         ("long.raft", "long", "cluster 7\nkill S1\nrun 20s\nSET x 1\n"),
@@ -89,10 +89,10 @@ fn an_unchanged_file_opens_as_the_run_that_it_made_before() {
     ] {
         let open = |tab: &mut Tab| {
             drop_file(tab, file, text);
-            while tab.model.run.runs_script() {
+            while tab.model.run().runs_script() {
                 tab.send(Msg::Frame(16.0));
             }
-            tab.model.runs.name.clone()
+            tab.model.run().name.clone()
         };
         let mut tab = Tab::open("");
         assert_eq!([open(&mut tab), open(&mut tab)], [name, name]);
@@ -113,7 +113,7 @@ fn discarding_what_does_not_fit_keeps_the_version_that_was_stored() {
     type_line(&mut tab, "kill S2");
     tab.click_link(QUESTION);
     press_offer(&mut tab);
-    assert!(statements(&tab.model).is_empty() && !tab.model.has_unsaved_work());
+    assert!(statements(&tab.model).is_empty() && !tab.model.page().has_unsaved_work());
     assert_eq!(tab.storage.runs(), stored);
 }
 
@@ -140,17 +140,17 @@ fn a_run_that_was_left_unsaved_survives_a_reload_and_is_saved_when_there_is_room
     press_offer(&mut tab);
     assert!(tab.download.contains("kill S2"), "the backup has the unsaved run");
     tab.reload();
-    assert!(tab.model.has_unsaved_work());
-    assert_eq!(tab.model.name_unsaved_work(), "Run 2");
+    assert!(tab.model.page().has_unsaved_work());
+    assert_eq!(tab.model.page().name_unsaved_work(), "Run 2");
     tab.storage.quota.set(None);
     tell(&mut tab, Input::StorageChanged);
-    assert!(tab.storage.runs()["Run 2"].contains("kill S2") && !tab.model.has_unsaved_work());
+    assert!(tab.storage.runs()["Run 2"].contains("kill S2") && !tab.model.page().has_unsaved_work());
 }
 
 #[test]
 fn back_does_not_open_the_link_of_a_deleted_run_again() {
     let mut tab = Tab::open(&link_to_a_run());
-    let name = tab.model.runs.name.clone();
+    let name = tab.model.run().name.clone();
     tab.send(OpenAction::OpeningScreen);
     tab.send(RunsAction::Delete(name));
     tab.go_back();
@@ -194,14 +194,14 @@ fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_line
     let mut tab = Tab::open("");
     drop_file(&mut tab, "a.txt", &SPECIMEN.replace('\n', "\r\n"));
     assert_eq!(
-        Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)),
+        Vec::from_iter(tab.model.visitor.lecture.items.iter().filter_map(Item::run_name)),
         ["Élection", "Run 1"]
     );
-    assert_eq!(tab.model.lesson.progress.solution("hand-over").map(|it| it.0), Some(2));
+    assert_eq!(tab.model.visitor.course.progress.solution("hand-over").map(|it| it.0), Some(2));
     tell(&mut tab, RunsAction::SaveBackup);
     assert_eq!(tab.download, SPECIMEN);
     tab.send(OpenAction::Saved("Run 1".into()));
-    assert_eq!(tab.model.run.branches.all.len(), 3);
+    assert_eq!(tab.model.run().branches.all.len(), 3);
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn a_backup_from_the_released_page_opens_whole() {
     let backup = include_str!("../../../../../tests/specimens/f4dc7ca0/backup.txt");
     let mut tab = Tab::open("");
     drop_file(&mut tab, "a.txt", backup);
-    assert_eq!((stored_names(&tab), tab.model.lecture.items.len()), (vec!["Run 1".into()], 4));
+    assert_eq!((stored_names(&tab), tab.model.visitor.lecture.items.len()), (vec!["Run 1".into()], 4));
     tell(&mut tab, RunsAction::SaveBackup);
     assert_eq!(tab.download, backup);
 }
@@ -225,10 +225,10 @@ fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
         assert!(notice(&tab).starts_with(&format!("Imported {added} new runs")), "{}", notice(&tab));
         assert_eq!(tab.storage.runs()["Run 1"], own);
         assert_eq!(
-            Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)),
+            Vec::from_iter(tab.model.visitor.lecture.items.iter().filter_map(Item::run_name)),
             ["Run 1", "Élection", "Run 1 2"]
         );
-        assert_eq!(tab.model.lesson.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
+        assert_eq!(tab.model.visitor.course.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
     }
     edit_lecture(&mut tab, LectureAction::Move(Item::of_run("Élection"), Direction::Onward));
     tab.send(RunsAction::Name("Mine".into()));
@@ -253,7 +253,7 @@ fn a_refused_backup_names_its_cause_and_changes_nothing() {
         drop_file(&mut tab, "a.txt", &text);
         assert!(notice(&tab).contains(cause), "{cause}: {}", notice(&tab));
         assert_eq!(tab.storage.items, before);
-        assert!(tab.model.lesson.progress.is_empty());
+        assert!(tab.model.visitor.course.progress.is_empty());
     }
 }
 
@@ -269,7 +269,7 @@ fn a_received_playlist_overwrites_no_run_and_stores_each_once() {
     tab.click_link(&pack_first_format(&runs));
     edit_lecture(&mut tab, LectureAction::Keep { presents: false });
     assert_eq!(tab.storage.get("playlist").unwrap(), "A 2\nB\nRun 1\nRun 1 2");
-    assert_eq!(tab.model.runs.name, "Run 2", "the fresh cluster makes room");
+    assert_eq!(tab.model.run().name, "Run 2", "the fresh cluster makes room");
 }
 
 #[test]
@@ -306,7 +306,7 @@ fn leaving_an_unsaved_what_if_for_another_step_gives_a_warning() {
     tab.storage.leave_room(0);
     type_line(&mut tab, "SET x 1");
     tab.reload();
-    assert!(tab.model.has_unsaved_work());
+    assert!(tab.model.page().has_unsaved_work());
     tab.click_link("#lesson=02-leader-election");
     assert!(notice(&tab).contains("couldn't store “Leader election, step 3”"), "{}", notice(&tab));
 }

@@ -10,9 +10,9 @@ use crate::model::lesson::effects::LessonEffect;
 use crate::model::msg::{Effect, Msg};
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
-use crate::model::{Model, StartupInput};
 use crate::run::autosave::needs_saving;
 use crate::run::storage::{effects, list_runs, load_last_open, load_progress, load_runs};
+use crate::shell::model::{Model, StartupInput};
 use crate::shell::update::apply;
 use crate::shell::visit::reload::{self, TabMemory};
 use crate::tests::decide;
@@ -45,8 +45,8 @@ impl Clone for Tab {
     fn clone(&self) -> Tab {
         let mut model = self.model.clone();
         // Copies of a model share this log.
-        model.run.operation_log = Default::default();
-        model.run.operation_log.0.borrow_mut().sync(model.run.player.events());
+        model.run_mut().operation_log = Default::default();
+        model.run().operation_log.0.borrow_mut().sync(model.run().player.events());
         Tab {
             model,
             storage: Rc::new((*self.storage).clone()),
@@ -84,7 +84,7 @@ impl Tab {
 
     fn new(fragment: &str, storage: Rc<MemoryStorage>) -> Tab {
         Tab {
-            model: Model::blank(),
+            model: Model::start(StartupInput::default(), PlaceId::default(), None),
             storage,
             download: String::new(),
             history: vec![(fragment.into(), None)],
@@ -123,12 +123,12 @@ impl Tab {
 
     /// Reloads the page, after `change` has changed what the tab has stored.
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
-        if needs_saving(&self.model) {
+        if needs_saving(&self.model.page()) {
             // A page that is closing handles no replies.
             self.model = effects::save_by_copy(&*self.storage, &self.model).0;
         }
         let entry = self.history[self.position].1;
-        let text = reload::write(&self.model).map(change);
+        let text = reload::write(&self.model.page()).map(change);
         let runs = load_runs(&*self.storage);
         self.load(text.map(|text| TabMemory { text, has_same_address: true, entry, runs }));
     }
@@ -205,7 +205,7 @@ impl Tab {
 
     /// Returns whether a round of *Be a server* waits for its cases.
     pub fn needs_cases(&self) -> bool {
-        self.model.practice.is_some() && matches!(self.model.lesson.bank, LoadState::Not)
+        self.model.page().practice().is_some() && matches!(self.model.visitor.course.bank, LoadState::Not)
     }
 
     fn run_effect(&mut self, effect: Effect) {
@@ -222,7 +222,7 @@ impl Tab {
             | Effect::Copy(_)
             | Effect::CopyAddress { .. }
             | Effect::SaveAs
-            | Effect::Import => self.requests.push((tickets::issue(&self.model, &effect), effect)),
+            | Effect::Import => self.requests.push((tickets::issue(&self.model.page(), &effect), effect)),
             _ => {}
         }
     }

@@ -24,7 +24,7 @@ fn a_picked_file_opens_only_where_it_was_picked() {
     moved.send(reply.clone());
     assert_eq!(moved.place(), place);
     stayed.send(reply);
-    assert_eq!(stayed.model.runs.name, "three");
+    assert_eq!(stayed.model.run().name, "three");
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn the_failure_of_an_earlier_search_leaves_the_next_one_running() {
     });
     for (ticket, goes_on) in tickets.into_iter().zip([true, false]) {
         tab.send(Msg::Reply(ticket, Reply::Search(None)));
-        assert_eq!(tab.model.search.is_running(), goes_on);
+        assert_eq!(tab.model.services.search.is_running(), goes_on);
     }
 }
 
@@ -48,5 +48,5 @@ fn a_replaced_connection_reports_nothing() {
     assert_ne!(take_ticket(&mut tab), first);
     tab.send(Msg::Reply(first, Reply::Live(LiveReport::Disconnected { is_busy: false })));
     assert!(tab.requests.is_empty());
-    assert!(matches!(tab.model.live.unwrap().connection, Connection::Waiting(_)));
+    assert!(matches!(tab.model.services.live.unwrap().connection, Connection::Waiting(_)));
 }

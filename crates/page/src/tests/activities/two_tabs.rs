@@ -104,14 +104,14 @@ impl Holdings {
     fn of(tabs: &[Tab; 2]) -> Holdings {
         let storage = &tabs[0].storage;
         let unsaved = |tab: &Tab| -> Tagged {
-            let pending = &tab.model.pending;
+            let pending = &tab.model.services.pending;
             pending.runs.iter().map(|(name, run)| (name.clone(), find_tags(&run.text))).collect()
         };
         Holdings {
             stored: storage.runs().into_iter().map(|(name, text)| (name, find_tags(&text))).collect(),
             unsaved: tabs.each_ref().map(unsaved),
             playlist: storage.get("playlist").unwrap_or_default().lines().map(String::from).collect(),
-            has_unsaved_edits: tabs.iter().any(|tab| !tab.model.pending.edits.is_empty()),
+            has_unsaved_edits: tabs.iter().any(|tab| !tab.model.services.pending.edits.is_empty()),
             progress: storage.get("progress").unwrap_or_default(),
             last_open: storage.get("open"),
         }
@@ -164,8 +164,8 @@ impl RandomVisit {
     }
 
     fn choose(&mut self, tab: usize) -> Act {
-        let nth = self.below(self.tabs[tab].model.runs.kept.len().max(1));
-        let run = self.tabs[tab].model.runs.kept.get(nth).map(|run| run.name.clone());
+        let nth = self.below(self.tabs[tab].model.visitor.saved_runs.all.len().max(1));
+        let run = self.tabs[tab].model.visitor.saved_runs.all.get(nth).map(|run| run.name.clone());
         match (self.below(26), run) {
             (0, _) => Act::Rename(self.make_text()),
             (1 | 2, Some(name)) => Act::Delete(name),
@@ -190,28 +190,28 @@ impl RandomVisit {
 
     fn take_step(&mut self, nth: usize, act: Act) {
         // A puzzle has no command field.
-        if act.is_change() && self.tabs[nth].model.shows_puzzles() {
+        if act.is_change() && self.tabs[nth].model.page().shows_puzzles() {
             return;
         }
         self.steps += 1;
-        println!("tab {nth} in {:?}: {act:?}", self.tabs[nth].model.runs.name);
+        println!("tab {nth} in {:?}: {act:?}", self.tabs[nth].model.page().run_name());
         let before = Holdings::of(&self.tabs);
         let tab = &mut self.tabs[nth];
-        let open_before = tab.model.runs.name.clone();
-        let tags_before = find_tags(&saved_run::write(&tab.model.run));
-        let had_trouble = tab.model.runs.trouble.is_some();
+        let open_before = tab.model.page().run_name().unwrap_or_default().to_string();
+        let tags_before = find_open_tags(&tab.model);
+        let had_trouble = tab.model.activity().run().is_some_and(|run| run.save_error.is_some());
         let is_asking = lectures::is_asking(&tab.model);
         perform(tab, act.clone());
-        self.shown.push(tab.model.run.player.recording().clone());
+        self.shown.extend(tab.model.activity().run().map(|run| run.player.recording().clone()));
         let after = Holdings::of(&self.tabs);
         check_nothing_is_overwritten(&before, &after, &act, &open_before);
         check_nothing_comes_back(&before, &after, &act);
         check_unsaved_work(&before, &after, &act, nth, &self.tabs[nth]);
         self.check_what_if(nth, &act, is_asking, (&before, &after));
         // The name doesn't tell: a run can change its name, and two runs can have the same.
-        let has_left = !tags_before.is_subset(&find_tags(&saved_run::write(&self.tabs[nth].model.run)));
+        let has_left = !tags_before.is_subset(&find_open_tags(&self.tabs[nth].model));
         if had_trouble && has_left && after.unsaved[nth].get(&open_before) == Some(&tags_before) {
-            let notice = self.tabs[nth].model.notice.as_ref();
+            let notice = self.tabs[nth].model.place.screen.notice.as_ref();
             assert!(notice.is_some_and(is_about_unsaved_run), "an unsaved run is left silently");
         }
         // A tab in the background may hear of a change only late.
@@ -228,12 +228,16 @@ impl RandomVisit {
             assert_eq!(crate::recording::saved::is_modified(&text), rules.are_modified(), "{text}");
             reader.send(OpenAction::Saved(name.clone()));
             assert_eq!(
-                reader.model.runs.said,
+                reader.model.place.screen.status,
                 phrase!("message.open", run = show_name(&name)).to_string(),
                 "{text}"
             );
-            assert!(self.shown.contains(reader.model.run.player.recording()), "{text}");
-            assert_eq!(find_tags(&saved_run::write(&reader.model.run)), find_tags(&text), "a branch is lost");
+            assert!(self.shown.contains(reader.model.run().player.recording()), "{text}");
+            assert_eq!(
+                find_tags(&saved_run::write(reader.model.run())),
+                find_tags(&text),
+                "a branch is lost"
+            );
             assert_eq!(
                 saved_run::hash_content(&reader.storage.runs()[&name]),
                 saved_run::hash_content(&text),
@@ -312,8 +316,8 @@ fn check_nothing_comes_back(before: &Holdings, after: &Holdings, act: &Act) {
 /// Checks that what a tab has made is stored, or else held by the tab, which then warns before it closes.
 fn check_unsaved_work(before: &Holdings, after: &Holdings, act: &Act, nth: usize, tab: &Tab) {
     let is_held = |tags: &BTreeSet<String>| after.all_runs().any(|it| it.is_superset(tags));
-    let open = find_tags(&saved_run::write(&tab.model.run));
-    if matches!(act, Act::Type(line) if find_tags(line).is_subset(&open)) && !tab.model.lesson.is_staged() {
+    let open = find_open_tags(&tab.model);
+    if matches!(act, Act::Type(line) if find_tags(line).is_subset(&open)) && !tab.model.page().is_staged() {
         assert!(is_held(&open), "the typed line is nowhere");
     }
     for (name, tags) in &before.unsaved[nth] {
@@ -325,21 +329,24 @@ fn check_unsaved_work(before: &Holdings, after: &Holdings, act: &Act, nth: usize
     let lacks_code = matches!(act, Act::Solve(challenge) if !after.progress.contains(challenge));
     let lacks_item = matches!(act, Act::List(name) if !after.playlist.contains(name));
     if !after.unsaved[nth].is_empty() || lacks_code || lacks_item {
-        assert!(tab.model.has_unsaved_work(), "the tab would close without a warning");
+        assert!(tab.model.page().has_unsaved_work(), "the tab would close without a warning");
     }
 }
 
 fn check_stored_work_is_shown(tab: &mut Tab) {
     tell(tab, Input::StorageChanged);
     let runs = tab.storage.runs();
-    assert!(runs.keys().all(|name| tab.model.runs.has(name)));
-    if !tab.model.has_unsaved_work() {
-        assert_eq!(tab.model.runs.kept.len(), runs.len());
+    assert!(runs.keys().all(|name| tab.model.visitor.saved_runs.has(name)));
+    if !tab.model.page().has_unsaved_work() {
+        assert_eq!(tab.model.visitor.saved_runs.all.len(), runs.len());
         let stored = tab.storage.get("playlist").unwrap_or_default();
         let playable: Vec<_> = stored.lines().filter(|name| runs.contains_key(*name)).collect();
-        assert_eq!(Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)), playable);
+        assert_eq!(
+            Vec::from_iter(tab.model.visitor.lecture.items.iter().filter_map(Item::run_name)),
+            playable
+        );
         let progress = Progress::read(&tab.storage.get("progress").unwrap_or_default());
-        assert!(tab.model.lesson.progress.has_same_codes(&progress));
+        assert!(tab.model.visitor.course.progress.has_same_codes(&progress));
     }
 }
 
@@ -359,4 +366,8 @@ fn two_tabs_lose_nothing_and_bring_nothing_back() {
             }
         }
     }
+}
+
+fn find_open_tags(model: &Model) -> BTreeSet<String> {
+    model.activity().run().map(|run| find_tags(&saved_run::write(run))).unwrap_or_default()
 }

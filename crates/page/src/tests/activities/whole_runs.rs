@@ -48,7 +48,7 @@ fn make_random_run(seed: u64) -> Tab {
     enter(&mut tab, "set x 1");
     for _ in 0..12 {
         match pick(8) {
-            0 | 1 => tab.send(SeekAction::ToTime(Time(tab.model.run.latest.0 / 8 * pick(8) as u64))),
+            0 | 1 => tab.send(SeekAction::ToTime(Time(tab.model.run().latest.0 / 8 * pick(8) as u64))),
             2 => tab.send(Command::Button(crate::story::Action::Write)),
             3 => tab.send(BranchAction::Open(pick(3) as u32)),
             _ => enter(&mut tab, LINES[pick(LINES.len())]),
@@ -71,7 +71,7 @@ fn describe_branch(recording: &Recording, end: Time, queue: &Queue) -> String {
 
 /// Describes a run without the help of its stored form.
 fn describe_run(tab: &Tab) -> String {
-    let run = &tab.model.run;
+    let run = tab.model.run();
     let mut text = describe_branch(run.player.recording(), run.latest, &run.stage.queue);
     for branch in run.branches.all.iter() {
         text += &format!("{} {} from {:?}, {}\n", branch.id, branch.name, branch.left, branch.is_what_if);
@@ -85,7 +85,7 @@ fn describe_run(tab: &Tab) -> String {
 
 fn share(tab: &mut Tab, presses: impl IntoIterator<Item = ShareAction>) -> Tab {
     presses.into_iter().for_each(|press| tab.send(press));
-    Tab::open(&tab.model.sharing.fragment)
+    Tab::open(&tab.model.place.screen.sharing.fragment)
 }
 
 #[test]
@@ -94,13 +94,13 @@ fn random_runs_come_back_whole() {
     for seed in 0..sized(20, 400) {
         let mut tab = make_random_run(seed);
         let expected = describe_run(&tab);
-        let branches = &tab.model.run.branches;
+        let branches = &tab.model.run().branches;
         forked += usize::from(branches.all.len() > 1);
         waiting_elsewhere +=
             branches.all.iter().filter(|it| it.id != branches.open && !it.queue.is_empty()).count();
 
         let mut from_file = Tab::open("");
-        drop_file(&mut from_file, "run.raft", &saved_run::write(&tab.model.run));
+        drop_file(&mut from_file, "run.raft", &saved_run::write(tab.model.run()));
         let from_link = share(&mut tab.clone(), [ShareAction::Show]);
         tab.reload();
         for (way, found) in
@@ -127,17 +127,17 @@ fn make_forked_run() -> Tab {
 #[test]
 fn share_says_what_the_link_holds_and_can_leave_the_other_branches_out() {
     let mut tab = make_forked_run();
-    assert_eq!(share(&mut tab, [ShareAction::Show]).model.run.branches.all.len(), 2);
+    assert_eq!(share(&mut tab, [ShareAction::Show]).model.run().branches.all.len(), 2);
     assert_eq!(
-        tab.model.sharing.describe_run(),
+        tab.model.place.screen.sharing.describe_run(),
         "Anyone who opens this link sees your run with its 2 branches. All of it is in the link, so nothing is uploaded. \
          The link also holds 3 commands that are still waiting."
     );
 
     let receiver = share(&mut tab, [ShareAction::Switch(LinkOption::Branches)]);
-    assert!(receiver.model.run.branches.all.is_empty());
-    assert_eq!(receiver.model.run.stage.queue.print(), ["SET x 2"]);
-    let text = tab.model.sharing.describe_run();
+    assert!(receiver.model.run().branches.all.is_empty());
+    assert_eq!(receiver.model.run().stage.queue.print(), ["SET x 2"]);
+    let text = tab.model.place.screen.sharing.describe_run();
     assert!(
         text.contains("only the open branch") && text.ends_with("1 command that is still waiting."),
         "{text}"
@@ -149,7 +149,7 @@ fn share_says_what_the_link_holds_and_can_leave_the_other_branches_out() {
 #[test]
 fn an_assignment_has_the_other_branches_only_on_request() {
     let count =
-        |presses: Vec<ShareAction>| share(&mut make_forked_run(), presses).model.run.branches.all.len();
+        |presses: Vec<ShareAction>| share(&mut make_forked_run(), presses).model.run().branches.all.len();
     assert_eq!(count(vec![ShareAction::Assign]), 0);
     assert_eq!(count(vec![ShareAction::Show, ShareAction::Lock(Lock::Solutions)]), 0);
     assert_eq!(count(vec![ShareAction::Assign, ShareAction::Switch(LinkOption::Branches)]), 2);
@@ -171,12 +171,12 @@ fn the_commands_that_waited_in_another_branch_are_sent_there() {
 
 #[test]
 fn a_file_may_have_any_statement_wait() {
-    let text = saved_run::write(&make_forked_run().model.run);
+    let text = saved_run::write(&make_forked_run().model.run());
     for statement in ["kill S1", "kill S9", "heal", "note \"x\"", "settle", "c7: GET x @S9", "real off"] {
         let mut tab = Tab::open("");
         drop_file(&mut tab, "run.raft", &text.replace("ms SET x 2", &format!("ms {statement}")));
         enter(&mut tab, "run 1s");
-        assert_eq!(tab.model.run.branches.all.len(), 2, "{statement}");
+        assert_eq!(tab.model.run().branches.all.len(), 2, "{statement}");
         assert!(!statements(&tab.model).iter().any(|line| line.starts_with("SET x 2")), "{statement}");
     }
 }

@@ -6,6 +6,7 @@ use crate::first_screen::stage::way_on;
 use crate::first_screen::stops::heading::{self, Heading};
 use crate::lesson::parcel;
 use crate::model::action::{Action, OpenAction};
+use crate::model::input::Input;
 use crate::model::keys::message_for;
 use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::{Item, Subject};
@@ -70,10 +71,10 @@ fn the_plans_are_those_of_the_manual() {
     send(&mut model, LectureAction::CopyPlan(90));
     let rows = manual.lines().filter(|line| line.contains("(../lessons/") && line.starts_with('|'));
     let rows: Vec<&str> = rows.collect();
-    assert_eq!(model.lecture.items.len(), rows.len());
+    assert_eq!(model.visitor.lecture.items.len(), rows.len());
     for (position, row) in rows.iter().enumerate() {
         assert!(row.starts_with(&format!("| {} |", plan::start_time(position))), "{row}");
-        assert!(row.ends_with(&format!("| {} |", model.lecture.items[position].note)), "{row}");
+        assert!(row.ends_with(&format!("| {} |", model.visitor.lecture.items[position].note)), "{row}");
     }
 }
 
@@ -81,23 +82,27 @@ fn the_plans_are_those_of_the_manual() {
 fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
     let mut model = new_model();
     send(&mut model, Msg::linked("#plan=90".into()));
-    assert!(model.screen.present);
+    assert!(model.surface.is_presenting);
     let stops = stops(90);
     for (position, stop) in stops.iter().enumerate() {
-        assert_eq!((model.lesson.link.as_ref(), &model.lesson.trouble), (Some(stop), &None), "it must exist");
-        assert_eq!(model.lecture.position(), Some(position));
-        let mut last = model.lesson.clone();
+        assert_eq!(
+            (model.page().lesson().map(|lesson| &lesson.link), &model.open_lesson().trouble),
+            (Some(stop), &None),
+            "it must exist"
+        );
+        assert_eq!(model.page().lecture_position(), Some(position));
+        let mut last = model.open_lesson().clone();
         for _ in 0..8 {
-            if model.lesson.link.as_ref() == Some(stop) {
-                last = model.lesson.clone();
+            if model.page().lesson().map(|lesson| &lesson.link) == Some(stop) {
+                last = model.open_lesson().clone();
                 press_in_field(&mut model, "PageDown");
             }
         }
         assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
     }
     assert_eq!(
-        (&model.lesson.link, model.screen.present),
-        (&None, false),
+        (model.page().lesson().is_some(), model.surface.is_presenting),
+        (false, false),
         "the last press finishes the plan"
     );
 }
@@ -106,8 +111,10 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
 fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
     let mut model = new_model();
     send(&mut model, Msg::linked(stops(45)[12].append_to("#plan=45")));
-    let offered = |model: &Model| (model.lesson.at.is_improvised, way_on(model).map(|(label, _)| label));
-    while model.lesson.is_asking() {
+    let offered = |model: &Model| {
+        (model.open_lesson().at.is_improvised, way_on(&model.run_page()).map(|(label, _)| label))
+    };
+    while model.page().is_asking() {
         press_in_field(&mut model, "PageDown");
     }
     assert_eq!(offered(&model), (false, None));
@@ -119,36 +126,40 @@ fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
 fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
     let crash_and_press = |server: &str| {
         let mut model = new_model();
-        model.run.playback.still = true;
+        update(&mut model, Input::ReducedMotion(true));
         send(&mut model, Msg::linked(stops(45)[11].append_to("#plan=45")));
         learn(&mut model, LessonAction::Skip);
         enter_line(&mut model, &format!("kill {server}"));
         press_in_field(&mut model, "PageDown");
         model
     };
-    assert!(!crash_and_press("S5").run.frame.cluster.settings.timers);
+    assert!(!crash_and_press("S5").run().frame.cluster.settings.timers);
 
     let mut model = crash_and_press("S1");
-    assert!(model.run.frame.cluster.settings.timers && !model.run.playback.playing && !awaits_play(&model));
+    assert!(
+        model.run().frame.cluster.settings.timers
+            && !model.run().playback.playing
+            && !awaits_play(model.run())
+    );
     assert_eq!(
-        model.run.caption.told.text,
+        model.run().caption.told.text,
         "The timers were off, so nobody could take over. They are running now."
     );
     let mut has_elected = false;
     for _ in 0..60 {
-        if model.lesson.at.away {
-            has_elected |= model.run.frame.cluster.leader().is_some();
+        if model.page().is_away() {
+            has_elected |= model.run().frame.cluster.leader().is_some();
             press_in_field(&mut model, "PageDown");
         }
     }
-    assert!(has_elected && !model.lesson.at.away);
+    assert!(has_elected && !model.page().is_away());
 }
 
 #[test]
 fn a_plan_lists_its_topics_and_times() {
     let mut model = new_model();
     send(&mut model, Msg::linked("#plan=90".into()));
-    let Heading { items, topics, .. } = heading::of(&model).unwrap();
+    let Heading { items, topics, .. } = heading::of(&model.page()).unwrap();
     let above =
         |position| Vec::from_iter(topics.iter().filter(|it| it.0 == position).map(|it| it.1.as_str()));
     assert_eq!((above(5), items[5].result.0), (vec!["Leader election"], "7:15"));
@@ -162,14 +173,14 @@ fn a_plan_survives_a_reload_and_a_detour() {
     let (mut model, stops) = (new_model(), stops(45));
     let address = stops[5].append_to("#plan=45");
     send(&mut model, Msg::linked(address.clone()));
-    assert_eq!(address::derive(&model), address);
+    assert_eq!(address::derive(&model.page()), address);
     send(&mut model, Msg::linked("#lesson=03-split-votes".into()));
     for stop in [&stops[5], &stops[4]] {
         press_in_field(&mut model, "PageUp");
-        assert_eq!(model.lesson.link.as_ref(), Some(stop));
+        assert_eq!(model.page().lesson().map(|lesson| &lesson.link), Some(stop));
     }
     send(&mut model, Msg::linked("#plan=60".into()));
-    assert!(model.notice.unwrap().text.contains("#plan=45"));
+    assert!(model.place.screen.notice.unwrap().text.contains("#plan=45"));
 }
 
 fn own_link() -> String {
@@ -187,16 +198,18 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
     ] {
         let mut model = new_model();
         send(&mut model, arrival);
-        let address = address::derive(&model);
+        let address = address::derive(&model.page());
         assert_eq!(address, own_link() + "&lesson=01-one-server&step=first");
         assert_eq!(
-            (&*model.lesson.lesson.as_ref().unwrap().title, model.run.frame.cluster.machines.len()),
+            (&*model.open_lesson().lesson.as_ref().unwrap().title, model.run().frame.cluster.machines.len()),
             ("Mine", 3)
         );
         send(&mut model, Action::Lesson(LessonAction::Explain("glossary", "term".into())));
-        assert!(matches!(&model.lesson.glossary, LoadState::Here(words) if words.contains_key("term")));
+        assert!(
+            matches!(&model.visitor.course.glossary, LoadState::Here(words) if words.contains_key("term"))
+        );
         send(&mut model, Action::Share(ShareAction::Show));
-        assert_eq!(model.sharing.fragment, address);
+        assert_eq!(model.place.screen.sharing.fragment, address);
     }
 }
 
@@ -204,11 +217,11 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
 fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addresses() {
     let mut model = new_model();
     send(&mut model, Msg::linked("#lesson=02-leader-election".into()));
-    let progress = model.lesson.progress.write();
+    let progress = model.visitor.course.progress.write();
     send(&mut model, Msg::linked("#live".into()));
-    assert!(model.live.is_some());
+    assert!(model.services.live.is_some());
     let effects = send(&mut model, Msg::linked(own_link() + "&lesson=01-one-server&step=second"));
-    assert_eq!((model.live.is_none(), model.lesson.at.step), (true, 1));
+    assert_eq!((model.services.live.is_none(), model.open_lesson().at.step), (true, 1));
     for effect in effects {
         assert!(!matches!(&effect, Effect::Learn(LessonEffect::Fetch(_))), "{effect:?}");
         assert!(
@@ -217,8 +230,8 @@ fn a_strangers_lesson_reaches_neither_real_servers_nor_progress_nor_other_addres
         );
     }
     send(&mut model, Msg::linked("#live".into()));
-    assert!(model.drafts.is_none() && model.lesson.lesson.is_none());
-    assert_eq!(model.lesson.progress.write(), progress);
+    assert!(model.services.drafts.is_none() && model.page().lesson().is_none());
+    assert_eq!(model.visitor.course.progress.write(), progress);
 }
 
 #[test]
@@ -229,14 +242,17 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
     }
     send(&mut model, Action::Share(ShareAction::Show));
     assert_eq!(
-        model.sharing.digest.unwrap().1.at,
-        RunLink::decode(&model.sharing.fragment).unwrap().run.open.now.at
+        model.place.screen.sharing.digest.unwrap().1.at,
+        RunLink::decode(&model.place.screen.sharing.fragment).unwrap().run.open.now.at
     );
     let mut reader = new_model();
-    reader.run.playback.still = true;
-    send(&mut reader, Msg::linked(model.sharing.fragment));
+    update(&mut reader, Input::ReducedMotion(true));
+    send(&mut reader, Msg::linked(model.place.screen.sharing.fragment));
     for text in ["one", "two"] {
-        assert_eq!((notes::slide(&reader).text.as_deref(), notes::are_told(&reader)), (Some(text), true));
+        assert_eq!(
+            (notes::slide(reader.run()).text.as_deref(), notes::are_told(&reader.run_page())),
+            (Some(text), true)
+        );
         press_in_field(&mut reader, "PageDown");
     }
 }
@@ -244,10 +260,11 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
 #[test]
 fn back_hides_the_answer_that_next_has_shown() {
     let mut model = open(Link::lesson("08-repairing-logs", None));
-    model.screen.set_presenting(true);
+    model.set_presenting(true);
     learn(&mut model, LessonAction::Skip);
-    let stop =
-        |it: &Model| (it.run.player.time_and_event_count(), it.lesson.is_asking(), it.run.playback.playing);
+    let stop = |it: &Model| {
+        (it.run().player.time_and_event_count(), it.open_lesson().is_asking(), it.run().playback.playing)
+    };
     let question = stop(&model);
     press_in_field(&mut model, "PageDown");
     assert_ne!(stop(&model), question);
@@ -259,13 +276,13 @@ fn back_hides_the_answer_that_next_has_shown() {
 fn the_clicker_submits_the_servers_that_are_picked() {
     for (picks, choice) in [(&[4, 5][..], Some(2)), (&[4, 4], None), (&[], None)] {
         let mut model = open(Link::lesson("08-repairing-logs", None));
-        model.screen.set_presenting(true);
+        model.set_presenting(true);
         learn(&mut model, LessonAction::Skip);
         picks.iter().for_each(|id| learn(&mut model, LessonAction::Pick(ServerId(*id))));
         press_in_field(&mut model, "PageDown");
         learn(&mut model, LessonAction::Skip);
-        assert_eq!(model.lesson.at.answer, AnswerState::Told(choice, vec![false, false, true]));
-        assert_eq!(model.lesson.at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
+        assert_eq!(model.open_lesson().at.answer, AnswerState::Told(choice, vec![false, false, true]));
+        assert_eq!(model.open_lesson().at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
     }
 }
 
@@ -283,11 +300,11 @@ fn open_own(steps: &[&str], place: &str) -> Model {
 #[ignore = "plays 200,000 events; `cargo xtask long-runs` runs it"]
 fn all_lessons_of_a_link_have_one_budget() {
     let steps = "## Long\n```show\ncluster 5\nrun 300s\n```\n";
-    assert_eq!(open_own(&[steps], "").notice, None);
+    assert_eq!(open_own(&[steps], "").place.screen.notice, None);
     let refused = open_own(&[steps, steps], "");
-    let notice = refused.notice.unwrap().text;
+    let notice = refused.place.screen.notice.unwrap().text;
     assert!(notice.contains("l1/lesson.md:9: the scripts take more than 100000 events"), "{notice}");
-    assert!(refused.drafts.is_none());
+    assert!(refused.services.drafts.is_none());
 }
 
 #[test]
@@ -297,6 +314,10 @@ fn a_link_finds_a_step_in_any_script() {
     for (name, step) in
         [("elecci%C3%B3n", 1), ("cafe%CC%81-noir", 2), ("cafenoir", 2), ("%E9%80%89%E4%B8%BE", 3)]
     {
-        assert_eq!(open_own(&[steps], &format!("&lesson=l0&step={name}")).lesson.at.step, step, "{name}");
+        assert_eq!(
+            open_own(&[steps], &format!("&lesson=l0&step={name}")).open_lesson().at.step,
+            step,
+            "{name}"
+        );
     }
 }

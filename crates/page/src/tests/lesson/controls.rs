@@ -17,7 +17,7 @@ fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
     let mut model = open(Link::challenge(id));
     learn(&mut model, LessonAction::Skip);
     for (label, target) in presses {
-        let controls = model.lesson.at.outlook.controls.clone();
+        let controls = model.open_lesson().at.outlook.controls.clone();
         let mut targets = controls.iter().filter(|it| it.label == *label).flat_map(|it| &it.targets);
         let found = targets.find(|(name, _)| name.starts_with(target));
         for statement in &found.unwrap_or_else(|| panic!("{label} {target}: {controls:?}")).1 {
@@ -25,7 +25,7 @@ fn solve_by_buttons(id: &str, presses: &[(&str, &str)]) {
         }
         learn(&mut model, LessonAction::Skip);
     }
-    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{id}: {:?}", model.lesson.at);
+    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{id}: {:?}", model.open_lesson().at);
 }
 
 #[test]
@@ -55,11 +55,11 @@ fn a_refused_action_lets_the_effect_of_the_earlier_one_play_on() {
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "add S4");
     enter_line(&mut model, "add S5");
-    assert_eq!(answers::latest(&model)[0].result, "Not done:");
-    play_until(&mut model, |model| !model.run.playback.playing);
+    assert_eq!(answers::latest(&model.run_page())[0].result, "Not done:");
+    play_until(&mut model, |model| !model.run().playback.playing);
     enter_line(&mut model, "add S5");
     watch(&mut model);
-    assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{:?}", model.lesson.at);
+    assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{:?}", model.open_lesson().at);
 }
 
 #[test]
@@ -70,14 +70,14 @@ fn a_line_that_is_refused_halfway_says_so() {
         [("kill S2 S3", "Not done:"), ("add S4 S5", "Only partly done:"), ("add S5 S6", "Not done:")]
     {
         enter_line(&mut model, line);
-        assert_eq!(answers::latest(&model)[0].result, expected, "{line}");
+        assert_eq!(answers::latest(&model.run_page())[0].result, expected, "{line}");
     }
 }
 
 /// Returns the labels in the menu of a server.
 fn list_menu(model: &mut Model, server: u16) -> Vec<String> {
     update(model, Action::Select(Some(Selection::Server(ServerId(server)))));
-    menu::open(model).unwrap().items.into_iter().map(|item| item.label).collect()
+    menu::open(&model.run_page()).unwrap().items.into_iter().map(|item| item.label).collect()
 }
 
 #[test]
@@ -86,24 +86,25 @@ fn a_task_offers_no_action_that_it_would_refuse() {
     learn(&mut model, LessonAction::Skip);
     assert_eq!(list_menu(&mut model, 2), ["Crash", "Time out", "Send it a write"]);
     let cuts_off = |item: &crate::model::palette::items::Item| item.hint.starts_with("partition S");
-    assert!(!palette::items::all(&model).iter().any(cuts_off));
+    assert!(!palette::items::all(&model.page()).iter().any(cuts_off));
     learn(&mut model, LessonAction::TakeOver);
     assert!(list_menu(&mut model, 3).contains(&"Cut off".to_string()));
-    assert!(palette::items::all(&model).iter().any(cuts_off));
+    assert!(palette::items::all(&model.page()).iter().any(cuts_off));
 }
 
 #[test]
 fn a_solved_challenge_still_disables_the_buttons_that_its_front_matter_forbids() {
     let mut model = open(Link::challenge("two-leaders"));
     assert_solution_reaches_goal(&mut model, "two-leaders");
-    let offers =
-        crate::story::offers(&model.run.frame.cluster).map(|offer| guide::adapt_offer(&model, offer));
+    let offers = crate::story::offers(&model.run().frame.cluster)
+        .map(|offer| guide::adapt_offer(&model.run_page(), offer));
     assert_eq!(offers.map(|offer| offer.statements.is_empty()), [false, true, false]);
 }
 
 #[test]
 fn only_a_task_whose_solution_writes_crashes_or_splits_has_the_action_buttons() {
-    let has_buttons = |id| needs_action_buttons(&open(Link::challenge(id)).lesson.task().unwrap().solution);
+    let has_buttons =
+        |id| needs_action_buttons(&open(Link::challenge(id)).open_lesson().task().unwrap().solution);
     assert_eq!(["unknown-but-happened", "vote-twice", "two-leaders"].map(has_buttons), [true; 3]);
     assert_eq!(["grow-to-five", "lose-an-uncommitted-write", "do-it-twice"].map(has_buttons), [false; 3]);
 }
@@ -111,12 +112,12 @@ fn only_a_task_whose_solution_writes_crashes_or_splits_has_the_action_buttons() 
 #[test]
 fn next_plays_the_remaining_notes_before_it_leaves_the_step() {
     let mut model = open(Link::lesson("08-repairing-logs", Some("one-entry-back")));
-    let step = model.lesson.at.step;
-    let notes = model.lesson.step().unwrap().cues.clone().unwrap();
+    let step = model.open_lesson().at.step;
+    let notes = model.open_lesson().step().unwrap().cues.clone().unwrap();
     let mut seen = Vec::new();
-    while model.lesson.at.step == step {
-        play_until(&mut model, |model| !model.run.playback.playing);
-        seen.extend(model.lesson.at.remark.clone());
+    while model.open_lesson().at.step == step {
+        play_until(&mut model, |model| !model.run().playback.playing);
+        seen.extend(model.open_lesson().at.remark.clone());
         update(&mut model, Action::GoToStop(Direction::Onward));
     }
     assert!(notes.len() > 1);
@@ -128,11 +129,17 @@ fn the_close_up_waits_for_the_learner_after_an_answer() {
     let mut model = open(Link::lesson("13-reads", None));
     learn(&mut model, LessonAction::Answer(None));
     learn(&mut model, LessonAction::Skip);
-    assert_eq!((model.screen.tool(), model.lesson.offered_close_up()), (None, Some(ServerId(3))));
+    assert_eq!(
+        (model.place.screen.tool(), model.open_lesson().offered_close_up()),
+        (None, Some(ServerId(3)))
+    );
     update(&mut model, ToolAction::Open(Tool::Inside));
-    assert_eq!((model.screen.tool(), model.run.inside.server), (Some(Tool::Inside), Some(ServerId(3))));
+    assert_eq!(
+        (model.place.screen.tool(), model.run().inside.server),
+        (Some(Tool::Inside), Some(ServerId(3)))
+    );
     learn(&mut model, LessonAction::Step(1));
-    assert_eq!(model.screen.tool(), None, "it would give the next answer away");
+    assert_eq!(model.place.screen.tool(), None, "it would give the next answer away");
 }
 
 #[test]
@@ -144,7 +151,7 @@ fn help_explains_each_statement_that_a_task_is_limited_to() {
     }
     let mut topics = std::collections::BTreeSet::new();
     for link in links {
-        topics.extend(open(link).lesson.list_help_topics().into_iter().map(String::from));
+        topics.extend(open(link).open_lesson().list_help_topics().into_iter().map(String::from));
     }
     for topic in &topics {
         assert!(crate::script::help(Some(topic)).is_ok(), "help {topic}");
@@ -174,7 +181,7 @@ fn open_without_solution(id: &str) -> Model {
 /// Describes all that the page derives from a challenge's solution.
 fn describe_derived(model: &mut Model) -> String {
     learn(model, LessonAction::Skip);
-    let (learning, task) = (&model.lesson, model.lesson.task().unwrap());
+    let (learning, task) = (model.open_lesson(), model.open_lesson().task().unwrap());
     let has_line = |is_wanted: fn(Line) -> bool| parse_lines(task.actions()).any(is_wanted);
     let waits = has_line(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
     let sets = has_line(|line| matches!(line, Line::Act(Statement::Set(_))));
@@ -189,7 +196,7 @@ fn every_challenge_has_the_same_buttons_and_layout_without_its_solution() {
     for sheet in course().challenges {
         let id = &sheet.challenge.id;
         let mut withheld = open_without_solution(id);
-        assert_eq!(withheld.lesson.task().unwrap().solution, "", "{id}");
+        assert_eq!(withheld.open_lesson().task().unwrap().solution, "", "{id}");
         assert_eq!(describe_derived(&mut withheld), describe_derived(&mut open(Link::challenge(id))), "{id}");
     }
 }
@@ -200,19 +207,21 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
     for msg in [LessonAction::Skip, LessonAction::Solution, LessonAction::Solution] {
         learn(&mut model, msg);
     }
-    lesson::steps::show_outcome(&mut model);
-    assert_eq!(model.lesson.at.solution, SolutionState::Closed);
+    model.with_lesson(|learning, run, cx| lesson::steps::show_outcome(learning, run, cx));
+    assert_eq!(model.open_lesson().at.solution, SolutionState::Closed);
     enter_line(&mut model, "timeout S3");
     watch(&mut model);
-    let Some(Ok((_, Some(code)))) = &model.lesson.at.reached else { panic!("{:?}", model.lesson.at) };
+    let Some(Ok((_, Some(code)))) = &model.open_lesson().at.reached else {
+        panic!("{:?}", model.open_lesson().at)
+    };
     let mut withheld = course();
     withheld.withhold_solutions();
     assert!(verify_code(withheld.editions(), code).is_ok());
 
     let mut presented = open_without_solution("elect-s3");
-    presented.screen.present = true;
+    presented.surface.is_presenting = true;
     for msg in [LessonAction::Skip, LessonAction::Next] {
         learn(&mut presented, msg);
     }
-    assert_eq!(presented.lesson.at.solution, SolutionState::Closed);
+    assert_eq!(presented.open_lesson().at.solution, SolutionState::Closed);
 }

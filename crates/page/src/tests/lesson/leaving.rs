@@ -31,8 +31,11 @@ fn escape_closes_the_dialog_then_the_pane_then_the_presentation() {
         (Focus::Page, (false, false)),
     ] {
         press_escape(&mut model, focus);
-        assert_eq!(model.screen.dialog, None);
-        assert_eq!((model.screen.tool() == Some(Tool::Commands), model.screen.present), expected);
+        assert_eq!(model.place.screen.dialog, None);
+        assert_eq!(
+            (model.place.screen.tool() == Some(Tool::Commands), model.surface.is_presenting),
+            expected
+        );
     }
 }
 
@@ -43,8 +46,8 @@ fn escape_never_leaves_a_lesson() {
     update(&mut model, ToolAction::OpenSection(Section::AllSettings));
     for is_presenting in [true, false, false] {
         press_escape(&mut model, Focus::Page);
-        assert_eq!((model.shows_only_course(), model.screen.present), (true, is_presenting));
-        assert!(model.lesson.is_staged());
+        assert_eq!((model.shows_only_course(), model.surface.is_presenting), (true, is_presenting));
+        assert!(model.page().is_staged());
     }
 }
 
@@ -67,15 +70,15 @@ fn back_returns_to_the_tool_or_list_from_before_and_forward_opens_the_address_ag
         ] {
             let mut model = new_model();
             update(&mut model, opening.clone());
-            let before = (model.screen.tool(), model.screen.shelf());
+            let before = (model.place.screen.tool(), model.place.screen.shelf());
             update(&mut model, msg);
             assert!(model.has_pushed(address), "{address}");
             serve_requested_files(&mut model);
-            let name = model.runs.name.clone();
+            let name = model.run().name.clone();
             go_to_address(&mut model, "");
-            assert_eq!((model.screen.tool(), model.screen.shelf()), before, "{address}");
+            assert_eq!((model.place.screen.tool(), model.place.screen.shelf()), before, "{address}");
             go_to_address(&mut model, address);
-            assert_eq!(model.runs.name, name);
+            assert_eq!(model.run().name, name);
         }
     }
 }
@@ -85,7 +88,7 @@ fn back_returns_to_a_shared_run_with_the_visitors_changes() {
     let mut sender = new_model();
     enter_line(&mut sender, "kill S1");
     update(&mut sender, ShareAction::Show);
-    let link = sender.sharing.fragment;
+    let link = sender.place.screen.sharing.fragment;
     let mut model = page_fixture::at_address(&link);
     enter_line(&mut model, "kill S2");
     for address in ["#challenge=elect-s3", "#scenario=crash", "#challenge=elect-s3"] {
@@ -93,7 +96,7 @@ fn back_returns_to_a_shared_run_with_the_visitors_changes() {
     }
     go_to_address(&mut model, &link);
     assert_eq!(statements(&model), ["kill S1", "kill S2"]);
-    assert_eq!(model.lesson.link, None);
+    assert!(model.page().lesson().is_none());
     assert!(!model.rewritten_addresses().contains(&""));
 }
 
@@ -103,7 +106,10 @@ fn back_ends_a_lecture_plan_and_shows_the_list() {
     for address in ["#lessons", "#plan=45", "#lessons"] {
         go_to_address(&mut model, address);
     }
-    assert_eq!((&model.lesson.link, model.screen.present, model.shows_only_course()), (&None, false, true));
+    assert_eq!(
+        (model.page().lesson().is_some(), model.surface.is_presenting, model.shows_only_course()),
+        (false, false, true)
+    );
 }
 
 #[test]
@@ -111,5 +117,5 @@ fn an_address_closes_the_answer_to_why() {
     let mut model = new_model();
     update(&mut model, ToolAction::Explain);
     go_to_address(&mut model, "#lesson=02-leader-election");
-    assert_eq!(model.screen.tool(), None);
+    assert_eq!(model.place.screen.tool(), None);
 }

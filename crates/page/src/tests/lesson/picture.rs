@@ -20,7 +20,7 @@ fn open_step(lesson: &str, step: &str) -> Model {
 fn logs_are_folded_unless_they_are_evidence() {
     let folded = |lesson, step| {
         let model = open_step(lesson, step);
-        folds_logs(&model.lesson).then(|| summarize_logs(&model.run.frame.cluster))
+        folds_logs(model.open_lesson()).then(|| summarize_logs(&model.run().frame.cluster))
     };
     assert_eq!(folded("02-leader-election", "nobody-leads-yet"), Some(LogSummary::Empty));
     assert_eq!(folded("13-reads", "whom-to-ask"), None, "the logs differ");
@@ -36,20 +36,20 @@ fn logs_are_folded_unless_they_are_evidence() {
 fn folded_logs_open_for_an_answer_that_writes_or_on_request_and_fold_again_in_the_next_step() {
     let mut model = open_step("01-one-server", "more-than-half");
     learn(&mut model, LessonAction::Answer(None));
-    assert!(!folds_logs(&model.lesson));
+    assert!(!folds_logs(model.open_lesson()));
 
     let mut model = open_step("02-leader-election", "nobody-leads-yet");
     update(&mut model, PageAction::UnfoldLogs);
     learn(&mut model, LessonAction::Answer(None));
-    assert!(!folds_logs(&model.lesson));
+    assert!(!folds_logs(model.open_lesson()));
     learn(&mut model, LessonAction::Step(1));
-    assert!(folds_logs(&model.lesson));
+    assert!(folds_logs(model.open_lesson()));
 }
 
 #[test]
 fn a_step_finds_its_subject_unless_its_author_names_one() {
     let find = |lesson, step| {
-        let subject = lesson::subject::of(&open_step(lesson, step));
+        let subject = lesson::subject::of(&open_step(lesson, step).page());
         (subject.has_logs, subject.has_data)
     };
     assert_eq!(find("02-leader-election", "nobody-leads-yet"), (false, false));
@@ -64,7 +64,7 @@ fn a_step_finds_its_subject_unless_its_author_names_one() {
 fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
     let list = |step| {
         let model = open_step("16-pre-vote", step);
-        let options = lesson::options::list(&model.lesson, &model.run.frame.cluster);
+        let options = lesson::options::list(model.open_lesson(), &model.run().frame.cluster);
         Vec::from_iter(options.iter().map(ToString::to_string)).join(" ")
     };
     assert_eq!(list("back-from-the-desert"), "");
@@ -76,7 +76,7 @@ fn a_step_names_the_options_that_are_on_or_have_changed_but_not_its_solution() {
 #[test]
 fn clients_are_shown_before_they_ask() {
     let shown = |model: &Model| -> Vec<_> {
-        upcoming(&model.lesson, &model.run.frame.cluster)
+        upcoming(model.open_lesson(), &model.run().frame.cluster)
             .iter()
             .map(|request| (request.client.0, request.server))
             .collect()
@@ -91,12 +91,12 @@ fn clients_are_shown_before_they_ask() {
 #[test]
 fn the_view_of_a_challenges_step_appears_with_the_goal() {
     let mut model = open_step("17-handing-over", "challenge");
-    assert!(!model.shows_history());
+    assert!(!model.page().shows_history());
     enter_line(&mut model, "transfer S3");
     learn(&mut model, LessonAction::Skip);
-    assert!(model.shows_history());
+    assert!(model.page().shows_history());
     learn(&mut model, LessonAction::Again);
-    assert!(!model.shows_history());
+    assert!(!model.page().shows_history());
 }
 
 #[test]
@@ -117,9 +117,9 @@ fn the_write_button_solves_every_task_that_asks_for_a_write() {
                 } else {
                     enter_line(&mut model, line);
                 }
-                play_until(&mut model, |model| !model.run.playback.playing);
+                play_until(&mut model, |model| !model.run().playback.playing);
             }
-            assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
+            assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
             solved += 1;
         }
     }
@@ -132,8 +132,11 @@ fn a_paused_lesson_still_reports_harm_after_later_events() {
     learn(&mut model, LessonAction::Answer(None));
     learn(&mut model, LessonAction::Skip);
     enter_line(&mut model, "run 50ms");
-    assert!(!model.run.throttled_frame.told.broken && shows_headline(&model));
-    assert_eq!(write_headline(&model, &alarm::narrate(&model)), "S1 and S3 both became leader of term 1.");
+    assert!(!model.run().throttled_frame.told.broken && shows_headline(&model.run_page()));
+    assert_eq!(
+        write_headline(&model.run_page(), &alarm::narrate(&model.run_page())),
+        "S1 and S3 both became leader of term 1."
+    );
 }
 
 #[test]
@@ -142,10 +145,10 @@ fn only_beginner_tasks_keep_the_plain_headline() {
         [("01-one-server", "lose-one", true), ("02-leader-election", "make-one-lead", false)]
     {
         let mut model = open_step(lesson, step);
-        assert!(shows_headline(&model), "{step}");
+        assert!(shows_headline(&model.run_page()), "{step}");
         enter_line(&mut model, "timeout S2");
-        play_until(&mut model, |model| !model.run.playback.playing);
-        assert_eq!(shows_headline(&model), keeps, "{step}");
+        play_until(&mut model, |model| !model.run().playback.playing);
+        assert_eq!(shows_headline(&model.run_page()), keeps, "{step}");
     }
 }
 
@@ -161,7 +164,7 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
                     update(&mut model, Command::Pressed(statement));
                 }
                 watch(&mut model);
-                assert!(matches!(model.lesson.at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
+                assert!(matches!(model.open_lesson().at.reached, Some(Ok(_))), "{}, {}", lesson.id, step.id);
                 solutions.push(task.solution.clone());
             }
         }
@@ -172,16 +175,16 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
 #[test]
 fn a_step_chooses_its_view_and_the_learner_can_overrule_it() {
     let mut model = open(Link::lesson("03-split-votes", None));
-    assert!(model.shows_history());
+    assert!(model.page().shows_history());
     learn(&mut model, LessonAction::Step(1));
-    assert!(model.shows_history(), "a step without a choice keeps the view");
+    assert!(model.page().shows_history(), "a step without a choice keeps the view");
     learn(&mut model, LessonAction::Step(2));
-    assert!(!model.shows_history());
+    assert!(!model.page().shows_history());
     update(&mut model, ToolAction::Toggle(crate::model::panes::Pane::History));
     learn(&mut model, LessonAction::Step(3));
-    assert!(model.shows_history());
+    assert!(model.page().shows_history());
     learn(&mut model, LessonAction::Leave);
-    assert!(!model.shows_history());
+    assert!(!model.page().shows_history());
 }
 
 #[test]
@@ -195,12 +198,12 @@ fn a_step_ends_on_its_last_event_without_the_losses_of_earlier_steps() {
     update(&mut model, LessonAction::Open(Link::lesson("a", None)));
     update(&mut model, Reply::CourseFile { file: "a".into(), text: Ok(rendered["a.json"].clone()) });
     watch(&mut model);
-    assert_eq!(model.run.lost.len(), 1);
-    model.run.playback.still = true;
+    assert_eq!(model.run().lost.len(), 1);
+    model.run_mut().playback.still = true;
     learn(&mut model, LessonAction::Step(1));
     watch(&mut model);
-    assert!(model.run.lost.is_empty());
-    assert_eq!(model.run.caption.event(), model.run.player.events().last().map(|event| event.id));
+    assert!(model.run().lost.is_empty());
+    assert_eq!(model.run().caption.event(), model.run().player.events().last().map(|event| event.id));
 }
 
 /// Returns the receivers of the messages that are marked as lost after each of the `lines`.
@@ -210,7 +213,7 @@ fn list_marked_losses(setup: &[&str], lines: &[&str]) -> Vec<String> {
     let mut marked = Vec::new();
     for line in lines {
         enter_line(&mut model, line);
-        marked.push(model.run.lost.iter().map(|it| it.packet.to.to_string()).collect::<Vec<_>>().join(" "));
+        marked.push(model.run().lost.iter().map(|it| it.packet.to.to_string()).collect::<Vec<_>>().join(" "));
     }
     marked
 }
@@ -239,7 +242,7 @@ fn without_a_clock_the_next_statement_ends_the_mark_of_a_loss_at_a_fault() {
 
 #[test]
 fn the_settings_of_a_step_offer_no_new_cluster() {
-    let rows = network::rows(&open_step("06-committed", "two-of-five"));
+    let rows = network::rows(&open_step("06-committed", "two-of-five").run_page());
     assert_eq!(rows[0].choices[0].label, "0 %");
 }
 
@@ -249,9 +252,9 @@ fn the_caption_of_a_returning_leader_names_the_term_that_it_adopts() {
     enter_line(&mut model, "start S1");
     watch(&mut model);
     assert!(
-        model.run.caption.told.text.starts_with("S1 learns of term 2"),
+        model.run().caption.told.text.starts_with("S1 learns of term 2"),
         "{}",
-        model.run.caption.told.text
+        model.run().caption.told.text
     );
 }
 
@@ -262,7 +265,7 @@ fn a_vote_that_was_sent_too_early_is_marked_until_the_disk_has_it() {
         enter_line(&mut model, line);
         learn(&mut model, LessonAction::Skip);
         let unsaved = crate::facts::Activity::HasUnsavedVote { term: crate::raft::Term(1), vote: None };
-        crate::facts::list_activities(&model.run.frame.cluster, model.run.now, true)
+        crate::facts::list_activities(&model.run().frame.cluster, model.run().now, true)
             .contains(&(ServerId(2), unsaved))
     };
     let lines = ["timeout S1", "sync S1", "deliver S1 -> S2", "sync S2", "sync S2"];

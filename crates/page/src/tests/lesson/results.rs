@@ -10,10 +10,10 @@ use crate::page_fixture::run_command_line;
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {
     serve_requested_files(model);
-    for _ in 0..model.lesson.results.as_ref().unwrap().submissions.len() {
+    for _ in 0..model.visitor.course.results.as_ref().unwrap().submissions.len() {
         learn(model, Input::JudgeNext);
     }
-    let results = model.lesson.results.as_ref().unwrap();
+    let results = model.visitor.course.results.as_ref().unwrap();
     results
         .submissions
         .iter()
@@ -60,7 +60,7 @@ fn copying_a_code_says_whether_it_worked() {
     }
     update(&mut model, LessonAction::CopyCode);
     update(&mut model, Reply::Copied(true));
-    assert_eq!(model.lesson.at.copy_status, Some("Copied."));
+    assert_eq!(model.open_lesson().at.copy_status, Some("Copied."));
 }
 
 #[test]
@@ -75,5 +75,5 @@ fn a_shared_link_checks_its_code() {
     let mut friend = page_fixture::at_address(&fragment.unwrap());
     assert_eq!(table(&mut friend), [(String::new(), true)]);
     learn(&mut friend, LessonAction::Leave);
-    assert!(friend.lesson.results.is_none());
+    assert!(friend.visitor.course.results.is_none());
 }

@@ -21,14 +21,14 @@ fn present(link: Link) -> Model {
 fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
     let mut model = present(Link::lesson("05-replication", Some("on-its-way")));
     enter_line(&mut model, "kill S1");
-    assert!(model.lesson.at.away && model.lesson.at.reached.is_none());
-    assert_eq!(model.run.frame.cluster.leader(), None);
+    assert!(model.page().is_away() && model.open_lesson().at.reached.is_none());
+    assert_eq!(model.run().frame.cluster.leader(), None);
     learn(&mut model, LessonAction::ComeBack);
-    assert!(!model.lesson.at.away && model.run.frame.cluster.leader().is_some());
+    assert!(!model.page().is_away() && model.run().frame.cluster.leader().is_some());
 
     let mut model = present(Link::challenge("elect-s3"));
     enter_line(&mut model, "timeout S3");
-    assert_eq!((model.lesson.at.away, model.lesson.at.actions), (false, 1));
+    assert_eq!((model.page().is_away(), model.open_lesson().at.actions), (false, 1));
 }
 
 #[test]
@@ -36,8 +36,8 @@ fn the_answers_of_a_class_are_not_the_lecturers() {
     let mut model = present(Link::lesson("01-one-server", Some("it-crashes")));
     learn(&mut model, LessonAction::Answer(Some(0)));
     learn(&mut model, LessonAction::Skip);
-    assert_eq!(slide::true_choices(&model.lesson).len(), 1);
-    assert_eq!(model.lesson.progress.of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
+    assert_eq!(slide::true_choices(model.open_lesson()).len(), 1);
+    assert_eq!(model.visitor.course.progress.of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
 }
 
 #[test]
@@ -47,12 +47,12 @@ fn the_clicker_stops_at_an_answers_reason_and_then_at_the_close_up() {
     learn(&mut model, LessonAction::Skip);
     let mut press = |direction| {
         update(&mut model, Action::GoToStop(direction));
-        let learning = &model.lesson;
+        let learning = model.open_lesson();
         (
             learning.at.step,
             slide::true_choices(learning).len(),
             slide::shows_reason(learning),
-            model.screen.tool(),
+            model.place.screen.tool(),
         )
     };
     assert_eq!(press(Direction::Onward), (0, 1, true, None));
@@ -71,25 +71,25 @@ fn present_close_up() -> Model {
     learn(&mut model, LessonAction::Skip);
     update(&mut model, Action::GoToStop(Direction::Onward));
     update(&mut model, Action::GoToStop(Direction::Onward));
-    assert_eq!(model.run.inside.shown.as_ref().map(|it| it.server.0), Some(1));
+    assert_eq!(model.run().inside.shown.as_ref().map(|it| it.server.0), Some(1));
     model
 }
 
 #[test]
 fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
     let mut model = present_close_up();
-    let step = model.lesson.at.step;
+    let step = model.open_lesson().at.step;
     update(&mut model, InsideAction::SwitchGuessing);
     update(&mut model, Action::GoToStop(Direction::Back));
     update(&mut model, Action::GoToStop(Direction::Onward));
     assert_eq!(
-        (model.lesson.at.step, model.run.inside.uncovered),
+        (model.open_lesson().at.step, model.run().inside.uncovered),
         (step, Some(0)),
         "the class guesses first"
     );
     let goes_on = (0..20).any(|_| {
         update(&mut model, Action::GoToStop(Direction::Onward));
-        model.lesson.at.step == step + 1
+        model.open_lesson().at.step == step + 1
     });
     assert!(goes_on);
 }
@@ -97,7 +97,7 @@ fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
 #[test]
 fn a_slide_has_its_own_close_up_again_after_a_what_if() {
     let describe = |model: &Model| {
-        let shown = model.run.inside.shown.as_ref().unwrap();
+        let shown = model.run().inside.shown.as_ref().unwrap();
         (shown.server.0, shown.event.as_ref().map(|event| event.id))
     };
     let mut model = present_close_up();
@@ -112,24 +112,24 @@ fn a_slide_has_its_own_close_up_again_after_a_what_if() {
 #[test]
 fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
     let mut model = present(Link::challenge("elect-s3"));
-    let sheet = model.lesson.sheet.clone().unwrap();
+    let sheet = model.open_lesson().sheet.clone().unwrap();
     let has_texts = |model: &Model| {
-        [&sheet.html, &sheet.task.hints[0]].map(|it| SpeakerNotes::of(model).notes.contains(it))
+        [&sheet.html, &sheet.task.hints[0]].map(|it| SpeakerNotes::of(&model.page()).notes.contains(it))
     };
     assert_eq!(has_texts(&model), [true, true]);
-    model.locks.toggle(Lock::Hints);
+    model.visitor.locks.toggle(Lock::Hints);
     assert_eq!(has_texts(&model), [true, false]);
 
     let press = KeyPress { key: "o".into(), shift: false, command: false, on: Focus::Page, letters: true };
-    assert!(!slide::shows_prose(&model.lesson));
+    assert!(!slide::shows_prose(model.open_lesson()));
     update(&mut model, notes_keys::word_for_key(&press).and_then(notes_keys::message_for_word).unwrap());
-    assert!(slide::shows_prose(&model.lesson));
+    assert!(slide::shows_prose(model.open_lesson()));
 }
 
 #[test]
 fn a_summary_beside_a_broken_guarantee_says_why_it_is_broken() {
     let explains_picture = |challenge| {
-        let points = slide::list_summary(&present(Link::challenge(challenge)).lesson);
+        let points = slide::list_summary(&present(Link::challenge(challenge)).open_lesson());
         points.iter().any(|point| point.text().starts_with("The picture shows"))
     };
     assert!(explains_picture("break-the-restriction"));

@@ -9,7 +9,7 @@ use crate::model::msg::Msg;
 
 /// Returns for each line of the demo whether it is marked.
 fn list_marks(model: &Model) -> Vec<bool> {
-    demo_editor::list_rows(model).iter().map(|row| row.mark.is_some()).collect()
+    demo_editor::list_rows(model.run()).iter().map(|row| row.mark.is_some()).collect()
 }
 
 fn open_file(name: &str) -> Action {
@@ -23,8 +23,8 @@ fn a_playlist_arrives_from_its_link_and_from_its_file() {
     for msg in [Msg::linked(fragment.into()), open_file("playlist.txt").into()] {
         let mut model = new_model();
         update(&mut model, msg);
-        let [first, second] = &model.lecture.received.as_ref().unwrap().runs[..] else {
-            panic!("{:?}", model.notice)
+        let [first, second] = &model.place.lecture.received.as_ref().unwrap().runs[..] else {
+            panic!("{:?}", model.place.screen.notice)
         };
         assert_eq!([&first.name, &second.name], ["Señal", "The write"]);
         assert_eq!(statements(&open(&first.name, first.text.clone()))[1], "kill S3");
@@ -42,16 +42,16 @@ fn a_demo_keeps_its_marked_line() {
 #[test]
 fn a_demo_reopens_at_its_stop_with_the_way_back() {
     let mut model = reload("marked-demo");
-    assert_eq!((model.runs.name.as_str(), caption(&model)), ("The write", "Everybody has “x”"));
+    assert_eq!((model.run().name.as_str(), caption(&model)), ("The write", "Everybody has “x”"));
     assert!(model.go(Move::Undo));
-    assert_eq!(model.runs.name, "Señal");
+    assert_eq!(model.run().name, "Señal");
 }
 
 #[test]
 fn a_round_reopens_with_its_answers() {
     let mut model = reload("round");
     update(&mut model, decide::deliver_bank());
-    let round = model.practice.as_ref().unwrap();
+    let round = model.page().practice().unwrap();
     let answered = round.state.cases.iter().filter_map(|asked| Some((asked.number, asked.given?.is_right)));
     assert_eq!(Vec::from_iter(answered), [(555, false), (322, false), (465, false)]);
     assert_eq!(round.shown.as_ref().unwrap().case.number, 465);
@@ -62,7 +62,7 @@ fn progress_from_practice_is_read_from_its_file_and_from_the_browser() {
     let mut imported = new_model();
     update(&mut imported, open_file("progress.txt"));
     for model in [imported, reload("round")] {
-        assert_ne!(model.lesson.practice().mastery, new_model().lesson.practice().mastery);
-        assert_eq!(model.lesson.progress.write(), specimen("f4a55bbd/progress.txt"));
+        assert_ne!(model.visitor.course.practice().mastery, new_model().visitor.course.practice().mastery);
+        assert_eq!(model.visitor.course.progress.write(), specimen("f4a55bbd/progress.txt"));
     }
 }

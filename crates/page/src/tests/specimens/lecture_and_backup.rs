@@ -24,7 +24,7 @@ fn a_lecture_arrives_from_its_link_and_from_its_file() {
     for msg in [Msg::linked(fragment.into()), open_file("lecture.txt").into()] {
         let mut model = new_model();
         update(&mut model, msg);
-        let lecture = model.lecture.received.as_ref().unwrap();
+        let lecture = model.place.lecture.received.as_ref().unwrap();
         check_items(&lecture.items);
         let demo = statements(&open("Run 1", lecture.runs[0].text.clone()));
         assert_eq!((demo.len(), &*demo[0]), (4, "SET deploy/version v2.14.1 @S1"));
@@ -35,6 +35,6 @@ fn a_lecture_arrives_from_its_link_and_from_its_file() {
 fn progress_keeps_its_answers_about_timers_the_disk_and_replies() {
     let mut model = new_model();
     update(&mut model, open_file("progress.txt"));
-    assert_ne!(model.lesson.practice().mastery, new_model().lesson.practice().mastery);
-    assert_eq!(model.lesson.progress.write(), specimen("f4dc7ca0/progress.txt"));
+    assert_ne!(model.visitor.course.practice().mastery, new_model().visitor.course.practice().mastery);
+    assert_eq!(model.visitor.course.progress.write(), specimen("f4dc7ca0/progress.txt"));
 }

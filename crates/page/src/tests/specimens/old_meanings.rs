@@ -24,13 +24,14 @@ fn find_digest(name: &str) -> String {
 /// Checks each branch of a run, before and after it is saved again.
 fn check_run(name: &str, text: String) {
     let first = open("run.raft", text);
-    let second = open("run.raft", saved_run::write(&first.run));
+    let second = open("run.raft", saved_run::write(&first.run()));
     for mut model in [first, second] {
         update(&mut model, SeekAction::Latest);
-        model.run.player.seek(model.run.latest);
-        assert_eq!(model.run.player.digest().to_string(), find_digest(name), "{name}");
-        assert!(!model.run.player.is_foreign());
-        for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
+        model.with_run(|run, _, _| _ = run.player.seek(run.latest));
+        assert_eq!(model.run().player.digest().to_string(), find_digest(name), "{name}");
+        assert!(!model.run().player.is_foreign());
+        for branch in model.run().branches.all.iter().filter(|branch| branch.id != model.run().branches.open)
+        {
             let mut player = Player::open((*branch.run).clone()).unwrap();
             player.run_to(branch.latest);
             assert_eq!(player.digest().to_string(), find_digest(&format!("{name}#{}", branch.id)));
@@ -51,7 +52,7 @@ fn the_runs_of_a_lecture_keep_their_digests() {
     let link = specimen("1884b4c1/lecture-link.txt");
     let mut model = new_model();
     update(&mut model, Msg::linked(link[link.find('#').unwrap()..].trim().into()));
-    let runs = &model.lecture.received.as_ref().unwrap().runs;
+    let runs = &model.place.lecture.received.as_ref().unwrap().runs;
     assert_eq!(runs.len(), 2);
     for run in runs {
         check_run(&format!("stored/{}", run.name.replace(' ', "-")), run.text.clone());
@@ -61,10 +62,10 @@ fn the_runs_of_a_lecture_keep_their_digests() {
 #[test]
 fn waiting_commands_do_what_they_would_have_done() {
     let mut model = reload("branches");
-    assert_eq!(model.run.player.digest().to_string(), find_digest("stored/Run-2"));
+    assert_eq!(model.run().player.digest().to_string(), find_digest("stored/Run-2"));
     enter(&mut model, "heal");
     enter(&mut model, "run 3s");
-    assert_eq!(model.run.player.digest().to_string(), find_digest("runs/waiting-sent.raft"));
+    assert_eq!(model.run().player.digest().to_string(), find_digest("runs/waiting-sent.raft"));
 }
 
 #[test]
@@ -74,7 +75,7 @@ fn lines_that_are_added_to_an_old_run_have_the_new_meanings() {
         enter(&mut model, line);
     }
     assert_eq!(statements(&model).last().unwrap(), "partition S1 | S2 S3");
-    assert!(model.run.transcript.to_text().contains("lock has expired"));
+    assert!(model.run().transcript.to_text().contains("lock has expired"));
 }
 
 #[test]
@@ -83,8 +84,8 @@ fn a_converted_run_is_a_copy_of_the_old_one_and_keeps_its_deleted_ending() {
     let ending = format!("# No stop after: {}\n", hash_text("partition S1"));
     let old = format!("{header}{ending}cluster 3\nseed 1\nat 1s/0 partition S1\nat 2s\n");
     let model = open("old.raft", old.clone());
-    assert_eq!(model.run.demo.no_ending_after, Some(hash_text("partition S1 | S2 | S3")));
-    let converted = saved_run::write(&model.run);
+    assert_eq!(model.run().demo.no_ending_after, Some(hash_text("partition S1 | S2 | S3")));
+    let converted = saved_run::write(model.run());
     assert!(saved_run::is_copy_of(&old, &converted));
     assert!(!saved_run::is_copy_of(&old.replace("S1", "S2"), &converted));
 }
@@ -94,8 +95,8 @@ fn links_keep_their_digests() {
     for name in ["commands", "deadline", "demo", "locked", "partition"] {
         let name = format!("links/{name}.txt");
         let mut model = page_fixture::at_address(specimen(&format!("1884b4c1/{name}")).trim());
-        model.run.player.run_to(model.run.latest);
-        assert_eq!(model.run.player.digest().to_string(), find_digest(&name), "{name}");
+        model.with_run(|run, _, _| _ = run.player.run_to(run.latest));
+        assert_eq!(model.run().player.digest().to_string(), find_digest(&name), "{name}");
     }
 }
 
@@ -104,7 +105,7 @@ fn the_runs_of_a_backup_keep_their_digests() {
     let mut model = new_model();
     let text = Ok(specimen("1884b4c1/backup.txt"));
     update(&mut model, OpenAction::Text { name: "a.txt".into(), text });
-    let Some(Request::MergeBackup(backup)) = model.pending.requests.pop() else { panic!() };
+    let Some(Request::MergeBackup(backup)) = model.services.pending.requests.pop() else { panic!() };
     assert_eq!((backup.playlist.len(), backup.runs.len()), (3, 2));
     assert!(backup.progress.contains("solved elect-s3 1 "));
     for run in backup.runs {
@@ -114,7 +115,7 @@ fn the_runs_of_a_backup_keep_their_digests() {
 
 #[test]
 fn a_tab_reopens_with_its_other_branch() {
-    check_run("stored/Run-2", saved_run::write(&reload("branches").run));
+    check_run("stored/Run-2", saved_run::write(&reload("branches").run()));
 }
 
 #[test]
@@ -126,14 +127,14 @@ fn an_own_lesson_plays_as_its_author_saw_it() {
         }
     }
     // Its scripts expect the old meanings. It was handed out without a list of misconceptions.
-    let mut faults = model.drafts.as_ref().unwrap().faults.clone();
+    let mut faults = model.services.drafts.as_ref().unwrap().faults.clone();
     faults.retain(|(_, _, message)| !message.contains("misconception"));
     assert_eq!(faults, []);
     let question = LessonAction::Open(LessonLink::lesson("locks", Some("a-split")));
     for msg in [question, LessonAction::Skip, LessonAction::Answer(Some(0)), LessonAction::Skip] {
         update(&mut model, Action::Lesson(msg));
     }
-    assert_eq!(model.lesson.at.answer, AnswerState::Told(Some(0), vec![true, false]));
+    assert_eq!(model.open_lesson().at.answer, AnswerState::Told(Some(0), vec![true, false]));
 }
 
 #[test]
@@ -141,9 +142,12 @@ fn the_links_for_homework_a_result_and_a_puzzle_open() {
     let addresses = specimen("1884b4c1/addresses.txt");
     let visit =
         |name| open_address(addresses.lines().find_map(|line| line.strip_prefix(name)).unwrap().trim());
-    assert_eq!(visit("homework").lesson.homework, ["elect-s3", "stop-the-service"]);
+    assert_eq!(visit("homework").open_lesson().homework, ["elect-s3", "stop-the-service"]);
     let mut result = visit("result");
     update(&mut result, Input::JudgeNext);
-    assert!(result.lesson.results.as_ref().unwrap().verdicts[0].is_ok());
-    assert_eq!(visit("puzzle").puzzles.unwrap().solution().table.logs, [&[1, 2, 4][..], &[1, 2], &[1, 3]]);
+    assert!(result.visitor.course.results.as_ref().unwrap().verdicts[0].is_ok());
+    assert_eq!(
+        visit("puzzle").page().puzzles().unwrap().solution().table.logs,
+        [&[1, 2, 4][..], &[1, 2], &[1, 3]]
+    );
 }

@@ -10,10 +10,10 @@ use crate::model::event_list::kind::note_of;
 use crate::model::input::Input;
 use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::lesson::progress::StepOutcome;
-use crate::model::{Model, StartupInput};
 use crate::page_fixture;
 use crate::raft::{ServerId, Time};
 use crate::recording::link::locks::Lock;
+use crate::shell::model::{Model, StartupInput};
 use crate::shell::update::apply as update;
 use crate::shell::visit::reload::TabMemory;
 use crate::tests::lesson::serve_requested_files;
@@ -72,11 +72,11 @@ fn press(model: &mut Model, direction: Direction) {
 
 /// Returns the latest caption before the playhead.
 pub(super) fn caption(model: &Model) -> &str {
-    model.run.player.events().iter().rev().find_map(note_of).unwrap_or_default()
+    model.run().player.events().iter().rev().find_map(note_of).unwrap_or_default()
 }
 
 fn open_step(model: &Model) -> String {
-    model.lesson.link.as_ref().unwrap().fragment()
+    model.page().lesson().map(|lesson| &lesson.link).unwrap().fragment()
 }
 
 #[test]
@@ -85,9 +85,9 @@ fn a_captioned_run_opens_at_its_first_caption_from_a_link_and_from_a_file() {
     let text = Ok(specimen("runs/captioned.raft"));
     update(&mut imported, OpenAction::Text { name: "The crash.raft".into(), text });
     for mut model in [visit("captioned"), imported] {
-        assert_eq!(model.runs.name, "The crash");
+        assert_eq!(model.run().name, "The crash");
         for expected in ["S1 leads", "Everybody has “x”", "Another server leads"] {
-            assert_eq!((caption(&model), model.run.playback.playing), (expected, false));
+            assert_eq!((caption(&model), model.run().playback.playing), (expected, false));
             press(&mut model, Direction::Onward);
         }
     }
@@ -101,8 +101,12 @@ fn a_story_reopens_at_its_stop() {
         ("situation", false, 6_000, "S1 asks for votes", "S1 wins"),
     ] {
         let mut model = reload(tab);
-        assert_eq!((model.screen.present, model.run.playback.playing), (is_presenting, false), "{tab}");
-        assert_eq!(model.run.now, Time(now), "{tab}");
+        assert_eq!(
+            (model.surface.is_presenting, model.run().playback.playing),
+            (is_presenting, false),
+            "{tab}"
+        );
+        assert_eq!(model.run().now, Time(now), "{tab}");
         assert!(caption(&model).starts_with(stop), "{tab}: {}", caption(&model));
         press(&mut model, Direction::Onward);
         assert!(caption(&model).starts_with(next_stop), "{tab}: {}", caption(&model));
@@ -113,7 +117,10 @@ fn a_story_reopens_at_its_stop() {
 fn a_what_if_reopens_with_its_way_back() {
     let mut model = reload("what-if");
     let is_split = |model: &Model| super::statements(model).iter().any(|line| line.starts_with("partition "));
-    assert_eq!((model.run.now, model.screen.present, is_split(&model)), (Time(1_824_645), true, true));
+    assert_eq!(
+        (model.run().now, model.surface.is_presenting, is_split(&model)),
+        (Time(1_824_645), true, true)
+    );
     for _ in 0..MAX_PRESSES {
         if is_split(&model) {
             press(&mut model, Direction::Back);
@@ -126,31 +133,31 @@ fn a_what_if_reopens_with_its_way_back() {
 fn a_run_without_captions_reopens_at_its_event() {
     let model = reload("event");
     assert_eq!(
-        (model.run.now, model.screen.present, model.run.playback.playing),
+        (model.run().now, model.surface.is_presenting, model.run().playback.playing),
         (Time(382_813), true, false)
     );
-    assert_eq!(model.run.caption.told.text, "S2 counts its own vote: 1 of the 3 it needs.");
+    assert_eq!(model.run().caption.told.text, "S2 counts its own vote: 1 of the 3 it needs.");
 }
 
 #[test]
 fn a_question_reopens_with_its_answer() {
     let pressed = reload("plan");
-    assert_eq!(pressed.lesson.at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
-    assert_eq!(pressed.lesson.at.pressed_server, Some(ServerId(1)));
+    assert_eq!(pressed.open_lesson().at.answer, AnswerState::Told(Some(1), vec![true, false, false]));
+    assert_eq!(pressed.open_lesson().at.pressed_server, Some(ServerId(1)));
     let typed = reload("typed-answer");
-    assert_eq!(typed.lesson.at.answer, AnswerState::Told(Some(2), vec![false, false, true]));
-    assert_eq!(typed.lesson.at.typed.as_deref(), Some("3"));
+    assert_eq!(typed.open_lesson().at.answer, AnswerState::Told(Some(2), vec![false, false, true]));
+    assert_eq!(typed.open_lesson().at.typed.as_deref(), Some("3"));
     let picked = reload("picked-servers");
-    assert_eq!(picked.lesson.at.answer, AnswerState::Told(Some(1), vec![false, true]));
-    assert_eq!(picked.lesson.at.picked, Some([ServerId(4), ServerId(5)].into()));
+    assert_eq!(picked.open_lesson().at.answer, AnswerState::Told(Some(1), vec![false, true]));
+    assert_eq!(picked.open_lesson().at.picked, Some([ServerId(4), ServerId(5)].into()));
 }
 
 #[test]
 fn a_plan_goes_on_from_its_step() {
     let mut model = reload("plan");
-    assert!(model.screen.present);
+    assert!(model.surface.is_presenting);
     press(&mut model, Direction::Onward);
-    assert!(crate::activities::lesson::slide::shows_reason(&model.lesson));
+    assert!(crate::activities::lesson::slide::shows_reason(model.open_lesson()));
     press(&mut model, Direction::Onward);
     assert_eq!(open_step(&model), "#lesson=02-leader-election&step=a-candidate-asks-for-votes");
 }
@@ -158,23 +165,23 @@ fn a_plan_goes_on_from_its_step() {
 #[test]
 fn a_step_reopens_at_its_cue_point() {
     let model = reload("cue");
-    assert_eq!(model.lesson.at.remark.as_deref(), Some("No again: from 10 to 9"));
-    assert_eq!((model.screen.present, model.run.playback.playing), (true, false));
+    assert_eq!(model.open_lesson().at.remark.as_deref(), Some("No again: from 10 to 9"));
+    assert_eq!((model.surface.is_presenting, model.run().playback.playing), (true, false));
 }
 
 #[test]
 fn a_challenge_reopens_with_its_hint_and_its_played_solution() {
     let model = reload("solution");
-    assert_eq!((model.lesson.at.hints, model.lesson.at.solution), (1, SolutionState::Played));
-    assert_eq!(model.run.frame.cluster.leader(), Some(ServerId(3)));
+    assert_eq!((model.open_lesson().at.hints, model.open_lesson().at.solution), (1, SolutionState::Played));
+    assert_eq!(model.run().frame.cluster.leader(), Some(ServerId(3)));
 }
 
 #[test]
 fn homework_opens_with_its_order_and_its_locks() {
     let challenges = ["#challenge=elect-s3", "#challenge=two-leaders", "#challenge=outlive-two"];
     for (mut model, solved) in [(visit("homework"), 0), (reload("homework"), 1)] {
-        assert!(model.locks.has(Lock::Hints) && model.locks.has(Lock::Solutions));
-        assert_eq!(model.lesson.progress.solution("elect-s3").is_some(), solved == 1);
+        assert!(model.visitor.locks.has(Lock::Hints) && model.visitor.locks.has(Lock::Solutions));
+        assert_eq!(model.visitor.course.progress.solution("elect-s3").is_some(), solved == 1);
         for challenge in &challenges[solved..] {
             assert_eq!(open_step(&model), *challenge);
             press(&mut model, Direction::Onward);
@@ -186,14 +193,14 @@ fn homework_opens_with_its_order_and_its_locks() {
 fn a_result_link_opens_with_its_verdict() {
     let mut model = visit("result");
     update(&mut model, Input::JudgeNext);
-    let verdicts = &model.lesson.results.as_ref().unwrap().verdicts;
+    let verdicts = &model.visitor.course.results.as_ref().unwrap().verdicts;
     assert!(matches!(&verdicts[..], [verdict] if verdict.is_ok()), "{verdicts:?}");
 }
 
 #[test]
 fn progress_keeps_answers_reviews_and_solutions() {
     let model = reload("settings");
-    let progress = &model.lesson.progress;
+    let progress = &model.visitor.course.progress;
     for step in ["nobody-leads-yet", "why-a-majority"] {
         assert_eq!(progress.of("02-leader-election", step), Some(StepOutcome::Wrong));
     }

@@ -6,15 +6,21 @@ mod status;
 use crate::activities::lesson;
 use crate::base::clock;
 use crate::commands::{self, EnteredLine, Manner, queue};
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
+use crate::model::context::Context;
+use crate::model::context::Request;
 use crate::model::layout::Tool;
 use crate::model::lesson::requests;
 use crate::model::policy::Refusal;
+use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::stage::{Help, Mistake, Stage};
+use crate::model::time::playback::Pause;
 use crate::raft::{Micros, Time};
+use crate::recording::Player;
 use crate::recording::{Author, Moment};
+use crate::run::loading;
 use crate::run::{autosave, saved_run};
 use crate::run::{branches, starting_logs};
 use crate::script::Error;
@@ -22,6 +28,7 @@ use crate::script::cause::{Cause, Vocabulary};
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
 use crate::script::parse::parse_lines;
 use crate::script::{self, Line, Names};
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
 use crate::tools::console::{mistakes, pasting};
@@ -77,56 +84,70 @@ impl From<Failure> for Mistake {
 /// # Errors
 ///
 /// If the line can't be read, is refused, or states an expectation that doesn't hold.
-pub fn run_line(model: &mut Model, text: &str, spelling: &str, entrance: Entrance) -> Result<(), Failure> {
+pub fn run_line(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    spelling: &str,
+    entrance: Entrance,
+) -> Result<(), Failure> {
     let text = without_slash(text);
     let spelling = without_slash(spelling);
-    match page_commands::run(model, text, spelling, entrance) {
+    match page_commands::run(run, role, cx, text, spelling, entrance) {
         Some(result) => result.map_err(Failure::Reported)?,
-        None => run_script_line(model, text, spelling, entrance)?,
+        None => run_script_line(run, role, cx, text, spelling, entrance)?,
     }
     // The next line of a paste must find the queue as it would after a message of its own.
-    commands::release_due(model);
+    commands::release_due(run, role, cx);
     Ok(())
 }
 
 /// Runs a line of the script language.
-fn run_script_line(model: &mut Model, text: &str, spelling: &str, entrance: Entrance) -> Result<(), Failure> {
-    let cluster = &model.run.frame.cluster;
+fn run_script_line(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    spelling: &str,
+    entrance: Entrance,
+) -> Result<(), Failure> {
+    let cluster = &run.frame.cluster;
     let parsed = match entrance.manner {
-        Manner::Managed => pasting::parse_after_queue(model, text),
-        Manner::Exact => parse(&model.run.player.checked().cluster, text),
+        Manner::Managed => pasting::parse_after_queue(run, text),
+        Manner::Exact => parse(&run.player.checked().cluster, text),
     };
     let lines = match parsed {
         Ok(lines) => lines,
         Err(error) if entrance.is_terminal => {
-            return Err(Failure::Reported(report_mistake(model, text, error)));
+            return Err(Failure::Reported(report_mistake(run, role, cx, text, error)));
         }
         Err(error) => return Err(mistakes::of_syntax(cluster, text, &error).into()),
     };
     if !entrance.is_terminal {
         if let [Line::Help(topic)] = &lines[..] {
-            return open_help(&mut model.run.stage, &mut model.screen, topic.as_deref());
+            return open_help(&mut run.stage, cx.screen, topic.as_deref());
         }
         if let Some(mistake) = mistakes::of_restart(cluster, text) {
-            model.run.last_statement.refused = Some(mistake.reason.clone());
+            run.last_statement.refused = Some(mistake.reason.clone());
             return Err(mistake.into());
         }
     }
     let statements = list_statements(&lines).unwrap_or_default();
     let type_mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
     if entrance.is_terminal || entrance.manner == Manner::Exact || !commands::takes_turns(&statements) {
-        let result = run_parsed(model, text, spelling, lines, entrance);
+        let result = run_parsed(run, role, cx, text, spelling, lines, entrance);
         for remark in type_mistake.and_then(describe_correction).into_iter().chain(script::hint(text)) {
-            print_line(model, LineContent::Remark(remark));
+            print_line(run, LineContent::Remark(remark));
         }
         return result.map_err(Failure::Reported);
     }
     // A request that is under way may still change the type of a key.
-    if let Some(mistake) = type_mistake.filter(|_| !queue::has_open_request(&model.run.stage, cluster)) {
+    if let Some(mistake) = type_mistake.filter(|_| !queue::has_open_request(&run.stage, cluster)) {
         return Err(mistake.into());
     }
-    let result = run_parsed(model, text, spelling, lines, entrance);
-    screen::watch_command(&mut model.run, &mut model.screen);
+    let result = run_parsed(run, role, cx, text, spelling, lines, entrance);
+    screen::watch_command(run, cx.screen);
     result.map_err(Failure::Reported)
 }
 
@@ -160,50 +181,56 @@ enum Done {
 
 /// Runs the lines that `text` stands for.
 fn run_parsed(
-    model: &mut Model,
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
     text: &str,
     spelling: &str,
     mut lines: Vec<Line>,
     Entrance { author, manner, .. }: Entrance,
 ) -> Result<(), String> {
-    for line in &mut lines {
-        requests::fit_typed(&model.lesson, &model.run.player.checked().cluster, text, line);
+    if let Some(lesson) = role.lesson() {
+        lines
+            .iter_mut()
+            .for_each(|line| requests::fit_typed(lesson, &run.player.checked().cluster, text, line));
     }
     if lines.iter().all(|line| matches!(line, Line::Act(_))) {
-        return run_command(model, text, spelling, lines, author, manner);
+        return run_command(run, role, cx, text, spelling, lines, author, manner);
     }
     // A statement that stands at a certain time doesn't wait for its turn.
     if lines.len() == 1 {
-        return run_command(model, text, spelling, lines, author, Manner::Exact);
+        return run_command(run, role, cx, text, spelling, lines, author, Manner::Exact);
     }
     let mut result = Ok(());
     for line in lines {
         let text = line.to_string();
-        result = result.and(run_command(model, &text, &text, vec![line], author, Manner::Exact));
+        result = result.and(run_command(run, role, cx, &text, &text, vec![line], author, Manner::Exact));
     }
     result
 }
 
 /// Runs what *Commands* lists as one command: any number of statements, or one other line.
 fn run_command(
-    model: &mut Model,
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
     text: &str,
     spelling: &str,
     lines: Vec<Line>,
     author: Author,
     manner: Manner,
 ) -> Result<(), String> {
-    let slot = model.run.find_end_of_output();
+    let slot = run.find_end_of_output();
     let mut statements = Vec::new();
     let mut done = None;
     for line in lines {
-        done = Some(perform(model, line, &mut statements));
+        done = Some(perform(run, role, cx, line, &mut statements));
     }
     let Some(done) = done else { return Ok(()) };
     if !statements.is_empty() {
         let mut line = EnteredLine::of_text(statements, author, text);
         line.text = line.text.map(|_| spelling.into());
-        return commands::execute(model, line, manner).map(drop);
+        return commands::execute(run, role, cx, line, manner).map(drop);
     }
     let reply = match &done {
         Ok(Done::NewRun) => return Ok(()),
@@ -212,9 +239,9 @@ fn run_command(
         Ok(Done::Help(_)) => CommandReply::Done,
         Err(why) => CommandReply::Refused(why.clone()),
     };
-    model.run.output_mut().add_command(slot, Unrecorded::of_text(author, text, reply));
+    run.output_mut().add_command(slot, Unrecorded::of_text(author, text, reply));
     if let Done::Help(help) = done? {
-        print_line(model, LineContent::Help(help));
+        print_line(run, LineContent::Help(help));
     }
     Ok(())
 }
@@ -222,20 +249,21 @@ fn run_command(
 /// Prints the line that the user probably meant, or else the parser's error message, and returns it. For an unknown command,
 /// also names the palette item that best matches the text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn report_mistake(model: &mut Model, text: &str, error: Error) -> String {
+fn report_mistake(run: &mut Run, role: &Role, cx: &mut Context, text: &str, error: Error) -> String {
     let fault = ErrorSpan { column: error.column, length: error.length };
-    let correction =
-        describe_correction(mistakes::of_syntax(&model.run.player.checked().cluster, text, &error));
+    let correction = describe_correction(mistakes::of_syntax(&run.player.checked().cluster, text, &error));
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
-    let similar = (is_unknown && correction.is_none()).then(|| palette::best_match(model, text)).flatten();
+    let similar = (is_unknown && correction.is_none())
+        .then(|| palette::best_match(&cx.page(run, role), text))
+        .flatten();
     let message = correction.unwrap_or_else(|| error.describe(text));
-    if model.screen.tool() != Some(Tool::Commands) {
-        model.run.caption.refuse(model.run.now, &message);
+    if cx.screen.tool() != Some(Tool::Commands) {
+        run.caption.refuse(run.now, &message);
     }
     let reply = CommandReply::Mistake(Some(fault), message.clone());
-    model.run.list_command(Unrecorded::of_text(Author::Typed, text, reply));
+    run.list_command(Unrecorded::of_text(Author::Typed, text, reply));
     if let Some(name) = similar {
-        print_line(model, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
+        print_line(run, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
     }
     message
 }
@@ -267,46 +295,50 @@ pub(super) fn expects_refusal(text: &str) -> bool {
 }
 
 /// Does what a line says, except that its statement is only added to `statements`.
-fn perform(model: &mut Model, line: Line, statements: &mut Vec<Statement>) -> Result<Done, String> {
-    lesson::consequence::finish_delivery(&mut model.run);
+fn perform(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    line: Line,
+    statements: &mut Vec<Statement>,
+) -> Result<Done, String> {
+    lesson::consequence::finish_delivery(run);
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
-        model.run.last_statement = LastStatement {
-            asker: model.run.last_statement.asker,
-            ..LastStatement::since(&model.run.player)
-        };
+        run.last_statement =
+            LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
     }
     // A statement is resolved when it is applied.
     if !matches!(line, Line::Act(_) | Line::At { .. }) {
-        model.policy().resolve_line(&line).map_err(Refusal::into_reason)?;
+        cx.page(run, role).policy().resolve_line(&line).map_err(Refusal::into_reason)?;
     }
     match line {
         Line::Act(statement) => statements.push(statement),
-        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if model.is_live() => {
+        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if run.is_live() => {
             return Err(phrase!("console.real_time").to_string());
         }
-        Line::Run(span) => go_to(model, model.run.goal.unwrap_or(model.run.now) + span),
+        Line::Run(span) => go_to(run, role, cx, run.seek_goal().unwrap_or(run.now) + span),
         Line::RunUntil { condition, within } => {
-            run_until(model, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))?
+            run_until(run, role, cx, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))?
         }
-        Line::Step(events) => step(model, events),
-        Line::At { time, .. } if time < model.run.now => {
+        Line::Step(events) => step(run, role, cx, events),
+        Line::At { time, .. } if time < run.now => {
             return Err(phrase!("console.past", time = clock::seconds(time)).to_string());
         }
         Line::At { time, line, .. } => {
-            go_to(model, time);
+            go_to(run, role, cx, time);
             match line {
-                Some(_) if model.run.goal.is_some() => return Err(phrase!("console.far").to_string()),
-                Some(line) => return perform(model, *line, statements),
+                Some(_) if run.seek_goal().is_some() => return Err(phrase!("console.far").to_string()),
+                Some(line) => return perform(run, role, cx, *line, statements),
                 None => {}
             }
         }
-        Line::Cluster(servers) => return start_new_run(model, resized_setup(model, servers)),
-        Line::Seed(seed) => return start_new_run(model, Setup { seed, ..setup_for_new_run(model) }),
-        Line::Case(_) => return start_new_run(model, setup_for_new_run(model)),
-        Line::Given(given) => return set_initial_state(model, given),
+        Line::Cluster(servers) => return start_new_run(run, role, cx, resized_setup(run, servers)),
+        Line::Seed(seed) => return start_new_run(run, role, cx, Setup { seed, ..setup_for_new_run(run) }),
+        Line::Case(_) => return start_new_run(run, role, cx, setup_for_new_run(run)),
+        Line::Given(given) => return set_initial_state(run, role, cx, given),
         Line::Saved(_) => return Err(phrase!("console.real_run").to_string()),
         Line::Expect(condition) => {
-            let found = model.run.last_statement.check(&model.run.player, &condition);
+            let found = run.last_statement.check(&run.player, &condition);
             return found
                 .map(|()| Done::Held)
                 .map_err(|found| phrase!("console.fails", found = found).to_string());
@@ -316,104 +348,126 @@ fn perform(model: &mut Model, line: Line, statements: &mut Vec<Statement>) -> Re
     Ok(Done::TimePassed)
 }
 
-pub(super) fn print_line(model: &mut Model, line: LineContent) {
-    model.run.print(line);
+pub(super) fn print_line(run: &mut Run, line: LineContent) {
+    run.print(line);
 }
 
 /// Lets time pass until this moment, and runs the waiting commands on the way.
-pub fn go_to(model: &mut Model, time: Time) {
-    commands::release_until(model, time);
-    model.run.seek_towards(Moment::end_of(time));
-    model.run.caption.allow_replacement();
-    model.run.sync();
+pub fn go_to(run: &mut Run, role: &mut Role, cx: &mut Context, time: Time) {
+    commands::release_until(run, role, cx, time);
+    run.seek_towards(Moment::end_of(time));
+    run.caption.allow_replacement();
+    run.sync();
 }
 
-fn step(model: &mut Model, events: u64) {
-    model.run.pause_to_look();
+fn step(run: &mut Run, role: &mut Role, cx: &mut Context, events: u64) {
+    run.pause_to_look();
     let mut left = events.min(MAX_STATEMENT_EVENTS);
-    while left > 0 && model.run.player.step() {
-        commands::release_during_jump(model);
+    while left > 0 && run.player.step() {
+        commands::release_during_jump(run, role, cx);
         left -= 1;
     }
-    model.run.sync();
+    run.sync();
 }
 
-fn run_until(model: &mut Model, condition: &Condition, within: Micros) -> Result<(), String> {
-    let end = model.run.now + within;
+fn run_until(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    condition: &Condition,
+    within: Micros,
+) -> Result<(), String> {
+    let end = run.now + within;
     let mut left = MAX_STATEMENT_EVENTS;
-    let mut found = model.run.last_statement.check(&model.run.player, condition);
-    while found.is_err() && left > 0 && model.run.player.next_at().is_some_and(|at| at <= end) {
-        model.run.player.step();
-        commands::release_during_jump(model);
+    let mut found = run.last_statement.check(&run.player, condition);
+    while found.is_err() && left > 0 && run.player.next_at().is_some_and(|at| at <= end) {
+        run.player.step();
+        commands::release_during_jump(run, role, cx);
         left -= 1;
-        found = model.run.last_statement.check(&model.run.player, condition);
+        found = run.last_statement.check(&run.player, condition);
     }
-    model.run.caption.allow_replacement();
-    model.run.sync();
+    run.caption.allow_replacement();
+    run.sync();
     found.map_err(|found| phrase!("console.late", found = found).to_string())
 }
 
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
 /// is open, the other servers start with the logs that they have now.
-fn set_initial_state(model: &mut Model, given: Given) -> Result<Done, String> {
-    let present = starting_logs::read(&model.run.frame.cluster);
+fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Given) -> Result<Done, String> {
+    let present = starting_logs::read(&run.frame.cluster);
     let given = starting_logs::with_known_commands(given, &present);
-    if model.run.now > Time(0) && model.lesson.link.is_none() && model.run.script.is_none() {
-        let setup = starting_logs::setup(model, &present, Some(given));
-        return starting_logs::start(model, setup, &present.table.down).map(|_| Done::NewRun);
+    if run.now > Time(0) && role.lesson().is_none() && run.script.is_none() {
+        let setup = starting_logs::setup(Some(run), &present, Some(given));
+        let player = starting_logs::begin(setup, &present.table.down)?;
+        let notice = starting_logs::announce(&cx.page(run, role));
+        let is_worth_keeping = autosave::needs_saving(&cx.page(run, role));
+        replace_run(run, role, cx, player, is_worth_keeping);
+        run.playback.pause(Pause::Chosen);
+        cx.screen.notice = Some(notice);
+        return Ok(Done::NewRun);
     }
     // The lines of a set-up arrive one at a time, so add this server's state to the states that earlier lines gave.
-    let mut setup = setup_for_new_run(model);
+    let mut setup = setup_for_new_run(run);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
-    let earlier = model.run.player.recording().acts.clone();
-    let is_at_beginning = model.run.latest == Time(0) && !model.run.player.recording().is_real();
-    start_new_run(model, setup)?;
+    let earlier = run.player.recording().acts.clone();
+    let is_at_beginning = run.latest == Time(0) && !run.player.recording().is_real();
+    start_new_run(run, role, cx, setup)?;
     if is_at_beginning {
         // Apply the earlier statements again, and skip any that the new initial state refuses.
-        earlier.iter().for_each(|act| _ = model.run.player.act_as(act.statement.clone(), act.line.clone()));
-        model.run.sync();
+        earlier.iter().for_each(|act| _ = run.player.act_as(act.statement.clone(), act.line.clone()));
+        run.sync();
     }
     Ok(Done::NewRun)
 }
 
 /// Returns the set-up of a run with another number of servers. The initial states that were given to servers are dropped
 /// if time has passed in the run, or if the cluster shrinks.
-fn resized_setup(model: &Model, servers: u16) -> Setup {
-    let mut setup = setup_for_new_run(model);
-    if model.run.latest > Time(0) || servers < setup.servers {
+fn resized_setup(run: &Run, servers: u16) -> Setup {
+    let mut setup = setup_for_new_run(run);
+    if run.latest > Time(0) || servers < setup.servers {
         setup.given.clear();
     }
     Setup { servers, ..setup }
 }
 
 /// Returns the set-up from which a new run starts. That of real servers only fits their own run.
-fn setup_for_new_run(model: &Model) -> Setup {
-    let run = model.run.player.recording();
-    if run.is_real() { Setup { servers: run.setup.servers, ..Setup::default() } } else { run.setup.clone() }
+fn setup_for_new_run(run: &Run) -> Setup {
+    let recording = run.player.recording();
+    if recording.is_real() {
+        Setup { servers: recording.setup.servers, ..Setup::default() }
+    } else {
+        recording.setup.clone()
+    }
 }
 
 /// Replaces the run with a new one, keeping the layout.
-fn start_new_run(model: &mut Model, setup: Setup) -> Result<Done, String> {
-    let was_real = model.run.player.recording().is_real();
+fn start_new_run(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup) -> Result<Done, String> {
+    let player = Player::new(setup).map_err(|refused| refused.to_string())?;
     // At time 0, the lines of one set-up are still arriving.
-    let is_worth_keeping = model.run.latest > Time(0)
-        && model.run.script.is_none()
-        && autosave::has_own_statements(model)
-        && autosave::needs_saving(model);
-    let earlier_run = is_worth_keeping.then(|| saved_run::write(&model.run));
-    let dropped = model.run.stage.queue.describe_dropping();
-    branches::replace_run(model, |model| model.begin(setup)).map_err(|refused| refused.to_string())?;
-    dropped.into_iter().for_each(|text| print_line(model, LineContent::Remark(text)));
-    if let Some(text) = &earlier_run {
-        autosave::save_closed_run(model, text);
-        model.notice = (!model.screen.embedded).then(|| autosave::announce_set_aside(&model.runs.name));
-    }
-    if was_real || earlier_run.is_some() {
-        model.runs.seen = None;
-        model.runs.name = model.runs.new_name();
-    }
+    let is_worth_keeping = run.latest > Time(0)
+        && run.script.is_none()
+        && autosave::has_own_statements(&cx.page(run, role))
+        && autosave::needs_saving(&cx.page(run, role));
+    replace_run(run, role, cx, player, is_worth_keeping);
     Ok(Done::NewRun)
+}
+
+/// Goes on with `player` in the same place. If the open run is worth keeping, it is saved, and the new one gets another name.
+fn replace_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player, is_worth_keeping: bool) {
+    let was_real = run.player.recording().is_real();
+    let earlier_run = is_worth_keeping.then(|| autosave::copy_for_storage(run));
+    let dropped = run.stage.queue.describe_dropping();
+    branches::replace_run(run, role, cx, |run, role, cx| loading::begin_with(run, role, cx, player));
+    dropped.into_iter().for_each(|text| print_line(run, LineContent::Remark(text)));
+    if let Some(earlier_run) = earlier_run {
+        cx.screen.notice = (!cx.surface.is_embedded).then(|| autosave::announce_set_aside(&run.name));
+        cx.request(Request::SaveClosed(earlier_run));
+    }
+    if was_real || is_worth_keeping {
+        run.seen = None;
+        run.name = cx.name_new_run(run);
+    }
 }
 
 fn help(topic: Option<&str>) -> Result<String, String> {

@@ -3,11 +3,14 @@
 use std::rc::Rc;
 
 use crate::base::direction::Direction;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::console::ConsoleState;
 use crate::model::console::suggestions::Suggestions;
+use crate::model::context::Context;
 use crate::model::msg::Effect;
+use crate::model::run::Run;
 use crate::script::{self, KnownNames};
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::tools::console::command::page_commands;
 use crate::tools::screen::go_to_command;
@@ -16,14 +19,14 @@ use crate::words;
 use crate::model::editing::Edit;
 
 /// Applies an edit to the command line.
-pub fn edit(model: &mut Model, edit: Edit) {
-    let cluster = &model.run.frame.cluster;
-    let console = Rc::make_mut(&mut model.field);
-    let history = &model.input_history.lines;
+pub fn edit(run: &mut Run, role: &Role, cx: &mut Context, edit: Edit) {
+    let cluster = &run.frame.cluster;
+    let console = Rc::make_mut(&mut cx.screen.field);
+    let history = &cx.visitor.input_history.lines;
     match edit {
         Edit::Type(text) => {
             // A fast typist has begun the next line before the field was released.
-            model.effects.retain(|effect| text.is_empty() || !matches!(effect, Effect::LeaveLine));
+            cx.effects.retain(|effect| text.is_empty() || !matches!(effect, Effect::LeaveLine));
             console.type_in(text);
             update_suggestions(console, history, cluster);
         }
@@ -31,25 +34,25 @@ pub fn edit(model: &mut Model, edit: Edit) {
             console.offers.choose(direction)
         }
         Edit::Walk(direction) => console.recall(history, direction),
-        Edit::Complete => complete(console, history, cluster, &mut model.effects),
-        Edit::Take(index) => accept_suggestion(console, history, cluster, &mut model.effects, index),
+        Edit::Complete => complete(console, history, cluster, cx.effects),
+        Edit::Take(index) => accept_suggestion(console, history, cluster, cx.effects, index),
         Edit::Close => console.offers = Suggestions::default(),
         Edit::Search => console.offers = Suggestions::of_history(&console.input, history),
         Edit::Draft(text) => {
             console.type_in(text);
             update_suggestions(console, history, cluster);
-            go_to_command(&mut model.effects, &model.screen, &model.lesson);
+            go_to_command(role, cx);
         }
-        Edit::Copy => copy(model),
-        Edit::Clear => model.run.clear_transcript(),
+        Edit::Copy => copy(run, cx),
+        Edit::Clear => run.clear_transcript(),
     }
 }
 
 /// Copies the transcript to the clipboard, under a line that names the rules that are off.
-fn copy(model: &mut Model) {
-    model.run.transcript.is_copied = true;
-    let mark = words::modified(model.run.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
-    model.effects.push(Effect::Copy(mark.unwrap_or_default() + &model.run.transcript.to_text()));
+fn copy(run: &mut Run, cx: &mut Context) {
+    run.transcript.is_copied = true;
+    let mark = words::modified(run.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
+    cx.effects.push(Effect::Copy(mark.unwrap_or_default() + &run.transcript.to_text()));
 }
 
 /// Recomputes the suggestions for the current input.

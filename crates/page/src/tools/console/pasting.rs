@@ -6,15 +6,18 @@ mod plan;
 use std::rc::Rc;
 
 use crate::commands::queue;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
+use crate::model::context::Context;
 use crate::model::msg::Effect;
+use crate::model::run::Run;
 use crate::model::stage::{Mistake, PlannedLine, RunnableLines};
 use crate::run::branches::undo;
 use crate::script::Error;
 use crate::script::Line;
 use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
+use crate::shell::model::Model;
 use crate::store::text::cut;
 use crate::tools::console::command::{self, Entrance, Failure, expects_refusal, page_commands, print_line};
 use crate::tools::console::mistakes;
@@ -28,62 +31,63 @@ const MAX_LINE_LETTERS: usize = 32;
 
 /// Runs a text from the command line. If the text is refused, it stays there.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn run(model: &mut Model, text: &str, entrance: Entrance) {
+pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entrance: Entrance) {
     let text = text.trim_end();
-    (model.run.stage.help, model.run.stage.mistake) = (None, None);
-    Rc::make_mut(&mut model.field).take_input();
+    (run.stage.help, run.stage.mistake) = (None, None);
+    Rc::make_mut(&mut cx.screen.field).take_input();
     let paste = paste::read_all(command::without_slash(text));
     let answers = paste.answers;
     let is_one_line = paste.lines.len() + paste.problems.len() <= 1 && !text.contains('\n');
     if is_one_line && paste.problems.is_empty() && !paste.lines.iter().any(plan::is_greeting) {
         let line = paste.lines.first().map_or("", |line| &line.text);
         let spelling = if text.contains(';') { line } else { text };
-        if let Err(Failure::Mistake(mistake)) = command::run_line(model, line, spelling, entrance) {
-            keep(model, text.into(), *mistake);
+        if let Err(Failure::Mistake(mistake)) = command::run_line(run, role, cx, line, spelling, entrance) {
+            keep(run, cx, text.into(), *mistake);
         }
         return;
     }
-    let plan = Plan::of(model, text, paste);
+    let plan = Plan::of(run, text, paste);
     match &plan.problems[..] {
-        [] => run_lines(model, text, &plan.lines, answers, entrance),
-        [problem] if is_one_line => keep(model, text.into(), problem.clone().into()),
-        _ => refuse_plan(model, text, plan),
+        [] => run_lines(run, role, cx, text, &plan.lines, answers, entrance),
+        [problem] if is_one_line => keep(run, cx, text.into(), problem.clone().into()),
+        _ => refuse_plan(run, cx, text, plan),
     }
 }
 
 /// Runs the lines that the stage's mistake offers in place of the text on the command line.
-pub fn run_rest(model: &mut Model, entrance: Entrance) {
-    let Some((_, rest)) = model.run.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
+pub fn run_rest(run: &mut Run, role: &mut Role, cx: &mut Context, entrance: Entrance) {
+    let Some((_, rest)) = run.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
     // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
-    let text = model.field.input.clone();
-    Rc::make_mut(&mut model.field).take_input();
-    model.effects.extend([Effect::FillLine, Effect::SaveInputHistory]);
-    run_lines(model, &text, &rest.lines, 0, entrance);
+    let text = cx.screen.field.input.clone();
+    Rc::make_mut(&mut cx.screen.field).take_input();
+    cx.effects.extend([Effect::FillLine, Effect::SaveInputHistory]);
+    run_lines(run, role, cx, &text, &rest.lines, 0, entrance);
     // After a refusal, the whole text is back on the command line. After a failed `expect`, a part of it is.
-    if let Some(first) = rest.kept_from.filter(|_| model.field.input != text) {
-        let kept = Vec::from_iter(model.field.input.lines().chain(text.lines().skip(first - 1))).join("\n");
+    if let Some(first) = rest.kept_from.filter(|_| cx.screen.field.input != text) {
+        let kept =
+            Vec::from_iter(cx.screen.field.input.lines().chain(text.lines().skip(first - 1))).join("\n");
         let remark = || Mistake::new(None, phrase!("paste.kept", n = first).to_string());
-        let mistake = model.run.stage.mistake.take().unwrap_or_else(remark);
-        keep(model, kept, mistake);
+        let mistake = run.stage.mistake.take().unwrap_or_else(remark);
+        keep(run, cx, kept, mistake);
     }
 }
 
 /// Returns the mistake of a line that names an unknown server or client. Which ones exist depends on the lines before
 /// it, and on the commands that were waiting, so this is checked just before the line runs.
-fn find_unknown_name(model: &Model, text: &str) -> Option<Mistake> {
-    let cluster = &model.run.player.checked().cluster;
+fn find_unknown_name(run: &Run, text: &str) -> Option<Mistake> {
+    let cluster = &run.player.checked().cluster;
     let text = command::without_slash(text);
-    let error = parse_after_queue(model, text).err().filter(|_| page_commands::check(text).is_none())?;
+    let error = parse_after_queue(run, text).err().filter(|_| page_commands::check(text).is_none())?;
     Some(mistakes::of_syntax(cluster, text, &error))
 }
 
 /// Like [`command::parse`], but a change of members may also name the servers that the changes before it will add.
-pub fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, Error> {
-    let cluster = &model.run.player.checked().cluster;
+pub fn parse_after_queue(run: &Run, text: &str) -> Result<Vec<Line>, Error> {
+    let cluster = &run.player.checked().cluster;
     command::parse(cluster, text).or_else(|error| {
         let lines = crate::script::parse_typed(text)?;
         let mut names = command::known_names(cluster);
-        for change in model.run.stage.queue.statements().filter(|it| queue::is_change(it)) {
+        for change in run.stage.queue.statements().filter(|it| queue::is_change(it)) {
             names.learn(&Line::Act(change.clone()));
         }
         for line in &lines {
@@ -105,20 +109,20 @@ impl From<Problem> for Mistake {
 }
 
 /// Refuses a text because of one line.
-fn refuse(model: &mut Model, text: &str, problem: Problem) {
+fn refuse(run: &mut Run, cx: &mut Context, text: &str, problem: Problem) {
     // An offer's button replaces the whole text, so a correction of only a part is given in words.
     let mistake = match text.contains('\n') || text.trim_end_matches(';').contains(';') {
         true => Mistake::new(None, describe_problems(text, &[problem])),
         false => problem.into(),
     };
-    keep(model, text.into(), mistake);
+    keep(run, cx, text.into(), mistake);
 }
 
 /// Refuses a text because of all its wrong lines, and offers what can be run of it.
-fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
+fn refuse_plan(run: &mut Run, cx: &mut Context, text: &str, plan: Plan) {
     let mut reason = describe_problems(text, &plan.problems);
     let has_only_deletions = plan.problems.iter().all(|problem| problem.deleted_prefix.is_some());
-    let rest = match plan.with_suggestions(model, text).filter(|_| !has_only_deletions) {
+    let rest = match plan.with_suggestions(run, text).filter(|_| !has_only_deletions) {
         Some(lines) => {
             reason = join_sentences([reason].into_iter().chain(list_suggestions(&plan.problems)));
             Some((
@@ -128,7 +132,7 @@ fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
         }
         None => plan.into_offer(),
     };
-    keep(model, text.into(), Mistake { rest, ..Mistake::new(None, reason) });
+    keep(run, cx, text.into(), Mistake { rest, ..Mistake::new(None, reason) });
 }
 
 /// Lists the suggestion for each wrong line; `None` if there is only one, which its cause has named.
@@ -166,59 +170,67 @@ fn describe_problems(text: &str, problems: &[Problem]) -> String {
 }
 
 /// Puts a text back on the command line, and shows the mistake under it.
-fn keep(model: &mut Model, text: String, mistake: Mistake) {
-    Rc::make_mut(&mut model.field).type_in(text);
-    model.run.stage.mistake = Some(mistake);
-    model.effects.push(Effect::FillLine);
+fn keep(run: &mut Run, cx: &mut Context, text: String, mistake: Mistake) {
+    Rc::make_mut(&mut cx.screen.field).type_in(text);
+    run.stage.mistake = Some(mistake);
+    cx.effects.push(Effect::FillLine);
 }
 
 /// Runs lines that parse. If a line names an unknown server or client, or the cluster refuses a statement, everything is
 /// taken back. If another line fails, such as an `expect`, the run stays where it failed, and that line and the rest go
 /// back on the command line. `answers` is the number of lines that were skipped as a transcript's answers.
-fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usize, entrance: Entrance) {
-    let checkpoint = Checkpoint::of(model);
+fn run_lines(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    lines: &[PlannedLine],
+    answers: usize,
+    entrance: Entrance,
+) {
+    let checkpoint = Checkpoint::of(run, role, cx);
     // A paste is one undo step, unless its own `undo` needs a step for each line.
     let has_undo = lines.iter().any(|line| line.text.trim().eq_ignore_ascii_case("undo"));
     let mut last_ids = Vec::new();
     for (index, line) in lines.iter().enumerate() {
         if has_undo {
-            undo::end_step(model);
+            undo::end_step(run);
         }
-        let first_id = model.run.stage.queue.next_id();
-        model.input_history.add(&line.text);
+        let first_id = run.stage.queue.next_id();
+        cx.request(crate::model::context::Request::Remember(line.text.clone()));
         if let Some(note) = &line.note {
-            model.run.list_command(Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())));
+            run.list_command(Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())));
             continue;
         }
         let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));
-        let result = match find_unknown_name(model, &line.text) {
+        let result = match find_unknown_name(run, &line.text) {
             Some(mistake) => Err(mistake.into()),
-            None => command::run_line(model, &line.text, &line.text, entrance).or_else(|failure| {
-                if is_expected && model.run.last_statement.refused.is_some() { Ok(()) } else { Err(failure) }
+            None => command::run_line(run, role, cx, &line.text, &line.text, entrance).or_else(|failure| {
+                if is_expected && run.last_statement.refused.is_some() { Ok(()) } else { Err(failure) }
             }),
         };
         let Mistake { offer, reason, .. } = match result {
             Ok(()) => {
                 // After another branch or run was opened, the ids begin again.
-                let next_id = model.run.stage.queue.next_id();
+                let next_id = run.stage.queue.next_id();
                 last_ids.truncate(last_ids.partition_point(|id| *id < next_id));
                 last_ids.extend((first_id..next_id).next_back());
                 continue;
             }
             Err(Failure::Reported(cause)) if !is_statement(&line.text) => {
-                return stop(model, &lines[index..], text.lines().count(), &cause);
+                return stop(run, cx, &lines[index..], text.lines().count(), &cause);
             }
             Err(failure) => failure.into(),
         };
-        checkpoint.restore(model);
+        checkpoint.restore(run, role, cx);
         let offers = Vec::from_iter(offer);
-        return refuse(model, text, Problem { number: line.number, reason, offers, ..Problem::default() });
+        return refuse(run, cx, text, Problem { number: line.number, reason, offers, ..Problem::default() });
     }
-    if lines.len() != 1 && !model.run.stage.queue.add_paste(lines.len(), &last_ids) {
-        print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
+    if lines.len() != 1 && !run.stage.queue.add_paste(lines.len(), &last_ids) {
+        print_line(run, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
     }
     if answers > 0 {
-        print_line(model, LineContent::Remark(phrase!("paste.skipped", n = answers).to_string()));
+        print_line(run, LineContent::Remark(phrase!("paste.skipped", n = answers).to_string()));
     }
 }
 
@@ -228,7 +240,7 @@ fn is_statement(text: &str) -> bool {
 }
 
 /// Reports that the first of the lines that are `left` has failed, in a text of `all` lines.
-fn stop(model: &mut Model, left: &[PlannedLine], all: usize, cause: &str) {
+fn stop(run: &mut Run, cx: &mut Context, left: &[PlannedLine], all: usize, cause: &str) {
     let rest = match left.len() - 1 {
         0 => phrase!("console.stopped.last"),
         1 => phrase!("console.stopped.one"),
@@ -236,7 +248,7 @@ fn stop(model: &mut Model, left: &[PlannedLine], all: usize, cause: &str) {
     };
     let place = phrase!("console.stopped", n = left[0].number, all = all, line = &left[0].text, rest = rest)
         .to_string();
-    print_line(model, LineContent::Error(place.clone()));
+    print_line(run, LineContent::Error(place.clone()));
     let texts: Vec<&str> = left.iter().map(|line| line.text.as_str()).collect();
-    keep(model, texts.join("\n"), Mistake::new(None, join_sentences([place, cause.into()])));
+    keep(run, cx, texts.join("\n"), Mistake::new(None, join_sentences([place, cause.into()])));
 }

@@ -7,9 +7,12 @@ mod line;
 
 use std::rc::Rc;
 
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
+use crate::model::context::Context;
+use crate::model::job::Job;
 use crate::model::notice::Notice;
+use crate::model::run::Run;
 use crate::model::search::with_separators;
 use crate::model::time::playback::Pause;
 use crate::run::autosave;
@@ -17,6 +20,7 @@ use crate::run::branches::{self, undo};
 use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
+use crate::shell::model::Model;
 use crate::time::notes;
 use crate::tools::script_link::describe_wrong_lines;
 use crate::words::language::phrase;
@@ -35,34 +39,34 @@ const MAX_EVENTS_PER_FRAME: u64 = 4_000;
 const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
-pub fn update(model: &mut Model, lines: ScriptAction) {
-    let Some(stepping) = model.run.script.clone() else { return };
+pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAction) {
+    let Some(stepping) = run.script.clone() else { return };
     match lines {
         ScriptAction::Close => {
-            stop(model);
-            model.run.script = None;
-            model.run.script_progress = Rc::default();
+            stop(run, cx);
+            run.script = None;
+            run.script_progress = Rc::default();
         }
-        ScriptAction::Stop => stop(model),
+        ScriptAction::Stop => stop(run, cx),
         ScriptAction::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
             let Ok(case) = read_case(&cases.text, place) else { return };
             // The lecture's item keeps the case with which it was added.
             let is_in_lecture =
-                model.lecture.items.iter().any(|item| item.run_name() == Some(&model.runs.name));
-            if !is_in_lecture || autosave::branch_off(model, &(place + 1).to_string()) {
-                let _ = branches::replace_run(model, |model| open_case(model, case));
+                cx.visitor.lecture.items.iter().any(|item| item.run_name() == Some(&run.name));
+            if !is_in_lecture || autosave::branch_off(run, cx, &(place + 1).to_string()) {
+                let _ = branches::replace_run(run, role, cx, |run, role, cx| open_case(run, role, cx, case));
             }
         }
-        ScriptAction::Next if model.run.goal.is_some() => {} // Wait until the current seek has finished.
+        ScriptAction::Next if run.seek_goal().is_some() => {} // Wait until the current seek has finished.
         ScriptAction::Next => {
-            line::run_next(model);
-            if model.run.script_progress.unfinished.is_some() {
-                start(model, true);
+            line::run_next(run, role, cx);
+            if run.script_progress.unfinished.is_some() {
+                start(run, true);
             }
         }
-        ScriptAction::Rest => run_remaining(model),
+        ScriptAction::Rest => run_remaining(run, role, cx),
     }
 }
 
@@ -105,97 +109,97 @@ fn spell_statement(sources: &[Source], at: usize) -> String {
 
 /// Opens the run as a story once the script has ended, if it has captions.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_story_at_end(model: &mut Model) {
-    let has_ended = model.run.script.as_ref().is_some_and(|script| script.next().is_none() && !script.goes);
-    let has_story = has_ended && notes::exist(model);
-    let progress = Rc::make_mut(&mut model.run.script_progress);
+pub fn open_story_at_end(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let has_ended = run.script.as_ref().is_some_and(|script| script.next().is_none() && !run.runs_script());
+    let has_story = has_ended && notes::exist(run);
+    let progress = Rc::make_mut(&mut run.script_progress);
     progress.opens_story = !has_ended;
     if has_story {
-        model.run.script = None;
-        notes::open_at_first(model);
-        model.notice = describe_wrong_lines(&model.run.script_progress.failures)
-            .map(|text| Notice { text, offer: None });
+        run.script = None;
+        notes::open_at_first(run, role, cx);
+        cx.screen.notice =
+            describe_wrong_lines(&run.script_progress.failures).map(|text| Notice { text, offer: None });
     }
 }
 
 /// Replaces the run with the script's cluster, and runs the script line by line.
-pub fn open_case(model: &mut Model, script: ScriptRunner) -> Result<(), String> {
-    model.begin(script.setup.clone()).map_err(|refused| refused.to_string())?;
-    model.run.playback.pause(Pause::Waiting);
+pub fn open_case(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    script: ScriptRunner,
+) -> Result<(), String> {
+    crate::run::loading::begin(run, role, cx, script.setup.clone()).map_err(|refused| refused.to_string())?;
+    run.playback.pause(Pause::Waiting);
     // A script that only sets the cluster up has no lines to step through.
     if !script.lines.is_empty() || script.cases.is_some() || script.failed.is_some() {
-        open_and_run(model, script);
+        open_and_run(run, role, cx, script);
     }
     Ok(())
 }
 
 /// Opens a script and runs it. Asks first if it is very long.
-pub fn open_and_run(model: &mut Model, stepping: ScriptRunner) {
+pub fn open_and_run(run: &mut Run, role: &mut Role, cx: &mut Context, stepping: ScriptRunner) {
     let count = stepping.lines.len();
-    model.run.script = Some(Rc::new(stepping));
+    run.script = Some(Rc::new(stepping));
     if count <= MAX_AUTORUN_LINES {
-        return run_remaining(model);
+        return run_remaining(run, role, cx);
     }
     let text = phrase!("console.many_lines", n = with_separators(count as u64)).to_string();
-    model.notice =
+    cx.screen.notice =
         Some(Notice::new(text, phrase!("console.run_all").text(), Action::Script(ScriptAction::Rest)));
 }
 
 /// Runs the remaining lines, starting with the next one at once.
-fn run_remaining(model: &mut Model) {
-    start(model, false);
+fn run_remaining(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    start(run, false);
     // Run the first line outside the batch, so that it creates the undo step.
-    line::run_next(model);
-    run_batch(model);
+    line::run_next(run, role, cx);
+    run_batch(run, role, cx);
 }
 
 /// Lets the script go on in the next frames.
-fn start(model: &mut Model, stops_after_line: bool) {
-    model.run.script.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = true);
-    Rc::make_mut(&mut model.run.script_progress).stops_after_line = stops_after_line;
-}
-
-/// Returns whether a script is running.
-pub fn is_running(model: &Model) -> bool {
-    model.run.runs_script()
+fn start(run: &mut Run, stops_after_line: bool) {
+    run.job = Some(Job::Script { seek: run.seek_goal() });
+    Rc::make_mut(&mut run.script_progress).stops_after_line = stops_after_line;
 }
 
 /// Stops the running script, if there is one.
-pub fn stop(model: &mut Model) {
-    if is_running(model) {
-        model.run.script.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = false);
-        autosave::schedule_save(model);
+pub fn stop(run: &mut Run, cx: &mut Context) {
+    if run.runs_script() {
+        run.job = run.seek_goal().map(Job::Seek);
+        cx.save();
     }
 }
 
 /// Runs one frame's batch of lines.
 #[inline(never)]
-pub fn run_batch(model: &mut Model) {
-    let first = last_event_id(model);
+pub fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    let first = last_event_id(run);
     let mut lines = 0;
     while lines < MAX_LINES_PER_FRAME
-        && last_event_id(model).saturating_sub(first) < MAX_EVENTS_PER_FRAME
-        && is_running(model)
-        && model.run.goal.is_none()
+        && last_event_id(run).saturating_sub(first) < MAX_EVENTS_PER_FRAME
+        && run.runs_script()
+        && run.seek_goal().is_none()
     {
-        let left = model.run.script.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
-        model.run.is_batching = left > UNBATCHED_LINES;
-        undo::end_step(model);
-        if !line::run_next(model)
-            || model.run.script_progress.stops_after_line && model.run.script_progress.unfinished.is_none()
+        let left = run.script.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
+        run.is_batching = left > UNBATCHED_LINES;
+        undo::end_step(run);
+        if !line::run_next(run, role, cx)
+            || run.script_progress.stops_after_line && run.script_progress.unfinished.is_none()
         {
-            stop(model);
+            stop(run, cx);
         }
         lines += 1;
     }
-    model.run.is_batching = false;
-    model.run.sync();
-    if model.run.script_progress.opens_story {
-        open_story_at_end(model);
+    run.is_batching = false;
+    run.sync();
+    if run.script_progress.opens_story {
+        open_story_at_end(run, role, cx);
     }
 }
 
 /// Returns the id of the latest event.
-fn last_event_id(model: &Model) -> u64 {
-    model.run.player.events().last().map_or(0, |event| event.id.0)
+fn last_event_id(run: &Run) -> u64 {
+    run.player.events().last().map_or(0, |event| event.id.0)
 }

@@ -4,16 +4,19 @@ use std::rc::Rc;
 
 use crate::base::selection::Selection;
 use crate::commands;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::console::line::LineContent;
+use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
+use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;
 use crate::raft::rules::Rule;
 use crate::run::autosave;
 use crate::run::branches;
+use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::why::{self, Subject};
@@ -23,42 +26,44 @@ use crate::words::language::{Slot, name_rule, phrase};
 use crate::model::explain::{ExplainAction, OpenExplanation};
 
 /// Applies a user action to the "Why?" view.
-pub fn update(model: &mut Model, msg: ExplainAction) {
+pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: ExplainAction) {
     match msg {
-        ExplainAction::Selected => match model.run.selection.and_then(subject).or(caption_subject(model)) {
-            Some(subject) if !is_being_explained(model, subject) => {
-                show_explanation(&mut model.run, &mut model.screen, subject)
-            }
-            // The inspector shows nothing else for an event, so keep the answer open.
-            Some(Subject::Event(_)) => {}
-            Some(_) => close(&mut model.screen, &mut model.run.explanation, &mut model.run.selection),
-            None => {}
-        },
-        ExplainAction::Told => {
-            if let Some(subject) = caption_subject(model) {
-                show_explanation(&mut model.run, &mut model.screen, subject);
+        ExplainAction::Selected => {
+            match run.selection.and_then(subject).or(caption_subject(&cx.page(run, role))) {
+                Some(subject) if !is_being_explained(run, subject) => {
+                    show_explanation(run, cx.screen, subject)
+                }
+                // The inspector shows nothing else for an event, so keep the answer open.
+                Some(Subject::Event(_)) => {}
+                Some(_) => close(cx.screen, &mut run.explanation, &mut run.selection),
+                None => {}
             }
         }
-        ExplainAction::Of(subject) => show_explanation(&mut model.run, &mut model.screen, subject),
-        ExplainAction::Go(event) => seek_to_cause(&mut model.run, event),
-        ExplainAction::WhatIfNot(rule) => replay_without_rule(model, rule),
+        ExplainAction::Told => {
+            if let Some(subject) = caption_subject(&cx.page(run, role)) {
+                show_explanation(run, cx.screen, subject);
+            }
+        }
+        ExplainAction::Of(subject) => show_explanation(run, cx.screen, subject),
+        ExplainAction::Go(event) => seek_to_cause(run, event),
+        ExplainAction::WhatIfNot(rule) => replay_without_rule(run, role, cx, rule),
     }
 }
 
-fn is_being_explained(model: &Model, subject: Subject) -> bool {
-    model.run.explanation.as_ref().is_some_and(|asked| asked.why.subject == subject)
+fn is_being_explained(run: &Run, subject: Subject) -> bool {
+    run.explanation.as_ref().is_some_and(|asked| asked.why.subject == subject)
 }
 
-fn caption_subject(model: &Model) -> Option<Subject> {
-    selected_message(model).or(model.run.caption.event().map(Subject::Event))
+fn caption_subject(page: &RunPage) -> Option<Subject> {
+    selected_message(page).or(page.run.caption.event().map(Subject::Event))
 }
 
 /// Returns the selected message as the subject of *Why?*; `None` also if the answer could give a lesson's away.
-pub fn selected_message(model: &Model) -> Option<Subject> {
-    let Some(Selection::Message(id)) = model.run.selection else { return None };
+pub fn selected_message(page: &RunPage) -> Option<Subject> {
+    let Some(Selection::Message(id)) = page.run.selection else { return None };
     // A held message stays selected while the run plays on.
-    let is_looked_at = model.has_menu() || !model.run.playback.playing;
-    (is_looked_at && !model.lesson.is_asking()).then_some(Subject::Message(id))
+    let is_looked_at = page.has_menu() || !page.run.playback.playing;
+    (is_looked_at && !page.is_asking()).then_some(Subject::Message(id))
 }
 
 /// Returns the subject of "Why?" for a selected item.
@@ -112,40 +117,36 @@ fn seek_to_cause(run: &mut Run, event: EventId) {
 
 /// Saves the run and opens a copy in which `rule` is switched off just before the explained event. A real run gets a
 /// simulated branch instead.
-fn replay_without_rule(model: &mut Model, rule: Rule) {
-    let Some(event) = model.run.explanation.as_ref().and_then(|asked| asked.why.event) else { return };
+fn replay_without_rule(run: &mut Run, role: &mut Role, cx: &mut Context, rule: Rule) {
+    let Some(event) = run.explanation.as_ref().and_then(|asked| asked.why.event) else { return };
     if rule.info().breaks.is_none() {
-        return model
-            .run
-            .caption
-            .refuse(model.run.now, &phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
+        return run.caption.refuse(run.now, &phrase!("why.fixed.named", rule = name_rule(rule)).to_string());
     }
-    model.run.playback.pause(Pause::Waiting);
-    model.screen.close_tool();
-    if model.run.player.recording().is_real() {
-        model.run.player.seek_event(EventId(event.0.saturating_sub(1)));
-        model.run.sync();
-        return commands::press(model, [Statement::Break(vec![rule])]);
+    run.playback.pause(Pause::Waiting);
+    cx.screen.close_tool();
+    if run.player.recording().is_real() {
+        run.player.seek_event(EventId(event.0.saturating_sub(1)));
+        run.sync();
+        return commands::press(run, role, cx, [Statement::Break(vec![rule])]);
     }
-    let latest = model.run.latest;
-    if !autosave::branch_off(model, &phrase!("why.without.name", rule = name_rule(rule)).to_string()) {
+    let latest = run.latest;
+    if !autosave::branch_off(run, cx, &phrase!("why.without.name", rule = name_rule(rule)).to_string()) {
         return;
     }
     // The captions no longer hold without the rule.
-    model.end_story();
-    branches::push_step(model);
-    model.run.player.seek_event(EventId(event.0.saturating_sub(1)));
-    let position = model.run.player.executed_statement_count();
-    match model.run.player.insert_statement(Statement::Break(vec![rule])) {
-        Ok(()) => model.run.output_mut().shift_after(position, 1),
-        Err(refused) => model.run.caption.refuse(model.run.now, &refused.to_string()),
+    role.end_story();
+    branches::push_step(run, role, cx);
+    run.player.seek_event(EventId(event.0.saturating_sub(1)));
+    let position = run.player.executed_statement_count();
+    match run.player.insert_statement(Statement::Break(vec![rule])) {
+        Ok(()) => run.output_mut().shift_after(position, 1),
+        Err(refused) => run.caption.refuse(run.now, &refused.to_string()),
     }
-    (model.run.selection, model.run.explanation) = (None, None);
-    model.run.caption = Default::default();
-    model.run.sync();
-    model.run.latest = latest.max(model.run.now);
-    let remark =
-        phrase!("open.without", name = &model.runs.name, rule = Slot::rule_names(&[rule])).to_string();
-    model.run.print(LineContent::Remark(remark));
-    model.effects.push(Effect::SaveRun);
+    (run.selection, run.explanation) = (None, None);
+    run.caption = Default::default();
+    run.sync();
+    run.latest = latest.max(run.now);
+    let remark = phrase!("open.without", name = &run.name, rule = Slot::rule_names(&[rule])).to_string();
+    run.print(LineContent::Remark(remark));
+    cx.save();
 }

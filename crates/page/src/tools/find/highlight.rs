@@ -5,12 +5,14 @@
 
 use crate::base::selection::Selection;
 use crate::facts::Trace;
-use crate::model::Model;
 use crate::model::event_list::filter::servers;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
 use crate::raft::{Index, ServerId};
 use crate::recording::{Frame, Player};
+use crate::shell::model::Model;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::packet::Packet;
 use crate::sim::statement::{Party, Statement};
@@ -23,11 +25,11 @@ const MAX_SELECTORS: usize = 60;
 const MAX_SCANNED_EVENTS: usize = 5_000;
 
 /// Returns the CSS selectors of everything to highlight.
-pub fn highlighted(model: &Model) -> Vec<String> {
+pub fn highlighted(page: &RunPage) -> Vec<String> {
     let mut lit: Vec<String> = Vec::new();
-    let selected = model.run.selection.filter(|selection| !is_future_event(model, *selection));
-    for selection in [selected, model.run.hovered].into_iter().flatten() {
-        lit.extend(selectors_for(model, selection));
+    let selected = page.run.selection.filter(|selection| !is_future_event(page.run, *selection));
+    for selection in [selected, page.run.hovered].into_iter().flatten() {
+        lit.extend(selectors_for(page, selection));
     }
     lit.sort();
     lit.dedup();
@@ -36,29 +38,29 @@ pub fn highlighted(model: &Model) -> Vec<String> {
 }
 
 /// Returns whether the selection is an event after the playhead. It stays selected but is not highlighted.
-fn is_future_event(model: &Model, selection: Selection) -> bool {
-    let latest = model.run.frame.event.as_ref().map_or(EventId(0), |event| event.id);
+fn is_future_event(run: &Run, selection: Selection) -> bool {
+    let latest = run.frame.event.as_ref().map_or(EventId(0), |event| event.id);
     matches!(selection, Selection::Event(id) if id > latest)
 }
 
-fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
+fn selectors_for(page: &RunPage, selection: Selection) -> Vec<String> {
     match selection {
         Selection::Server(id) => party_selectors(id.into()),
         Selection::Client(id) => party_selectors(id.into()),
         Selection::Link(ends) => [party_selectors(ends.from), party_selectors(ends.to)].concat(),
         Selection::Entry(_, index) => {
-            let about = events_of_entry(model, index).into_iter().flat_map(|event| event_selectors(event.id));
+            let about = events_of_entry(page, index).into_iter().flat_map(|event| event_selectors(event.id));
             std::iter::once(entry_selector(index)).chain(about).collect()
         }
-        Selection::Message(id) => match model.run.frame.cluster.network.in_flight.get(&id) {
+        Selection::Message(id) => match page.run.frame.cluster.network.in_flight.get(&id) {
             Some(flight) => {
                 [message_selectors(&flight.packet), event_selectors(flight.packet.sent_in)].concat()
             }
             None => vec![],
         },
-        Selection::Event(id) => match why::find(model.run.player.kept_events(), id) {
+        Selection::Event(id) => match why::find(page.run.player.kept_events(), id) {
             Some(found) => {
-                [related_selectors(found), write_selectors(model, id).unwrap_or_default()].concat()
+                [related_selectors(found), write_selectors(page.run, id).unwrap_or_default()].concat()
             }
             None => vec![],
         },
@@ -67,9 +69,9 @@ fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
 
 /// Returns selectors for the copies of the write that was sent in an event; `None` if the transcript has no such write.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn write_selectors(model: &Model, event: EventId) -> Option<Vec<String>> {
-    let cluster = &model.run.frame.cluster;
-    let mut items = model.run.transcript.items.iter().filter(|item| item.event == Some(event));
+fn write_selectors(run: &Run, event: EventId) -> Option<Vec<String>> {
+    let cluster = &run.frame.cluster;
+    let mut items = run.transcript.items.iter().filter(|item| item.event == Some(event));
     let (client, sequence) = items.find_map(|item| item.answer().filter(|it| it.entry.is_some())?.call)?;
     let write = Trace::of(cluster, client, cluster.clients.get(&client)?.call(sequence)?);
     Some(write.copies().iter().map(|(server, index)| cell_selector(*server, *index)).collect())
@@ -77,15 +79,15 @@ fn write_selectors(model: &Model, event: EventId) -> Option<Vec<String>> {
 
 /// Returns the latest events that stored, committed or applied an entry. Returns nothing during playback,
 /// because searching in every frame would be slow.
-pub fn events_of_entry(model: &Model, wanted: Index) -> Vec<&Event> {
+pub fn events_of_entry<'a>(page: &RunPage<'a>, wanted: Index) -> Vec<&'a Event> {
     let is_about = |detail: &EventDetail| match detail {
         EventDetail::Server(_, note) => entry_index(note) == Some(wanted),
         EventDetail::Applied { index, .. } => *index == wanted,
         _ => false,
     };
-    let latest = model.run.player.events().iter().rev().take(MAX_SCANNED_EVENTS);
+    let latest = page.run.player.events().iter().rev().take(MAX_SCANNED_EVENTS);
     let about = latest.filter(|event| event.news.iter().any(is_about));
-    if model.needs_frames() { vec![] } else { about.take(MAX_SELECTORS / 4).collect() }
+    if page.needs_frames() { vec![] } else { about.take(MAX_SELECTORS / 4).collect() }
 }
 
 /// Returns selectors for a server or client in the ring, in row headers and in the history.
@@ -175,7 +177,7 @@ pub fn lane_of(event: &Event) -> Option<Party> {
 }
 
 /// Parses a `data-` attribute into the item it identifies.
-pub fn parse_attribute(model: &Model, attribute: &str, value: &str) -> Option<Selection> {
+pub fn parse_attribute(run: &Run, attribute: &str, value: &str) -> Option<Selection> {
     match attribute {
         "data-event" => Some(Selection::Event(EventId(value.parse().ok()?))),
         "data-message" => {
@@ -187,7 +189,7 @@ pub fn parse_attribute(model: &Model, attribute: &str, value: &str) -> Option<Se
             Some(Selection::Entry(ServerId(server.parse().ok()?), Index(index.parse().ok()?)))
         }
         "data-said" => {
-            let event = why::find(model.run.player.kept_events(), EventId(value.parse().ok()?))?;
+            let event = why::find(run.player.kept_events(), EventId(value.parse().ok()?))?;
             matches!(event.trigger, Trigger::Act(_)).then_some(Selection::Event(event.id))
         }
         _ => match value.split_at_checked(1)? {
@@ -212,8 +214,8 @@ pub fn format_attribute(selection: Selection) -> Option<String> {
 
 impl Selection {
     /// Returns whether the selected item exists at the current time.
-    pub fn exists(self, model: &Model) -> bool {
-        self.exists_in(&model.run.frame, &model.run.player)
+    pub fn exists(self, run: &Run) -> bool {
+        self.exists_in(&run.frame, &run.player)
     }
 
     /// Returns whether the selected item exists in a frame of the player's run.

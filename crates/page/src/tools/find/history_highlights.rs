@@ -3,7 +3,8 @@
 use crate::base::clock;
 use crate::base::selection::Selection;
 use crate::diagram::{Figure, Line};
-use crate::model::Model;
+use crate::model::page::RunPage;
+use crate::shell::model::Model;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::tools::find::highlight::{events_of_entry, lane_of};
 use crate::{why, words};
@@ -18,24 +19,24 @@ pub struct Highlights {
     pub words: Option<String>,
 }
 
-pub fn collect(model: &Model) -> Highlights {
+pub fn collect(page: &RunPage) -> Highlights {
     let mut found = Highlights::default();
-    let Some(figure) = model.run.viewport.figure() else { return found };
-    let find = |id: EventId| why::find(model.run.player.kept_events(), id);
+    let Some(figure) = page.run.viewport.figure() else { return found };
+    let find = |id: EventId| why::find(page.run.player.kept_events(), id);
     let causes =
-        model.run.explanation.iter().flat_map(|asked| &asked.why.steps).filter_map(|step| find(step.event));
+        page.run.explanation.iter().flat_map(|asked| &asked.why.steps).filter_map(|step| find(step.event));
     causes.for_each(|event| found.add_event(figure, event));
-    for selection in [model.run.selection, model.run.hovered].into_iter().flatten() {
+    for selection in [page.run.selection, page.run.hovered].into_iter().flatten() {
         match selection {
             Selection::Event(id) => find(id).into_iter().for_each(|event| found.add_event(figure, event)),
             Selection::Message(id) => found.lines.extend(figure.line_of(id)),
             Selection::Entry(_, index) => {
-                events_of_entry(model, index).into_iter().for_each(|event| found.add_event(figure, event));
+                events_of_entry(page, index).into_iter().for_each(|event| found.add_event(figure, event));
             }
             Selection::Server(_) | Selection::Link(_) | Selection::Client(_) => {}
         }
     }
-    if let Some(Selection::Event(id)) = model.run.hovered {
+    if let Some(Selection::Event(id)) = page.run.hovered {
         found.words =
             find(id).map(|event| format!("{}: {}", clock::seconds(event.at), words::caption(event).text));
     }

@@ -13,11 +13,12 @@ pub use crate::model::palette::items::Item;
 
 use crate::activities::lesson;
 use crate::base::direction::Direction;
-use crate::model::Model;
 use crate::model::action::{Action, PageAction, ToolAction};
 use crate::model::msg::Effect;
+use crate::model::page::Page;
 use crate::model::screen::Dialog;
 use crate::model::screen::Screen;
+use crate::shell::model::Model;
 use crate::time::places;
 use crate::tools::screen;
 
@@ -29,8 +30,8 @@ const MAX_RESULTS: usize = 60;
 
 impl Palette {
     /// Creates a palette with the actions available in `model`.
-    pub fn of(model: &Model) -> Palette {
-        let mut palette = Palette { all: items::all(model), ..Palette::default() };
+    pub fn of(page: &Page) -> Palette {
+        let mut palette = Palette { all: items::all(page), ..Palette::default() };
         palette.set_query(String::new());
         palette
     }
@@ -62,22 +63,22 @@ pub fn open(model: &mut Model) {
     screen::open_dialog(model, Dialog::Palette);
     lesson::request_index(model);
     lesson::loading::request_definitions(model, "glossary");
-    model.palette = Rc::new(Palette::of(model));
+    model.place.screen.palette = Rc::new(Palette::of(&model.page()));
 }
 
 /// Returns the name of the best match for `typed`, ignoring hints.
-pub fn best_match(model: &Model, typed: &str) -> Option<String> {
-    let all = items::all(model);
+pub fn best_match(page: &Page, typed: &str) -> Option<String> {
+    let all = items::all(page);
     let found = fuzzy::matching(typed, &all, |item| (&item.name, ""));
     found.first().map(|item| item.name.clone())
 }
 
 /// Rebuilds the open palette's items, keeping its query.
 pub fn rebuild(model: &mut Model) {
-    if model.screen.dialog == Some(Dialog::Palette) {
-        let mut palette = Palette { all: items::all(model), ..Palette::default() };
-        palette.set_query(model.palette.query.clone());
-        model.palette = Rc::new(palette);
+    if model.place.screen.dialog == Some(Dialog::Palette) {
+        let mut palette = Palette { all: items::all(&model.page()), ..Palette::default() };
+        palette.set_query(model.place.screen.palette.query.clone());
+        model.place.screen.palette = Rc::new(palette);
     }
 }
 
@@ -89,11 +90,8 @@ pub struct ChosenAction {
 }
 
 /// Applies input to the palette. Returns the chosen action, if there is one.
-pub fn apply_input(
-    palette: &mut Rc<Palette>,
-    screen: &mut Screen,
-    change: PaletteAction,
-) -> Option<ChosenAction> {
+pub fn apply_input(screen: &mut Screen, change: PaletteAction) -> Option<ChosenAction> {
+    let palette = &mut screen.palette;
     match change {
         PaletteAction::Query(query) => Rc::make_mut(palette).set_query(query),
         PaletteAction::Choose(direction) => Rc::make_mut(palette).choose(direction),

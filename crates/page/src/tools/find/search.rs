@@ -5,13 +5,13 @@
 use std::rc::Rc;
 
 use crate::activities::story::failure::write_story;
-use crate::model::Model;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
 use crate::model::reply::Ticket;
 use crate::model::search::worker::{SearchRequest, WorkerReport};
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
+use crate::shell::model::Model;
 use crate::time::notes;
 use crate::tools::runs;
 use crate::words::language::{name_rule, phrase};
@@ -20,7 +20,7 @@ use crate::model::search::{SearchAction, SearchStatus};
 
 /// Applies an action to the search.
 pub fn update(model: &mut Model, step: SearchAction) {
-    let searching = Rc::make_mut(&mut model.search);
+    let searching = Rc::make_mut(&mut model.services.search);
     match step {
         SearchAction::Filter(text) => searching.filter = text,
         SearchAction::Servers(servers) => searching.servers = servers,
@@ -39,7 +39,7 @@ pub fn update(model: &mut Model, step: SearchAction) {
 }
 
 fn start_search(model: &mut Model, rule: Rule) {
-    let searching = Rc::make_mut(&mut model.search);
+    let searching = Rc::make_mut(&mut model.services.search);
     searching.searches += 1;
     searching.latest = Some((rule, SearchStatus::Tries { runs: 0, best: None }));
     let order = SearchRequest {
@@ -50,16 +50,18 @@ fn start_search(model: &mut Model, rule: Rule) {
         seed: searching.searches,
     };
     model.effects.push(Effect::Search(order));
-    model.screen.open_tool(Tool::Rules);
-    model.run.guide.awaited_search =
-        model.lesson.task().is_none().then_some(Ticket::Search(model.search.searches));
+    model.place.screen.open_tool(Tool::Rules);
+    let is_in_task = model.page().lesson().is_some_and(|lesson| lesson.task().is_some());
+    let ticket = Ticket::Search(model.services.search.searches);
+    model.with_run(|run, _, _| run.guide.awaited_search = (!is_in_task).then_some(ticket));
 }
 
 /// Handles a report from the worker; `None` if the worker has failed.
 pub fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
-    let is_awaited = model.run.guide.awaited_search == Some(Ticket::Search(model.search.searches))
-        && model.policy().allows(&SearchAction::Take.into());
-    let Some((_, status)) = &mut Rc::make_mut(&mut model.search).latest else { return };
+    let is_awaited = model.activity().run().and_then(|run| run.guide.awaited_search)
+        == Some(Ticket::Search(model.services.search.searches))
+        && model.page().policy().allows(&SearchAction::Take.into());
+    let Some((_, status)) = &mut Rc::make_mut(&mut model.services.search).latest else { return };
     let SearchStatus::Tries { runs, best } = status else { return };
     match message {
         Some(WorkerReport::Ready) => {}
@@ -85,7 +87,7 @@ pub fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
 /// Opens the best run found and stops the worker.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn open_result(model: &mut Model) {
-    let Some((rule, status)) = model.search.latest.clone() else { return };
+    let Some((rule, status)) = model.services.search.latest.clone() else { return };
     let (runs, best) = match status {
         SearchStatus::Tries { runs, best: Some(best) } | SearchStatus::Waits { runs, best } => (runs, best),
         _ => return,
@@ -93,19 +95,19 @@ fn open_result(model: &mut Model) {
     let name = phrase!("found.name", rule = name_rule(rule)).to_string();
     let story = Recording::of_text(&best.text).ok().and_then(|(found, _)| write_story(&found, rule));
     let text = story.as_ref().unwrap_or(&best.text).clone();
-    runs::opening::on_text_loaded(model, &model.runs.unique_name(&name), Ok(text));
-    let opened = model.runs.trouble.is_none();
+    runs::opening::on_text_loaded(model, &model.visitor.saved_runs.unique_name(&name), Ok(text));
+    let opened = model.activity().run().is_some_and(|run| run.save_error.is_none());
     match story {
         _ if !opened => {}
         Some(_) => {
-            notes::open_at_first(model);
+            model.with_run(|run, role, cx| notes::open_at_first(run, role, cx));
         }
-        None => model.run.go_before_violation(),
+        None => model.with_run(|run, _, _| run.go_before_violation()),
     }
     let status = match opened {
         true => SearchStatus::Opened { runs, events: best.events },
         false => SearchStatus::Waits { runs, best },
     };
-    Rc::make_mut(&mut model.search).latest = Some((rule, status));
+    Rc::make_mut(&mut model.services.search).latest = Some((rule, status));
     model.effects.push(Effect::EndSearch);
 }

@@ -2,25 +2,26 @@
 
 use crate::base::selection::Selection;
 use crate::diagram::Target;
-use crate::model::Model;
 use crate::model::action::SelectableKind;
+use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;
 use crate::run::actions;
+use crate::shell::model::Model;
 use crate::tools::find::{explain, highlight};
 use crate::why::Subject;
 use crate::words::language::phrase;
 
 /// Returns the item that a DOM attribute such as `data-server` names.
-pub fn find_by_attribute(model: &Model, at: Option<(&'static str, String)>) -> Option<Selection> {
-    at.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, &value))
+pub fn find_by_attribute(run: &Run, at: Option<(&'static str, String)>) -> Option<Selection> {
+    at.and_then(|(attribute, value)| highlight::parse_attribute(run, attribute, &value))
 }
 
 /// Returns the message or the event at a point in the History.
-pub fn find_in_history(model: &Model, x: f64, y: f64) -> Option<Selection> {
-    model.run.viewport.target_at(x, y, model.run.now).map(|target| match target {
+pub fn find_in_history(run: &Run, x: f64, y: f64) -> Option<Selection> {
+    run.viewport.target_at(x, y, run.now).map(|target| match target {
         Target::Message { id, ended_in: None, .. } => Selection::Message(id),
         Target::Message { ended_in: Some(event), .. } | Target::Event(event) => Selection::Event(event),
     })
@@ -35,7 +36,7 @@ pub fn changes_highlights(before: Option<Selection>, after: Option<Selection>) -
 }
 
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
-pub fn select(run: &mut Run, screen: &mut Screen, selection: Option<Selection>) {
+pub fn select(run: &mut Run, cx: &mut Context, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
         if run.playback.playing {
             run.guide.message_selected_at = Some(run.player.time_and_event_count());
@@ -45,16 +46,17 @@ pub fn select(run: &mut Run, screen: &mut Screen, selection: Option<Selection>) 
         run.guide.shows_events = false;
     }
     if let Some(Selection::Event(id)) = selection {
-        return explain::show_explanation(run, screen, Subject::Event(id));
+        return explain::show_explanation(run, cx.screen, Subject::Event(id));
     }
     if run.selection != selection {
         run.explanation = None;
     }
     run.selection = selection;
-    screen.hides_menu = false;
+    cx.screen.hides_menu = false;
     // An entry has no actions, and so no menu.
-    if matches!(selection, Some(Selection::Entry(..))) && !screen.present && !screen.embedded {
-        screen.open_tool(Tool::Inside);
+    if matches!(selection, Some(Selection::Entry(..))) && !cx.surface.is_presenting && !cx.surface.is_embedded
+    {
+        cx.screen.open_tool(Tool::Inside);
     }
 }
 
@@ -68,18 +70,18 @@ pub fn resume_after_message(run: &mut Run) {
 }
 
 /// Selects the next link or message, if there is one.
-pub fn select_next(model: &mut Model, kind: SelectableKind) {
-    match actions::next_selection(model, kind) {
+pub fn select_next(run: &mut Run, cx: &mut Context, kind: SelectableKind) {
+    match actions::next_selection(run, kind) {
         None if kind == SelectableKind::Message => {
-            model.run.caption.refuse(model.run.now, phrase!("message.no_message").text())
+            run.caption.refuse(run.now, phrase!("message.no_message").text())
         }
         None => {}
-        next => select(&mut model.run, &mut model.screen, next),
+        next => select(run, cx, next),
     }
 }
 
-pub fn select_nth(run: &mut Run, screen: &mut Screen, index: usize) {
+pub fn select_nth(run: &mut Run, cx: &mut Context, index: usize) {
     if let Some(id) = run.frame.cluster.machines.keys().nth(index) {
-        select(run, screen, Some(Selection::Server(*id)));
+        select(run, cx, Some(Selection::Server(*id)));
     }
 }

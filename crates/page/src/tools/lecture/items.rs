@@ -2,15 +2,18 @@
 
 use crate::activities::story::find_way_back;
 use crate::examples::scenarios::Scenario;
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::activity::{Activity, Story};
 use crate::model::compare_runs::OtherRun;
 use crate::model::decide::Source;
 use crate::model::lecture::item::{Item, Subject};
 use crate::model::lesson::LoadState;
+use crate::model::page::ActivityRef;
+use crate::model::page::Page;
 use crate::model::runs::show_name;
 use crate::run::{autosave, compare_runs};
 use crate::script::{Line, parse_line};
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::store::text::cut;
 use crate::tools::route::{Route, Target};
@@ -30,10 +33,10 @@ pub(super) fn find_target(item: &Item) -> Option<Target> {
 }
 
 /// Returns an item's title; `None` if this release can't open the item.
-pub fn find_title(model: &Model, item: &Item) -> Option<String> {
+pub fn find_title(page: &Page, item: &Item) -> Option<String> {
     let title = match item.run_name() {
         Some(name) => show_name(name),
-        None => name_target(model, find_target(item)?)?,
+        None => name_target(page, find_target(item)?)?,
     };
     if item.change.is_empty() {
         return Some(title);
@@ -49,8 +52,8 @@ pub fn find_title(model: &Model, item: &Item) -> Option<String> {
 }
 
 /// Returns an item's title, or else a text that marks the item as unknown.
-pub fn describe(model: &Model, item: &Item) -> String {
-    find_title(model, item).unwrap_or_else(|| {
+pub fn describe(page: &Page, item: &Item) -> String {
+    find_title(page, item).unwrap_or_else(|| {
         let (Subject::Run(text) | Subject::Address(text) | Subject::Unknown(text)) = &item.subject;
         let text = format!("{text} {}", item.change);
         phrase!("lecture.unknown", item = cut(text.trim(), MAX_SHOWN_LETTERS)).to_string()
@@ -58,8 +61,8 @@ pub fn describe(model: &Model, item: &Item) -> String {
 }
 
 /// Returns the title of something built in. A step or a case counts as known until its list has loaded.
-fn name_target(model: &Model, target: Target) -> Option<String> {
-    let titles = &model.lecture.titles;
+fn name_target(page: &Page, target: Target) -> Option<String> {
+    let titles = &page.visitor.lecture.titles;
     match target {
         Target::Scenario(id) => Some(scenario_text(Scenario::find_by_id(&id)?.title).into()),
         Target::Situation(example) => Some(example.title()),
@@ -67,7 +70,7 @@ fn name_target(model: &Model, target: Target) -> Option<String> {
         Target::Lesson { link, .. } => titles.get(&link.fragment()).cloned(),
         Target::Round(Source::Single(number)) => {
             let is_unknown =
-                matches!(&model.lesson.bank, LoadState::Here(bank) if bank.get(number).is_none());
+                matches!(&page.visitor.course.bank, LoadState::Here(bank) if bank.get(number).is_none());
             (!is_unknown).then(|| phrase!("lecture.case", n = number).to_string())
         }
         Target::Puzzle(number) => number.map(|number| phrase!("puzzle.number", n = number).to_string()),
@@ -78,46 +81,46 @@ fn name_target(model: &Model, target: Target) -> Option<String> {
 }
 
 /// Returns the item that would open what is on the screen; `None` if there can be no such item.
-pub fn find_shown(model: &Model) -> Option<Item> {
-    let Some(both) = model.comparison_shown() else { return find_open(model) };
-    let change = both.other.to_change(model.run.branches.open);
+pub fn find_shown(page: &Page) -> Option<Item> {
+    let Some(both) = page.comparison_shown() else { return find_open(page) };
+    let run = page.run()?;
+    let change = both.other.to_change(run.branches.open);
     let item = match both.other {
         // Only a saved run keeps its branches.
         OtherRun::Branch(_) | OtherRun::Branches(..) => {
-            let is_saved = autosave::needs_saving(model) || model.runs.seen.is_some();
-            is_saved.then(|| Item::of_run(&model.runs.name))?
+            let is_saved = autosave::needs_saving(page) || run.seen.is_some();
+            is_saved.then(|| Item::of_run(&run.name))?
         }
         // The item would open another run than the one that is compared here.
         OtherRun::Changed(_)
-            if find_way_back(model).is_some() || model.activity().is_mistake() || model.puzzles.is_some() =>
+            if page.with_run().and_then(|page| find_way_back(&page)).is_some()
+                || page.role().is_some_and(Role::is_mistake)
+                || page.puzzles().is_some() =>
         {
             return None;
         }
-        OtherRun::Changed(_) => find_open(model)?,
+        OtherRun::Changed(_) => find_open(page)?,
     };
     Some(Item { change, ..item })
 }
 
 /// Returns the item that would open the activity, without a comparison that covers it.
-fn find_open(model: &Model) -> Option<Item> {
-    let item = match model.activity() {
-        _ if let Some(puzzles) = &model.puzzles => Item::of_address(&puzzles.fragment()),
-        Activity::FreePlay | Activity::Story(Story::Demo) => {
-            autosave::needs_saving(model).then(|| Item::of_run(&model.runs.name))?
+fn find_open(page: &Page) -> Option<Item> {
+    let address = match page.activity {
+        ActivityRef::Puzzle(puzzles) => puzzles.fragment(),
+        ActivityRef::Practice(round) => Source::Single(round.shown.as_ref()?.case.number).fragment(),
+        ActivityRef::Loading(lesson) | ActivityRef::Run(_, Role::Lesson(lesson)) => match &lesson.puzzle {
+            Some(puzzles) => puzzles.fragment(),
+            // The steps of a draft are only in this browser.
+            None => page.services.drafts.is_none().then(|| lesson.link.fragment())?,
+        },
+        ActivityRef::Run(run, Role::FreePlay | Role::Story(Story::Demo)) => {
+            return autosave::needs_saving(page).then(|| Item::of_run(&run.name));
         }
-        Activity::Story(Story::Scenario(scenario)) => Item::of_address(&scenario.fragment()),
-        Activity::Story(Story::Situation(example)) => Item::of_address(&format!("#situation={}", example.id)),
-        Activity::Story(Story::Mistake(number)) => Item::of_address(&Source::Single(number).fragment()),
-        Activity::Decide => {
-            Item::of_address(&Source::Single(model.practice.as_ref()?.shown.as_ref()?.case.number).fragment())
-        }
-        // The steps of a draft are only in this browser.
-        Activity::Course if model.drafts.is_none() => {
-            Item::of_address(&model.lesson.link.as_ref()?.fragment())
-        }
-        Activity::Story(Story::Solution) | Activity::Course | Activity::Puzzles | Activity::Live => {
-            return None;
-        }
+        ActivityRef::Run(_, Role::Story(Story::Scenario(scenario))) => scenario.fragment(),
+        ActivityRef::Run(_, Role::Story(Story::Situation(example))) => format!("#situation={}", example.id),
+        ActivityRef::Run(_, Role::Story(Story::Mistake(number))) => Source::Single(*number).fragment(),
+        ActivityRef::Run(_, Role::Story(Story::Solution) | Role::Live) => return None,
     };
-    Some(item)
+    Some(Item::of_address(&address))
 }

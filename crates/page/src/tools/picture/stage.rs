@@ -2,8 +2,9 @@
 
 use std::fmt::Write;
 
-use crate::model::Model;
+use crate::model::page::RunPage;
 use crate::recording::Frame;
+use crate::shell::model::Model;
 use crate::store::shown;
 use crate::story::data::{Data, Sight};
 use crate::story::harm::write_red_line;
@@ -23,18 +24,18 @@ const COLUMN_WIDTH: f64 = 36.0;
 const MARGIN: f64 = 16.0;
 
 /// Puts a ring that was copied from the page beside the logs and the data of a frame.
-pub fn drawing(ring: &Drawing, model: &Model, palette: &Palette) -> Drawing {
-    draw(ring, model, palette, logs::MAX_LETTERS)
+pub fn drawing(ring: &Drawing, page: &RunPage, palette: &Palette) -> Drawing {
+    draw(ring, page, palette, logs::MAX_LETTERS)
 }
 
 /// Draws the same for a slide. As in the presenter view, long logs are shortened, so that the type stays large.
-pub fn for_projector(ring: &Drawing, model: &Model, palette: &Palette) -> Drawing {
-    draw(ring, model, palette, MAX_PROJECTED_LETTERS)
+pub fn for_projector(ring: &Drawing, page: &RunPage, palette: &Palette) -> Drawing {
+    draw(ring, page, palette, MAX_PROJECTED_LETTERS)
 }
 
-fn draw(ring: &Drawing, model: &Model, palette: &Palette, log_letters: usize) -> Drawing {
-    let logs = logs::draw_within(log_letters, &model.run.frame.cluster, palette, model.has_paper_words());
-    let data = data_table(&model.run.frame, palette);
+fn draw(ring: &Drawing, page: &RunPage, palette: &Palette, log_letters: usize) -> Drawing {
+    let logs = logs::draw_within(log_letters, &page.run.frame.cluster, palette, page.has_paper_words());
+    let data = data_table(&page.run.frame, palette);
     let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
     let height = ring.height.max(data_top + data.height);
     let place = |part: &Drawing, x: f64, y: f64| {
@@ -59,7 +60,7 @@ fn draw(ring: &Drawing, model: &Model, palette: &Palette, log_letters: usize) ->
         place(&data, ring.width, data_top),
     ];
     let stage = Drawing { marks: marks.concat(), width: ring.width + logs.width.max(data.width), height };
-    match write_red_line(&model.run.frame.cluster, &model.run.frame.violations, model.run.player.events()) {
+    match write_red_line(&page.run.frame.cluster, &page.run.frame.violations, page.run.player.events()) {
         Some(line) => slide::with_red_line(&stage, &line, palette),
         None => stage,
     }

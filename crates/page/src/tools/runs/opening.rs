@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use crate::activities::lesson::{progress_file, subject};
 use crate::examples::EXAMPLES;
-use crate::model::Model;
 use crate::model::action::Action;
+use crate::model::activity::Role;
 use crate::model::console::line::LineContent;
+use crate::model::context::Context;
 use crate::model::layout::Shelf;
 use crate::model::lecture::Arrival;
 use crate::model::notice::Notice;
+use crate::model::run::Run;
 use crate::model::runs::{RunsAction, SavedRunInfo, show_name};
 use crate::model::screen::Dialog;
 use crate::model::script_runner::ScriptDraft;
@@ -21,6 +23,7 @@ use crate::run::loading;
 use crate::run::notes::open_story;
 use crate::run::saved_run;
 use crate::script::{self, Script};
+use crate::shell::model::Model;
 use crate::time::notes;
 use crate::tools::console::script_runner;
 use crate::tools::lecture::playing;
@@ -30,32 +33,31 @@ use crate::tools::{scenario, script_link, sharing};
 use crate::words::language::phrase;
 
 /// Reopens the run from the last visit, if there is one.
-pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, String)>) {
-    model.runs.kept = kept;
-    model.runs.name = model.runs.new_name();
+pub fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, left: Option<(String, String)>) {
+    run.name = cx.visitor.saved_runs.new_name(None);
     let Some((name, text)) = left else { return };
-    match read(&text).and_then(|content| open(model, content, &text)) {
+    match read(&text).and_then(|content| open(run, role, cx, content, &text)) {
         Ok(()) => {
-            model.runs.name = name;
-            model.runs.seen = Some(saved_run::hash_content(&text));
-            notes::open_at_first(model);
+            run.name = name;
+            run.seen = Some(saved_run::hash_content(&text));
+            notes::open_at_first(run, role, cx);
         }
         Err(why) => {
             let why = phrase!("open.unreadable", name = name, why = why).to_string();
-            model.run.caption.refuse(model.run.now, &why);
-            model.run.print(LineContent::Refused(why.clone()));
-            model.runs.said = why;
+            run.caption.refuse(run.now, &why);
+            run.print(LineContent::Refused(why.clone()));
+            cx.screen.status = why;
         }
     }
 }
 
 /// Leaves the "what if" in which the last visit has ended, for the run's story.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn leave_abandoned_what_if(model: &mut Model) {
-    if notes::find_story(model).is_some() {
-        open_story(model);
-        model.run.branches.clear_undo_stack();
-        notes::open_at_first(model);
+pub fn leave_abandoned_what_if(run: &mut Run, role: &mut Role, cx: &mut Context) {
+    if notes::find_story(run).is_some() {
+        open_story(run, role, cx);
+        run.branches.clear_undo_stack();
+        notes::open_at_first(run, role, cx);
     }
 }
 
@@ -64,15 +66,17 @@ pub fn start_from_script(model: &mut Model, name: Option<String>, script: &str, 
     let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
         Some(example) => scenario::open_situation(model, example, &name.unwrap_or_else(|| example.title())),
         None => open_script(model, name, script).unwrap_or_else(|why| {
-            model.runs.said = phrase!("open.cannot_begin", why = why).to_string();
+            model.place.screen.status = phrase!("open.cannot_begin", why = why).to_string();
             false
         }),
     };
     if has_opened {
-        model.runs.said = phrase!("message.has_begun", run = show_name(&model.runs.name)).to_string();
-        if play {
-            model.run.playback.resume();
-        }
+        model.with_run(|run, _, cx| {
+            cx.screen.status = phrase!("message.has_begun", run = show_name(&run.name)).to_string();
+            if play {
+                run.playback.resume();
+            }
+        });
         schedule_save(model);
     }
 }
@@ -86,29 +90,32 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
     if !open_free_play(model, if name.is_none() { NewPace::AsBefore } else { NewPace::Usual }) {
         return Ok(false);
     }
-    script_runner::open_case(model, script)?;
-    match name {
-        Some(name) => model.runs.name = model.runs.unique_name(&name),
-        // The user chose the settings in a form, and has never seen the script that was made from them.
-        None => drop(model.run.script.take_if(|script| script.next().is_none())),
-    }
-    Ok(true)
+    let opened = model.try_with_run(|run, role, cx| {
+        script_runner::open_case(run, role, cx, script)?;
+        match name {
+            Some(name) => run.name = cx.visitor.saved_runs.unique_name(&name),
+            // The user chose the settings in a form, and has never seen the script that was made from them.
+            None => drop(run.script.take_if(|script| script.next().is_none())),
+        }
+        Ok(true)
+    });
+    opened.unwrap_or(Ok(false))
 }
 
 /// Opens a text that was read from storage or a file: a run, a link, a lesson or a backup.
 pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
-    let arrival = model.lecture.fetching.take();
+    let arrival = model.place.lecture.fetching.take();
     match text.as_deref().map(|text| FileKind::parse(name, text)) {
         Ok(FileKind::Backup) => return progress_file::import(model, &text),
         Ok(FileKind::Lesson(files)) => return sharing::open_own_lesson(model, files),
         Ok(FileKind::Link(link)) => return sharing::open(model, link),
         Ok(FileKind::Run) | Err(_) => {}
     }
-    let kept = model.runs.has(name);
-    if !may_leave(&mut model.runs) {
+    let kept = model.visitor.saved_runs.has(name);
+    if !may_leave(model) {
         // Use a notice, because no dialog is open when a file is dropped.
-        model.notice = Some(Notice::new(
-            model.runs.said.clone(),
+        model.place.screen.notice = Some(Notice::new(
+            model.place.screen.status.clone(),
             phrase!("open.export").text(),
             Action::Runs(RunsAction::Export),
         ));
@@ -118,46 +125,46 @@ pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String
     if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept, arrival.clone())) {
         // The next press of the clicker goes on after the run that can't be opened.
         if let Some(arrival) = arrival.filter(|arrival| !arrival.is_start) {
-            model.lecture.cursor = Some(arrival.cursor);
+            model.place.lecture.cursor = Some(arrival.cursor);
         }
         let (why, wrong_lines) = why.split_at(why.find('\n').unwrap_or(why.len()));
         let why = why.trim_end_matches(['.', '?']);
         let summary = phrase!("message.cannot_opened", run = show_name(name), why = why).to_string();
-        model.runs.said = summary + wrong_lines;
+        model.place.screen.status = summary + wrong_lines;
         let draft =
             editable.filter(|_| !wrong_lines.is_empty()).map(|text| ScriptDraft { name: name.into(), text });
         let offer = draft.is_some().then(|| (phrase!("open.correct").text(), Action::Show(Dialog::Runs)));
         if draft.is_some() {
-            Rc::make_mut(&mut model.run.script_progress).draft = draft;
+            model.place.screen.script_draft = draft;
         }
-        let text = model.runs.said.clone();
-        model.notice = Some(Notice { text: text.clone(), offer });
-        model.run.print(LineContent::Refused(text));
+        let text = model.place.screen.status.clone();
+        model.place.screen.notice = Some(Notice { text: text.clone(), offer });
+        model.with_run(|run, _, _| run.print(LineContent::Refused(text)));
     }
 }
 
 /// Replaces the text of the script that is being corrected, or with `None` closes it.
 pub(super) fn edit_draft(model: &mut Model, text: Option<String>) {
-    let draft = &mut Rc::make_mut(&mut model.run.script_progress).draft;
+    let draft = &mut model.place.screen.script_draft;
     match (draft.take(), text) {
         (Some(old), Some(text)) => *draft = Some(ScriptDraft { text, ..old }),
         (Some(ScriptDraft { name, text }), None) => {
             let news = phrase!("open.discarded", name = &name).to_string();
             let undo = Action::Runs(RunsAction::RestoreDraft { name, text });
-            model.notice = Some(Notice::new(news, phrase!("branches.undo").text(), undo));
+            model.place.screen.notice = Some(Notice::new(news, phrase!("branches.undo").text(), undo));
             // The library would cover the notice.
-            model.screen.close_library();
+            model.place.screen.close_library();
         }
         (None, _) => {}
     }
-    model.runs.said.clear();
+    model.place.screen.status.clear();
 }
 
 /// Goes on with the correction of a script that was closed.
 pub(super) fn restore_draft(model: &mut Model, name: String, text: String) {
-    Rc::make_mut(&mut model.run.script_progress).draft = Some(ScriptDraft { name, text });
-    model.notice = None;
-    model.screen.open_library(Shelf::Runs);
+    model.place.screen.script_draft = Some(ScriptDraft { name, text });
+    model.place.screen.notice = None;
+    model.place.screen.open_library(Shelf::Runs);
 }
 
 /// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.
@@ -173,21 +180,19 @@ fn open_text(
     if !open_free_play(model, NewPace::Usual) {
         return Ok(());
     }
-    open(model, content, text)?;
-    model.runs.seen = is_saved.then(|| saved_run::hash_content(text));
-    if is_saved {
-        model.runs.name = name.into();
-    } else {
-        model.runs.name =
-            model.runs.unique_name(name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name));
-    }
-    model.runs.said = phrase!("message.open", run = show_name(&model.runs.name)).to_string();
-    if model.run.script.is_none() {
-        open_story(model);
-        notes::open_at_first(model);
-    } else {
-        script_runner::open_story_at_end(model);
-    }
+    model.try_with_run(|run, role, cx| open(run, role, cx, content, text)).transpose()?;
+    model.with_run(|run, role, cx| {
+        run.seen = is_saved.then(|| saved_run::hash_content(text));
+        let stem = name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name);
+        run.name = if is_saved { name.into() } else { cx.visitor.saved_runs.unique_name(stem) };
+        cx.screen.status = phrase!("message.open", run = show_name(&run.name)).to_string();
+        if run.script.is_none() {
+            open_story(run, role, cx);
+            notes::open_at_first(run, role, cx);
+        } else {
+            script_runner::open_story_at_end(run, role, cx);
+        }
+    });
     arrival.into_iter().for_each(|arrival| playing::arrive(model, arrival, previous));
     schedule_save(model);
     Ok(())
@@ -238,11 +243,17 @@ fn describe_unreadable(text: &str) -> String {
 }
 
 /// Replaces the run with what [`read`] has found in `text`.
-fn open(model: &mut Model, content: Content, text: &str) -> Result<(), String> {
+fn open(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    content: Content,
+    text: &str,
+) -> Result<(), String> {
     match content {
-        Content::Run(run) => loading::open_saved_run(model, &run)?,
-        Content::Script(script) => script_runner::open_case(model, *script)?,
+        Content::Run(recording) => loading::open_saved_run(run, role, cx, &recording)?,
+        Content::Script(script) => script_runner::open_case(run, role, cx, *script)?,
     }
-    subject::keep_comments(model, text);
+    subject::keep_comments(run, text);
     Ok(())
 }

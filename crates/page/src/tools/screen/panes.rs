@@ -4,12 +4,13 @@ use crate::base::selection::Selection;
 use crate::model::layout::Tool;
 use crate::model::panes::Pane;
 use crate::model::screen::Screen;
+use crate::model::surface::Surface;
 use crate::tools::screen;
 
-pub fn toggle(screen: &mut Screen, selection: &mut Option<Selection>, pane: Pane) {
+pub fn toggle(screen: &mut Screen, surface: &Surface, selection: &mut Option<Selection>, pane: Pane) {
     match pane.tool() {
         // A small screen shows the list of events in the History's place, so the list must close for the History to appear.
-        None if pane == Pane::History && screen.is_small && screen.tool() == Some(Tool::Events) => {
+        None if pane == Pane::History && surface.is_small && screen.tool() == Some(Tool::Events) => {
             screen.close_tool();
             screen.open.set(pane, true);
         }

@@ -83,13 +83,14 @@ mod tests {
     use super::*;
     use crate::page_fixture::open_at_mistake;
     use crate::raft::{Index, ServerId};
+    use crate::ui::probes::Probes;
 
     #[test]
     fn the_marked_check_is_the_one_that_went_wrong() {
         for (number, check) in
             [(3, Some(Check::VoteIsFree)), (86, Some(Check::EntryIsOfOwnTerm)), (940, None)]
         {
-            let inside = open_at_mistake(number).run.inside;
+            let inside = open_at_mistake(number).run().inside.clone();
             let rows = &inside.shown.unwrap().rows;
             let marked = find_mistaken_row(rows, inside.mistake.unwrap());
             assert_eq!(marked.map(|position| rows[position].check), check, "case {number}");
@@ -98,7 +99,7 @@ mod tests {
 
     #[test]
     fn a_copy_that_is_counted_on_sending_is_named_with_the_value_of_the_table() {
-        let copies = list_unconfirmed_copies(&open_at_mistake(649).run.inside.shown.unwrap());
+        let copies = list_unconfirmed_copies(&open_at_mistake(649).run().inside.shown.clone().unwrap());
         assert_eq!(copies, [Action::SetMatchIndex { follower: ServerId(1), index: Index(2) }]);
     }
 }

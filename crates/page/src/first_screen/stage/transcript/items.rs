@@ -2,15 +2,17 @@
 
 use crate::facts::{self, Expiry};
 use crate::first_screen::stage::answers;
-use crate::model::Model;
 use crate::model::console::issued::{Listed, Source};
 use crate::model::last_statement::last_event_id;
+use crate::model::page::RunPage;
 use crate::model::place::SeekTarget;
 use crate::model::queue::Waiting;
+use crate::model::run::Run;
 use crate::model::transcript::{Content, Item, ItemKey};
 use crate::raft::{ServerId, Time};
 use crate::recording::Author;
 use crate::recording::timeline::Timeline;
+use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::effects;
@@ -24,39 +26,40 @@ const MAX_WAITING_ITEMS: usize = 20;
 type Position = (Time, EventId);
 
 /// Returns all items, oldest first.
-pub(super) fn list(model: &Model) -> Vec<Item> {
-    let playhead = (model.run.now, last_event_id(&model.run.player));
-    let is_story = notes::are_told(model);
+pub(super) fn list(page: &RunPage) -> Vec<Item> {
+    let playhead = (page.run.now, last_event_id(&page.run.player));
+    let is_story = notes::are_told(page);
     // A story's later commands would give its end away.
-    let lines = Vec::from_iter(model.run.listing().list().filter(|it| !(it.is_later && is_story)));
+    let lines = Vec::from_iter(page.run.listing().list().filter(|it| !(it.is_later && is_story)));
     let mut items = Vec::new();
     let mut reached: Option<Position> = None;
     for line in lines.iter().rev() {
-        let item = of_line(model, line);
+        let item = of_line(page, line);
         if !item.is_undone {
-            let event = item.event.unwrap_or_else(|| find_event_before(model, line));
+            let event = item.event.unwrap_or_else(|| find_event_before(page.run, line));
             let position = playhead.min((line.at, event));
-            items.extend(reached.into_iter().flat_map(|from| describe_interval(model, from, position)));
+            items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, position)));
             reached = reached.max(Some(position));
         }
         items.push(item);
     }
-    items.extend(reached.into_iter().flat_map(|from| describe_interval(model, from, playhead)));
-    items.extend(list_waiting(model));
+    items.extend(reached.into_iter().flat_map(|from| describe_interval(page.run, from, playhead)));
+    items.extend(list_waiting(page));
     items
 }
 
 /// Returns the latest event before a line that has no event of its own.
-fn find_event_before(model: &Model, line: &Listed) -> EventId {
-    let entries = model.run.output.entries();
+fn find_event_before(run: &Run, line: &Listed) -> EventId {
+    let entries = run.output.entries();
     let entry = entries.iter().find(|entry| ItemKey::Printed(entry.id) == line.key);
     entry.map_or(EventId(0), |entry| entry.position.event)
 }
 
 /// Returns the items of the waiting commands. The count of a paste's lines comes after them all.
-fn list_waiting(model: &Model) -> Vec<Item> {
-    let queue = &model.run.stage.queue;
-    let mut items = Vec::from_iter(queue.commands().take(MAX_WAITING_ITEMS).map(|it| of_waiting(model, it)));
+fn list_waiting(page: &RunPage) -> Vec<Item> {
+    let queue = &page.run.stage.queue;
+    let mut items =
+        Vec::from_iter(queue.commands().take(MAX_WAITING_ITEMS).map(|it| of_waiting(page.run, it)));
     let unlisted = queue.len() - items.len();
     if unlisted > 0 {
         let sentence = phrase!("console.waiting", n = unlisted).to_string();
@@ -71,13 +74,13 @@ fn list_waiting(model: &Model) -> Vec<Item> {
 
 /// Returns the item of a command that waits, or is among `lines`; `None` if the key names anything else.
 pub(super) fn describe_again<'a>(
-    model: &Model,
+    page: &RunPage,
     key: ItemKey,
     lines: &mut impl Iterator<Item = Listed<'a>>,
 ) -> Option<Item> {
     match key {
-        ItemKey::Recorded(_) | ItemKey::Printed(_) => Some(of_line(model, &lines.find(|it| it.key == key)?)),
-        ItemKey::Waiting(id) => Some(of_waiting(model, model.run.stage.queue.get(id)?)),
+        ItemKey::Recorded(_) | ItemKey::Printed(_) => Some(of_line(page, &lines.find(|it| it.key == key)?)),
+        ItemKey::Waiting(id) => Some(of_waiting(page.run, page.run.stage.queue.get(id)?)),
         ItemKey::Elections(_) | ItemKey::Expiries(_) | ItemKey::Unlisted | ItemKey::Paste(_) => None,
     }
 }
@@ -86,16 +89,16 @@ fn new_item(key: ItemKey, content: Content) -> Item {
     Item { key, content, moment: None, event: None, is_later: false, is_undone: false }
 }
 
-fn of_waiting(model: &Model, waiting: &Waiting) -> Item {
-    new_item(ItemKey::Waiting(waiting.id), Content::Command(Box::new(answers::of_waiting(model, waiting))))
+fn of_waiting(run: &Run, waiting: &Waiting) -> Item {
+    new_item(ItemKey::Waiting(waiting.id), Content::Command(Box::new(answers::of_waiting(run, waiting))))
 }
 
-fn of_line(model: &Model, line: &Listed) -> Item {
+fn of_line(page: &RunPage, line: &Listed) -> Item {
     let (content, event) = match &line.source {
         Source::Output(output) => (Content::Output((*output).clone()), None),
-        Source::Unrecorded(_) => (describe_command(model, line), None),
+        Source::Unrecorded(_) => (describe_command(page, line), None),
         Source::Recorded(recorded) => {
-            (describe_command(model, line), answers::find_event(&model.run.player, recorded.last()))
+            (describe_command(page, line), answers::find_event(&page.run.player, recorded.last()))
         }
     };
     let moment = event.map_or(SeekTarget::Moment(line.at), SeekTarget::Event);
@@ -108,8 +111,8 @@ fn of_line(model: &Model, line: &Listed) -> Item {
     }
 }
 
-fn describe_command(model: &Model, command: &Listed) -> Content {
-    let mut answer = answers::of_command(model, command);
+fn describe_command(page: &RunPage, command: &Listed) -> Content {
+    let mut answer = answers::of_command(page, command);
     if command.author() == Author::Pressed && (!answer.has_failed || answer.server.is_some()) {
         answer.press = command.statement().and_then(describe_press).map(|it| it.to_string());
     }
@@ -141,16 +144,16 @@ fn describe_press(statement: &Statement) -> Option<Phrase> {
 }
 
 /// Counts the elections that were won up to the playhead.
-pub(super) fn count_elections(model: &Model) -> usize {
-    let last = last_event_id(&model.run.player);
-    let lanes = model.run.player.timeline().lanes.values();
+pub(super) fn count_elections(run: &Run) -> usize {
+    let last = last_event_id(&run.player);
+    let lanes = run.player.timeline().lanes.values();
     lanes.map(|lane| lane.crowns.partition_point(|(event, _)| *event <= last)).sum()
 }
 
 /// Returns the items for what happened by itself after `from` and up to `to`, in the order of their events.
-fn describe_interval(model: &Model, from: Position, to: Position) -> Vec<Item> {
-    let elections = describe_elections(model.run.player.timeline(), from, to);
-    let mut items = Vec::from_iter(elections.into_iter().chain(describe_expiries(model, from, to)));
+fn describe_interval(run: &Run, from: Position, to: Position) -> Vec<Item> {
+    let elections = describe_elections(run.player.timeline(), from, to);
+    let mut items = Vec::from_iter(elections.into_iter().chain(describe_expiries(run, from, to)));
     items.sort_by_key(
         |item| if let Some(SeekTarget::Event(event)) = item.moment { Some(event) } else { None },
     );
@@ -158,9 +161,9 @@ fn describe_interval(model: &Model, from: Position, to: Position) -> Vec<Item> {
 }
 
 /// Returns one item for all keys that expired after `from` and up to `to`; `None` if none did.
-fn describe_expiries(model: &Model, from: Position, to: Position) -> Option<Item> {
+fn describe_expiries(run: &Run, from: Position, to: Position) -> Option<Item> {
     let later =
-        facts::recent_expiries(&model.run.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
+        facts::recent_expiries(&run.frame.cluster).skip_while(|it| (it.at, EventId(it.event)) <= from);
     let expiries: Vec<&Expiry> = later.take_while(|it| (it.at, EventId(it.event)) <= to).collect();
     let moment = Some(SeekTarget::Event(EventId(expiries.last()?.event)));
     let sentence = effects::describe_expiries(&expiries).to_string();

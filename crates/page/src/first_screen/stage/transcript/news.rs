@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::model::Model;
 use crate::model::console::issued::{Listed, Listing};
 use crate::model::console::line::LineContent;
+use crate::model::context::Context;
 use crate::model::layout::Tool;
+use crate::model::run::Run;
 use crate::model::transcript::{Answer, Content, Item, ItemKey};
+use crate::shell::model::Model;
 use crate::store::shown;
 use crate::words::language::phrase;
 
@@ -18,7 +20,8 @@ const MAX_SPOKEN_LETTERS: usize = 400;
 /// Compares the transcript with its items `before`. The statements and the console's entries from `first_statement` and
 /// `first_entry` on are new.
 pub(super) fn report_changes(
-    model: &mut Model,
+    run: &mut Run,
+    cx: &mut Context,
     before: &[Rc<Item>],
     first_statement: Option<usize>,
     first_entry: usize,
@@ -30,9 +33,9 @@ pub(super) fn report_changes(
     });
     let overtaken: BTreeSet<ItemKey> =
         before[..newest_answered.unwrap_or(0)].iter().map(|it| it.key).collect();
-    let listing = Listing::of(&model.run.player, &model.run.output, model.run.now);
+    let listing = Listing::of(&run.player, &run.output, run.now);
     let lines: BTreeMap<ItemKey, Listed> = listing.list().map(|line| (line.key, line)).collect();
-    let transcript = &mut model.run.transcript;
+    let transcript = &mut run.transcript;
     let mut news = Vec::new();
     for item in transcript.items.iter() {
         let old = earlier.get(&item.key).copied();
@@ -44,7 +47,7 @@ pub(super) fn report_changes(
         let is_new = matches!(item.key, ItemKey::Printed(id) if id >= first_entry)
             || matches!(item.key, ItemKey::Recorded(position) if first_statement.is_some_and(|it| position >= it));
         if let Content::Output(output) = &item.content {
-            let is_shown = is_new && model.screen.tool() == Some(Tool::Commands);
+            let is_shown = is_new && cx.screen.tool() == Some(Tool::Commands);
             transcript.unspoken.extend(is_shown.then(|| read_output(output)));
         }
         let Some(answer) = item.answer().filter(|_| command.has_answer()) else { continue };

@@ -11,7 +11,6 @@ use crate::facts::{self, TimeLeft};
 use crate::first_screen::guide;
 use crate::first_screen::stage::{self, faults, menu, network, skip};
 use crate::lesson::means::needs_action_buttons;
-use crate::model::Model;
 use crate::model::action::{
     Action, Command, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, SeekAction, TimeAction,
     UserAction,
@@ -34,6 +33,7 @@ use crate::model::sharing::ShareAction;
 use crate::raft::Time;
 use crate::recording::link::locks::Lock;
 use crate::run::actions;
+use crate::shell::model::Model;
 use crate::story;
 use crate::story::data::{Data, Sight};
 use crate::tools::find::palette::items;
@@ -64,34 +64,34 @@ impl Offers {
 
 /// Returns whether the command field can be reached.
 pub fn has_field(model: &Model) -> bool {
-    let layout = model.layout();
+    let layout = model.page().layout();
     let is_drawn = layout.host != Host::Embedded || layout.tool == Some(Tool::Commands);
     is_drawn && shows_stage(model)
 }
 
 fn shows_stage(model: &Model) -> bool {
-    model.layout().sheet.is_none() && !model.shows_puzzles() && !model.is_blank
+    model.page().layout().sheet.is_none() && model.activity().run().is_some() && !model.place.screen.is_blank
 }
 
 /// Returns the enabled controls that a verb can use.
 pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
     let mut offers = Offers::default();
-    match (verb, model.layout().sheet) {
+    match (verb, model.page().layout().sheet) {
         (Verb::Press, Some(sheet)) => add_dialog(&mut offers, model, sheet),
         (Verb::Press, None) => add_buttons(&mut offers, model),
         (Verb::Menu, None) if shows_stage(model) => {
-            for item in menu::open(model).into_iter().flat_map(|menu| menu.items) {
+            for item in menu::open(&model.run_page()).into_iter().flat_map(|menu| menu.items) {
                 offers.add(item.label, item.action);
             }
         }
         (Verb::Palette, None) => {
-            for item in items::all(model) {
+            for item in items::all(&model.page()) {
                 let is_other_search =
                     matches!(item.does, Action::Search(SearchAction::Begin(rule)) if rule != SEARCHED_RULE);
                 offers.add_if(!is_other_search, &item.name, item.does);
             }
         }
-        (Verb::Key, None) if !model.shows_puzzles() => {
+        (Verb::Key, None) if !model.page().shows_puzzles() => {
             for action in ACTIONS.iter().filter(|action| !action.keys.is_empty()) {
                 offers.add(action.name.text(), action.msg.clone());
             }
@@ -100,7 +100,7 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
     }
     if verb == Verb::Press {
         // An `ActionButton` is disabled unless the policy allows its action.
-        let policy = model.policy();
+        let policy = model.page().policy();
         offers.0.retain(|(_, actions)| actions.iter().all(|action| policy.allows(action)));
     }
     let to_control = |(label, messages): (String, Vec<Action>)| {
@@ -115,7 +115,7 @@ pub fn list(model: &Model, verb: Verb) -> Vec<Control> {
 
 fn add_dialog(offers: &mut Offers, model: &Model, sheet: Sheet) {
     offers.add("Close", Action::Escape);
-    if matches!(sheet, Sheet::Library(_)) && !model.locks.has(Lock::Settings) {
+    if matches!(sheet, Sheet::Library(_)) && !model.visitor.locks.has(Lock::Settings) {
         offers.add("Open a file", Action::Runs(RunsAction::Import));
     }
     offers.add_if(matches!(sheet, Sheet::Library(_)), "Save as", RunsAction::SaveAs.into());
@@ -124,11 +124,11 @@ fn add_dialog(offers: &mut Offers, model: &Model, sheet: Sheet) {
 }
 
 fn add_buttons(offers: &mut Offers, model: &Model) {
-    if let Some((label, msg)) = model.notice.as_ref().and_then(|notice| notice.offer.clone()) {
+    if let Some((label, msg)) = model.place.screen.notice.as_ref().and_then(|notice| notice.offer.clone()) {
         offers.add(format!("{label} (in the notice)"), msg);
     }
     add_activity_buttons(offers, model);
-    if model.layout().host != Host::Embedded {
+    if model.page().layout().host != Host::Embedded {
         offers.add("Present", Action::Page(PageAction::Present));
         offers.add("Start over", Action::Open(OpenAction::OpeningScreen));
         add_lecture_buttons(offers, model);
@@ -139,30 +139,43 @@ fn add_buttons(offers: &mut Offers, model: &Model) {
         add_transcript_buttons(offers, model);
         add_task_buttons(offers, model);
     }
-    let has_result = matches!(model.search.latest, Some((_, SearchStatus::Waits { .. })));
+    let has_result = matches!(model.services.search.latest, Some((_, SearchStatus::Waits { .. })));
     offers.add_if(has_result, "Open the found run", Action::Search(SearchAction::Take));
-    offers.add_if(model.search.is_running(), "Cancel the search", Action::Search(SearchAction::Cancel));
+    offers.add_if(
+        model.services.search.is_running(),
+        "Cancel the search",
+        Action::Search(SearchAction::Cancel),
+    );
 }
 
 fn add_activity_buttons(offers: &mut Offers, model: &Model) {
     offers.add("Next", Action::GoToStop(Direction::Onward));
     offers.add("Back", Action::GoToStop(Direction::Back));
-    let is_in_course = model.lesson.link.is_some() || model.shows_puzzles();
+    let is_in_course = model.page().lesson().is_some() || model.page().shows_puzzles();
     offers.add_if(is_in_course, "Leave", Action::Leave(LeaveAction::Course));
-    offers.add_if(model.activity().is_built_in_story(), "Leave", Action::Leave(LeaveAction::Scenario));
-    offers.add_if(model.lesson.is_asking(), "Answer", Action::Lesson(LessonAction::Answer(Some(0))));
-    offers.add_if(model.lesson.trouble.is_some(), "Try again", Action::Lesson(LessonAction::Retry));
-    offers.add_if(model.lesson.at.away, "Return to the step", Action::Lesson(LessonAction::ComeBack));
-    offers.add_if(model.practice.is_some(), "Yes", Action::Practice(PracticeAction::Answer(true)));
-    offers.add_if(model.run.script.is_some(), "Run the rest", Action::Script(ScriptAction::Rest));
-    offers.add_if(model.run.script.is_some(), "Close the script", Action::Script(ScriptAction::Close));
+    offers.add_if(
+        model.page().role().is_some_and(crate::model::activity::Role::is_built_in_story),
+        "Leave",
+        Action::Leave(LeaveAction::Scenario),
+    );
+    offers.add_if(model.page().is_asking(), "Answer", Action::Lesson(LessonAction::Answer(Some(0))));
+    offers.add_if(
+        model.page().lesson().is_some_and(|lesson| lesson.trouble.is_some()),
+        "Try again",
+        Action::Lesson(LessonAction::Retry),
+    );
+    offers.add_if(model.page().is_away(), "Return to the step", Action::Lesson(LessonAction::ComeBack));
+    offers.add_if(model.page().practice().is_some(), "Yes", Action::Practice(PracticeAction::Answer(true)));
+    let Some(run) = model.activity().run() else { return };
+    offers.add_if(run.script.is_some(), "Run the rest", Action::Script(ScriptAction::Rest));
+    offers.add_if(run.script.is_some(), "Close the script", Action::Script(ScriptAction::Close));
     let has_left_servers =
-        model.live.is_some() && !model.run.tracks_real_time() && model.run.player.recording().is_real();
+        model.services.live.is_some() && !run.tracks_real_time() && run.player.recording().is_real();
     offers.add_if(has_left_servers, "Back to the real servers", Action::Live(LiveAction::Return));
 }
 
 fn add_lecture_buttons(offers: &mut Offers, model: &Model) {
-    if model.lecture.items.is_empty() {
+    if model.visitor.lecture.items.is_empty() {
         let add = |address| LectureAction::Add(Item::of_address(address)).into();
         let messages = vec![add("#scenario=crash"), add("#puzzle=3"), add("#challenge=elect-s3")];
         offers.0.push(("Prepare a lecture".into(), messages));
@@ -172,10 +185,14 @@ fn add_lecture_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_action_buttons(offers: &mut Offers, model: &Model) {
-    let cluster = &model.run.frame.cluster;
-    let is_in_task = model.lesson.task().is_some_and(|task| needs_action_buttons(&task.solution));
-    if model.lesson.link.is_none() || is_in_task {
-        for offer in story::offers(cluster).map(|offer| guide::adapt_offer(model, offer)) {
+    let cluster = &model.run().frame.cluster;
+    let is_in_task = model
+        .page()
+        .lesson()
+        .and_then(|lesson| lesson.task())
+        .is_some_and(|task| needs_action_buttons(&task.solution));
+    if model.page().lesson().is_none() || is_in_task {
+        for offer in story::offers(cluster).map(|offer| guide::adapt_offer(&model.run_page(), offer)) {
             offers.add_if(
                 !offer.statements.is_empty(),
                 &format!("{:?}", offer.action),
@@ -186,16 +203,16 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
     for id in cluster.machines.keys() {
         offers.add(id.to_string(), Action::Select(Some(Selection::Server(*id))));
     }
-    if model.layout().host != Host::Embedded {
-        offers.add("Add a server (in More tools)", actions::add_server(model));
+    if model.page().layout().host != Host::Embedded {
+        offers.add("Add a server (in More tools)", actions::add_server(model.run()));
     }
-    if model.policy().offers_setup() {
+    if model.page().policy().offers_setup() {
         offers.add_if(
-            stage::next_server(model).is_some(),
+            stage::next_server(model.run()).is_some(),
             "Add a server",
             Action::Command(Command::AddServer),
         );
-        for row in network::rows(model).into_iter().take(2) {
+        for row in network::rows(&model.run_page()).into_iter().take(2) {
             for choice in row.choices.into_iter().take(3) {
                 choice
                     .msg
@@ -204,31 +221,35 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
             }
         }
     }
-    for choice in faults::list(model) {
+    for choice in faults::list(&model.run_page()) {
         choice.msg.into_iter().for_each(|msg| offers.add(choice.label.clone(), msg));
     }
-    if let Some((label, msg)) = stage::way_on(model) {
+    if let Some((label, msg)) = stage::way_on(&model.run_page()) {
         offers.add(label, msg);
     }
 }
 
 fn add_time_buttons(offers: &mut Offers, model: &Model) {
     offers.add(
-        if model.run.playback.playing { "Pause" } else { "Play" },
+        if model.run().playback.playing { "Pause" } else { "Play" },
         Action::Time(TimeAction::PlayOrPause),
     );
     offers.add("Next event", Action::Seek(SeekAction::Step(Direction::Onward)));
-    offers.add("Halfway back", Action::Seek(SeekAction::ToTime(Time(model.run.now.0 / 2))));
-    let (can_undo, can_redo) = model.run.branches.can_undo_and_redo();
+    offers.add("Halfway back", Action::Seek(SeekAction::ToTime(Time(model.run().now.0 / 2))));
+    let (can_undo, can_redo) = model.run().branches.can_undo_and_redo();
     offers.add_if(can_undo, "Undo", Action::Branch(BranchAction::Undo));
     offers.add_if(can_redo, "Redo", Action::Branch(BranchAction::Redo));
-    for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
+    for branch in model.run().branches.all.iter().filter(|branch| branch.id != model.run().branches.open) {
         offers.add(format!("Branch {}", branch.name), Action::Branch(BranchAction::Open(branch.id)));
     }
-    offers.add_if(skip::is_offered(model), "Skip to the answers", Action::Time(TimeAction::SkipToAnswers));
-    if facts::has_deadlines(&model.run.frame.cluster) && model.policy().leaves_time_to_visitor() {
-        let sight = Sight { lines: 8, now: model.run.player.now(), ..Sight::default() };
-        for line in Data::of(&model.run.frame.cluster, false, &sight).lines {
+    offers.add_if(
+        skip::is_offered(&model.run_page()),
+        "Skip to the answers",
+        Action::Time(TimeAction::SkipToAnswers),
+    );
+    if facts::has_deadlines(&model.run().frame.cluster) && model.page().policy().leaves_time_to_visitor() {
+        let sight = Sight { lines: 8, now: model.run().player.now(), ..Sight::default() };
+        for line in Data::of(&model.run().frame.cluster, false, &sight).lines {
             if let Some(TimeLeft::Until(deadline)) = line.countdown {
                 offers.add("Skip ahead", Action::Time(TimeAction::SkipToDeadline(deadline)));
             }
@@ -237,7 +258,7 @@ fn add_time_buttons(offers: &mut Offers, model: &Model) {
 }
 
 fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
-    for item in model.run.transcript.items.iter() {
+    for item in model.run().transcript.items.iter() {
         let Some(answer) = item.answer() else { continue };
         if let Some(moment) = &item.moment {
             offers.add(format!("Clock of {}", answer.command), Action::Seek(SeekAction::GoTo(*moment)));
@@ -249,15 +270,16 @@ fn add_transcript_buttons(offers: &mut Offers, model: &Model) {
             offers.add(format!("Send {} now", answer.command), msg.clone());
         }
     }
-    let has_rest = model.run.stage.mistake.as_ref().is_some_and(|mistake| mistake.rest.is_some());
+    let has_rest = model.run().stage.mistake.as_ref().is_some_and(|mistake| mistake.rest.is_some());
     offers.add_if(has_rest, "Run the corrected lines", Action::Command(Command::RunRest));
-    let has_options = model.screen.tool() == Some(Tool::Commands) && !model.locks.has(Lock::Console);
+    let has_options =
+        model.place.screen.tool() == Some(Tool::Commands) && !model.visitor.locks.has(Lock::Console);
     offers.add_if(has_options, "Run lines exactly", Action::Field(FieldAction::SwitchExactness));
 }
 
 fn add_task_buttons(offers: &mut Offers, model: &Model) {
-    let at = &model.lesson.at;
-    let Some(task) = model.lesson.task().filter(|_| model.lesson.is_staged()) else { return };
+    let Some(lesson) = model.page().lesson().filter(|lesson| lesson.is_staged()) else { return };
+    let (at, Some(task)) = (&lesson.at, lesson.task()) else { return };
     for control in at.outlook.controls.iter() {
         for (target, statements) in control.targets.iter().filter(|(_, statements)| !statements.is_empty()) {
             let label = format!("{} {target}", control.label).trim_end().to_string();
@@ -266,8 +288,8 @@ fn add_task_buttons(offers: &mut Offers, model: &Model) {
                 .push((label, statements.iter().cloned().map(Command::Pressed).map(Action::from).collect()));
         }
     }
-    let has_hint = at.hints < task.hints.len() && !model.locks.has(Lock::Hints);
-    let has_solution = at.solution != SolutionState::Played && !model.locks.has(Lock::Solutions);
+    let has_hint = at.hints < task.hints.len() && !model.visitor.locks.has(Lock::Hints);
+    let has_solution = at.solution != SolutionState::Played && !model.visitor.locks.has(Lock::Solutions);
     offers.add_if(has_hint, "Hint", Action::Lesson(LessonAction::Hint));
     offers.add_if(has_solution, "Solution", Action::Lesson(LessonAction::Solution));
     offers.add_if(at.actions > 0, "Reset", Action::Lesson(LessonAction::Again));
@@ -275,16 +297,19 @@ fn add_task_buttons(offers: &mut Offers, model: &Model) {
 
 /// Returns what the visitor means by a message. One that isn't listed here must change only what is shown.
 fn find_intent(model: &Model, msg: &Action) -> Intent {
+    let of_shortcut = |action| {
+        model.page().with_run().and_then(|page| actions::statements(&page, action).ok()).unwrap_or_default()
+    };
     let statements = match msg {
         Action::Command(Command::Pressed(statement)) => vec![statement.clone()],
         Action::Command(Command::Remedy(statements)) => statements.clone(),
-        Action::Command(Command::Shortcut(action)) => actions::statements(model, *action).unwrap_or_default(),
-        Action::Command(Command::Button(action)) => {
-            guide::adapt_offer(model, story::offer(&model.run.frame.cluster, *action)).statements
-        }
-        Action::Command(Command::AddServer) => {
-            actions::statements(model, UserAction::AddServer).unwrap_or_default()
-        }
+        Action::Command(Command::Shortcut(action)) => of_shortcut(*action),
+        Action::Command(Command::Button(action)) => model
+            .page()
+            .with_run()
+            .map(|page| guide::adapt_offer(&page, story::offer(&page.run.frame.cluster, *action)).statements)
+            .unwrap_or_default(),
+        Action::Command(Command::AddServer) => of_shortcut(UserAction::AddServer),
         Action::Command(Command::Scripted(lines))
         | Action::Command(Command::InConsole(lines))
         | Action::Command(Command::Offered(lines)) => {

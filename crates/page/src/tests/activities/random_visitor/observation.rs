@@ -8,20 +8,23 @@ use super::super::describe;
 use super::super::tab::Tab;
 use crate::activities::{lesson, story};
 use crate::lesson::{Challenge, Means};
-use crate::model::Model;
 use crate::model::activity::Activity as PageActivity;
+use crate::model::activity::Role;
 use crate::model::console::issued::{Listing, Source};
 use crate::model::console::line::{CommandReply, LineContent};
 use crate::model::console::output::Output;
+use crate::model::job::Job as PageJob;
 use crate::model::layout::Host;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::place::SolutionState;
 use crate::model::live::Tracking;
 use crate::model::queue::Queue;
+use crate::model::run::Run as PageRun;
 use crate::model::transcript::ItemKey;
 use crate::raft::Time;
 use crate::recording::link::locks::Locks;
 use crate::recording::{CommandLine, Frame, Moment, Player, Recording};
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::tests::find_reply;
 use crate::words::language::phrase;
@@ -48,23 +51,22 @@ impl Activity {
     };
 
     fn of(model: &Model) -> Activity {
-        let learning = &model.lesson;
-        let awaits_servers = model.run.tracking == Tracking::Soon;
-        match model.activity() {
-            PageActivity::Live if awaits_servers || !model.run.player.recording().is_real() => {
+        let (run, role) = match model.activity() {
+            PageActivity::Run(run, role) => (run, role),
+            PageActivity::Loading(_) => return Activity::Loading,
+            PageActivity::Puzzle(_) => return Activity::Puzzle,
+            PageActivity::Practice(_) => return Activity::Practice,
+        };
+        match role {
+            Role::Live if run.tracking == Tracking::Soon || !run.player.recording().is_real() => {
                 Activity::Loading
             }
-            PageActivity::Live => Activity::Live,
-            PageActivity::Course if learning.lesson.is_none() && learning.sheet.is_none() => {
-                Activity::Loading
-            }
-            PageActivity::Course if learning.is_staged() && learning.task().is_some() => Activity::Task,
-            PageActivity::Course => Activity::Lesson,
-            PageActivity::Puzzles => Activity::Puzzle,
-            PageActivity::Decide => Activity::Practice,
-            PageActivity::FreePlay | PageActivity::Story(_) if model.run.script.is_some() => Activity::Script,
-            PageActivity::FreePlay => Activity::FreePlay,
-            PageActivity::Story(_) => Activity::Story,
+            Role::Live => Activity::Live,
+            Role::Lesson(lesson) if lesson.is_staged() && lesson.task().is_some() => Activity::Task,
+            Role::Lesson(_) => Activity::Lesson,
+            Role::FreePlay | Role::Story(_) if run.script.is_some() => Activity::Script,
+            Role::FreePlay => Activity::FreePlay,
+            Role::Story(_) => Activity::Story,
         }
     }
 
@@ -97,14 +99,13 @@ pub enum Job {
 }
 
 impl Job {
-    fn of(model: &Model) -> Option<Job> {
-        let jobs = [
-            (model.run.stage.skip.is_some(), Job::Skip),
-            (model.run.runs_script(), Job::Script),
-            (model.run.goal.is_some(), Job::Seek),
-            (model.run.guide.waiting_press.is_some(), Job::FindStop),
-        ];
-        jobs.into_iter().find(|(is_under_way, _)| *is_under_way).map(|(_, job)| job)
+    fn of(run: &PageRun) -> Option<Job> {
+        run.job.as_ref().map(|job| match job {
+            PageJob::Seek(_) => Job::Seek,
+            PageJob::Skip(_) => Job::Skip,
+            PageJob::FindStop(_) => Job::FindStop,
+            PageJob::Script { .. } => Job::Script,
+        })
     }
 }
 
@@ -162,7 +163,9 @@ impl Status {
 
     fn list(model: &Model) -> Vec<Status> {
         let mut all = Vec::new();
-        for listed in Vec::from_iter(model.run.listing().list()).iter().rev() {
+        let run = model.activity().run();
+        let listing = run.map(PageRun::listing);
+        for listed in Vec::from_iter(listing.iter().flat_map(|listing| listing.list())).iter().rev() {
             if let (ItemKey::Printed(id), Some((text, is_error))) = (listed.key, find_reply(&listed.source))
                 && !matches!(listed.source, Source::Output(LineContent::Help(_)))
             {
@@ -170,17 +173,15 @@ impl Status {
                 all.push(Status::new(
                     Spot::Line(id),
                     text,
-                    is_error && model.runs.trouble.as_ref() != Some(text),
+                    is_error && model.run().save_error.as_ref() != Some(text),
                 ));
             }
         }
-        all.extend(model.notice.iter().map(|notice| Status::new(Spot::Notice, &notice.text, false)));
         all.extend(
-            model
-                .run
-                .stage
-                .mistake
-                .iter()
+            model.place.screen.notice.iter().map(|notice| Status::new(Spot::Notice, &notice.text, false)),
+        );
+        all.extend(
+            run.and_then(|run| run.stage.mistake.as_ref())
                 .map(|mistake| Status::new(Spot::UnderField, &mistake.reason, true)),
         );
         all
@@ -204,7 +205,8 @@ impl Branch {
     fn new(model: &Model, recording: &Recording, queue: &Queue, output: &Output) -> Branch {
         let mut transcript = Vec::new();
         let mut recorded_commands = Vec::new();
-        for listed in (Listing { recording, output, ..model.run.listing() }).list().filter(|it| !it.is_undone)
+        for listed in
+            (Listing { recording, output, ..model.run().listing() }).list().filter(|it| !it.is_undone)
         {
             let is_about_page = matches!(listed.source, Source::Unrecorded(it) if it.is_for_page || matches!(it.reply, CommandReply::Mistake(..)));
             let text = listed.text().or(listed.statement().map(Statement::to_string));
@@ -246,22 +248,23 @@ pub struct Run {
 impl Run {
     fn of(model: &Model) -> Run {
         let mut other_branches = BTreeMap::new();
-        for branch in model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open) {
+        for branch in model.run().branches.all.iter().filter(|branch| branch.id != model.run().branches.open)
+        {
             other_branches.insert(branch.id, Branch::new(model, &branch.run, &branch.queue, &branch.console));
         }
-        let outbox = model.live.as_ref().map(|live| live.outbox.clone()).unwrap_or_default();
+        let outbox = model.services.live.as_ref().map(|live| live.outbox.clone()).unwrap_or_default();
         Run {
             branch: Branch::new(
                 model,
-                model.run.player.recording(),
-                &model.run.stage.queue,
-                &model.run.output,
+                model.run().player.recording(),
+                &model.run().stage.queue,
+                &model.run().output,
             ),
-            branch_id: model.run.branches.open,
+            branch_id: model.run().branches.open,
             other_branches,
             sent: outbox.sent.into_iter().chain(outbox.queue).collect(),
-            moment: model.run.player.moment(),
-            frame: model.run.frame.clone(),
+            moment: model.run().player.moment(),
+            frame: model.run().frame.clone(),
         }
     }
 
@@ -286,7 +289,7 @@ pub struct Task {
 
 impl Task {
     fn of(model: &Model) -> Option<Task> {
-        let learning = &model.lesson;
+        let learning = model.page().lesson()?;
         Some(Task {
             means: learning.task().filter(|_| learning.is_staged())?.means.clone(),
             challenge: learning.sheet.as_ref().map(|sheet| sheet.challenge.clone()),
@@ -334,31 +337,37 @@ impl Observation {
     pub fn of(tab: &Tab) -> Observation {
         let model = &tab.model;
         let activity = Activity::of(model);
-        let layout = model.layout();
+        let run = model.activity().run();
+        let layout = model.page().layout();
         Observation {
-            place: Place { id: model.visit.place().0, step: model.lesson.at.step },
+            place: Place {
+                id: model.visit.place().0,
+                step: model.page().lesson().map_or(0, |lesson| lesson.at.step),
+            },
             activity,
             surface: match layout.host {
                 Host::Page => Surface::Page,
                 Host::Presenting => Surface::Presenter,
                 Host::Embedded => Surface::Embed,
             },
-            locks: model.locks,
+            locks: model.visitor.locks,
             task: Task::of(model),
             run: activity.shows_run().then(|| Run::of(model)),
-            now: model.run.now,
-            is_playing: model.run.playback.playing,
-            is_between_stops: story::is_under_way(model) || lesson::show::is_under_way(model),
-            job: Job::of(model),
-            field: model.field.input.clone(),
-            runs_lines_exactly: model.screen.runs_lines_exactly,
+            now: run.map_or(Time(0), |run| run.now),
+            is_playing: model.page().is_playing(),
+            is_between_stops: run
+                .is_some_and(|run| story::is_under_way(run) || lesson::show::is_under_way(run)),
+            job: run.and_then(Job::of),
+            field: model.place.screen.field.input.clone(),
+            runs_lines_exactly: model.visitor.runs_lines_exactly,
             statuses: Status::list(model),
-            is_covered: layout.sheet.is_some() || model.is_blank,
-            is_in_lecture: model.lecture.is_on(),
-            is_grouping: model.screen.parting,
-            lacks_cases: model.practice.is_some() && !matches!(model.lesson.bank, LoadState::Here(_)),
+            is_covered: layout.sheet.is_some() || model.place.screen.is_blank,
+            is_in_lecture: model.place.lecture.is_on(),
+            is_grouping: model.place.screen.parting,
+            lacks_cases: model.page().practice().is_some()
+                && !matches!(model.visitor.course.bank, LoadState::Here(_)),
             stored_runs: tab.storage.runs().into_values().collect(),
-            has_unsaved_work: model.has_unsaved_work(),
+            has_unsaved_work: model.page().has_unsaved_work(),
             description: describe(model),
         }
     }

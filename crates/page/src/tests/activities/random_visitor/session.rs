@@ -75,7 +75,7 @@ impl Session {
 
     /// Takes a step, and returns what it was meant to do. Returns `None`, and changes nothing, if the step is impossible now.
     pub fn take(&mut self, Step { verb, text }: &Step) -> Option<Intent> {
-        self.tab.model.stopwatch = read_slow_stopwatch;
+        self.tab.model.services.stopwatch = read_slow_stopwatch;
         let intent = match verb {
             Verb::Press | Verb::Menu | Verb::Palette | Verb::Key => self.press(*verb, text)?,
             Verb::Type | Verb::Enter | Verb::Paste => self.write(*verb, text)?,
@@ -129,8 +129,8 @@ impl Session {
     pub fn open_shared_run(&self) -> Option<Session> {
         let mut tab = self.tab.clone();
         tab.send(ShareAction::Show);
-        let sharing = &tab.model.sharing;
-        let is_offered = tab.model.screen.dialog == Some(Dialog::Share) && sharing.refusal.is_none();
+        let sharing = &tab.model.place.screen.sharing;
+        let is_offered = tab.model.place.screen.dialog == Some(Dialog::Share) && sharing.refusal.is_none();
         (is_offered && !sharing.of_lesson).then(|| Session::open(&sharing.fragment, false))
     }
 
@@ -148,7 +148,8 @@ impl Session {
             if verb == Verb::Palette {
                 self.tab.send(Action::Show(Dialog::Palette));
                 // This stands for typing the item's name, which would be slow.
-                Rc::make_mut(&mut self.tab.model.palette).shown = vec![Item::new("", label, "", msg)];
+                Rc::make_mut(&mut self.tab.model.place.screen.palette).shown =
+                    vec![Item::new("", label, "", msg)];
                 self.tab.send(PaletteAction::Take(Some(0)));
             } else {
                 self.tab.send(msg);
@@ -173,7 +174,7 @@ impl Session {
     }
 
     fn reload(&mut self) {
-        let is_small = self.tab.model.screen.is_small;
+        let is_small = self.tab.model.surface.is_small;
         self.replies.pending.clear();
         self.tab.reload();
         self.resize(is_small);

@@ -38,7 +38,7 @@ pub(super) fn perform(tab: &mut Tab, act: LectureAct) {
         LectureAct::Present(position) => edit_lecture(tab, LectureAction::Present(position)),
         LectureAct::Receive => {
             tell(tab, Input::StorageChanged);
-            if !tab.model.lecture.items.is_empty() {
+            if !tab.model.visitor.lecture.items.is_empty() {
                 tab.click_link(&make_link(tab));
                 edit_lecture(tab, LectureAction::Keep { presents: true });
             }
@@ -49,7 +49,7 @@ pub(super) fn perform(tab: &mut Tab, act: LectureAct) {
             tab.send(Action::GoToStop(direction));
         }
         LectureAct::GoToEnd => {
-            if tab.model.screen.present {
+            if tab.model.surface.is_presenting {
                 tab.send(PageAction::Present);
             }
             tab.send(SeekAction::Latest);
@@ -61,8 +61,9 @@ pub(super) fn perform(tab: &mut Tab, act: LectureAct) {
 
 /// Returns whether the next action is a "what if" in the run of an item that is being presented.
 pub(super) fn is_asking(model: &Model) -> bool {
-    let run_name = model.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
-    model.screen.present && run_name == Some(model.runs.name.as_str()) && !model.run.guide.extends_demo
+    let run_name = model.place.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
+    model.surface.is_presenting
+        && model.activity().run().is_some_and(|run| run_name == Some(&run.name) && !run.guide.extends_demo)
 }
 
 impl RandomVisit {
@@ -81,15 +82,15 @@ impl RandomVisit {
                 let line = if is_caption { self.make_caption() } else { self.make_action() };
                 self.take_step(0, Act::Type(line));
             }
-            self.take_step(0, Act::List(self.tabs[0].model.runs.name.clone()));
+            self.take_step(0, Act::List(self.tabs[0].model.run().name.clone()));
         }
         self.take_step(0, Act::Lecture(LectureAct::List(address)));
     }
 
     fn choose_for_lecture(&mut self, tab: usize) -> Act {
-        let position = self.below(self.tabs[tab].model.lecture.items.len().max(1));
+        let position = self.below(self.tabs[tab].model.visitor.lecture.items.len().max(1));
         let direction = [Direction::Onward, Direction::Back][self.below(2)];
-        let is_on = self.tabs[tab].model.lecture.is_on();
+        let is_on = self.tabs[tab].model.place.lecture.is_on();
         let act = match self.below(20) {
             0..=4 => return self.choose(tab),
             5 => LectureAct::Receive,
@@ -133,9 +134,10 @@ impl RandomVisit {
             Act::Type(line) => {
                 let tags = find_tags(line);
                 // The other tab may have opened a step's "what if" as a run of its own.
-                let is_adopted =
-                    !tab.model.activity().is_own() && before.last_open.as_ref() == Some(&tab.model.runs.name);
-                if is_asking || find_way_back(&tab.model).is_some() && !is_adopted {
+                let is_adopted = !tab.model.activity().is_own()
+                    && before.last_open.is_some()
+                    && before.last_open.as_deref() == tab.model.page().run_name();
+                if is_asking || find_way_back(&tab.model.run_page()).is_some() && !is_adopted {
                     let greeting = find_played_tags(&tab.clone().open_beside().model);
                     assert!(greeting.is_disjoint(&tags), "a what-if greets the next visit");
                 }
@@ -150,8 +152,8 @@ impl RandomVisit {
                 );
                 if !tab.model.activity().is_own()
                     && played.is_empty()
-                    && tab.model.run.branches.all.is_empty()
-                    && !tab.model.run.player.recording().ever_broken().are_modified()
+                    && tab.model.run().branches.all.is_empty()
+                    && !tab.model.run().player.recording().ever_broken().are_modified()
                 {
                     assert!(
                         after.all_runs().count() <= before.all_runs().count(),
@@ -168,8 +170,8 @@ impl RandomVisit {
         let mut tab = self.tabs[0].clone();
         tab.storage.quota.set(None);
         tell(&mut tab, Input::StorageChanged);
-        let Some(first) = tab.model.lecture.items.first().cloned() else { return };
-        let count = tab.model.lecture.items.len();
+        let Some(first) = tab.model.visitor.lecture.items.first().cloned() else { return };
+        let count = tab.model.visitor.lecture.items.len();
         match (self.below(4), first.run_name()) {
             (0, _) => perform(&mut tab, LectureAct::Receive),
             (1, _) => {
@@ -184,16 +186,16 @@ impl RandomVisit {
             _ => perform(&mut tab, LectureAct::Present(0)),
         }
         tab.send(Input::ReducedMotion(true));
-        let end = tab.model.lecture.items.len();
-        let is_over = |tab: &Tab| tab.model.notice.as_ref().is_some_and(playing::is_about_end);
+        let end = tab.model.visitor.lecture.items.len();
+        let is_over = |tab: &Tab| tab.model.place.screen.notice.as_ref().is_some_and(playing::is_about_end);
         // A received run can get another name, and its item is then listed after the earlier one.
-        let start = tab.model.lecture.position().expect("the lecture has begun");
+        let start = tab.model.page().lecture_position().expect("the lecture has begun");
         assert!(end - start >= count, "the lecture begins at {start}");
         for position in start..end {
-            assert_eq!(tab.model.lecture.position(), Some(position));
+            assert_eq!(tab.model.page().lecture_position(), Some(position));
             assert!(find_played_tags(&tab.model).is_disjoint(&self.asked), "item {position} plays a what-if");
             press_until(&mut tab, Direction::Onward, |tab| {
-                tab.model.lecture.position() != Some(position) || is_over(tab)
+                tab.model.page().lecture_position() != Some(position) || is_over(tab)
             });
         }
         assert!(is_over(&tab));

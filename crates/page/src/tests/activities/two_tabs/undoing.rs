@@ -24,10 +24,10 @@ impl RandomVisit {
         let tag = format!("tag{}_", self.steps);
         let choice = self.below(8);
         let tab = &mut self.tabs[nth];
-        println!("tab {nth} in {:?} writes: {choice}", tab.model.runs.name);
-        match (choice, tab.model.lecture.items.last().cloned()) {
+        println!("tab {nth} in {:?} writes: {choice}", tab.model.run().name);
+        match (choice, tab.model.visitor.lecture.items.last().cloned()) {
             (0 | 1, _) => perform(tab, Act::Rename(tag)),
-            (2, _) if tab.model.runs.has(&tab.model.runs.name) => {
+            (2, _) if tab.model.visitor.saved_runs.has(&tab.model.run().name) => {
                 edit_lecture(tab, LectureAction::AddOpenRun)
             }
             (3, Some(item)) => edit_lecture(tab, LectureAction::Annotate(Item { note: tag, ..item })),
@@ -45,7 +45,7 @@ impl RandomVisit {
     fn take_something_back(&mut self, nth: usize) {
         let choice = self.below(9);
         let tab = &mut self.tabs[nth];
-        println!("tab {nth} in {:?} takes back: {choice}", tab.model.runs.name);
+        println!("tab {nth} in {:?} takes back: {choice}", tab.model.run().name);
         let runs = list_claimed_runs(tab);
         let notes = list_note_tags(tab);
         let mut items = list_items(tab);

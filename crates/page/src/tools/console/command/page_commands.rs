@@ -3,10 +3,11 @@
 
 use crate::base::selection::Selection;
 use crate::commands::{self, EnteredLine};
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::branches::BranchAction;
 use crate::model::console::line::{CommandReply, Unrecorded};
 use crate::model::console::spelling::read_isolated_server;
+use crate::model::context::Context;
 use crate::model::explain::ExplainAction;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
@@ -15,6 +16,7 @@ use crate::raft::ServerId;
 use crate::recording::timeline::Category;
 use crate::run::branches;
 use crate::run::rewiring;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
 use crate::time::places::{self, Destination};
@@ -25,37 +27,44 @@ use crate::tools::screen;
 use crate::words::language::phrase;
 
 /// Runs a page command. Returns `None` if the line is no page command, and otherwise why it has failed, if it has.
-pub fn run(model: &mut Model, text: &str, spelling: &str, entrance: Entrance) -> Option<Result<(), String>> {
+pub fn run(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    spelling: &str,
+    entrance: Entrance,
+) -> Option<Result<(), String>> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-    let is_playing = model.run.playback.playing;
+    let is_playing = run.playback.playing;
     let mut reply = CommandReply::Done;
     match (word.to_ascii_lowercase().as_str(), rest) {
-        _ if status::is_question(text) => reply = status::answer(model),
+        _ if status::is_question(text) => reply = status::answer(run, role, cx),
         ("clear", "") => {
-            model.run.clear_transcript();
+            run.clear_transcript();
             return Some(Ok(()));
         }
-        ("go", target) => reply = run_go(&mut model.run, target),
-        ("why", subject) => reply = run_why(model, subject),
+        ("go", target) => reply = run_go(run, target),
+        ("why", subject) => reply = run_why(run, role, cx, subject),
         ("isolate", name) => {
-            let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
-            let statements = rewiring::split_off(&model.run.frame.cluster, &[id]);
+            let Some(Selection::Server(id)) = parse_selection(run, name) else { return None };
+            let statements = rewiring::split_off(&run.frame.cluster, &[id]);
             if !statements.is_empty() {
                 let line = EnteredLine::of_text(statements, entrance.author, text);
-                return Some(commands::execute(model, line, entrance.manner).map(drop));
+                return Some(commands::execute(run, role, cx, line, entrance.manner).map(drop));
             }
         }
-        ("undo", "") => branches::change(model, BranchAction::Undo),
-        ("redo", "") => branches::change(model, BranchAction::Redo),
+        ("undo", "") => branches::change(run, role, cx, BranchAction::Undo),
+        ("redo", "") => branches::change(run, role, cx, BranchAction::Redo),
         ("play", "") if is_playing => {}
-        ("pause" | "stop", "") if !is_playing => model.run.playback.pause(Pause::Chosen),
-        ("play" | "pause" | "stop", "") => model.run.play_or_pause(),
-        ("?", "") => screen::open_dialog(model, Dialog::Keys),
+        ("pause" | "stop", "") if !is_playing => run.playback.pause(Pause::Chosen),
+        ("play" | "pause" | "stop", "") => run.play_or_pause(),
+        ("?", "") => cx.screen.dialog = Some(Dialog::Keys),
         ("exit" | "quit", "") => reply = CommandReply::Remark(phrase!("help.quit").to_string()),
         _ => return None,
     }
     let result = if let CommandReply::Mistake(_, why) = &reply { Err(why.clone()) } else { Ok(()) };
-    model.run.list_command(Unrecorded::for_page(spelling, reply));
+    run.list_command(Unrecorded::for_page(spelling, reply));
     Some(result)
 }
 
@@ -76,16 +85,15 @@ pub fn check(text: &str) -> Option<Result<(), &'static str>> {
 }
 
 /// Runs `why`, whose answer opens outside the console.
-fn run_why(model: &mut Model, name: &str) -> CommandReply {
+fn run_why(run: &mut Run, role: &mut Role, cx: &mut Context, name: &str) -> CommandReply {
     if name.is_empty() {
-        explain::update(model, ExplainAction::Told);
+        explain::update(run, role, cx, ExplainAction::Told);
         return CommandReply::Done;
     }
     let subject =
-        name.split_whitespace().find_map(|word| parse_selection(model, word)).and_then(explain::subject);
-    subject.into_iter().for_each(|subject| explain::update(model, ExplainAction::Of(subject)));
-    let is_answered =
-        subject.is_some() && model.run.explanation.as_ref().map(|asked| asked.why.subject) == subject;
+        name.split_whitespace().find_map(|word| parse_selection(run, word)).and_then(explain::subject);
+    subject.into_iter().for_each(|subject| explain::update(run, role, cx, ExplainAction::Of(subject)));
+    let is_answered = subject.is_some() && run.explanation.as_ref().map(|asked| asked.why.subject) == subject;
     if is_answered {
         CommandReply::Done
     } else {
@@ -94,10 +102,10 @@ fn run_why(model: &mut Model, name: &str) -> CommandReply {
 }
 
 /// Parses a name such as `S1`, `c1` or `m17`.
-fn parse_selection(model: &Model, word: &str) -> Option<Selection> {
+fn parse_selection(run: &Run, word: &str) -> Option<Selection> {
     let name = word.trim_end_matches('?').to_ascii_lowercase().replace('s', "S");
     let attribute = if name.starts_with('m') { "data-message" } else { "data-server" };
-    highlight::parse_attribute(model, attribute, &name)
+    highlight::parse_attribute(run, attribute, &name)
 }
 
 fn run_go(run: &mut Run, place: &str) -> CommandReply {

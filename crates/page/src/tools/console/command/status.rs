@@ -1,9 +1,12 @@
 //! Answers `status`, and etcdctl's `member list` and `endpoint status`, with a table of the members.
 
 use crate::facts::{self, log_of};
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::console::line::CommandReply;
+use crate::model::context::Context;
 use crate::model::layout::Section;
+use crate::model::run::Run;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::words;
 use crate::words::language::phrase;
@@ -20,12 +23,12 @@ pub(super) fn is_question(text: &str) -> bool {
 
 /// Returns the answer, and opens the transcript, because the field has no room for a table.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn answer(model: &mut Model) -> CommandReply {
-    if model.lesson.is_asking() {
+pub(super) fn answer(run: &mut Run, role: &Role, cx: &mut Context) -> CommandReply {
+    if role.is_asking() {
         return CommandReply::Remark(phrase!("inside.all.hidden").to_string());
     }
-    model.screen.open_section(Section::Transcript);
-    let rows = list_rows(&model.run.player.checked().cluster);
+    cx.screen.open_section(Section::Transcript);
+    let rows = list_rows(&run.player.checked().cluster);
     let text = read_aloud(&rows);
     CommandReply::Table(rows, text)
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::facts;
-use crate::model::Model;
+use crate::model::run::Run;
 use crate::model::stage::{Mistake, PlannedLine, RunnableLines};
 use crate::raft::ServerId;
 use crate::script::Line;
@@ -13,6 +13,7 @@ use crate::script::parse::{parse_line, parse_lines};
 use crate::script::paste::{
     self, MAX_PROBLEMS, Paste, PastedLine, Problem, WantedServer, context, greetings,
 };
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::{Bytes, Command};
@@ -30,12 +31,12 @@ pub(super) struct Plan {
 
 impl Plan {
     /// Checks that the lines of `text` parse, and names the keys for each line that reads or deletes them by a prefix.
-    pub fn of(model: &Model, text: &str, Paste { lines, problems, .. }: Paste) -> Plan {
+    pub fn of(run: &Run, text: &str, Paste { lines, problems, .. }: Paste) -> Plan {
         let mut plan = Plan { lines: Vec::new(), problems: Vec::new(), kept_from: None };
         for line in lines {
             let note =
                 greetings::answer(&line.text).filter(|_| is_greeting(&line)).map(|answer| answer.to_string());
-            match check_syntax(&model.run.frame.cluster, &line) {
+            match check_syntax(&run.frame.cluster, &line) {
                 Err(problem) if note.is_none() => plan.problems.push(problem),
                 Ok(()) | Err(_) => plan.lines.push(PlannedLine {
                     number: line.number,
@@ -49,21 +50,21 @@ impl Plan {
             }
         }
         let is_complete = problems.len() < MAX_PROBLEMS;
-        let mut unused = model.run.stage.unused_server(&model.run.frame.cluster);
+        let mut unused = run.stage.unused_server(&run.frame.cluster);
         for mut problem in problems {
             match problem.wanted_server {
-                Some(WantedServer::Answering) => problem.name_server(choose_reader(&model.run.frame.cluster)),
+                Some(WantedServer::Answering) => problem.name_server(choose_reader(&run.frame.cluster)),
                 Some(WantedServer::New) => {
                     problem.name_server(unused);
                     unused.0 += 1;
                 }
                 None => {}
             }
-            if let Some(keys) = problem.read_prefix().and_then(|it| plan.list_keys(model, &it, &problem)) {
+            if let Some(keys) = problem.read_prefix().and_then(|it| plan.list_keys(run, &it, &problem)) {
                 problem.name_keys(keys);
             }
             let prefix = problem.deleted_prefix.as_ref().filter(|_| is_complete);
-            match prefix.and_then(|prefix| plan.list_keys(model, prefix, &problem)) {
+            match prefix.and_then(|prefix| plan.list_keys(run, prefix, &problem)) {
                 Some(keys) if keys.is_empty() => {
                     let row = text.lines().nth(problem.number - 1).unwrap_or_default();
                     let note = Some(phrase!("paste.skipped.flush").to_string());
@@ -92,8 +93,8 @@ impl Plan {
 
     /// Returns the keys with this prefix that may exist when the line of `problem` runs. Returns `None` if no running
     /// server has the latest data.
-    fn list_keys(&self, model: &Model, prefix: &[u8], problem: &Problem) -> Option<Vec<Bytes>> {
-        let cluster = &model.run.frame.cluster;
+    fn list_keys(&self, run: &Run, prefix: &[u8], problem: &Problem) -> Option<Vec<Bytes>> {
+        let cluster = &run.frame.cluster;
         let stores = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
         let store =
             stores.max_by_key(|it| it.applied()).filter(|it| it.applied() >= cluster.highest_applied().0)?;
@@ -116,7 +117,7 @@ impl Plan {
             Ok(Some(Line::Act(statement))) => Some(statement),
             _ => None,
         });
-        for statement in model.run.stage.queue.statements().cloned().chain(earlier) {
+        for statement in run.stage.queue.statements().cloned().chain(earlier) {
             if let Statement::Ask { operation, .. } = statement {
                 add_written(&operation.command);
             }
@@ -125,7 +126,7 @@ impl Plan {
     }
 
     /// Returns all lines, with the page's suggestion in place of each wrong one; `None` unless each has exactly one.
-    pub fn with_suggestions(&self, model: &Model, text: &str) -> Option<Vec<PlannedLine>> {
+    pub fn with_suggestions(&self, run: &Run, text: &str) -> Option<Vec<PlannedLine>> {
         let has_one = |problem: &Problem| problem.offers.len() == 1 && !problem.has_no_end;
         if self.problems.len() >= MAX_PROBLEMS || !self.problems.iter().all(has_one) {
             return None;
@@ -149,7 +150,7 @@ impl Plan {
             *row = paste::replace_command(row, &problem.offers[0]);
         }
         let corrected = rows.join("\n");
-        let plan = Plan::of(model, &corrected, paste::read_all(&corrected));
+        let plan = Plan::of(run, &corrected, paste::read_all(&corrected));
         plan.problems.is_empty().then_some(plan.lines)
     }
 

@@ -6,51 +6,52 @@
 use std::rc::Rc;
 
 use crate::commands::{self, EnteredLine, Manner};
-use crate::model::Model;
+use crate::model::activity::Role;
 use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
+use crate::model::context::Context;
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::model::run::Run;
 use crate::model::script_runner::{ScriptPosition, ScriptProgress, ScriptRunner};
 use crate::model::stage::Mistake;
 use crate::model::time::playback::Pause;
 use crate::recording::{Author, Moment, Player, Timed};
 use crate::script::session::LineProgress;
 use crate::script::{self, Error, Line, LineResult, Session};
+use crate::shell::model::Model;
 use crate::tools::console::command::{self, Entrance, expects_refusal, print_line};
 use crate::tools::console::script_runner::MAX_EVENTS_PER_FRAME;
 use crate::words::language::phrase;
 
 /// Runs the next line, or the next part of a long one. Returns false if there is none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn run_next(model: &mut Model) -> bool {
-    let Some(script) = model.run.script.clone() else { return false };
-    if !model.run.script_progress.lines.as_ref().is_some_and(|lines| Rc::ptr_eq(lines, &script.lines)) {
-        model.run.script_progress = Rc::new(ScriptProgress {
-            opens_story: model.run.script_progress.opens_story,
-            ..restore(&script)
-        });
+pub(super) fn run_next(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
+    let Some(script) = run.script.clone() else { return false };
+    if !run.script_progress.lines.as_ref().is_some_and(|lines| Rc::ptr_eq(lines, &script.lines)) {
+        run.script_progress =
+            Rc::new(ScriptProgress { opens_story: run.script_progress.opens_story, ..restore(&script) });
     }
-    let index = script.said.saturating_sub(usize::from(model.run.script_progress.unfinished.is_some()));
+    let index = script.said.saturating_sub(usize::from(run.script_progress.unfinished.is_some()));
     let Some((number, text)) = script.lines.get(index) else { return false };
     // Until the line has run, the run is the script's, even if this is its last line.
-    model.run.script = Some(Rc::new(ScriptRunner { said: index, ..(*script).clone() }));
-    model.run.playback.pause(Pause::Waiting);
+    run.script = Some(Rc::new(ScriptRunner { said: index, ..(*script).clone() }));
+    run.playback.pause(Pause::Waiting);
     let is_refusal_expected = || script.lines.get(index + 1).is_some_and(|(_, next)| expects_refusal(next));
     let failure = match script::parse_line(text) {
         Ok(Some(line)) if !line.is_set_up() && !matches!(line, Line::Help(_) | Line::Case(_)) => {
-            run(model, text, Ok(line), is_refusal_expected())
+            run_parsed(run, role, cx, text, Ok(line), is_refusal_expected())
         }
-        Err(error) if is_refusal_expected() => run(model, text, Err(error), true),
+        Err(error) if is_refusal_expected() => run_parsed(run, role, cx, text, Err(error), true),
         // No file has such a line, but a program may give the runner anything that can be typed.
         Ok(_) | Err(_) => {
-            Rc::make_mut(&mut model.run.script_progress).position = None;
-            let result = command::run_line(model, text, text, Entrance::exact(Author::Script));
+            Rc::make_mut(&mut run.script_progress).position = None;
+            let result = command::run_line(run, role, cx, text, text, Entrance::exact(Author::Script));
             result.err().map(|failure| Mistake::from(failure).reason)
         }
     };
-    model.run.script.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
-    if let (Some(why), Some(script)) = (failure, &mut model.run.script) {
+    run.script.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
+    if let (Some(why), Some(script)) = (failure, &mut run.script) {
         Rc::make_mut(script).failed.get_or_insert_with(|| (*number, why.clone()));
-        Rc::make_mut(&mut model.run.script_progress).failures.push((*number, why));
+        Rc::make_mut(&mut run.script_progress).failures.push((*number, why));
     }
     true
 }
@@ -76,17 +77,18 @@ fn check_names(session: &Session, text: &str, line: Result<Line, Error>) -> Resu
 }
 
 /// Runs a line, and returns why it fails; `None` if it doesn't, or hasn't ended yet.
-fn run(
-    model: &mut Model,
+fn run_parsed(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
     text: &str,
     line: Result<Line, Error>,
     is_refusal_expected: bool,
 ) -> Option<String> {
-    let progress = Rc::make_mut(&mut model.run.script_progress);
-    return_to_script(&mut model.run.player, progress);
-    let mut statements = model.run.player.executed_statement_count();
-    model.run.last_statement =
-        LastStatement { asker: progress.session.asker, ..LastStatement::since(&model.run.player) };
+    let progress = Rc::make_mut(&mut run.script_progress);
+    return_to_script(&mut run.player, progress);
+    let mut statements = run.player.executed_statement_count();
+    run.last_statement = LastStatement { asker: progress.session.asker, ..LastStatement::since(&run.player) };
     let mut acts = Vec::new();
     let result = advance_session(progress, text, line, &mut acts);
     let end = position_of(&progress.session);
@@ -94,17 +96,16 @@ fn run(
     let mut failure =
         result.clone().and_then(|it| progress.session.find_failure(text, it, is_refusal_expected));
 
-    go_to(model, new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }));
+    go_to(run, new_act.as_ref().map_or(end, |act| Moment { at: act.at, after: Some(act.nth) }));
     if let Some(result) = result {
-        statements =
-            if new_act.is_some() { model.run.player.executed_statement_count() + 1 } else { statements };
-        print_and_record(model, text, result, new_act);
+        statements = if new_act.is_some() { run.player.executed_statement_count() + 1 } else { statements };
+        print_and_record(run, role, cx, text, result, new_act);
         // An assignment's locks may refuse what the session has done.
-        failure = failure.or(model.run.last_statement.refused.clone());
+        failure = failure.or(run.last_statement.refused.clone());
     }
 
-    let player = &model.run.player;
-    let progress = Rc::make_mut(&mut model.run.script_progress);
+    let player = &run.player;
+    let progress = Rc::make_mut(&mut run.script_progress);
     let (at, after) = player.time_and_event_count();
     let moment = Moment { at, after: Some(after) };
     progress.position = Some(ScriptPosition { edition: player.edition(), moment });
@@ -152,18 +153,25 @@ fn position_of(session: &Session) -> Moment {
     Moment { at: session.now(), after: Some(session.scene().cluster.events_now()) }
 }
 
-fn go_to(model: &mut Model, moment: Moment) {
-    model.run.player.go_to(moment);
+fn go_to(run: &mut Run, moment: Moment) {
+    run.player.go_to(moment);
     // Only this extends the timeline beyond the latest event.
-    if model.run.player.moment().after.is_none() {
-        model.run.player.run_to(moment.at);
+    if run.player.moment().after.is_none() {
+        run.player.run_to(moment.at);
     }
-    model.run.caption.allow_replacement();
-    model.run.sync();
+    run.caption.allow_replacement();
+    run.sync();
 }
 
 /// Adds a line's statement to the recording, or else lists the line with its result.
-fn print_and_record(model: &mut Model, text: &str, result: LineResult, act: Option<Timed>) {
+fn print_and_record(
+    run: &mut Run,
+    role: &mut Role,
+    cx: &mut Context,
+    text: &str,
+    result: LineResult,
+    act: Option<Timed>,
+) {
     let reply = match result {
         LineResult::Done => CommandReply::None,
         LineResult::Held => CommandReply::Remark(phrase!("console.holds").to_string()),
@@ -175,10 +183,10 @@ fn print_and_record(model: &mut Model, text: &str, result: LineResult, act: Opti
     if let Some(act) = &act {
         let line = EnteredLine::of_text(vec![act.statement.clone()], Author::Script, text);
         // The caller finds a refusal in `last_statement`.
-        _ = commands::execute(model, line, Manner::Exact);
+        _ = commands::execute(run, role, cx, line, Manner::Exact);
     }
     if act.is_none() || reply != CommandReply::None {
-        model.run.list_command(Unrecorded::of_text(Author::Script, text, reply));
+        run.list_command(Unrecorded::of_text(Author::Script, text, reply));
     }
-    script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
+    script::hint(text).into_iter().for_each(|hint| print_line(run, LineContent::Remark(hint)));
 }

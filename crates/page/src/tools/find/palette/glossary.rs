@@ -1,15 +1,16 @@
 //! Palette items that explain a word of the course's glossary.
 
-use crate::model::Model;
 use crate::model::action::{Action, PageAction};
 use crate::model::lesson::LoadState;
+use crate::model::page::Page;
 use crate::model::palette::items::Item;
+use crate::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has
 /// loaded.
-pub(super) fn all(model: &Model) -> Vec<Item> {
-    let LoadState::Here(glossary) = &model.lesson.glossary else { return Vec::new() };
+pub(super) fn all(page: &Page) -> Vec<Item> {
+    let LoadState::Here(glossary) = &page.visitor.course.glossary else { return Vec::new() };
     let item = |(title, html): &(String, String)| {
         let (name, text) = (phrase!("palette.glossary", word = title.clone()).to_string(), plain_text(html));
         let define = Action::Page(PageAction::Define(

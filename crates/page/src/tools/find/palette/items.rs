@@ -2,13 +2,14 @@
 
 use crate::base::paper_rules;
 use crate::base::selection::Selection;
-use crate::model::Model;
 use crate::model::action::{Action, Command, OpenAction, PageAction, TimeAction, ToolAction};
 use crate::model::editing::Edit;
 use crate::model::keys::{ACTIONS, Group, NamedAction, label};
 use crate::model::layout::Tool;
+use crate::model::page::Page;
 use crate::model::palette::PaletteAction;
 use crate::model::panes::Pane;
+use crate::model::run::Run;
 use crate::model::screen::LanguageChoice;
 use crate::model::screen::{Preferences, Theme};
 use crate::model::search::SearchAction;
@@ -21,6 +22,7 @@ use crate::run::actions;
 use crate::script::help::TOPICS;
 use crate::script::settings::SETTINGS;
 use crate::script::statements::STATEMENTS;
+use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
@@ -32,9 +34,18 @@ use crate::words::rule_order;
 use crate::model::palette::items::Item;
 
 /// Returns all items. Their order breaks ties between equally good matches.
-pub fn all(model: &Model) -> Vec<Item> {
-    let cluster = &model.run.frame.cluster;
-    let is_selected = matches!(model.run.selection, Some(Selection::Server(_) | Selection::Entry(..)));
+pub fn all(page: &Page) -> Vec<Item> {
+    // Without a run, an item about the cluster leads back to the visitor's own run.
+    let usual;
+    let run = match page.run() {
+        Some(run) => run,
+        None => {
+            usual = Run::fresh();
+            &usual
+        }
+    };
+    let cluster = &run.frame.cluster;
+    let is_selected = matches!(run.selection, Some(Selection::Server(_) | Selection::Entry(..)));
     let actions = ACTIONS.iter().filter(|action| is_selected || action.group != Group::Servers);
     let mut items: Vec<Item> = actions.map(action_item).collect();
     items.extend(go_to_prompts());
@@ -42,14 +53,14 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(speeds());
     items.extend(cluster.machines.keys().flat_map(|id| server_items(cluster, *id)));
     items.extend(links::all(cluster));
-    items.extend(themes(model));
-    items.push(words_item(model));
-    items.extend(languages(model));
-    items.extend(what_if_items(model));
+    items.extend(themes(page));
+    items.push(words_item(page));
+    items.extend(languages(page));
+    items.extend(what_if_items(page));
     items.extend(settings());
-    items.extend(starting_points::all(model));
+    items.extend(starting_points::all(page));
     items.extend(files::all());
-    items.extend(runs(model));
+    items.extend(runs(page));
     items.extend(rule_order::list_all().flat_map(|rule| rule_items(cluster, rule)));
     items.push(Item::new(
         phrase!("message.group_help").text(),
@@ -59,9 +70,12 @@ pub fn all(model: &Model) -> Vec<Item> {
     ));
     items.extend(templates());
     items.extend(help());
-    items.extend(glossary::all(model));
-    let policy = model.policy();
-    items.retain(|item| actions::is_offered(model, &policy, &item.does));
+    items.extend(glossary::all(page));
+    let policy = page.policy();
+    items.retain(|item| {
+        page.with_run()
+            .map_or_else(|| policy.allows(&item.does), |page| actions::is_offered(&page, &policy, &item.does))
+    });
     items
 }
 
@@ -164,16 +178,16 @@ fn speeds() -> Vec<Item> {
     SPEEDS.iter().enumerate().map(speed).collect()
 }
 
-fn words_item(model: &Model) -> Item {
-    let name = match model.has_paper_words() {
+fn words_item(page: &Page) -> Item {
+    let name = match page.has_paper_words() {
         true => phrase!("palette.everyday"),
         false => phrase!("palette.paper"),
     };
     Item::new(phrase!("message.screen").text(), name.text(), "", Action::Page(PageAction::SwitchWords))
 }
 
-fn languages(model: &Model) -> impl Iterator<Item = Item> {
-    model.screen.languages.iter().map(|LanguageChoice { code, name, other_names }| {
+fn languages(page: &Page) -> impl Iterator<Item = Item> {
+    page.services.languages.iter().map(|LanguageChoice { code, name, other_names }| {
         let name = phrase!("palette.language", name = name.clone()).to_string();
         Item::new(
             phrase!("message.screen").text(),
@@ -185,7 +199,7 @@ fn languages(model: &Model) -> impl Iterator<Item = Item> {
 }
 
 /// Returns the items that open the stage's dialogs; none in a lesson.
-fn what_if_items(model: &Model) -> impl Iterator<Item = Item> {
+fn what_if_items(page: &Page) -> impl Iterator<Item = Item> {
     let items = [
         (
             phrase!("network.title"),
@@ -194,19 +208,19 @@ fn what_if_items(model: &Model) -> impl Iterator<Item = Item> {
         ),
         (phrase!("editor.title"), phrase!("palette.editor.hint"), Action::Tool(ToolAction::EditLogs)),
     ];
-    let items = items.into_iter().filter(|_| model.lesson.link.is_none() && !model.screen.embedded);
+    let items = items.into_iter().filter(|_| page.lesson().is_none() && !page.surface.is_embedded);
     items.map(|(name, hint, msg)| {
         Item::new(phrase!("message.group_settings").text(), name.text(), hint.text(), msg)
     })
 }
 
-fn themes(model: &Model) -> Vec<Item> {
+fn themes(page: &Page) -> Vec<Item> {
     let theme = |(theme, name): (Theme, Phrase)| {
         Item::new(
             phrase!("message.screen").text(),
             name.text(),
             "",
-            Action::Page(PageAction::SetPreferences(Preferences { theme, ..model.screen.look })),
+            Action::Page(PageAction::SetPreferences(Preferences { theme, ..page.visitor.preferences })),
         )
     };
     [
@@ -219,8 +233,14 @@ fn themes(model: &Model) -> Vec<Item> {
     .collect()
 }
 
-fn runs(model: &Model) -> Vec<Item> {
-    let others = model.runs.kept.iter().map(|run| &run.name).filter(|name| **name != model.runs.name);
+fn runs(page: &Page) -> Vec<Item> {
+    let others = page
+        .visitor
+        .saved_runs
+        .all
+        .iter()
+        .map(|run| &run.name)
+        .filter(|name| page.run().is_none_or(|open| **name != open.name));
     // The run's name comes after a colon, where matches score lower. A search for a prepared situation therefore lists
     // the situation before a saved run that was made from it.
     let item = |name: &String| {

@@ -3,7 +3,6 @@
 use crate::base::paper_rules::VARIABLES;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
-use crate::model::Model;
 use crate::model::action::{Action, Command, OpenAction, PageAction};
 use crate::model::branches::BranchAction;
 use crate::model::compare_runs::CompareAction;
@@ -14,11 +13,13 @@ use crate::model::lesson::LessonAction;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::data::IndexEntry;
 use crate::model::lesson::link::Link;
+use crate::model::page::Page;
 use crate::model::palette::items::Item;
 use crate::model::puzzles::PuzzleAction;
 use crate::model::runs::show_name;
 use crate::run::plan::{CLUSTER_SIZES, Plan};
 use crate::script::presets::PRESETS;
+use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::tools::scenario::is_figure_8;
 use crate::words::language::{Phrase, phrase, scenario_text};
@@ -46,10 +47,10 @@ pub(super) fn with_technical_names(id: &str, hint: &str) -> String {
 }
 
 /// Returns the items. Lessons are included once their index has loaded.
-pub fn all(model: &Model) -> Vec<Item> {
+pub fn all(page: &Page) -> Vec<Item> {
     scenarios()
         .chain(situations())
-        .chain(lessons(model))
+        .chain(lessons(page))
         .chain([Item::new(
             phrase!("message.lessons").text(),
             phrase!("figure_2.title").text(),
@@ -80,12 +81,12 @@ pub fn all(model: &Model) -> Vec<Item> {
         .chain(teaching())
         .chain(sizes())
         .chain(presets())
-        .chain(branches(model))
+        .chain(branches(page))
         .collect()
 }
 
-fn lessons(model: &Model) -> Vec<Item> {
-    let LoadState::Here(index) = &model.lesson.index else { return Vec::new() };
+fn lessons(page: &Page) -> Vec<Item> {
+    let LoadState::Here(index) = &page.visitor.course.index else { return Vec::new() };
     let item = |name: Phrase, link: Link| {
         Item::new(
             phrase!("message.lessons").text(),
@@ -166,8 +167,9 @@ fn presets() -> impl Iterator<Item = Item> {
     })
 }
 
-fn branches(model: &Model) -> Vec<Item> {
-    let others = model.run.branches.all.iter().filter(|branch| branch.id != model.run.branches.open);
+fn branches(page: &Page) -> Vec<Item> {
+    let Some(run) = page.run() else { return Vec::new() };
+    let others = run.branches.all.iter().filter(|branch| branch.id != run.branches.open);
     let both = |(id, name): (u32, &String)| {
         let name = &show_name(name);
         [

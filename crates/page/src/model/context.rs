@@ -1,0 +1,115 @@
+//! What a handler gets besides its own activity.
+
+use crate::base::direction::Direction;
+use crate::model::action::Action;
+use crate::model::activity::PlaceId;
+use crate::model::activity::{Activity, Move, Role};
+use crate::model::course::Achievement;
+use crate::model::lecture::Lecture;
+use crate::model::msg::Effect;
+use crate::model::page::{ActivityRef, Page, RunPage};
+use crate::model::run::Run;
+use crate::model::runs::ClosedRun;
+use crate::model::runs::name_new_run;
+use crate::model::screen::Screen;
+use crate::model::services::Services;
+use crate::model::storage;
+use crate::model::surface::Surface;
+use crate::model::visit::Visit;
+use crate::model::visitor::Visitor;
+use crate::sim::statement::Statement;
+
+/// Lets a handler read its surroundings, and change the screen. Anything else it has to [request](Context::request).
+pub struct Context<'a> {
+    pub visitor: &'a Visitor,
+    pub surface: &'a Surface,
+    pub services: &'a Services,
+    pub visit: &'a Visit,
+    pub lecture: &'a Lecture,
+    pub screen: &'a mut Screen,
+    pub effects: &'a mut Vec<Effect>,
+    pub(crate) requests: &'a mut Vec<Request>,
+}
+
+/// Something that only the shell can do. It happens after the handler has returned.
+#[derive(Clone)]
+pub enum Request {
+    Go(Move),
+    /// Goes to a new place with this activity.
+    Open(Activity),
+    /// Acts as if the visitor had pressed a control.
+    Act(Action),
+    /// Goes to the neighbouring item of the lecture.
+    PassOn(Direction),
+    /// Saves the run if it is worth saving.
+    Save,
+    /// Saves a run that another has just replaced.
+    SaveClosed(ClosedRun),
+    Storage(storage::Request),
+    /// Adds a line to those that the up arrow brings back.
+    Remember(String),
+    /// Sends a statement to the real servers.
+    Order(Statement),
+    EndPresenting,
+    /// Keeps Redo from returning to the place that Undo has left.
+    ForgetRedo,
+    /// Loads this file of the course.
+    Fetch(String),
+    /// Loads the list of lessons, unless it is there.
+    FetchIndex,
+    /// Adds to the visitor's progress.
+    Record(Achievement),
+}
+
+impl Context<'_> {
+    /// Runs a handler away from the page, as on a copy of a run. Nothing that it shows or requests happens.
+    pub fn detached<T>(handle: impl FnOnce(&mut Context) -> T) -> T {
+        handle(&mut Context {
+            visitor: &Visitor::default(),
+            surface: &Surface::default(),
+            services: &Services::default(),
+            visit: &Visit::new(PlaceId::default()),
+            lecture: &Lecture::default(),
+            screen: &mut Screen::default(),
+            effects: &mut Vec::new(),
+            requests: &mut Vec::new(),
+        })
+    }
+
+    /// Returns a name for a new run that no run has, not even one that is still to be saved.
+    pub fn name_new_run(&self, open: &Run) -> String {
+        let is_closing = |name: &str| {
+            self.requests.iter().any(|it| matches!(it, Request::SaveClosed(run) if run.name == name))
+        };
+        name_new_run(|name| name == open.name || self.visitor.saved_runs.has(name) || is_closing(name))
+    }
+
+    #[inline(never)] // Otherwise each caller would grow by the code that extends a list.
+    pub fn request(&mut self, request: Request) {
+        self.requests.push(request);
+    }
+
+    pub fn save(&mut self) {
+        if !matches!(self.requests.last(), Some(Request::Save)) {
+            self.request(Request::Save);
+        }
+    }
+
+    /// Hands a press over to the lecture. Returns `false` outside a lecture, where the activity decides what comes next.
+    pub fn pass_on(&mut self, direction: Direction) -> bool {
+        self.request(Request::PassOn(direction));
+        self.lecture.is_on()
+    }
+
+    /// Returns what a view would read now.
+    #[inline(never)] // Otherwise each caller would grow by all the fields.
+    pub fn page<'a>(&'a self, run: &'a Run, role: &'a Role) -> RunPage<'a> {
+        let Context { visitor, surface, services, visit, lecture, .. } = *self;
+        let activity = ActivityRef::Run(run, role);
+        RunPage::new(
+            run,
+            role,
+            Page { visitor, surface, services, visit, lecture, screen: self.screen, activity },
+        )
+    }
+}

@@ -1,0 +1,42 @@
+//! What the page knows of the world outside: the storage, workers and real servers.
+
+use std::rc::Rc;
+
+use crate::model::lesson_preview::LessonPreview;
+use crate::model::live::Live;
+use crate::model::screen::LanguageChoice;
+use crate::model::search::SearchState;
+use crate::model::storage::Pending;
+use crate::recording::Bound;
+
+#[derive(Clone)]
+pub struct Services {
+    /// The search for a run that breaks a rule.
+    pub search: Rc<SearchState>,
+    /// The real cluster; `None` unless the page watches one.
+    pub live: Option<Box<Live>>,
+    /// Draft lessons that are previewed instead of the course.
+    pub drafts: Option<Rc<LessonPreview>>,
+    /// What has yet to reach the storage.
+    pub pending: Pending,
+    /// The site's languages; empty until the palette has been opened.
+    pub languages: Vec<LanguageChoice>,
+    /// Returns the page's time in milliseconds, to limit the work in one frame. It is constant in tests.
+    pub stopwatch: fn() -> f64,
+    /// The memory that a run may use; `None` for no limit.
+    pub memory_limit: Option<Bound>,
+}
+
+impl Default for Services {
+    fn default() -> Services {
+        Services {
+            search: Rc::default(),
+            live: None,
+            drafts: None,
+            pending: Default::default(),
+            languages: Vec::new(),
+            stopwatch: || 0.0,
+            memory_limit: None,
+        }
+    }
+}

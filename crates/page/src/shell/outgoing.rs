@@ -1,0 +1,60 @@
+//! What the browser has to do after a message, before it draws the page. All else is an [`Effect`](crate::model::msg::Effect).
+
+use std::mem::take;
+use std::rc::Rc;
+
+use crate::first_screen::stage::transcript;
+use crate::model::activity::HistoryChange;
+
+use crate::model::page::ActivityRef;
+use crate::shell::model::Model;
+use crate::tools::screen;
+use crate::words::language::current::has_paper_words;
+
+#[derive(Default)]
+pub struct Outgoing {
+    pub history_changes: Vec<HistoryChange>,
+    /// The messages for the article around an embed.
+    pub article_events: Vec<String>,
+    /// The answers that a screen reader should speak.
+    pub announcements: Vec<String>,
+    /// Whether the page has just written its example, which a later visit must not do again.
+    pub has_written_example: bool,
+    /// The daily challenge, if it has just been chosen.
+    pub daily_challenge: Option<String>,
+}
+
+impl Model {
+    pub fn take_outgoing(&mut self) -> Outgoing {
+        let mut outgoing = Outgoing {
+            history_changes: self.visit.take_history_changes(),
+            article_events: take(&mut self.surface.article.outbox),
+            ..Outgoing::default()
+        };
+        if let Some(run) = self.place.activity.run_mut() {
+            outgoing.announcements = take(&mut run.transcript.unspoken);
+            outgoing.has_written_example = run.guide.has_only_auto_write
+                && take(&mut run.guide.writes_example)
+                && !self.surface.is_embedded;
+        }
+        if self.visitor.course.review_state.is_daily_unsaved {
+            let review_state = &mut Rc::make_mut(&mut self.visitor.course).review_state;
+            review_state.is_daily_unsaved = false;
+            outgoing.daily_challenge = Some(review_state.daily.clone().unwrap_or_default());
+        }
+        outgoing
+    }
+
+    /// Selects the paper's words or the everyday ones for all that is drawn next. While a lesson loads, its words aren't known.
+    pub fn select_words(&mut self) {
+        let page = self.page();
+        if !matches!(page.activity, ActivityRef::Loading(_)) && page.has_paper_words() != has_paper_words() {
+            screen::select_words(self);
+            self.refresh_transcript();
+        }
+    }
+
+    pub fn refresh_transcript(&mut self) {
+        self.with_run(|run, role, cx| transcript::sync(run, role, cx, false));
+    }
+}
