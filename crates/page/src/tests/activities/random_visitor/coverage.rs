@@ -22,7 +22,9 @@ fn is_expected(activity: Activity, action: Aim) -> bool {
         Aim::Skip | Aim::Queue => activity == Activity::FreePlay,
         Aim::Branch => matches!(activity, Activity::FreePlay | Activity::Story),
         Aim::Leave => !matches!(activity, Activity::FreePlay | Activity::Script | Activity::Live),
-        Aim::Command | Aim::Seek | Aim::Open | Aim::Proceed | Aim::Look | Aim::Wait => true,
+        Aim::Seek => !matches!(activity, Activity::Puzzle | Activity::Practice),
+        Aim::Search => !is_brief && activity != Activity::Loading,
+        Aim::Command | Aim::Open | Aim::Proceed | Aim::Look | Aim::Wait => true,
         _ => !is_brief,
     }
 }
