@@ -37,7 +37,6 @@ use web_sys::{
 };
 use yew::Callback;
 
-use crate::raft::ServerId;
 use crate::recording::Bound;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::browser::storage::Local;
@@ -51,16 +50,16 @@ use crate::ui::state::model::page::Page;
 use crate::ui::state::model::panes::{Pane, Panes};
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::model::reply::{Reply, Ticket};
-use crate::ui::state::model::screen::TextSize;
-use crate::ui::state::model::screen::{Preferences, Screen, Theme};
+use crate::ui::state::model::screen::{Preferences, TextSize, Theme};
 use crate::ui::state::model::services::Services;
 use crate::ui::state::model::tickets;
 use crate::ui::state::model::visitor::Visitor;
 use crate::ui::state::run::autosave::needs_saving;
-use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
+use crate::ui::state::run::storage::{list_runs, load_last_open, load_progress};
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::outgoing::Outgoing;
+use crate::ui::state::shell::storage::{run_effect, run_requests, save_by_copy};
 use crate::ui::state::shell::typing::WordTracker;
 use crate::ui::state::tools::find::highlight::ATTRIBUTES;
 use crate::words::language::current::has_paper_words;
@@ -96,7 +95,7 @@ pub fn startup_input() -> StartupInput {
     // Only the URL decides whether the History pane is open. Ignore the value that an earlier release may have saved.
     panes.set(Pane::History, embed::requests_history(&query));
     StartupInput {
-        look: Preferences {
+        preferences: Preferences {
             theme: theme
                 .or_else(|| load_setting(THEME_KEY))
                 .map_or(Theme::System, |theme| Theme::named(&theme)),
@@ -105,7 +104,7 @@ pub fn startup_input() -> StartupInput {
         dark_system: matches_media(DARK_THEME_QUERY),
         history: load_setting(INPUT_HISTORY_KEY)
             .map_or_else(Vec::new, |lines| lines.lines().map(String::from).collect()),
-        still: matches_media(REDUCED_MOTION_QUERY),
+        reduced_motion: matches_media(REDUCED_MOTION_QUERY),
         runs: list_runs(&Local),
         progress: load_progress(&Local),
         returns: here.is_some(),
@@ -247,9 +246,7 @@ pub fn run(effect: Effect, model: &mut Model, send: &Callback<Msg>) {
         | Effect::FetchRun(_)
         | Effect::DeleteRun(_)
         | Effect::TrashRun { .. }
-        | Effect::Learn(LessonEffect::SaveProgress(_)) => {
-            send_all(effects::run_effect(&Local, model, &effect), send)
-        }
+        | Effect::Learn(LessonEffect::SaveProgress(_)) => send_all(run_effect(&Local, model, &effect), send),
         Effect::SavePanes => {
             save_setting(PANES_KEY, &model.page().screen.panes_to_save(model.page().surface).write())
         }
@@ -287,7 +284,7 @@ pub(crate) fn save_before_closing(model: &Model, send: &Callback<Msg>) {
     if !needs_saving(&model.page()) {
         return presentation::save_tab_memory(&model.page());
     }
-    let (saved, replies) = effects::save_by_copy(&Local, model);
+    let (saved, replies) = save_by_copy(&Local, model);
     presentation::save_tab_memory(&saved.page());
     send_all(replies, send);
 }
@@ -295,7 +292,7 @@ pub(crate) fn save_before_closing(model: &Model, send: &Callback<Msg>) {
 /// Runs what the model has requested of the storage.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn run_storage_requests(model: &mut Model, send: &Callback<Msg>) {
-    send_all(effects::run_requests(&Local, model), send);
+    send_all(run_requests(&Local, model), send);
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.

@@ -32,7 +32,6 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-use crate::recording::Bound;
 use crate::sim::statement::Statement;
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
@@ -44,10 +43,8 @@ use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::activities::live::banner::Banner;
-use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::action::{Action, Command, UserAction};
 use crate::ui::state::model::input::Input;
-use crate::ui::state::model::live::Tracking;
 use crate::ui::state::model::msg::{Effect, Msg};
 use crate::ui::state::model::policy::Policy;
 use crate::ui::state::model::presenter::PresenterMsg;
@@ -55,15 +52,13 @@ use crate::ui::state::model::reply::Reply;
 use crate::ui::state::model::run::Run;
 use crate::ui::state::shell::model::Model;
 use crate::ui::state::shell::update::{PageTurn, apply, find_page_turn};
-use crate::ui::state::time::inside;
 use crate::ui::state::time::ring_frame::RingFrame;
-use crate::ui::state::tools::console::script_runner;
 use crate::ui::state::tools::find::highlight;
 use crate::ui::state::tools::picture::cells;
 use crate::ui::view;
 use crate::ui::view::guide::narration;
 use crate::ui::view::lesson::ask::turn_to_question;
-use crate::words::language::current::{has_paper_words, select_paper_words};
+use crate::words::language::current::has_paper_words;
 
 pub struct App {
     model: Model,
@@ -367,8 +362,8 @@ impl App {
     }
 
     fn request_frame(&mut self, ctx: &Context<App>) {
-        let edition = Some(self.model.page().surface.revision);
-        let is_drawn = self.outer_regions.revisions.iter().all(|drawn| *drawn == edition);
+        let revision = Some(self.model.page().surface.revision);
+        let is_drawn = self.outer_regions.revisions.iter().all(|drawn| *drawn == revision);
         let glides = self.model.page().steady_rate().filter(|_| self.second_part_listener.is_none());
         self.frames.schedule(ctx, &self.model.page(), glides, is_drawn);
     }
@@ -414,12 +409,12 @@ impl App {
     fn draw_due_regions(&mut self, in_parts: bool) -> bool {
         let page = self.model.page();
         let run_page = page.with_run();
-        let edition = Some(page.surface.revision);
+        let revision = Some(page.surface.revision);
         if self.outer_regions.story.line.is_due(&page) {
             self.outer_regions.revisions[RegionGroup::Panels as usize] = None;
         }
         let mut due = vec![RegionGroup::Logs, RegionGroup::Timeline, RegionGroup::Panels];
-        due.retain(|part| self.outer_regions.revisions[*part as usize] != edition);
+        due.retain(|part| self.outer_regions.revisions[*part as usize] != revision);
         let now = self.frames.played_until();
         if in_parts {
             due.retain(|part| {
@@ -456,7 +451,7 @@ impl App {
                     self.outer_regions.dialog = view::dialogs::view(&page, &self.send);
                 }
             }
-            self.outer_regions.revisions[*part as usize] = edition;
+            self.outer_regions.revisions[*part as usize] = revision;
             self.outer_regions.drawn_at[*part as usize] = now;
         }
         !due.is_empty()

@@ -14,12 +14,12 @@ use raftarium_course::lesson::json;
 use raftarium_page::base::direction::Direction;
 use raftarium_page::model::action::Action;
 use raftarium_page::model::activity::PlaceId;
-use raftarium_page::model::decide::{PracticeAction, Replayed, Round};
 use raftarium_page::model::input::Input;
 use raftarium_page::model::lesson::LessonAction;
 use raftarium_page::model::lesson::effects::LessonEffect;
 use raftarium_page::model::lesson::link::Link;
 use raftarium_page::model::msg::{Effect, Msg};
+use raftarium_page::model::practice::{PracticeAction, Replayed, Round};
 use raftarium_page::model::reply::{Reply, Ticket};
 use raftarium_page::shell::model::{Model, StartupInput};
 use raftarium_page::shell::update::apply as update;
@@ -83,7 +83,7 @@ pub fn serve_requested_files(model: &mut Model) {
 pub fn open_lesson(link: Link) -> Model {
     let mut model = at_address("");
     learn(&mut model, LessonAction::Open(link));
-    assert_eq!(model.page().lesson().unwrap().trouble, None);
+    assert_eq!(model.page().lesson().unwrap().error, None);
     model
 }
 

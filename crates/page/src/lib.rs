@@ -36,8 +36,6 @@ pub mod model;
 pub mod run;
 pub mod shell;
 pub mod stored;
-#[cfg(test)]
-mod tests;
 pub mod time;
 pub mod tools;
 

@@ -2,17 +2,32 @@
 
 mod actions;
 pub mod article;
+pub mod course;
 mod dispatch;
 pub mod exercises;
 pub mod film;
 mod inputs;
+pub mod lecture;
+pub mod live;
+pub mod log_editor;
+pub mod missing_rule;
 pub mod model;
 pub mod next;
 pub mod outgoing;
 pub mod pace;
+pub mod palette;
 mod replies;
 mod requests;
+pub mod runs;
+pub mod saving;
+pub mod scenarios;
+pub mod search;
+pub mod settings;
+pub mod sharing;
 pub mod startup;
+pub mod storage;
+#[cfg(test)]
+pub(crate) mod tests;
 pub mod typing;
 pub mod update;
 pub mod visit;

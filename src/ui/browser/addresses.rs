@@ -12,9 +12,9 @@ use crate::recording::Origin;
 use crate::script::Script;
 use crate::ui::browser::fetching::fetch_text;
 use crate::ui::browser::{document, on_window, window};
-use crate::ui::state::model::decide::Source;
 use crate::ui::state::model::lesson::data::{self, Index};
 use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::practice::Source;
 use crate::ui::state::tools::route::{Route, Target};
 
 /// Answers the questions of `addresses.js` from now on, and calls `start` once the page's first address may be opened.

@@ -14,7 +14,6 @@ use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::model::reply::Reply;
 use crate::ui::state::shell::film;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::tools::history;
 use crate::ui::state::tools::picture::{self, Title, palette, slide};
 use crate::words::language::phrase;

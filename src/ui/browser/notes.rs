@@ -16,7 +16,6 @@ use crate::ui::state::activities::lesson::notes_keys;
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::shell::model::Model;
 use crate::words::language::phrase;
 
 /// The start of the notes window's URL fragment. The channel's name comes after it.

@@ -10,7 +10,6 @@ use crate::ui::state::model::keys;
 use crate::ui::state::model::page::Page;
 use crate::ui::state::model::press::{Focus, KeyPress};
 use crate::ui::state::run::storage::load_runs;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 
 /// The key of this tab's fragment and bookmark, each on a line.

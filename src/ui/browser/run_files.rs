@@ -10,7 +10,6 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::model::run::Run;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Asks the user for a file and opens it.

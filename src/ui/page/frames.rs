@@ -12,9 +12,7 @@ use crate::ui::browser;
 use crate::ui::draw::motion::PlaybackClock;
 use crate::ui::page::{App, AppMsg};
 use crate::ui::state::model::page::Page;
-use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::run::Run;
-use crate::ui::state::shell::model::Model;
 
 /// How long a frame is, in milliseconds.
 const FRAME_MS: f64 = 1_000.0 / 60.0;

@@ -16,7 +16,6 @@ use crate::ui::state::model::branches::Branches;
 use crate::ui::state::model::queue::Queue;
 use crate::ui::state::model::run::Run;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::shell::model::Model;
 
 /// The last known state of the run.
 #[derive(Clone, Debug, Default)]
@@ -115,6 +114,7 @@ mod tests {
     use crate::ui::probes::Probes;
     use crate::ui::state::model::action::{Command, RingAction, SeekAction, UserAction};
     use crate::ui::state::model::msg::Msg;
+    use crate::ui::state::shell::model::Model;
     use crate::ui::state::shell::model::StartupInput;
     use crate::ui::state::shell::update::apply as update;
 

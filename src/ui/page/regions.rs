@@ -7,21 +7,19 @@ use crate::story;
 use crate::story::log::Purpose;
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
-use crate::ui::state::activities::lesson;
-use crate::ui::state::activities::lesson::{LessonAction, answers};
+use crate::ui::state::activities::lesson::{self, LessonAction, answers};
+use crate::ui::state::first_screen::guide;
 use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
+use crate::ui::state::first_screen::stage;
 use crate::ui::state::first_screen::stops::offer_figure_8;
-use crate::ui::state::first_screen::{guide, stage};
-use crate::ui::state::model::layout::{Host, Narrator, Picture, Tool};
+use crate::ui::state::model::layout::{Narrator, Picture, SurfaceKind, Tool};
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::live::Tracking;
-use crate::ui::state::model::page::Page;
-use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::run::Run;
 use crate::ui::state::run::set_button::NextSetCommand;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::view::action_buttons::{self, ActionButtons, Seat};
@@ -89,8 +87,8 @@ impl App {
             ("has-inside", layout.tool == Some(Tool::Inside)),
             ("has-commands", layout.tool == Some(Tool::Commands)),
             ("has-events", layout.tool == Some(Tool::Events)),
-            ("is-bare", layout.host != Host::Page),
-            ("embedded", layout.host == Host::Embedded),
+            ("is-bare", layout.surface != SurfaceKind::Page),
+            ("embedded", layout.surface == SurfaceKind::Embedded),
             ("about-logs", subject.has_logs),
             ("has-row-letters", subject.has_letters),
             ("has-steps", !matches!(layout.narrator, None | Some(Narrator::Card | Narrator::Case))),
@@ -170,11 +168,11 @@ impl App {
     /// Draws the line under the headline, the action buttons and the guide.
     pub(super) fn story(&self, page: &RunPage) -> Story {
         let (send, frame) = (&self.send, &page.run.frame);
-        let telling = alarm::narrate(page);
+        let narration = alarm::narrate(page);
         let narrator = page.layout().narrator;
         let (next, mut card) = guide::advise(page).map_or((None, None), |(next, card)| (Some(next), card));
         let mut line = self.outer_regions.story.line.clone();
-        line.update(page, &telling, card.as_ref());
+        line.update(page, &narration, card.as_ref());
         card.iter_mut().for_each(|card| card.is_your_turn &= line.invitation.is_new());
         // The tour goes on only when the line about this moment is there to be read.
         let is_reading = line.is_overtaken && page.run.playback.playing;
@@ -187,12 +185,12 @@ impl App {
         let repairs = (!is_in_guide).then(|| action_buttons::separate_repairs(&mut offers, &frame.cluster));
         let action_buttons = html! { <ActionButtons {offers} {repairs} {side} {next} seat={Seat::of(page)} send={send.clone()} /> };
         Story {
-            status: view::second_line::view(page, &line, &telling, card.as_ref(), send),
+            status: view::second_line::view(page, &line, &narration, card.as_ref(), send),
             line,
             guide: view::guide::view(page, &action_buttons, send),
             action_buttons: if has_action_row(page) { action_buttons } else { Html::default() },
-            is_troubled: !telling.is_healthy,
-            headline: guide::write_headline(page, &telling).into(),
+            is_troubled: !narration.is_healthy,
+            headline: guide::write_headline(page, &narration).into(),
         }
     }
 
@@ -201,7 +199,7 @@ impl App {
         let regions = &self.outer_regions;
         html! {
             <main class="stage">
-                if let Some(round) = page.practice() { { view::decide::view(round, page, &self.send) } }
+                if let Some(round) = page.practice() { { view::practice::view(round, page, &self.send) } }
                 if let Some(puzzles) = page.puzzles() { { view::puzzles::view(puzzles, page, &self.send) } }
                 if let Some((page, ring)) = page.with_run().filter(|_| page.comparison_shown().is_none()).zip(self.ring.as_ref()) { { self.headline_and_picture(&page, ring) } }
                 { regions.picture_controls.clone() }
@@ -247,8 +245,8 @@ impl App {
                             if page.run.viewport.scene.is_some() { { view::diagram::view(page, send) } } else {
                             <ContextProvider<FreePlay> context={play}>
                             <Ring frame={ring.frame.clone()} now={ring.now} selection={page.run.selection} select={self.select.clone()}
-                                say={self.on_statement.clone()} still={page.run.playback.still} blink={page.run.min_visible_flight()} present={page.surface.is_presenting}
-                                lost={ring.lost.clone()} parting={page.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
+                                say={self.on_statement.clone()} reduced_motion={page.run.playback.reduced_motion} blink={page.run.min_visible_flight()} present={page.surface.is_presenting}
+                                lost={ring.lost.clone()} parting={page.screen.parting} part={self.on_partition_edit.clone()} on_drag={self.on_message_drag.clone()}
                                 plain={!has_paper_words()} quiz={page.is_asking()} {suggestion}
                                 playing={page.run.playback.playing} upcoming={page.lesson().map(|lesson| requests::upcoming(lesson, &page.run.frame.cluster)).unwrap_or_default()}
                                 picked={answers::picked_servers(page)} pick={send.reform(|id| LessonAction::Sweep(id).into())}
@@ -309,7 +307,7 @@ impl App {
 
     pub(super) fn command(&self, page: &RunPage) -> Html {
         let layout = page.layout();
-        let is_wanted = layout.tool == Some(Tool::Commands) || layout.host != Host::Embedded;
+        let is_wanted = layout.tool == Some(Tool::Commands) || layout.surface != SurfaceKind::Embedded;
         html! { if is_wanted { { field::view(page, &self.send) } } }
     }
 }

@@ -32,7 +32,7 @@ const MAX_LISTED_WATCH_EVENTS: usize = 12;
 pub struct Props {
     pub moment: Moment,
     /// The steps of each operation.
-    pub trails: SharedOperationLog,
+    pub operation_log: SharedOperationLog,
     /// The comparison of the four read modes.
     pub comparison: Rc<Comparison>,
     pub send: Callback<Msg>,
@@ -129,10 +129,10 @@ fn operations(cluster: &Cluster, client: &Client) -> Html {
 pub fn inspector_view(
     client: &Client,
     moment: &Moment,
-    trails: &SharedOperationLog,
+    operation_log: &SharedOperationLog,
     send: &Callback<Msg>,
 ) -> Html {
-    let trails = trails.0.borrow();
+    let operation_log = operation_log.0.borrow();
     let timeout = client.deadline.map_or("–".into(), |deadline| clock::seconds(deadline.at));
     let open_call = client
         .open
@@ -161,7 +161,7 @@ pub fn inspector_view(
         html! { <ActionButton class="btn" msg={Action::Command(Command::Scripted(line))} send={send.clone()}>{ label }</ActionButton> }
     };
     let id = client.id;
-    let steps = client.latest().map_or(&[][..], |call| trails.of((id, call.sequence)));
+    let steps = client.latest().map_or(&[][..], |call| operation_log.of((id, call.sequence)));
     html! {
         <>
             <div class="inspector">

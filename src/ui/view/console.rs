@@ -17,7 +17,6 @@ use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::transcript::{Item, ItemKey};
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::console::item::{ItemView, Place};
 use crate::ui::view::stage::{field, move_focus_with_arrows};
 use crate::words::language::phrase;
@@ -46,7 +45,7 @@ pub(crate) fn draw_cell(page: &RunPage, send: &Callback<Msg>) -> Html {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let transcript = &page.run.transcript;
-    let talk = &page.screen.field;
+    let console = &page.screen.field;
     let draw_news = |key: &ItemKey| {
         let command = shown::cut(&transcript.find_answer(*key)?.command, MAX_NEWS_LETTERS);
         let id = item::element_id(*key);
@@ -61,7 +60,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
             if !transcript.news.is_empty() {
                 <p class="console-news">{ phrase!("console.news.show").text() }{ for transcript.news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_news) }</p>
             }
-            <p class="usage" id="usage">if !talk.input.trim().is_empty() || talk.offers.of_history { { line::usage(talk) } }</p>
+            <p class="usage" id="usage">if !console.input.trim().is_empty() || console.offers.of_history { { line::usage(console) } }</p>
         </div>
     }
 }

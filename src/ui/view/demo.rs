@@ -4,14 +4,14 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
-use crate::ui::state::first_screen::demo_editor::{self as editor, Row};
+use crate::ui::state::first_screen::demo_editor as editor;
+use crate::ui::state::first_screen::demo_editor::Row;
 use crate::ui::state::model::action::Action;
 use crate::ui::state::model::branches::BranchAction;
 use crate::ui::state::model::demo::{DemoAction, Draft};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::stops::{Control, Stop, Stops};
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::notes;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;

@@ -30,9 +30,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::time::room::Room;
 use crate::ui::state::model::time::viewport::Scene;
-use crate::ui::state::shell::model::Model;
-use crate::ui::state::tools::find::history_highlights;
-use crate::ui::state::tools::find::history_highlights::Highlights;
+use crate::ui::state::tools::find::history_highlights::{self, Highlights};
 use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]

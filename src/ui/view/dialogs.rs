@@ -7,23 +7,20 @@ use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
-use crate::ui::state::model::action::Command;
-use crate::ui::state::model::action::{Action, PageAction};
+use crate::ui::state::model::action::{Action, Command, PageAction};
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
-use crate::ui::state::model::layout::{Sheet, Shelf};
+use crate::ui::state::model::layout::{LibraryTab, Overlay};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::run::actions;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
-use crate::ui::view::header;
 use crate::ui::view::palette::PaletteList;
-use crate::ui::view::{compare_runs, library, main_menu, share};
+use crate::ui::view::{compare_runs, header, library, main_menu, share};
 use crate::words::language::phrase;
 
 /// The id of the control by which the visitor left a dialog. It gets the focus when the dialog opens again.
@@ -34,16 +31,16 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     if page.screen.is_blank {
         return button("blank", phrase!("dock.unblank").text(), Action::Page(PageAction::Blank), send);
     }
-    let sheet = page.layout().sheet;
-    let class = sheet.map(|sheet| match sheet {
-        Sheet::Library(_) => "library",
-        Sheet::Share => "sharing",
-        Sheet::Search => "search",
-        Sheet::Menu => "menu",
-        Sheet::Comparison => "comparison",
+    let overlay = page.layout().overlay;
+    let class = overlay.map(|overlay| match overlay {
+        Overlay::Library(_) => "library",
+        Overlay::Share => "sharing",
+        Overlay::Search => "search",
+        Overlay::Menu => "menu",
+        Overlay::Comparison => "comparison",
     });
-    let open = sheet.and(page.screen.dialog);
-    let content = sheet.zip(open).map(|(sheet, dialog)| content(sheet, dialog, page, send));
+    let open = overlay.and(page.screen.dialog);
+    let content = overlay.zip(open).map(|(overlay, dialog)| content(overlay, dialog, page, send));
     html! { <Modal {open} {class} send={send.clone()}>{ content.unwrap_or_default() }</Modal> }
 }
 
@@ -97,15 +94,17 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn content(sheet: Sheet, dialog: Dialog, page: &Page, send: &Callback<Msg>) -> Html {
-    let (title, body) = match sheet {
-        Sheet::Search => return search(dialog, &page.screen.palette, send),
-        Sheet::Library(shelf @ Shelf::Figure2(_)) => {
-            (phrase!("figure_2.title"), library::view(shelf, page, send))
+fn content(overlay: Overlay, dialog: Dialog, page: &Page, send: &Callback<Msg>) -> Html {
+    let (title, body) = match overlay {
+        Overlay::Search => return search(dialog, &page.screen.palette, send),
+        Overlay::Library(library_tab @ LibraryTab::Figure2(_)) => {
+            (phrase!("figure_2.title"), library::view(library_tab, page, send))
         }
-        Sheet::Library(shelf @ Shelf::Lectures) => (phrase!("lecture.all"), library::view(shelf, page, send)),
-        Sheet::Library(shelf) => (phrase!("library.title"), library::view(shelf, page, send)),
-        Sheet::Menu => (
+        Overlay::Library(library_tab @ LibraryTab::Lectures) => {
+            (phrase!("lecture.all"), library::view(library_tab, page, send))
+        }
+        Overlay::Library(library_tab) => (phrase!("library.title"), library::view(library_tab, page, send)),
+        Overlay::Menu => (
             phrase!("top.menu"),
             main_menu::view(
                 dialog,
@@ -116,10 +115,10 @@ fn content(sheet: Sheet, dialog: Dialog, page: &Page, send: &Callback<Msg>) -> H
                 send,
             ),
         ),
-        Sheet::Comparison => {
+        Overlay::Comparison => {
             return html! { <>{ header::over_comparison(page, send) }{ compare_runs::view(page.comparison_shown(), send) }</> };
         }
-        Sheet::Share => {
+        Overlay::Share => {
             let has_own_link = page.lesson().is_some() || page.unmodified_scenario().is_some();
             let exports = page.run().map(|_| share::exports(dialog == Dialog::Picture, send));
             (
@@ -128,7 +127,7 @@ fn content(sheet: Sheet, dialog: Dialog, page: &Page, send: &Callback<Msg>) -> H
             )
         }
     };
-    titled(title.text(), body, if sheet == Sheet::Share { &page.screen.status } else { "" }, send)
+    titled(title.text(), body, if overlay == Overlay::Share { &page.screen.status } else { "" }, send)
 }
 
 /// Draws a dialog's title and body, and under them its status and the button that closes it.

@@ -15,15 +15,15 @@ use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::action::{Action, OpenAction, PageAction};
 use crate::ui::state::model::course::Course;
-use crate::ui::state::model::decide::{PracticeAction, Source};
-use crate::ui::state::model::figure_2::{FRAGMENT, ROWS, Row, find_id, find_shelf};
-use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::figure_2::{FRAGMENT, ROWS, Row, find_id, find_library_tab};
+use crate::ui::state::model::layout::LibraryTab;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::lesson::data::read::parse;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::practice::{PracticeAction, Source};
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::button;
-use crate::ui::view::decide::skills;
+use crate::ui::view::practice::skills;
 use crate::ui::view::puzzles::use_stylesheet;
 use crate::words::language::{Phrase, phrase};
 
@@ -39,7 +39,7 @@ pub(crate) fn view(marked: Option<u8>, course: &Course, send: &Callback<Msg>) ->
 /// Draws the button that opens the page. It has no count, which would read as a second score beside a round's.
 pub(crate) fn invitation(send: &Callback<Msg>) -> Html {
     let label = phrase!("figure_2.your_progress").text();
-    button("btn", label, Action::Page(PageAction::OpenLibrary(Shelf::Figure2(None))), send)
+    button("btn", label, Action::Page(PageAction::OpenLibrary(LibraryTab::Figure2(None))), send)
 }
 
 /// Draws a link to a row. It opens the page as a dialog, so that closing it leads back.
@@ -47,7 +47,7 @@ pub(crate) fn link(id: &'static str, label: &Phrase, send: &Callback<Msg>) -> Ht
     let onclick = send.reform(move |event: MouseEvent| {
         event.prevent_default();
         event.stop_propagation();
-        PageAction::OpenLibrary(find_shelf(id)).into()
+        PageAction::OpenLibrary(find_library_tab(id)).into()
     });
     html! { <a href={format!("{FRAGMENT}={id}")} {onclick}>{ label.to_string() }</a> }
 }
@@ -199,7 +199,7 @@ fn draw_links(figure: &Figure2, row: &'static Row, Props { mastery, has_lessons,
                 return;
             }
             event.prevent_default();
-            send.emit(PageAction::OpenLibrary(find_shelf(row.id)).into());
+            send.emit(PageAction::OpenLibrary(find_library_tab(row.id)).into());
             send.emit(msg.clone().into());
         })
     };

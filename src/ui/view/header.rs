@@ -13,7 +13,7 @@ use crate::ui::state::first_screen::stops::heading::{self, Heading};
 use crate::ui::state::first_screen::stops::lecture;
 use crate::ui::state::model::action::{Action, OpenAction, PageAction, ToolAction};
 use crate::ui::state::model::demo::DemoAction;
-use crate::ui::state::model::layout::{Host, Shelf, Tool};
+use crate::ui::state::model::layout::{LibraryTab, SurfaceKind, Tool};
 use crate::ui::state::model::lecture::LectureAction;
 use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
@@ -22,9 +22,8 @@ use crate::ui::state::model::runs::show_name;
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::state::model::stops::Control;
-use crate::ui::state::shell::model::Model;
+use crate::ui::state::shell::lecture::playing;
 use crate::ui::state::time::notes;
-use crate::ui::state::tools::lecture::playing;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::compare_runs::what_if;
 use crate::ui::view::demo::{self, DemoLines};
@@ -43,7 +42,7 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     let unsaved = page.has_unsaved_work().then(|| page.name_unsaved_work());
     let can_be_item = heading.is_some() || page.run().is_some_and(|run| notes::exist(run));
     let title = heading.as_ref().map(|heading| heading.stops.title.clone());
-    let offers_lectures = page.layout().host == Host::Presenting && !page.lecture.is_on();
+    let offers_lectures = page.layout().surface == SurfaceKind::Presenting && !page.lecture.is_on();
     let has_chip = is_modified || !faults.is_empty();
     html! {
         <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={page.run_name().map(String::from)}>
@@ -60,7 +59,7 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn lectures_button(send: &Callback<Msg>) -> Html {
-    let open = Action::Page(PageAction::OpenLibrary(Shelf::Lectures));
+    let open = Action::Page(PageAction::OpenLibrary(LibraryTab::Lectures));
     html! { <div class="open-lectures">{ button("btn", phrase!("lecture.choose").text(), open, send) }</div> }
 }
 

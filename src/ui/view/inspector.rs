@@ -26,7 +26,7 @@ use crate::words::language::phrase;
 pub struct Props {
     pub moment: Moment,
     /// The steps of each client operation.
-    pub trails: operation_log::SharedOperationLog,
+    pub operation_log: operation_log::SharedOperationLog,
     pub selection: Option<Selection>,
     /// The current "Why?" question and its answer.
     #[prop_or_default]
@@ -51,7 +51,7 @@ pub(crate) fn Details(props: &Props) -> Html {
             if let Some(portrait) = portrait {
                 <div class="brief">
                     <p>{ &portrait.text }</p>
-                    { for portrait.commit_problem.iter().map(|trouble| why::draw_commit_problem(portrait.server, trouble, &props.send)) }
+                    { for portrait.commit_problem.iter().map(|error| why::draw_commit_problem(portrait.server, error, &props.send)) }
                 </div>
             }
             { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
@@ -67,7 +67,7 @@ fn selection_view(props: &Props) -> Html {
             entry::view(cluster, id, index).unwrap_or_else(empty_selection_view)
         }
         Some(Selection::Client(id)) => match cluster.clients.get(&id) {
-            Some(client) => inspector_view(client, &props.moment, &props.trails, &props.send),
+            Some(client) => inspector_view(client, &props.moment, &props.operation_log, &props.send),
             None => empty_selection_view(),
         },
         Some(Selection::Server(id)) => match cluster.machines.get(&id) {

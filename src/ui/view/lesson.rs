@@ -34,18 +34,16 @@ use crate::recording::link::locks::Locks;
 use crate::script::{Line, parse_line};
 use crate::ui::browser::document;
 use crate::ui::state::activities::lesson::slide::list_summary;
-use crate::ui::state::activities::lesson::{loading, show, steps};
+use crate::ui::state::activities::lesson::{show, steps};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::action::{Action, Command, ToolAction};
 use crate::ui::state::model::course::Course;
 use crate::ui::state::model::layout::Tool;
-use crate::ui::state::model::lesson::LessonAction;
-use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::place::AnswerState;
+use crate::ui::state::model::lesson::{LessonAction, LessonState};
 use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
@@ -56,7 +54,7 @@ const VERDICT_ID: &str = "verdict";
 
 #[derive(Properties, Clone)]
 pub struct Props {
-    pub learning: Rc<LessonState>,
+    pub lesson_state: Rc<LessonState>,
     pub course: Rc<Course>,
     /// The open entry of the glossary or the misconceptions.
     pub aside: Option<(&'static str, String)>,
@@ -72,7 +70,7 @@ pub struct Props {
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        Rc::ptr_eq(&self.learning, &other.learning)
+        Rc::ptr_eq(&self.lesson_state, &other.lesson_state)
             && Rc::ptr_eq(&self.course, &other.course)
             && self.aside == other.aside
             && self.drafts == other.drafts
@@ -82,9 +80,9 @@ impl PartialEq for Props {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> Html {
-    let Some(learning) = page.lesson().cloned() else { return Html::default() };
+    let Some(lesson_state) = page.lesson().cloned() else { return Html::default() };
     let lesson = Props {
-        learning,
+        lesson_state,
         course: page.visitor.course.clone(),
         aside: page.screen.aside.clone(),
         drafts: page.services.drafts.clone(),
@@ -107,13 +105,13 @@ pub(crate) struct OpenLessonProps {
 pub(crate) fn OpenLesson(
     OpenLessonProps { lesson: props, action_buttons, is_presented }: &OpenLessonProps,
 ) -> Html {
-    let Props { learning, send, .. } = props;
-    let at = &learning.at;
+    let Props { lesson_state, send, .. } = props;
+    let at = &lesson_state.at;
     let is_told = !at.away
         && (matches!(at.answer, AnswerState::Told(..))
             || at.reached.is_some()
             || at.outlook.dead_end.is_some());
-    use_effect_with((learning.link.clone(), learning.is_staged()), |_| {
+    use_effect_with((lesson_state.link.clone(), lesson_state.is_staged()), |_| {
         focus_heading(".lesson h2[tabindex]");
     });
     use_effect_with((is_told, at.hints, at.solution, props.aside.clone()), |news| {
@@ -121,15 +119,15 @@ pub(crate) fn OpenLesson(
             reveal_feedback();
         }
     });
-    let text = match &learning.trouble {
+    let text = match &lesson_state.error {
         Some(why) => error_view(props, why),
-        None if learning.lesson.is_none() && learning.sheet.is_none() => {
+        None if lesson_state.lesson.is_none() && lesson_state.sheet.is_none() => {
             html! { <p class="lesson-text loading">{ phrase!("lesson.loading_lesson").text() }</p> }
         }
         None if *is_presented => slide::view(props, is_told),
         None => slots(props, action_buttons, is_told),
     };
-    let stops = stops::lesson::of(learning, &props.course, props.showing, *is_presented);
+    let stops = stops::lesson::of(lesson_state, &props.course, props.showing, *is_presented);
     let sender = send.clone();
     html! {
         <div class="lesson" onclick={move |event| links::handle_click(&event, &sender)}>
@@ -147,9 +145,9 @@ pub(crate) fn origin(course: &Course, drafts: Option<&LessonPreview>, send: &Cal
 
 /// Draws the open step. With `is_told`, the exercise is over, and a wide guide shows the feedback in place of the text.
 fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
-    let Props { learning, send, .. } = props;
-    let at = &learning.at;
-    let (exercise, feedback) = match (learning.step().map(|step| &step.part), learning.task()) {
+    let Props { lesson_state, send, .. } = props;
+    let at = &lesson_state.at;
+    let (exercise, feedback) = match (lesson_state.step().map(|step| &step.part), lesson_state.task()) {
         _ if at.away => (Some(experiment(props, action_buttons)), Html::default()),
         (_, Some(task)) => (Some(task::view(task, props, action_buttons)), task::feedback(task, props)),
         (Some(Part::Ask(asked)), _) => {
@@ -161,8 +159,8 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
         ),
         (Some(Part::Read | Part::Do(_)) | None, _) => (None, Html::default()),
     };
-    let key = learning.link.fragment();
-    let has_question = !at.away && matches!(learning.step().map(|step| &step.part), Some(Part::Ask(_)));
+    let key = lesson_state.link.fragment();
+    let has_question = !at.away && matches!(lesson_state.step().map(|step| &step.part), Some(Part::Ask(_)));
     let class = classes!(
         "slots",
         exercise.is_some().then_some("has-exercise"),
@@ -171,18 +169,18 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
     );
     html! {
         <><div {key} {class} data-playing={props.showing.then_some("")}>
-            <div class="lesson-text">{ text_of_step(learning) }{ text_of_challenge(learning) }</div>
+            <div class="lesson-text">{ text_of_step(lesson_state) }{ text_of_challenge(lesson_state) }</div>
             if let Some(exercise) = exercise { <div class="exercise">{ exercise }</div> }
             <div class="feedback" id={VERDICT_ID}>
                 { aside::view(props.aside.as_ref(), &props.course, send) }
                 if let Some(remark) = at.remark.as_ref().filter(|_| !at.away && !is_told) { <p class="remark">{ scenario_text(remark) }</p> }
                 { feedback }
-                if let Some(server) = learning.offered_close_up().filter(|_| is_told) { { close_up_button(server, send) } }
-                if learning.has_ended_plan() {
+                if let Some(server) = lesson_state.offered_close_up().filter(|_| is_told) { { close_up_button(server, send) } }
+                if lesson_state.has_ended_plan() {
                     <h3>{ phrase!("plan.summary").text() }</h3>
-                    { plan_summary(learning) }
+                    { plan_summary(lesson_state) }
                 }
-                if learning.lesson.is_some() { { puzzles::invitation(learning) } }
+                if lesson_state.lesson.is_some() { { puzzles::invitation(lesson_state) } }
             </div>
         </div></>
     }
@@ -198,11 +196,13 @@ fn close_up_button(server: ServerId, send: &Callback<Msg>) -> Html {
     html! { <p class="row"><button class="btn quiet" {onclick}>{ phrase!("lesson.look_inside", s = server).to_string() }</button></p> }
 }
 
-fn text_of_step(learning: &LessonState) -> Html {
-    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return Html::default() };
+fn text_of_step(lesson_state: &LessonState) -> Html {
+    let (Some(lesson), Some(step)) = (&lesson_state.lesson, lesson_state.step()) else {
+        return Html::default();
+    };
     html! {
         <>
-            if learning.at.step == 0 && !learning.is_review && !learning.is_in_lecture {
+            if lesson_state.at.step == 0 && !lesson_state.is_review && !lesson_state.is_in_lecture {
                 <p class="question">{ &lesson.question }</p>
                 { prose(&lesson.intro) }
                 if lesson.for_builders && lesson.intro.is_empty() { <p class="over">{ phrase!("lesson.lesson_people").text() }</p> }
@@ -213,10 +213,10 @@ fn text_of_step(learning: &LessonState) -> Html {
     }
 }
 
-fn text_of_challenge(learning: &LessonState) -> Html {
+fn text_of_challenge(lesson_state: &LessonState) -> Html {
     html! {
-        if let Some(sheet) = &learning.sheet {
-            if learning.lesson.is_some() { <h3>{ &sheet.challenge.title }</h3> } else { <h2 tabindex="-1">{ &sheet.challenge.title }</h2> }
+        if let Some(sheet) = &lesson_state.sheet {
+            if lesson_state.lesson.is_some() { <h3>{ &sheet.challenge.title }</h3> } else { <h2 tabindex="-1">{ &sheet.challenge.title }</h2> }
             { prose(&sheet.html) }
         }
     }
@@ -235,10 +235,10 @@ fn experiment(props: &Props, action_buttons: &Html) -> Html {
 }
 
 /// Draws what the class takes home from a plan.
-fn plan_summary(learning: &LessonState) -> Html {
+fn plan_summary(lesson_state: &LessonState) -> Html {
     html! {
         <div class="plan-summary">
-            <ul>{ for list_summary(learning).iter().map(|point| html! { <li>{ point.text() }</li> }) }</ul>
+            <ul>{ for list_summary(lesson_state).iter().map(|point| html! { <li>{ point.text() }</li> }) }</ul>
             <p>{ phrase!("plan.assignment").text() }</p>
         </div>
     }
@@ -292,7 +292,7 @@ fn prose(text: &str) -> Html {
 
 /// Draws an error, with a retry button if loading failed.
 fn error_view(props: &Props, why: &str) -> Html {
-    if steps::is_unknown_link(&props.learning, &props.course) {
+    if steps::is_unknown_link(&props.lesson_state, &props.course) {
         return html! {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("lesson.unknown").text() }</h2>
@@ -301,7 +301,7 @@ fn error_view(props: &Props, why: &str) -> Html {
             </div>
         };
     }
-    if steps::pending_file(&props.learning).is_none() {
+    if steps::pending_file(&props.lesson_state).is_none() {
         return html! {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("lesson.step_doesnt").text() }</h2>

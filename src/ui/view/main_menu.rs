@@ -7,11 +7,10 @@ use yew::prelude::*;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::model::action::{Action, OpenAction, PageAction, ToolAction};
 use crate::ui::state::model::event_list::EventListAction;
-use crate::ui::state::model::layout::{Shelf, Tool};
+use crate::ui::state::model::layout::{LibraryTab, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
-use crate::ui::state::model::screen::TextSize;
-use crate::ui::state::model::screen::{Dialog, Preferences};
+use crate::ui::state::model::screen::{Dialog, Preferences, TextSize};
 use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, words_switch};
@@ -61,7 +60,7 @@ impl Entry {
 /// the presenter view.
 pub(crate) fn view(
     dialog: Dialog,
-    look: Preferences,
+    preferences: Preferences,
     text_size: Option<TextSize>,
     can_edit_logs: bool,
     add_server: Action,
@@ -71,7 +70,7 @@ pub(crate) fn view(
         "lectures",
         phrase!("lecture.all"),
         phrase!("lecture.all.hint"),
-        open_library(Shelf::Lectures),
+        open_library(LibraryTab::Lectures),
     );
     // The menu itself takes the focus, or else Enter would press *Start over*.
     html! {
@@ -86,9 +85,9 @@ pub(crate) fn view(
                 <summary>{ phrase!("main_menu.more").text() }</summary>
                 <>{ for list_further_entries(can_edit_logs, add_server).into_iter().map(|entry| entry.view(None, send)) }</>
             </details>
-            <details open={dialog == Dialog::Look}>
-                <summary autofocus={dialog == Dialog::Look}>{ phrase!("top.appearance_shortcuts").text() }</summary>
-                { preferences::view(look, send) }
+            <details open={dialog == Dialog::Preferences}>
+                <summary autofocus={dialog == Dialog::Preferences}>{ phrase!("top.appearance_shortcuts").text() }</summary>
+                { preferences::view(preferences, send) }
                 { button("btn", phrase!("dialog.all_keys").text(), Action::Show(Dialog::Keys), send) }
             </details>
             <details open={dialog == Dialog::About}>
@@ -117,16 +116,20 @@ fn verbs(send: &Callback<Msg>) -> Html {
     }
 }
 
-fn open_library(shelf: Shelf) -> Action {
-    Action::Page(PageAction::OpenLibrary(shelf))
+fn open_library(library_tab: LibraryTab) -> Action {
+    Action::Page(PageAction::OpenLibrary(library_tab))
 }
 
 fn list_places() -> [(OutlineIcon, Entry); 5] {
-    let scenarios = open_library(Shelf::Scenarios);
+    let scenarios = open_library(LibraryTab::Scenarios);
     let scenarios =
         Entry::new("scenarios", phrase!("top.scenarios"), phrase!("main_menu.scenarios"), scenarios);
-    let learn =
-        Entry::new("learn", phrase!("top.learn"), phrase!("main_menu.learn"), open_library(Shelf::Lessons));
+    let learn = Entry::new(
+        "learn",
+        phrase!("top.learn"),
+        phrase!("main_menu.learn"),
+        open_library(LibraryTab::Lessons),
+    );
     [
         (OutlineIcon::WATCH, scenarios),
         (OutlineIcon::BOOK, learn),
@@ -156,7 +159,12 @@ fn list_further_entries(can_edit_logs: bool, add_server: Action) -> Vec<Entry> {
             phrase!("main_menu.caption"),
             Action::Events(EventListAction::Write),
         ),
-        Entry::new("runs", phrase!("top.saved_runs"), phrase!("main_menu.runs"), open_library(Shelf::Runs)),
+        Entry::new(
+            "runs",
+            phrase!("top.saved_runs"),
+            phrase!("main_menu.runs"),
+            open_library(LibraryTab::Runs),
+        ),
     ]);
     entries
 }

@@ -5,10 +5,8 @@ use yew::prelude::*;
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
-use crate::ui::state::model::script_runner::ScriptRunner;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
-use crate::ui::view::script_runner;
 use crate::words::language::phrase;
 
 /// Renders the notice, if there is one.

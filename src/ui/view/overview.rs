@@ -12,7 +12,6 @@ use crate::ui::state::model::action::SeekAction;
 use crate::ui::state::model::input::Input;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::run::Run;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::overview::Overview;
 use crate::words::language::phrase;
 

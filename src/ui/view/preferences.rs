@@ -4,14 +4,13 @@ use yew::prelude::*;
 
 use crate::ui::state::model::action::PageAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::screen::TextSize;
-use crate::ui::state::model::screen::{Preferences, Theme};
+use crate::ui::state::model::screen::{Preferences, TextSize, Theme};
 use crate::words::language::phrase;
 
 /// Renders the preferences.
-pub fn view(look: Preferences, send: &Callback<Msg>) -> Html {
+pub fn view(preferences: Preferences, send: &Callback<Msg>) -> Html {
     let letters = send.reform(move |_: Event| {
-        PageAction::SetPreferences(Preferences { letters: !look.letters, ..look }).into()
+        PageAction::SetPreferences(Preferences { letters: !preferences.letters, ..preferences }).into()
     });
     let themes = [
         (Theme::System, phrase!("look.system_default").text()),
@@ -22,20 +21,20 @@ pub fn view(look: Preferences, send: &Callback<Msg>) -> Html {
         <div class="look-choices">
             <fieldset>
                 <legend>{ phrase!("look.theme").text() }</legend>
-                { for themes.iter().map(|(theme, name)| theme_option(look, *theme, name, send)) }
+                { for themes.iter().map(|(theme, name)| theme_option(preferences, *theme, name, send)) }
             </fieldset>
-            <label><input type="checkbox" checked={look.letters} onchange={letters} />{ phrase!("look.single_letter").text() }</label>
+            <label><input type="checkbox" checked={preferences.letters} onchange={letters} />{ phrase!("look.single_letter").text() }</label>
             <p>{ phrase!("look.when_off").text() }</p>
             </div>
     }
 }
 
-fn theme_option(look: Preferences, theme: Theme, name: &'static str, send: &Callback<Msg>) -> Html {
+fn theme_option(preferences: Preferences, theme: Theme, name: &'static str, send: &Callback<Msg>) -> Html {
     let choose =
-        send.reform(move |_: Event| PageAction::SetPreferences(Preferences { theme, ..look }).into());
+        send.reform(move |_: Event| PageAction::SetPreferences(Preferences { theme, ..preferences }).into());
     html! {
         <label key={name}>
-            <input type="radio" name="theme" checked={look.theme == theme} onchange={choose} />{ name }
+            <input type="radio" name="theme" checked={preferences.theme == theme} onchange={choose} />{ name }
         </label>
     }
 }

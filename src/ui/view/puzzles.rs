@@ -19,10 +19,9 @@ use crate::ui::state::model::page::Page;
 use crate::ui::state::model::puzzles::{Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, Puzzles};
 use crate::ui::state::model::reply::{Reply, Ticket};
 use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::shell::model::Model;
-use crate::ui::view::decide::skills;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::lesson::{aside, focus_heading};
+use crate::ui::view::practice::skills;
 use crate::words::language::phrase;
 
 /// The storage key of the last puzzle's number.
@@ -99,10 +98,10 @@ pub(crate) fn narration(page: &Page, send: &Callback<Msg>) -> Html {
 
 /// Draws the links to a round and to the puzzles, at the end of a lesson that prepares for them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn invitation(learning: &LessonState) -> Html {
+pub(crate) fn invitation(lesson_state: &LessonState) -> Html {
     let is_at_end =
-        |lesson: &&Rc<Lesson>| learning.at.step + 1 == lesson.steps.len() && !learning.is_in_lecture;
-    let Some(lesson) = learning.lesson.as_ref().filter(is_at_end) else { return Html::default() };
+        |lesson: &&Rc<Lesson>| lesson_state.at.step + 1 == lesson.steps.len() && !lesson_state.is_in_lecture;
+    let Some(lesson) = lesson_state.lesson.as_ref().filter(is_at_end) else { return Html::default() };
     html! {
         <>
             { skills::invitation(&lesson.id) }

@@ -50,8 +50,7 @@ use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
 use crate::sim::event::{Event as Happened, EventId};
-use crate::sim::statement::ClientId;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{ClientId, Statement};
 use crate::story::log::label_changes;
 use crate::story::sides::{Side, sides};
 use crate::story::tallies::{Delivery, Tallies};
@@ -96,7 +95,7 @@ pub struct Props {
     pub lost: Rc<Vec<LostMark>>,
     /// Whether the reader prefers reduced motion.
     #[prop_or_default]
-    pub still: bool,
+    pub reduced_motion: bool,
     /// Messages that fly for less than this are dots.
     #[prop_or_default]
     pub blink: Micros,
@@ -136,7 +135,7 @@ pub struct Props {
     pub part: Callback<bool>,
     /// Reports that a message was picked up or released.
     #[prop_or_default]
-    pub grasp: Callback<bool>,
+    pub on_drag: Callback<bool>,
     /// The command of the button that sets x.
     #[prop_or(NextSetCommand::FIRST)]
     pub next_set: NextSetCommand,
@@ -152,8 +151,9 @@ pub struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let same_frame = Rc::ptr_eq(&self.frame, &other.frame) && Rc::ptr_eq(&self.lost, &other.lost);
-        let same_look =
-            self.now == other.now && self.selection == other.selection && self.still == other.still;
+        let same_look = self.now == other.now
+            && self.selection == other.selection
+            && self.reduced_motion == other.reduced_motion;
         let same_mode = (self.present, self.parting, self.next_set)
             == (other.present, other.parting, other.next_set)
             && (self.blink, self.plain, self.quiz) == (other.blink, other.plain, other.quiz)
@@ -228,7 +228,7 @@ pub fn Ring(props: &Props) -> Html {
     let groups = use_groups(props.parting, &scene);
     use_focus_first_server(&field, groups.is_some());
     let shown = OwnedStage { node: field.clone(), scene: scene.clone(), plan: plan.clone(), now: props.now };
-    let mut touch = use_touch(&shown, &on_gesture(props), &props.grasp);
+    let mut touch = use_touch(&shown, &on_gesture(props), &props.on_drag);
     let stroke = Rc::new(touch.grip.as_ref().map_or_else(Vec::new, |drag| drag.stroke().to_vec()));
     let is_picking = props.picked.is_some() && !stroke.is_empty();
     if is_picking {
@@ -246,7 +246,7 @@ pub fn Ring(props: &Props) -> Html {
     let answers: Vec<String> =
         in_split.map(|mark| abbreviate_answer(&props.frame.cluster, mark.id, wording)).collect();
     let picture = html! {
-        <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
+        <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} reduced_motion={props.reduced_motion} blink={props.blink} selection={props.selection}
             lost={list_shown_losses(props, &tallies)} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
             scenery={scenery.clone()} {wording} {calls} {labels} {answers} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}

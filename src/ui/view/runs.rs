@@ -14,7 +14,6 @@ use crate::ui::state::model::reply::Ticket;
 use crate::ui::state::model::run::Run;
 use crate::ui::state::model::runs::{RunsAction, SavedRunInfo, SavedRuns, show_name};
 use crate::ui::state::model::storage::DeletedRun;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::button;
 use crate::words::language::{Phrase, phrase};
@@ -88,7 +87,7 @@ pub(super) fn import_button(send: &Callback<Msg>) -> Html {
 
 fn save_status(run: &Run, page: &Page) -> String {
     match &run.save_error {
-        Some(trouble) => trouble.clone(),
+        Some(error) => error.clone(),
         None if page.screen.is_run_too_large => phrase!("runs.real_run").text().into(),
         None if page.visitor.saved_runs.has(&run.name) => phrase!("runs.changes_are").text().into(),
         None => phrase!("runs.run_will").text().into(),

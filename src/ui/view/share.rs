@@ -17,14 +17,13 @@ use crate::ui::state::model::picture::{Format, View};
 use crate::ui::state::model::runs::RunsAction;
 use crate::ui::state::model::sharing::{LinkOption, ShareAction, Sharing};
 use crate::ui::state::run::embed;
+use crate::ui::state::shell::sharing::describe_copy;
 use crate::ui::state::tools::picture::WHOLE_HISTORY;
-use crate::ui::state::tools::sharing::describe_copy;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
 use crate::ui::view::save_picture;
-use crate::words;
 use crate::words::language::{Phrase, phrase};
-use crate::words::with_gap;
+use crate::words::{self, with_gap};
 
 /// Renders the dialog's content, with the buttons of [`story::view`] under those for a picture.
 pub(crate) fn view_with_story(sharing: &Sharing, in_lesson: bool, story: Html, send: &Callback<Msg>) -> Html {
@@ -69,7 +68,7 @@ fn Share(props: &Props) -> Html {
     }
     let long = sharing.is_long();
     let copy_button = |label: &'static str, copy: ShareAction, is_primary: bool| {
-        let status = if *last_copy == copy { sharing.said.clone() } else { String::new() };
+        let status = if *last_copy == copy { sharing.status.clone() } else { String::new() };
         let last_copy = last_copy.clone();
         let onclick = send.reform(move |_: MouseEvent| {
             last_copy.set(copy.clone());

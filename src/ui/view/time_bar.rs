@@ -10,17 +10,14 @@ use crate::ui::state::first_screen::demo_editor;
 use crate::ui::state::model::action::{Action, PageAction, ToolAction};
 use crate::ui::state::model::event_list::EventListAction;
 use crate::ui::state::model::keys::tooltip;
-use crate::ui::state::model::layout::{Host, Layout, Picture, Tool};
+use crate::ui::state::model::layout::{Layout, Picture, SurfaceKind, Tool};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::page::Page;
-use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::Dialog;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::{icon_button, send_on_click, words_switch};
-use crate::ui::view::demo;
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
-use crate::ui::view::{embed, live, overview, tool};
+use crate::ui::view::{demo, embed, live, overview, tool};
 use crate::words::language::phrase;
 
 pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
@@ -36,7 +33,7 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
                 if let Some(page) = page.with_run() { { playback(&page, keep.is_none(), send) } }
                 <Dock {layout} {has_run} send={send.clone()} />
                 if let Some(keep) = &keep { { demo::what_if_buttons(keep, send) } }
-                if layout.host == Host::Embedded { { embed::full_page_link() } }
+                if layout.surface == SurfaceKind::Embedded { { embed::full_page_link() } }
             </div>
         </section>
     }
@@ -50,7 +47,7 @@ fn playback(page: &RunPage, may_caption: bool, send: &Callback<Msg>) -> Html {
     let offers_caption = may_caption
         && !playback.playing
         && is_own_run
-        && layout.host == Host::Page
+        && layout.surface == SurfaceKind::Page
         && !page.is_run_of_figure_2();
     let shows_whole_run = !playback.playing || layout.picture == Picture::History || page.surface.has_strip;
     html! {
@@ -100,12 +97,12 @@ fn Dock(Props { layout, has_run, send }: &Props) -> Html {
             if has_run {
                 { item("btn plain open-history", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Action::Tool(ToolAction::Toggle(Pane::History))) }
             }
-            if has_run && layout.host == Host::Page {
+            if has_run && layout.surface == SurfaceKind::Page {
                 { toggle("btn plain open-commands", OutlineIcon::CONSOLE, Tool::Commands) }
                 { toggle("btn plain spare", OutlineIcon::INSPECTOR, Tool::Inside) }
                 { toggle("btn plain spare open-legend", OutlineIcon::LEGEND, Tool::Legend) }
             }
-            if layout.host == Host::Presenting {
+            if layout.surface == SurfaceKind::Presenting {
                 { words_switch("btn plain spare", send) }
                 { item("btn plain", OutlineIcon::MENU, phrase!("top.menu").text(), None, Action::Show(Dialog::Menu)) }
                 <div class="out-of-sight" data-announce=""><p>{ phrase!("dock.presenting").text() }</p></div>

@@ -18,9 +18,7 @@ use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::{Picture, Section, Tool};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::page::Page;
-use crate::ui::state::model::page::RunPage;
-use crate::ui::state::shell::model::Model;
+use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{self, sentence};
@@ -175,7 +173,7 @@ fn events(page: &RunPage, send: &Callback<Msg>) -> Html {
         <>
             { tabs(filters, send) }
             if section == Some(Section::Clients) {
-                <Clients comparison={page.run.read_comparison.clone()} {moment} trails={page.run.operation_log.clone()} send={send.clone()} />
+                <Clients comparison={page.run.read_comparison.clone()} {moment} operation_log={page.run.operation_log.clone()} send={send.clone()} />
             } else if section == Some(Section::InSight) {
                 { diagram::tools::events_in_sight(page, send) }
             } else {

@@ -23,8 +23,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::listing::list_folder;
-use crate::page_fixture;
-use crate::page_fixture::run_command_line;
+use crate::page_fixture::{self, run_command_line};
 use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action as Button};
 use crate::ui::base::direction::Direction;

@@ -18,13 +18,11 @@ use crate::ui::state::model::action::Action;
 use crate::ui::state::model::explain::{ExplainAction, OpenExplanation};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console;
 use crate::why::{Step, Subject, Why, code};
-use crate::words;
 use crate::words::language::{Language, Slot, phrase};
-use crate::words::name_citation;
+use crate::words::{self, name_citation};
 
 /// Renders the answer, or the button that asks for it.
 pub fn view(

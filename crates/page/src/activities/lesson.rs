@@ -10,36 +10,19 @@ pub mod answers;
 pub mod bookmark;
 pub mod consequence;
 pub mod controls;
-mod evidence;
+pub mod evidence;
 pub mod homework;
-pub mod loading;
 pub mod notes_keys;
-pub mod opening;
 pub mod options;
-mod outlook;
+pub mod outlook;
 pub mod own_run;
 pub mod presenter;
-pub mod preview;
-pub mod progress_file;
 pub mod renaming;
-pub mod results;
-pub mod review;
 pub mod show;
 pub mod slide;
 pub mod steps;
-mod student_solution;
 pub mod subject;
 pub mod sync;
-pub mod update;
 
-use std::rc::Rc;
-
-pub use crate::activities::lesson::loading::reload;
-pub use crate::activities::lesson::opening::request_index;
-pub use crate::activities::lesson::update::update;
 pub use crate::model::lesson::LessonAction;
 pub use crate::model::lesson::LoadState;
-
-use crate::shell::model::Model;
-
-use crate::model::lesson::LessonState;

@@ -3,24 +3,19 @@
 use std::pin::pin;
 use std::rc::Rc;
 
-use crate::activities::lesson::{self, LessonAction, progress_file, steps};
+use crate::activities::lesson::LessonAction;
 use crate::base::direction::Direction;
 use crate::lesson::data::{Lesson, Part, Step};
 use crate::lesson::html::escape_text;
 use crate::model::action::Action;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move};
-use crate::model::context::Context;
-use crate::model::context::Request;
+use crate::model::activity::Activity;
+use crate::model::context::{Context, Request};
 use crate::model::course::Achievement;
 use crate::model::lesson::LessonState;
-use crate::model::notice::Notice;
 use crate::model::parameters::trim_to_word;
 use crate::model::puzzles::{Disclosure, Mode, PuzzleAction, Puzzles};
-use crate::model::time::playback::Pause;
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
-use crate::shell::model::Model;
 use crate::stored::exercises::PuzzleBookmark;
 use crate::words::language::{Slot, phrase};
 

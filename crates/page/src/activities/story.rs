@@ -9,13 +9,11 @@
 pub mod failure;
 pub mod waiting_press;
 
-use crate::activities::lesson::{self, LessonAction};
+use crate::activities::lesson::LessonAction;
 use crate::base::direction::Direction;
 use crate::model::action::Action;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move, Story};
-use crate::model::context::Context;
-use crate::model::context::Request;
+use crate::model::activity::{Move, Role, Story};
+use crate::model::context::{Context, Request};
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
@@ -25,7 +23,6 @@ use crate::model::time::stop_search::{PressKind, find_end_of_repeats};
 use crate::raft::Time;
 use crate::run::demo;
 use crate::run::notes::open_story;
-use crate::shell::model::Model;
 use crate::story::turning::stops::{self, Outcome, Position};
 use crate::time::notes;
 use crate::words::language::phrase;
@@ -201,7 +198,7 @@ impl<'a> Navigator<'a> {
     }
 
     fn play_to(&mut self, position: Position, sentence: Option<String>) {
-        let jumps = self.run.playback.still || self.has_other_clock;
+        let jumps = self.run.playback.reduced_motion || self.has_other_clock;
         let segment = if jumps {
             None
         } else {

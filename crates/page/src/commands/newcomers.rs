@@ -10,7 +10,6 @@ use crate::model::run::Run;
 use crate::raft::ServerId;
 use crate::recording::{Author, CommandLine};
 use crate::run::{branches, rewiring};
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::story::sides::{Side, is_gone, sides};

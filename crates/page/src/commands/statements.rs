@@ -3,30 +3,23 @@
 
 use crate::activities::lesson;
 use crate::activities::live::orders;
-use crate::commands::Outcome;
-use crate::commands::queue;
+use crate::commands::{Outcome, queue};
 use crate::model::action::{Action, Command};
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::branches::BranchAction;
 use crate::model::console::line::LineContent;
-use crate::model::context::Context;
-use crate::model::context::Request;
+use crate::model::context::{Context, Request};
 use crate::model::layout::Tool;
 use crate::model::notice::Notice;
 use crate::model::page::RunPage;
 use crate::model::policy::{Delivery, Refusal};
 use crate::model::run::Run;
-use crate::model::screen::Screen;
 use crate::model::segment::SegmentKind;
 use crate::recording::{Author, CommandLine};
 use crate::run::apply::{self, Fork, RunChange, refuse};
-use crate::run::autosave;
-use crate::run::branches;
-use crate::run::demo;
+use crate::run::{branches, demo};
 use crate::sim::statement::{Party, Statement};
-use crate::time::inside;
-use crate::time::notes;
+use crate::time::{inside, notes};
 use crate::words::language::{name_rule, phrase};
 
 /// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.

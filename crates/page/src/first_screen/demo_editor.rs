@@ -6,7 +6,7 @@ use crate::base::clock;
 use crate::model::action::Action;
 use crate::model::activity::Role;
 use crate::model::branches::BranchAction;
-use crate::model::context::Context;
+use crate::model::context::{Context, Request};
 use crate::model::demo::{Backdrop, DemoAction, Draft, Mark, hash_last_line};
 use crate::model::event_list::EventListAction;
 use crate::model::msg::Effect;
@@ -16,11 +16,9 @@ use crate::model::run::Run;
 use crate::model::runs::show_name;
 use crate::model::stops::Control;
 use crate::raft::{Micros, ServerId, Time};
-use crate::run::autosave;
 use crate::run::branches;
 use crate::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
 use crate::run::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner};
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::time::notes;
 use crate::tools::console::{command, mistakes};
@@ -135,7 +133,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: DemoAction)
         DemoAction::Open => {
             // While a lecture is presented, the list has its items instead of the demo's lines.
             if cx.lecture.is_on() {
-                cx.request(crate::model::context::Request::EndPresenting);
+                cx.request(Request::EndPresenting);
                 cx.effects.push(Effect::Paint);
             }
             run.guide.extends_demo = false;

@@ -11,30 +11,25 @@ use crate::activities::lesson::slide;
 use crate::activities::live;
 use crate::commands;
 use crate::first_screen::guide::alarm::Alarm;
-use crate::model::activity::Activity;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::explain::ExplainAction;
 use crate::model::guide::Guide;
 use crate::model::layout::{Narrator, Tool};
 use crate::model::lesson::requests::fit_to_task;
-use crate::model::msg::Effect;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::segment::is_note;
 use crate::model::time::playback::{Pause, Playback};
 use crate::raft::{ServerId, Time};
-use crate::recording::Player;
-use crate::recording::{Author, CommandLine};
-use crate::shell::model::Model;
+use crate::recording::{Author, CommandLine, Player};
 use crate::sim::event::Trigger;
-use crate::sim::statement::{Setup, Statement};
+use crate::sim::statement::Statement;
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
 use crate::time::notes;
 use crate::tools::find::explain;
-use crate::tools::runs::{self, NewPace};
 use crate::words::language::phrase;
 
 /// Idle microseconds after which a client writes.
@@ -55,31 +50,6 @@ pub fn adapt_offer(page: &RunPage, offer: Offer) -> Offer {
         offer.statements.clear();
     }
     offer
-}
-
-/// Opens a fresh cluster, as on a first visit. The previous run stays among the saved runs.
-///
-/// If `servers` is `None`, the cluster has as many servers as the open run began with. Outside free play, and after a
-/// run of real servers, it has the default number.
-pub fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
-    let usual = crate::model::run::first_setup();
-    let own = model
-        .page()
-        .with_run()
-        .filter(|page| matches!(page.role, Role::FreePlay))
-        .map(|page| page.run.player.recording());
-    let servers =
-        servers.or(own.filter(|run| !run.is_real()).map(|run| run.setup.servers)).unwrap_or(usual.servers);
-    if runs::start_new_run(model, Setup { servers, ..usual }, pace) {
-        model.with_run(|run, _, _| {
-            run.guide.idle_time = Some(0.0);
-            run.guide.writes_example = false;
-        });
-        model.effects.push(Effect::OpenNoRun);
-    } else {
-        // The dialog would hide the notice that says why.
-        model.place.screen.dialog = None;
-    }
 }
 
 /// Shows the short answer to *Why?*, or explains the selected message. A simulated run waits meanwhile, so that the answer

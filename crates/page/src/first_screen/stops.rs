@@ -10,15 +10,13 @@ use crate::examples::Example;
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::first_screen::demo_editor as editor;
 use crate::model::action::{Action, LeaveAction, OpenAction, StoryAction};
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::compare_runs::CompareAction;
-use crate::model::decide::Round;
 use crate::model::event_list::EventListAction;
 use crate::model::layout::Narrator;
 use crate::model::lesson::LessonAction;
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
+use crate::model::practice::Round;
 use crate::model::puzzles::{Disclosure, Mode, Puzzles};
 use crate::model::runs::show_name;
 use crate::model::script_runner::{ScriptAction, ScriptRunner};
@@ -26,7 +24,6 @@ use crate::model::segment::is_note;
 use crate::model::stops::{Control, Stop, Stops};
 use crate::raft::rules::Rule;
 use crate::recording::link::locks::{Lock, Locks};
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::time::notes;
 use crate::tools::scenario::is_figure_8;
@@ -227,9 +224,9 @@ pub fn open_situation(example: &Example) -> Action {
 pub fn of_script(script: &ScriptRunner, is_running: bool) -> Stops<Action> {
     let mut stops = untitled(Action::Script(ScriptAction::Close));
     stops.title = phrase!("script.title").to_string();
-    stops.position = Some((script.said, script.lines.len()));
+    stops.position = Some((script.lines_run, script.lines.len()));
     stops.leave.label = phrase!("script.close").text();
-    stops.back = stops.back.only_if(script.said > 0);
+    stops.back = stops.back.only_if(script.lines_run > 0);
     stops.next = Control::new(phrase!("script.next").text(), Action::GoToStop(Direction::Onward))
         .only_if(script.next().is_some() && !is_running);
     if let Some((cases, current)) = &script.cases {

@@ -4,13 +4,12 @@ use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::model::branches::BranchAction;
 use crate::model::compare_runs::{CompareAction, WhatIfAction};
-use crate::model::decide::PracticeAction;
 use crate::model::demo::DemoAction;
 use crate::model::editing::Edit;
 use crate::model::event_list::EventListAction;
 use crate::model::explain::ExplainAction;
 use crate::model::inside::InsideAction;
-use crate::model::layout::{Section, Shelf, Tool};
+use crate::model::layout::{LibraryTab, Section, Tool};
 use crate::model::lecture::LectureAction;
 use crate::model::lesson::{LessonAction, MarksAction};
 use crate::model::live::LiveAction;
@@ -20,6 +19,7 @@ use crate::model::palette::PaletteAction;
 use crate::model::panes::Pane;
 use crate::model::picture::{Format, View};
 use crate::model::place::SeekTarget;
+use crate::model::practice::PracticeAction;
 use crate::model::puzzles::PuzzleAction;
 use crate::model::runs::RunsAction;
 use crate::model::screen::{Dialog, Preferences, TextSize};
@@ -344,7 +344,7 @@ pub enum LeaveAction {
 #[derive(Clone, Debug, PartialEq)]
 pub enum PageAction {
     CloseDialog,
-    OpenLibrary(Shelf),
+    OpenLibrary(LibraryTab),
     /// Opens the form *Set homework*.
     SetHomework,
     /// Toggles the presenter view.

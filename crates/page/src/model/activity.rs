@@ -3,9 +3,9 @@
 use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
 use crate::model::context::Context;
-use crate::model::decide::Round;
 use crate::model::lesson::LessonState;
 use crate::model::page::ActivityRef;
+use crate::model::practice::Round;
 use crate::model::puzzles::Puzzles;
 use crate::model::run::Run;
 use std::rc::Rc;

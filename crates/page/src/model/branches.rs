@@ -119,8 +119,8 @@ pub fn unique_name<'a>(all: impl Iterator<Item = &'a Branch> + Clone, wanted: &s
 }
 
 pub fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
-    let UndoStep { run, now, latest, origin, console: talk, queue, .. } = state.clone();
-    Branch { id, name, left, run, now, latest, origin, console: talk, queue, is_what_if: false }
+    let UndoStep { run, now, latest, origin, console, queue, .. } = state.clone();
+    Branch { id, name, left, run, now, latest, origin, console, queue, is_what_if: false }
 }
 
 /// Maximum number of undo steps.

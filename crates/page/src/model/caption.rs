@@ -184,16 +184,16 @@ impl CaptionState {
             frame.cluster.machines.values().filter(|it| it.is_running()).flat_map(|it| &it.host);
         let is_electing = servers.any(|host| host.server.votes().is_some());
         let no_leader = || words::no_leader(&frame.cluster).filter(|_| !is_electing);
-        let trouble = words::describe_minority(&frame.cluster)
+        let error = words::describe_minority(&frame.cluster)
             .map(|it| it.in_selected_words().to_string())
             .or_else(no_leader);
         let by_hand = matches!(event.trigger, Trigger::Act(_));
         let sentence = describe_event(&frame.cluster, before, event, is_now);
-        let Sentence { text, section } = match trouble.filter(|_| is_now) {
+        let Sentence { text, section } = match error.filter(|_| is_now) {
             Some(text) if weight == Weight::Dull => Sentence { text, section: None },
             // A user's note may lack a full stop.
-            Some(trouble) if by_hand => Sentence {
-                text: words::join_sentences(to_sentence(&sentence.text).into_iter().chain([trouble])),
+            Some(error) if by_hand => Sentence {
+                text: words::join_sentences(to_sentence(&sentence.text).into_iter().chain([error])),
                 ..sentence
             },
             Some(_) | None => sentence,

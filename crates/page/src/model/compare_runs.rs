@@ -36,7 +36,7 @@ pub struct RunComparison {
     /// Whether playback goes on after each stop.
     pub plays_on: bool,
     /// A number that changes whenever more than the clock has changed.
-    pub edition: u32,
+    pub revision: u32,
     /// Each run's caption at the playhead.
     pub told: [String; 2],
     /// Each run's red line at the playhead; `None` if no harm is done.
@@ -155,7 +155,7 @@ impl RunComparison {
 
 impl PartialEq for RunComparison {
     fn eq(&self, other: &RunComparison) -> bool {
-        (self.at, &self.names, self.edition) == (other.at, &other.names, other.edition)
+        (self.at, &self.names, self.revision) == (other.at, &other.names, other.revision)
     }
 }
 

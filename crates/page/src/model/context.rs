@@ -2,15 +2,13 @@
 
 use crate::base::direction::Direction;
 use crate::model::action::Action;
-use crate::model::activity::PlaceId;
-use crate::model::activity::{Activity, Move, Role};
+use crate::model::activity::{Activity, Move, PlaceId, Role};
 use crate::model::course::Achievement;
 use crate::model::lecture::Lecture;
 use crate::model::msg::Effect;
 use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::model::run::Run;
-use crate::model::runs::ClosedRun;
-use crate::model::runs::name_new_run;
+use crate::model::runs::{ClosedRun, name_new_run};
 use crate::model::screen::Screen;
 use crate::model::services::Services;
 use crate::model::storage;

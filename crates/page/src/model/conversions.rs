@@ -2,8 +2,8 @@
 //! so a new one doesn't compile until it is stored too.
 
 use super::compare_runs::{ComparedAction, ComparedStop, ComparedView, OtherRun};
-use super::decide::{Asked, Given, RoundState};
 use super::lecture::Cursor;
+use super::practice::{Asked, Given, RoundState};
 use super::puzzles::Disclosure;
 use super::segment::SegmentKind;
 use super::storage::UnsavedRun;

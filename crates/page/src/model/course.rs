@@ -1,25 +1,15 @@
 //! The loaded lists of the course, the learner's progress, and the result codes that a teacher has pasted.
 
-use crate::decide::Bank;
-use crate::decide::Topic;
-use crate::lesson::attempt::Assignment;
+use crate::decide::{Bank, Topic};
 use crate::lesson::code::VerifyError;
-use crate::lesson::data::{AnswerMethod, Step};
-use crate::lesson::data::{Lesson, Part, Sheet, Task};
+use crate::lesson::data::{Lesson, Part, Sheet};
 use crate::lesson::marks::{Concern, Marks};
-use crate::lesson::means::Means;
 use crate::lesson::pasted::{Author, Submission};
 use crate::lesson::verdict::Confirmed;
-use crate::lesson::view::View;
-use crate::model::decide::PracticeAction;
-use crate::model::lesson::data::{Definitions, Index};
-use crate::model::lesson::link::Link;
-use crate::model::lesson::place::{AnswerState, StepState};
-use crate::model::lesson::progress::StepOutcome;
-use crate::model::lesson::progress::{Practice, Progress};
-use crate::model::lesson::{LessonState, LoadState, data};
-use crate::raft::ServerId;
-use crate::sim::statement::Statement;
+use crate::model::lesson::data::{self, Definitions, Index};
+use crate::model::lesson::progress::{Practice, Progress, StepOutcome};
+use crate::model::lesson::{LessonState, LoadState};
+use crate::model::practice::PracticeAction;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

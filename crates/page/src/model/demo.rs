@@ -18,7 +18,7 @@ pub struct Demo {
     /// What is wrong with a line, by the line's position in the recording.
     pub marks: BTreeMap<usize, Mark>,
     /// The player's edition to which `marks` belongs; `None` if they must be found again.
-    pub marks_edition: Option<u32>,
+    pub marks_revision: Option<u32>,
     /// A hash of the last line, if the author wants no stop that shows how the run ends. That stop comes back when the
     /// demo is extended, because the clicker would otherwise never play the new lines.
     pub no_ending_after: Option<TextHash>,

@@ -1,7 +1,7 @@
 //! The rows of the page *Figure 2*, and where each leads. Their texts are in `lessons/figure-2.md`.
 
 use crate::decide::Topic::{self, *};
-use crate::model::layout::Shelf;
+use crate::model::layout::LibraryTab;
 use crate::model::lesson::link::Link;
 use crate::raft::rules::Rule::{self, *};
 
@@ -103,8 +103,8 @@ impl Row {
 }
 
 /// Returns the page with this row marked. An unknown id marks none.
-pub fn find_shelf(id: &str) -> Shelf {
-    Shelf::Figure2(ROWS.iter().position(|row| row.id == id).map(|position| position as u8))
+pub fn find_library_tab(id: &str) -> LibraryTab {
+    LibraryTab::Figure2(ROWS.iter().position(|row| row.id == id).map(|position| position as u8))
 }
 
 /// Returns the id of the row that a [`Shelf::Figure2`] marks.
@@ -113,8 +113,12 @@ pub fn find_id(marked: Option<u8>) -> Option<&'static str> {
 }
 
 /// Returns the id of the marked row, or an empty text for no row; `None` if the shelf isn't this page.
-pub fn find_open_row(shelf: Option<Shelf>) -> Option<&'static str> {
-    if let Shelf::Figure2(marked) = shelf? { Some(find_id(marked).unwrap_or_default()) } else { None }
+pub fn find_open_row(library_tab: Option<LibraryTab>) -> Option<&'static str> {
+    if let LibraryTab::Figure2(marked) = library_tab? {
+        Some(find_id(marked).unwrap_or_default())
+    } else {
+        None
+    }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.

@@ -1,7 +1,6 @@
 //! The state of the guide for new visitors.
 
 use crate::model::reply::Ticket;
-use crate::model::time::stop_search::WaitingPress;
 use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::story::TriedActions;
@@ -28,7 +27,7 @@ pub struct Guide {
     pub awaited_search: Option<Ticket>,
     /// The last stop of a run that goes on after its last caption, as it was found for `ending_edition` of the run.
     pub ending: Option<Position>,
-    pub ending_edition: Option<u32>,
+    pub ending_revision: Option<u32>,
     /// The sentence of the automatic stop to which *Next* is playing; `None` for other stops.
     pub upcoming_sentence: Option<String>,
     /// The player's edition and position at which the page has said that *Next* leaves the "what if".

@@ -30,7 +30,7 @@ pub struct Inside {
 /// Everything that a close-up depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Viewpoint {
-    pub edition: u32,
+    pub revision: u32,
     pub event: EventId,
     pub server: Option<ServerId>,
     /// The selected message in flight.

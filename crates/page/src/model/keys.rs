@@ -18,12 +18,11 @@ use crate::model::explain::ExplainAction;
 use crate::model::layout::{Section, Tool};
 use crate::model::lesson::LessonAction;
 use crate::model::panes::Pane;
+use crate::model::press::{Focus, KeyPress};
 use crate::model::runs::RunsAction;
 use crate::model::screen::Dialog;
 use crate::model::sharing::ShareAction;
 use crate::words::language::{Phrase, phrase};
-
-use crate::model::press::{Focus, KeyPress};
 
 /// An action that a shortcut or the palette can run.
 #[derive(Clone, Debug, PartialEq)]
@@ -254,7 +253,7 @@ pub const ACTIONS: &[NamedAction] = &[
     action(Screen, phrase!("message.all_keys"), &["?"], Action::Show(Dialog::Keys)),
     action(Screen, phrase!("message.presenter_view"), &["p"], Action::Page(PageAction::Present)),
     action(Screen, phrase!("message.dark_light"), &["d"], Action::Page(PageAction::ChangeTheme)),
-    action(Screen, phrase!("message.appearance"), &[], Action::Show(Dialog::Look)),
+    action(Screen, phrase!("message.appearance"), &[], Action::Show(Dialog::Preferences)),
     action(Screen, phrase!("message.hide_show"), &["\\"], Action::Tool(ToolAction::Fold)),
     action(Screen, phrase!("message.close_deselect"), &["Escape"], Action::Escape),
     action(Screen, phrase!("message.show_console"), &[], Action::Tool(ToolAction::Open(Tool::Commands))),

@@ -5,12 +5,12 @@
 /// It never depends on the length of a text, so no text can move a control.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Layout {
-    pub host: Host,
+    pub surface: SurfaceKind,
     pub picture: Picture,
     /// Who speaks in the guide; `None` if there is no guide.
     pub narrator: Option<Narrator>,
     pub tool: Option<Tool>,
-    pub sheet: Option<Sheet>,
+    pub overlay: Option<Overlay>,
 }
 
 impl Layout {
@@ -18,13 +18,13 @@ impl Layout {
     pub fn has_commands_cell(self) -> bool {
         let has_own_column =
             matches!(self.narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
-        self.host == Host::Page && !has_own_column
+        self.surface == SurfaceKind::Page && !has_own_column
     }
 }
 
 /// Where the frame is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Host {
+pub enum SurfaceKind {
     Page,
     Presenting,
     Embedded,
@@ -137,8 +137,8 @@ impl Section {
 
 /// A modal dialog. At most one is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sheet {
-    Library(Shelf),
+pub enum Overlay {
+    Library(LibraryTab),
     Share,
     Search,
     Menu,
@@ -148,7 +148,7 @@ pub enum Sheet {
 
 /// A tab of the library.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Shelf {
+pub enum LibraryTab {
     #[default]
     Scenarios,
     Lessons,

@@ -8,24 +8,14 @@ pub mod progress;
 pub mod requests;
 pub mod stage;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::decide::Bank;
 use crate::lesson::attempt::Assignment;
-use crate::lesson::code::VerifyError;
-use crate::lesson::data::{AnswerMethod, Step};
-use crate::lesson::data::{Lesson, Part, Sheet, Task};
-use crate::lesson::marks::{Concern, Marks};
+use crate::lesson::data::{AnswerMethod, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::means::Means;
-use crate::lesson::pasted::{Author, Submission};
-use crate::lesson::verdict::Confirmed;
 use crate::lesson::view::View;
-use crate::model::decide::PracticeAction;
-use crate::model::lesson::data::{Definitions, Index};
 use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, StepState};
-use crate::model::lesson::progress::{Practice, Progress};
 use crate::model::puzzles::Puzzles;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
@@ -42,7 +32,7 @@ pub struct LessonState {
     /// The open challenge, alone or as a lesson's step.
     pub sheet: Option<Rc<Sheet>>,
     /// Why the lesson or step can't be shown.
-    pub trouble: Option<String>,
+    pub error: Option<String>,
     pub at: StepState,
     /// Whether the open lesson is only there to ask a missed question again.
     pub is_review: bool,
@@ -73,7 +63,7 @@ impl LessonState {
             puzzle: None,
             lesson: None,
             sheet: None,
-            trouble: None,
+            error: None,
             at: StepState::default(),
             is_review: false,
             is_in_lecture: false,

@@ -10,7 +10,7 @@ pub struct LessonPreview {
     /// The file, line and message of each fault.
     pub faults: Vec<(String, u64, String)>,
     /// Why it cannot be read at all.
-    pub trouble: Option<String>,
+    pub error: Option<String>,
     /// The files that `lesson build` would write, by name.
     pub files: BTreeMap<String, String>,
     /// The source files, by path.

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
 use crate::model::activity::{Role, Story};
-use crate::model::decide::Round;
 use crate::model::lecture::Lecture;
 use crate::model::lecture::item::Item;
 use crate::model::lesson::LessonState;
+use crate::model::practice::Round;
 use crate::model::puzzles::Puzzles;
 use crate::model::run::Run;
 use crate::model::screen::Screen;

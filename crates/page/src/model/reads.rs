@@ -100,8 +100,8 @@ fn try_read(cluster: &Cluster, key: &Bytes, way: Reads) -> Option<ReadResult> {
 
 /// Explains why a server did not answer, from the cluster before and after the read.
 fn explain_failure(before: &Cluster, after: &Cluster, asked: ServerId) -> String {
-    if let Some(trouble) = why::explain_main_problem(before, &[], &[]) {
-        return trouble.cause;
+    if let Some(error) = why::explain_main_problem(before, &[], &[]) {
+        return error.cause;
     }
     let Some(leader) = before.leader() else { return phrase!("reads.no_leader").to_string() };
     let server = |id| Some(&after.machines.get(&id)?.host.as_ref()?.server);

@@ -27,9 +27,7 @@ use crate::model::services::Services;
 use crate::model::stage::Stage;
 use crate::model::surface::Surface;
 use crate::model::time::lost::LostMark;
-use crate::model::time::playback::DEFAULT_SPEED;
-use crate::model::time::playback::Playback;
-use crate::model::time::playback::REAL_TIME;
+use crate::model::time::playback::{DEFAULT_SPEED, Playback, REAL_TIME};
 use crate::model::time::throttled_frame::ThrottledFrame;
 use crate::model::time::viewport::Viewport;
 use crate::model::transcript::Transcript;
@@ -130,7 +128,7 @@ impl Run {
 
     /// Adapts a run that is about to be shown to its surroundings.
     pub fn fit(&mut self, visitor: &Visitor, surface: &Surface, services: &Services) {
-        self.playback.still = surface.reduces_motion;
+        self.playback.reduced_motion = surface.reduces_motion;
         self.guide.tried.scenarios.clone_from(&visitor.seen_scenarios);
         surface.history_size.into_iter().for_each(|(width, height)| self.viewport.measure(width, height));
         services.memory_limit.into_iter().for_each(|limit| self.player.set_memory_limit(limit));

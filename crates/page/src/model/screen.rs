@@ -3,7 +3,7 @@
 use crate::base::selection::Selection;
 use crate::lesson::view::View;
 use crate::model::console::ConsoleState;
-use crate::model::layout::{Section, Sheet, Shelf, Tool};
+use crate::model::layout::{LibraryTab, Overlay, Section, Tool};
 use crate::model::notice::Notice;
 use crate::model::palette::items::Palette;
 use crate::model::panes::{Pane, Panes};
@@ -48,7 +48,7 @@ pub struct Screen {
     /// The part of the tool that was asked for; `None` for its main part.
     section: Option<Section>,
     /// The library's tab while `dialog` is `Dialog::Scenarios`.
-    shelf: Shelf,
+    library_tab: LibraryTab,
     /// While presenting, the tool that comes back afterwards.
     tool_before_presenting: Option<Tool>,
     /// Whether a small screen shows the logs beside a tool, rather than the ring.
@@ -122,7 +122,7 @@ pub enum Dialog {
     /// The list of shortcuts.
     Keys,
     /// The user's preferences.
-    Look,
+    Preferences,
     /// The saved runs.
     Runs,
     Palette,
@@ -132,7 +132,7 @@ pub enum Dialog {
     About,
     Branches,
     /// Compares two runs.
-    Beside,
+    Comparison,
     Share,
     /// All scenarios.
     Scenarios,
@@ -168,7 +168,7 @@ impl Screen {
     pub fn close_tool(&mut self) {
         self.tool = None;
         self.section = None;
-        self.dialog = self.sheet().and(self.dialog);
+        self.dialog = self.overlay().and(self.dialog);
     }
 
     /// Closes the open tool only if it is this one.
@@ -179,30 +179,30 @@ impl Screen {
     }
 
     /// Returns the open dialog. Some values of `dialog` name a tool instead.
-    pub fn sheet(&self) -> Option<Sheet> {
+    pub fn overlay(&self) -> Option<Overlay> {
         match self.dialog? {
-            Dialog::Scenarios => Some(Sheet::Library(self.shelf)),
-            Dialog::Runs => Some(Sheet::Library(Shelf::Runs)),
-            Dialog::Share | Dialog::Picture => Some(Sheet::Share),
-            Dialog::Palette | Dialog::Keys => Some(Sheet::Search),
-            Dialog::Menu | Dialog::Look | Dialog::About => Some(Sheet::Menu),
-            Dialog::Beside => Some(Sheet::Comparison),
+            Dialog::Scenarios => Some(Overlay::Library(self.library_tab)),
+            Dialog::Runs => Some(Overlay::Library(LibraryTab::Runs)),
+            Dialog::Share | Dialog::Picture => Some(Overlay::Share),
+            Dialog::Palette | Dialog::Keys => Some(Overlay::Search),
+            Dialog::Menu | Dialog::Preferences | Dialog::About => Some(Overlay::Menu),
+            Dialog::Comparison => Some(Overlay::Comparison),
             Dialog::NewRun | Dialog::Branches | Dialog::Health => None,
         }
     }
 
     /// Returns the library's open tab; `None` if the library is closed.
-    pub fn shelf(&self) -> Option<Shelf> {
-        if let Some(Sheet::Library(shelf)) = self.sheet() { Some(shelf) } else { None }
+    pub fn library_tab(&self) -> Option<LibraryTab> {
+        if let Some(Overlay::Library(library_tab)) = self.overlay() { Some(library_tab) } else { None }
     }
 
-    pub fn open_library(&mut self, shelf: Shelf) {
-        self.shelf = shelf;
-        self.dialog = Some(if shelf == Shelf::Runs { Dialog::Runs } else { Dialog::Scenarios });
+    pub fn open_library(&mut self, library_tab: LibraryTab) {
+        self.library_tab = library_tab;
+        self.dialog = Some(if library_tab == LibraryTab::Runs { Dialog::Runs } else { Dialog::Scenarios });
     }
 
     pub fn close_library(&mut self) {
-        if self.shelf().is_some() {
+        if self.library_tab().is_some() {
             self.dialog = None;
         }
     }

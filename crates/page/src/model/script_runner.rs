@@ -14,7 +14,7 @@ pub struct ScriptRunner {
     /// The statements to run, each with its line number in the file.
     pub lines: Rc<[(usize, String)]>,
     /// Number of lines run so far. Only a new run lowers it, so no run has a line twice.
-    pub said: usize,
+    pub lines_run: usize,
     /// The number and error message of the first line that failed.
     pub failed: Option<(usize, String)>,
     /// If the file has several runs, all of them and the index of this one.
@@ -50,7 +50,7 @@ pub struct ScriptDraft {
 #[derive(Clone, Copy, Debug)]
 pub struct ScriptPosition {
     /// The player's edition.
-    pub edition: u32,
+    pub revision: u32,
     pub moment: Moment,
 }
 
@@ -79,11 +79,11 @@ pub enum ScriptAction {
 impl ScriptRunner {
     /// Creates a script positioned before its first line.
     pub fn of(setup: Setup, lines: Vec<(usize, String)>) -> ScriptRunner {
-        ScriptRunner { setup, said: 0, failed: None, cases: None, lines: lines.into() }
+        ScriptRunner { setup, lines_run: 0, failed: None, cases: None, lines: lines.into() }
     }
 
     /// Returns the next line and its number.
     pub fn next(&self) -> Option<&(usize, String)> {
-        self.lines.get(self.said)
+        self.lines.get(self.lines_run)
     }
 }

@@ -24,7 +24,7 @@ pub struct Sharing {
     /// The run's digest and the position at which the link opens. The digest is the same on every machine.
     pub digest: Option<(Digest, Moment)>,
     /// The status message after copying.
-    pub said: String,
+    pub status: String,
     /// Whether the dialog was opened to make an assignment.
     pub is_assignment: bool,
     /// The number of the run's branches besides the open one; 0 unless the link is to a run.

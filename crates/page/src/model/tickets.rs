@@ -3,7 +3,6 @@
 use crate::model::msg::Effect;
 use crate::model::page::Page;
 use crate::model::reply::Ticket;
-use crate::shell::model::Model;
 
 /// Returns the ticket that the replies to an effect must carry.
 pub fn issue(page: &Page, effect: &Effect) -> Ticket {

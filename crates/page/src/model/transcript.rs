@@ -35,7 +35,7 @@ pub struct Transcript {
 pub struct Outline {
     /// The recording's edition and the number of statements up to the playhead. Both are 0 for real servers, whose events
     /// are statements that no item lists.
-    pub edition: u32,
+    pub revision: u32,
     pub executed_statements: usize,
     pub first_listed: usize,
     /// The id that the console's next entry will get.

@@ -8,13 +8,9 @@
 
 use std::rc::Rc;
 
-use crate::examples::scenarios::Scenario;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId, Story};
-use crate::model::lecture::Cursor;
-use crate::model::lecture::Lecture;
-use crate::model::screen::Dialog;
-use crate::model::screen::Screen;
+use crate::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId};
+use crate::model::lecture::{Cursor, Lecture};
+use crate::model::screen::{Dialog, Screen};
 use crate::stored::bookmark::{Bookmark, Kind};
 
 /// The visitor's way through the page. Only this file and `shell/visit/` may use the fields.

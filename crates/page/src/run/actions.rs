@@ -7,7 +7,6 @@ use crate::model::policy::Policy;
 use crate::model::run::Run;
 use crate::run::action_list;
 use crate::run::set_button::NextSetCommand;
-use crate::shell::model::Model;
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::words::language::phrase;
 

@@ -1,14 +1,10 @@
 //! Assignments: links that lock features such as settings or hints. The page announces the locks, and `Policy`
 //! enforces them.
 
-use crate::model::action::Action;
-use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::notice::Notice;
 use crate::model::policy::Refusal;
-use crate::model::run::Run;
 use crate::recording::link::locks::{Lock, Locks};
-use crate::shell::model::Model;
 use crate::store::text::cut;
 use crate::words::language::{Slot, phrase};
 use crate::words::with_gap;
@@ -26,24 +22,6 @@ pub fn append_locks(fragment: &str, locks: Locks) -> String {
     }
 }
 
-/// Adds locks and announces them. Locks last until a reload, so a link inside a lesson cannot remove them.
-pub fn lock(model: &mut Model, locks: Locks) {
-    model.visitor.locks =
-        Lock::ALL.into_iter().filter(|lock| locks.has(*lock)).fold(model.visitor.locks, Locks::with);
-    if !locks.is_empty() {
-        let origin = model
-            .place
-            .screen
-            .notice
-            .take()
-            .filter(|_| model.place.activity.run().is_some_and(|run| run.told_of_origin));
-        model.with_context(|cx| show_locks(cx));
-        if let (Some(notice), Some(origin)) = (&mut model.place.screen.notice, origin) {
-            notice.text = with_gap(&origin.text) + &notice.text;
-        }
-    }
-}
-
 /// Shows a notice that lists the locks.
 pub fn show_locks(cx: &mut Context) {
     let locks = Lock::ALL.into_iter().filter(|lock| cx.visitor.locks.has(*lock));
@@ -54,12 +32,6 @@ pub fn show_locks(cx: &mut Context) {
         text = with_gap(&report.to_string()) + &text;
     }
     cx.screen.notice = (!locks.is_empty()).then_some(Notice { text, offer: None });
-}
-
-/// Returns whether an action is allowed, and shows why if it isn't. It is for a link, which opens its target by itself.
-pub fn admits(model: &mut Model, action: &Action) -> bool {
-    let resolved = model.page().policy().resolve(action);
-    resolved.map_err(|refusal| show_refusal(&mut model.place.screen.notice, refusal)).is_ok()
 }
 
 pub fn show_refusal(notice: &mut Option<Notice>, refusal: Refusal) {

@@ -1,23 +1,16 @@
 //! Saves the open run automatically and prevents closing it unsaved.
 
 use crate::model::action::{Action, OpenAction};
-use crate::model::activity::Activity;
 use crate::model::activity::Role;
 use crate::model::context::Context;
-use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::page::Page;
-use crate::model::page::RunPage;
-use crate::model::run::Run;
-use crate::model::runs::RunsAction;
-use crate::model::runs::show_name;
-use crate::model::runs::{ClosedRun, SavedRunInfo};
+use crate::model::page::{Page, RunPage};
+use crate::model::run::{Run, first_setup};
+use crate::model::runs::{ClosedRun, RunsAction, show_name};
 use crate::model::screen::Screen;
 use crate::model::services::Services;
-use crate::model::storage::Request;
-use crate::recording::{Recording, saved};
+use crate::recording::Recording;
 use crate::run::saved_run;
-use crate::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
@@ -25,40 +18,9 @@ const MAX_REAL_RUN_BYTES: usize = 300_000;
 /// The usual length of a line in a real run.
 const REAL_LINE_BYTES: usize = 45;
 
-/// Schedules a save after a change. A running script is saved only when it stops.
-pub fn schedule_save(model: &mut Model) {
-    claim_if_listed(model);
-    let Some(page) = model.page().with_run() else { return };
-    if is_disposable(&page) {
-        withdraw_what_if(model);
-    } else if !page.run.runs_script() && !model.effects.contains(&Effect::SaveRun) && needs_saving(&page) {
-        model.effects.push(Effect::SaveRun);
-    }
-}
-
-/// Protects the open run from Undo if the lecture has it.
-pub fn claim_if_listed(model: &mut Model) {
-    let Some(Run { name, seen, .. }) = model.place.activity.run() else { return };
-    if seen.is_some() && model.visitor.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
-        model.visit.claim_run(name);
-    }
-}
-
-/// Deletes the saved run of a story or a step whose only "what if" has been undone or deleted.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn withdraw_what_if(model: &mut Model) {
-    model.effects.retain(|effect| *effect != Effect::SaveRun);
-    if let Some(run) = model.place.activity.run_mut()
-        && let Some(seen) = run.seen.take()
-    {
-        let name = run.name.clone();
-        model.request_storage(Request::Withdraw { name, seen });
-    }
-}
-
 /// Returns whether the run is a built-in story with no other branch, or a step whose "what if" has been undone. A run
 /// that the visitor has named or put into the lecture doesn't count.
-fn is_disposable(page: &RunPage) -> bool {
+pub fn is_disposable(page: &RunPage) -> bool {
     page.run.branches.all.len() <= 1
         && (page.is_prepared() || page.run.branches.is_step_again)
         && !page.visit.is_claimed(&page.run.name)
@@ -77,7 +39,7 @@ fn is_touched(page: &RunPage) -> bool {
 
 /// Returns whether the run differs from that of the opening screen.
 pub fn has_changes(page: &RunPage) -> bool {
-    has_own_statements(page) || page.run.player.recording().setup != crate::model::run::first_setup()
+    has_own_statements(page) || page.run.player.recording().setup != first_setup()
 }
 
 pub fn has_own_statements(page: &RunPage) -> bool {
@@ -99,12 +61,7 @@ pub fn is_storable(page: &RunPage) -> bool {
             && page.run.branches.all.iter().all(|branch| is_small(&branch.run))
 }
 
-/// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
-pub fn may_leave(model: &mut Model) -> bool {
-    model.place.activity.run().is_none_or(|run| check_saved(run, &mut model.place.screen))
-}
-
-fn check_saved(run: &Run, screen: &mut Screen) -> bool {
+pub fn check_saved(run: &Run, screen: &mut Screen) -> bool {
     if run.save_error.is_some() {
         screen.status = phrase!("storage.must_export", name = show_name(&run.name)).to_string();
     }
@@ -124,45 +81,12 @@ pub fn branch_off(run: &mut Run, cx: &mut Context, how: &str) -> bool {
 }
 
 /// Returns the run for the storage. What is open afterwards counts as never saved.
-fn close(run: &mut Run) -> ClosedRun {
+pub fn close(run: &mut Run) -> ClosedRun {
     ClosedRun { seen: run.seen.take(), ..copy_for_storage(run) }
 }
 
 pub fn copy_for_storage(run: &Run) -> ClosedRun {
     ClosedRun { name: run.name.clone(), text: saved_run::write(run), seen: run.seen }
-}
-
-/// Saves the open run if it is worth saving, because another run is about to take its place.
-pub fn set_aside(model: &mut Model) {
-    if needs_saving(&model.page())
-        && let Some(closed) = model.place.activity.run_mut().map(close)
-    {
-        model.effects.retain(|effect| *effect != Effect::SaveRun);
-        save_closed_run(model, closed);
-    }
-}
-
-/// Saves a run whose place another run takes.
-pub fn save_closed_run(model: &mut Model, ClosedRun { name, text, mut seen }: ClosedRun) {
-    // A renaming that is still to come would rename the next run. This run is saved as a copy instead.
-    let is_renaming = |effect: &Effect| matches!(effect, Effect::RenameRun(_));
-    if model.effects.iter().any(is_renaming) {
-        model.effects.retain(|effect| !is_renaming(effect));
-        seen = None;
-    }
-    let pending = &mut model.services.pending;
-    pending.closing.push((name.clone(), seen));
-    pending.texts_mut().insert(name.clone(), text.clone());
-    // The browser reports the new list only later, and the next run must not take this name meanwhile.
-    let saved_runs = &mut model.visitor.saved_runs.all;
-    saved_runs.retain(|other| other.name != name);
-    saved_runs.push(SavedRunInfo {
-        name: name.clone(),
-        size: text.len(),
-        modified: saved::is_modified(&text),
-    });
-    saved_runs.sort();
-    model.effects.push(Effect::SaveClosedRun { name, text });
 }
 
 /// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
@@ -182,25 +106,6 @@ pub fn is_about_unsaved_run(notice: &Notice) -> bool {
 pub fn announce_set_aside(name: &str) -> Notice {
     let text = phrase!("storage.set_aside", name = show_name(name)).to_string();
     Notice::new(text, phrase!("storage.open_again").text(), Action::Open(OpenAction::Saved(name.into())))
-}
-
-/// Gives a fresh cluster another name if it has none, or if a saved run has taken its name meanwhile.
-pub fn give_up_taken_name(model: &mut Model) {
-    let is_fresh = model
-        .page()
-        .with_run()
-        .is_some_and(|page| page.role.is_own() && page.run.seen.is_none() && !has_changes(&page));
-    let saved_runs = &model.visitor.saved_runs;
-    if let Some(run) = model
-        .place
-        .activity
-        .run_mut()
-        .filter(|run| is_fresh && (run.name.is_empty() || saved_runs.has(&run.name)))
-    {
-        let name = saved_runs.new_name(Some(&run.name));
-        run.branches.renamed(&run.name, &name);
-        run.name = name;
-    }
 }
 
 impl Page<'_> {

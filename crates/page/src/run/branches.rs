@@ -13,6 +13,7 @@ pub use crate::run::branches::undo::{discard_step, push_step, record_playhead, r
 use crate::base::clock;
 use crate::facts;
 use crate::model::activity::Role;
+use crate::model::branches::{Branch, BranchAction, Branches, UndoStep, branch, unique_name};
 use crate::model::compare_runs::OtherRun;
 use crate::model::console::line::LineContent;
 use crate::model::context::Context;
@@ -21,13 +22,8 @@ use crate::model::queue::Queue;
 use crate::model::run::Run;
 use crate::model::runs::{MAIN_BRANCH, show_name};
 use crate::raft::{ServerId, Time};
-use crate::run::autosave;
 use crate::run::branches::undo::{load_state, redo, undo};
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
-
-use crate::model::branches::{Branch, BranchAction, Branches};
-use crate::model::branches::{UndoStep, branch, unique_name};
 use crate::words::language::phrase;
 
 /// Applies a user action to the branches.
@@ -99,9 +95,9 @@ fn find_free_id(page: &RunPage) -> u32 {
 
 /// Stores `state` in the branch that is being closed.
 fn save_branch(branches: &mut Branches, state: &UndoStep, open: u32) {
-    let UndoStep { run, now, latest, origin, console: talk, queue, .. } = state.clone();
+    let UndoStep { run, now, latest, origin, console, queue, .. } = state.clone();
     if let Some(branch) = branches.get_mut(open) {
-        (branch.run, branch.now, branch.latest, branch.console) = (run, now, latest, talk);
+        (branch.run, branch.now, branch.latest, branch.console) = (run, now, latest, console);
         branch.origin = origin;
         branch.queue = queue;
     }
@@ -116,22 +112,12 @@ fn open(run: &mut Run, role: &Role, cx: &mut Context, id: u32) {
     let old = run.branches.open;
     save_branch(&mut run.branches, &before, old);
     run.branches.open = id;
-    let Branch { run: recording, now, latest, origin, console: talk, queue, name, .. } = wanted;
+    let Branch { run: recording, now, latest, origin, console, queue, name, .. } = wanted;
     let all = run.branches.all.clone();
     load_state(
         run,
         cx,
-        &UndoStep {
-            branches: all,
-            open: id,
-            run: recording,
-            now,
-            latest,
-            origin,
-            console: talk,
-            queue,
-            ..before
-        },
+        &UndoStep { branches: all, open: id, run: recording, now, latest, origin, console, queue, ..before },
     );
     run.print(LineContent::Remark(phrase!("message.open", run = show_name(&name)).to_string()));
 }

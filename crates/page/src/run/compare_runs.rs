@@ -8,9 +8,9 @@ pub mod what_if;
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use crate::compare::{self};
+use crate::compare;
 use crate::model::activity::Role;
-use crate::model::compare_runs::{ComparedStop, ComparedView, OtherRun};
+use crate::model::compare_runs::{CompareAction, ComparedStop, ComparedView, OtherRun, RunComparison};
 use crate::model::context::Context;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
@@ -20,12 +20,10 @@ use crate::raft::rules::Rule;
 use crate::raft::{Micros, Time};
 use crate::recording::Recording;
 use crate::script::{self, Line};
-use crate::shell::model::Model;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, Slot, phrase};
 
-use crate::model::compare_runs::{CompareAction, RunComparison};
 pub use crate::run::compare_runs::clock::steer;
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
@@ -53,7 +51,7 @@ fn show(run: &mut Run, cx: &mut Context, both: RunComparison) {
     run.playback.pause(Pause::Waiting);
     run.run_comparison = Some(Rc::new(both));
     run.comparison_error.clear();
-    cx.screen.dialog = Some(Dialog::Beside);
+    cx.screen.dialog = Some(Dialog::Comparison);
 }
 
 /// Returns whether a line is a setting, a rule or a seed that this release knows.
@@ -212,7 +210,7 @@ fn compare(page: &RunPage, other: OtherRun) -> Result<Option<RunComparison>, Str
         searches: None,
         leg: None,
         plays_on: false,
-        edition: 0,
+        revision: 0,
         told: Default::default(),
         harms: Default::default(),
         modified,

@@ -11,9 +11,7 @@ use std::rc::Rc;
 
 use crate::model::action::Action;
 use crate::model::activity::Role;
-use crate::model::branches::BranchAction;
-use crate::model::branches::Branches;
-use crate::model::branches::UndoStep;
+use crate::model::branches::{BranchAction, Branches, UndoStep};
 use crate::model::context::Context;
 use crate::model::demo::{Demo, Mark};
 use crate::model::notice::Notice;
@@ -22,7 +20,6 @@ use crate::raft::Time;
 use crate::recording::{Moment, Origin, Player, Timed};
 use crate::run::branches::{self, tree, undo};
 use crate::run::demo::lines::{MAX_EDITED_EVENTS, Take};
-use crate::shell::model::Model;
 use crate::time::notes;
 use crate::words::language::phrase;
 
@@ -38,7 +35,7 @@ pub fn is_short(player: &Player) -> bool {
 
 /// Finds the marks again if the run has changed.
 pub fn update_marks(demo: &mut Demo, player: &Player) {
-    if demo.marks_edition.replace(player.edition()) == Some(player.edition()) {
+    if demo.marks_revision.replace(player.edition()) == Some(player.edition()) {
         return;
     }
     let may_have_marks = !demo.backdrops.is_empty() || player.timeline().refused.is_some();
@@ -91,7 +88,7 @@ pub fn replace_run(
     // The marks come first, because loading the run also saves it.
     run.demo.marks = find_marks(&run.demo, take);
     undo::load_state(run, cx, &state);
-    run.demo.marks_edition = Some(run.player.edition());
+    run.demo.marks_revision = Some(run.player.edition());
     run.guide.extends_demo = false;
     notes::show_as_story(run, role, cx);
     branches::record_playhead(run);

@@ -12,9 +12,7 @@ use crate::recording::Player;
 use crate::recording::saved::{SavedBranch, SavedRun};
 use crate::run::demo::update_marks;
 use crate::run::saved_run::{self, unsent};
-use crate::shell::model::Model;
-use crate::sim::statement::Refused;
-use crate::sim::statement::Setup;
+use crate::sim::statement::{Refused, Setup};
 use crate::words::language::phrase;
 use std::rc::Rc;
 
@@ -36,8 +34,8 @@ pub fn open_saved_run(
     run.sync();
     run.stage.queue = saved_run::restore_queue(&saved.open);
     run.branches = saved_run::restore_branches(saved);
-    let talk = phrase!("open.continues", n = run.player.recording().acts.len()).to_string();
-    run.print(LineContent::Remark(talk));
+    let console = phrase!("open.continues", n = run.player.recording().acts.len()).to_string();
+    run.print(LineContent::Remark(console));
     if let Some((at, statement, why)) = &run.player.timeline().refused
         && !run.player.is_foreign()
     {
@@ -52,7 +50,7 @@ pub fn open_saved_run(
         cx.screen.notice.get_or_insert(Notice { text, offer: None });
     }
     run.demo = Demo::read(&saved.comments);
-    run.guide.ending_edition = None;
+    run.guide.ending_revision = None;
     // The run may be saved before the next message, and only the marks that were found are saved.
     update_marks(&mut run.demo, &run.player);
     Ok(())

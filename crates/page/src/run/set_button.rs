@@ -4,7 +4,6 @@
 use crate::base::selection::Selection;
 use crate::model::lesson::requests::task_write;
 use crate::model::page::RunPage;
-use crate::shell::model::Model;
 use crate::sim::client::Client;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;

@@ -1,21 +1,17 @@
 //! Starts a new run from the present logs, after the user has changed some of them.
 
 use crate::model::action::Action;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move};
 use crate::model::branches::BranchAction;
 use crate::model::log_editor::StartingLogs;
 use crate::model::notice::Notice;
 use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::model::runs::show_name;
-use crate::model::time::playback::Pause;
-use crate::puzzle::{Table, find_earliest_term};
+use crate::puzzle::find_earliest_term;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Term};
 use crate::recording::Player;
 use crate::run::autosave;
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
@@ -127,27 +123,6 @@ pub fn setup(run: Option<&Run>, logs: &StartingLogs, mut given: Option<Given>) -
             (run.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
     }
     setup
-}
-
-/// Starts a paused run under a new name. If the previous run is saved, a notice says so. `down` lists the servers that
-/// start crashed, where 0 means S1.
-///
-/// # Errors
-///
-/// If the set-up contradicts itself, or the open run can't be saved. In both cases the open run stays open.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), String> {
-    let player = begin(setup, down)?;
-    let notice = announce(&model.page());
-    let mut run = Box::new(Run::new(player));
-    run.playback.pause(Pause::Chosen);
-    run.sync();
-    if !model.open(Activity::Run(run, Role::FreePlay)) {
-        return Err(model.place.screen.status.clone());
-    }
-    model.place.screen.notice = Some(notice);
-    autosave::schedule_save(model);
-    Ok(())
 }
 
 /// Creates the player of a run in which the servers of `down` have crashed.

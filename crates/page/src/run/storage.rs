@@ -17,7 +17,6 @@
 
 pub mod backup;
 mod deleted;
-pub mod effects;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,7 +60,7 @@ pub fn load_runs(storage: &dyn Storage) -> BTreeMap<String, String> {
     storage.list(RUN_PREFIX)
 }
 
-fn describe_runs(runs: &BTreeMap<String, String>) -> Vec<SavedRunInfo> {
+pub(crate) fn describe_runs(runs: &BTreeMap<String, String>) -> Vec<SavedRunInfo> {
     runs.iter()
         .map(|(name, text)| SavedRunInfo {
             name: name.clone(),
@@ -106,9 +105,9 @@ pub fn is_seen(seen: Option<TextHash>, text: &str) -> bool {
 }
 
 /// The visitor's work as one tab sees it: what is stored, overlaid with what the tab couldn't store.
-struct SavedWork<'a> {
-    storage: &'a dyn Storage,
-    pending: &'a mut Pending,
+pub(crate) struct SavedWork<'a> {
+    pub storage: &'a dyn Storage,
+    pub pending: &'a mut Pending,
 }
 
 impl SavedWork<'_> {
@@ -116,7 +115,7 @@ impl SavedWork<'_> {
         load_latest(self.storage, &self.pending.runs, name)
     }
 
-    fn load_all_runs(&self) -> BTreeMap<String, String> {
+    pub fn load_all_runs(&self) -> BTreeMap<String, String> {
         let mut runs = load_runs(self.storage);
         for (name, run) in &self.pending.runs {
             runs.insert(name.clone(), run.text.clone());
@@ -129,7 +128,7 @@ impl SavedWork<'_> {
     }
 
     /// Saves a run that was made from the version `seen`, and returns the name under which it is kept.
-    fn save_run(&mut self, name: &str, text: &str, seen: &mut Option<TextHash>) -> String {
+    pub fn save_run(&mut self, name: &str, text: &str, seen: &mut Option<TextHash>) -> String {
         let content = hash_content(text);
         let before = seen.replace(content);
         match self.load_run(name) {
@@ -176,7 +175,7 @@ impl SavedWork<'_> {
 
     /// Saves a run under a new name, and returns the name that it got. The old copy is deleted, unless another tab has
     /// changed it or the new copy doesn't fit.
-    fn rename_run(&mut self, old: &str, new: &str, text: &str, seen: &mut Option<TextHash>) -> String {
+    pub fn rename_run(&mut self, old: &str, new: &str, text: &str, seen: &mut Option<TextHash>) -> String {
         let mut before = seen.take();
         let is_own = self.load_run(old).is_some_and(|known| is_seen(before, &known));
         if is_own && let Some(unsaved) = self.pending.runs.remove(old) {
@@ -197,7 +196,7 @@ impl SavedWork<'_> {
         name
     }
 
-    fn delete_run(&mut self, name: &str) {
+    pub fn delete_run(&mut self, name: &str) {
         self.pending.runs.remove(name);
         self.storage.remove(&run_key(name));
         // A "what if" may take the name, and must not open by itself then.
@@ -207,7 +206,7 @@ impl SavedWork<'_> {
         self.edit_lecture(LectureEdit::RemoveRun(name.into()));
     }
 
-    fn withdraw_run(&mut self, name: &str, seen: TextHash) {
+    pub fn withdraw_run(&mut self, name: &str, seen: TextHash) {
         // Another tab may have listed the run a moment ago.
         if self.load_lecture().iter().any(|item| item.run_name() == Some(name)) {
             return;
@@ -220,14 +219,14 @@ impl SavedWork<'_> {
     }
 
     /// Remembers the run with which the next visit starts; empty for a fresh cluster. A failure is harmless.
-    fn set_open(&self, name: &str) {
+    pub fn set_open(&self, name: &str) {
         self.storage.set(OPEN_RUN_KEY, name);
         self.storage.set_open_in_tab(name);
     }
 
     /// Stores runs from another browser, and returns their names and how many are new. A run that is stored already isn't
     /// added again. If they don't all fit, stores none and returns `None`.
-    fn add_runs(&self, runs: &[NamedRun]) -> Option<(Vec<String>, usize)> {
+    pub fn add_runs(&self, runs: &[NamedRun]) -> Option<(Vec<String>, usize)> {
         let mut names = Vec::new();
         let mut used = BTreeSet::new();
         let mut added: Vec<String> = Vec::new();
@@ -250,7 +249,7 @@ impl SavedWork<'_> {
     }
 
     /// Returns all items of the lecture, also those that this release can't play.
-    fn load_lecture(&self) -> Vec<Item> {
+    pub fn load_lecture(&self) -> Vec<Item> {
         let stored = self.storage.get(LECTURE_KEY).unwrap_or_default();
         let mut items = stored.lines().map(|line| Item::from(line.to_owned())).collect();
         self.pending.edits.iter().for_each(|edit| edit.apply(&mut items));
@@ -259,7 +258,7 @@ impl SavedWork<'_> {
 
     /// Returns where any tab has left the latest lecture; `None` if no lecture was given.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn load_lecture_place(&self) -> Option<Cursor> {
+    pub fn load_lecture_place(&self) -> Option<Cursor> {
         let stored = self.storage.get(LECTURE_PLACE_KEY).unwrap_or_default();
         match stored.split_once('\n') {
             Some((minutes, item)) => Some(Cursor::new(minutes.parse().ok(), Item::from(item.to_owned()))),
@@ -268,7 +267,7 @@ impl SavedWork<'_> {
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn save_lecture_place(&mut self, place: Cursor) {
+    pub fn save_lecture_place(&mut self, place: Cursor) {
         // If the storage is full, the old place must not hide the new one.
         self.storage.remove(LECTURE_PLACE_KEY);
         let minutes = place.plan.map(|minutes| minutes.to_string()).unwrap_or_default();
@@ -296,7 +295,7 @@ impl SavedWork<'_> {
         }
     }
 
-    fn load_progress(&self) -> Progress {
+    pub fn load_progress(&self) -> Progress {
         let mut progress = Progress::read(&load_progress(self.storage));
         if let Some(unsaved) = &self.pending.progress {
             progress.merge_later(unsaved);
@@ -305,7 +304,7 @@ impl SavedWork<'_> {
     }
 
     /// Merges a tab's progress into the stored one. Saved runs are never deleted to make room for it.
-    fn save_progress(&mut self, text: &str) {
+    pub fn save_progress(&mut self, text: &str) {
         let stored = Progress::read(&load_progress(self.storage));
         let mut all = self.load_progress();
         all.merge_later(text);
@@ -321,7 +320,7 @@ impl SavedWork<'_> {
     }
 
     /// Tries again to store what is pending. Returns the old and the new name of each run that had to give up its name.
-    fn retry(&mut self) -> Vec<(String, String)> {
+    pub fn retry(&mut self) -> Vec<(String, String)> {
         let progress = self.pending.progress.clone();
         progress.iter().for_each(|text| self.save_progress(text));
         let mut moved = Vec::new();
@@ -339,7 +338,7 @@ impl SavedWork<'_> {
         moved
     }
 
-    fn make_backup(&self) -> Backup {
+    pub fn make_backup(&self) -> Backup {
         let runs = self.load_all_runs();
         let mut items = self.load_lecture();
         // In another browser, the name of a run that no longer exists could mean a different run.
@@ -351,7 +350,7 @@ impl SavedWork<'_> {
 
     /// Adds what a backup has and the storage lacks, and returns the number of new runs. If those don't fit, changes
     /// nothing and returns `None`.
-    fn merge_backup(&mut self, backup: &Backup) -> Option<usize> {
+    pub fn merge_backup(&mut self, backup: &Backup) -> Option<usize> {
         let (names, added) = self.add_runs(&backup.runs)?;
         let new_names: BTreeMap<_, _> = backup.runs.iter().map(|run| &run.name).zip(&names).collect();
         let mut items: Vec<Item> = backup.playlist.iter().cloned().map(Item::from).collect();

@@ -14,22 +14,19 @@ use crate::model::article::{Article, ArticleMsg};
 use crate::model::context::Context;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
 use crate::model::policy::Refusal;
 use crate::model::run::Run;
 use crate::model::screen::Theme;
 use crate::model::stage::Mistake;
 use crate::model::time::playback::Pause;
-use crate::recording::Author;
-use crate::recording::{Frame, Player};
+use crate::recording::{Author, Frame, Player};
 use crate::run::assignment;
 use crate::shell::model::Model;
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
 use crate::time::notes;
-use crate::tools::console::command;
-use crate::tools::console::command::Entrance;
+use crate::tools::console::command::{self, Entrance};
 
 /// The number of events after a seek among which answers are looked for.
 const MAX_REPORTED_EVENTS: usize = 2_000;
@@ -69,7 +66,7 @@ pub fn update(model: &mut Model, request: ArticleMsg) {
 pub fn find_unused_page_key(page: &RunPage, direction: Direction) -> Option<&'static str> {
     let (is_used, key) = match (direction, page.lesson()) {
         _ if !page.surface.is_embedded || story::find_way_back(page).is_some() => return None,
-        (Direction::Onward, Some(learning)) => (steps::has_more(learning), "PageDown"),
+        (Direction::Onward, Some(lesson_state)) => (steps::has_more(lesson_state), "PageDown"),
         (Direction::Back, Some(lesson)) => {
             (lesson.at.step > 0 || page.lecture_position().is_some_and(|position| position > 0), "PageUp")
         }
@@ -82,7 +79,7 @@ pub fn find_unused_page_key(page: &RunPage, direction: Direction) -> Option<&'st
 /// Returns whether Escape is for the article, because the embed has nothing to close.
 pub fn takes_escape(page: &Page) -> bool {
     let has_selection = page.run().is_some_and(|run| run.selection.is_some() || run.explanation.is_some());
-    page.surface.is_embedded && !has_selection && page.screen.sheet().is_none()
+    page.surface.is_embedded && !has_selection && page.screen.overlay().is_none()
 }
 
 /// Passes a key on to the article.

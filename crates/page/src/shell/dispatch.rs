@@ -2,9 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::{self, preview};
-use crate::activities::story::Navigator;
-use crate::activities::{decide, live, puzzles, story};
+use crate::activities::lesson;
+use crate::activities::story::{self, Navigator};
 use crate::base::selection::Selection;
 use crate::first_screen::stage::{self, comparison, log_editor, repair, skip};
 use crate::first_screen::{demo_editor, guide};
@@ -12,8 +11,7 @@ use crate::model::action::{
     Action, DownloadAction, FieldAction, HistoryAction, LeaveAction, OpenAction, PageAction, QueueAction,
     RingAction, SeekAction, StoryAction, TimeAction, ToolAction,
 };
-use crate::model::activity::Move;
-use crate::model::activity::Role;
+use crate::model::activity::{Move, Role};
 use crate::model::context::Context;
 use crate::model::editing::Edit;
 use crate::model::explain::ExplainAction;
@@ -22,24 +20,26 @@ use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::palette::PaletteAction;
 use crate::model::reads;
-use crate::model::run::Run;
+use crate::model::run::{Run, first_setup};
 use crate::model::screen::Dialog;
 use crate::model::sharing::ShareAction;
 use crate::model::stage::SkipTarget;
 use crate::raft::ServerId;
-use crate::run::{assignment, autosave, branches, compare_runs};
+use crate::run::{assignment, branches, compare_runs};
 use crate::shell::actions::act;
+use crate::shell::course::{self, preview, results, update};
 use crate::shell::model::Model;
-use crate::shell::typing;
-use crate::shell::{article, next};
+use crate::shell::runs::opening;
+use crate::shell::{
+    self, article, exercises, missing_rule, next, saving, scenarios, search, settings, sharing, typing,
+};
 use crate::time::{inside, scrubbing};
 use crate::tools::console::{editing, script_runner};
-use crate::tools::find::palette::ChosenAction;
+use crate::tools::find::palette::{self, ChosenAction};
 use crate::tools::find::selection::{select, select_next, select_nth};
-use crate::tools::find::{event_list, explain, palette, search};
-use crate::tools::runs::{NewPace, opening};
+use crate::tools::find::{event_list, explain};
+use crate::tools::runs::NewPace;
 use crate::tools::screen::{self, panes};
-use crate::tools::{lecture, missing_rule, runs, scenario, sharing};
 use crate::why::Subject;
 use crate::{commands, figures};
 
@@ -50,9 +50,12 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
             model.with_run(|run, role, cx| stage::controls::run_command(run, role, cx, command))
         }
         Action::Queue(action) => model.with_run(|run, role, cx| update_queue(run, role, cx, action)),
-        Action::Seek(SeekAction::Latest) if model.services.live.is_some() && live::go_to_present(model) => {}
+        Action::Seek(SeekAction::Latest)
+            if model.services.live.is_some() && shell::live::go_to_present(model) => {}
         Action::Time(TimeAction::PlayOrPause)
-            if model.services.live.is_some() && !model.page().is_playing() && live::catch_up(model) => {}
+            if model.services.live.is_some()
+                && !model.page().is_playing()
+                && shell::live::catch_up(model) => {}
         Action::Seek(action) => model.with_run(|run, role, cx| seek(run, role, cx, action)),
         Action::Time(action) => model.with_run(|run, role, cx| update_time(run, role, cx, action)),
         Action::GoToStop(direction) => {
@@ -87,7 +90,7 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Events(action) => model.with_run(|run, role, cx| event_list::update(run, role, cx, action)),
         Action::Explain(action) => model.with_run(|run, role, cx| explain::update(run, role, cx, action)),
         Action::Inside(action) => model.with_run(|run, _, cx| inside::update(run, cx, action)),
-        Action::LogEditor(action) => log_editor::update(model, action),
+        Action::LogEditor(action) => shell::log_editor::update(model, action),
         Action::Compare(action) => {
             model.with_run(|run, role, cx| compare_runs::update(run, role, cx, action))
         }
@@ -97,7 +100,7 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
             model.with_run(|run, role, cx| script_runner::update(run, role, cx, action))
         }
         Action::Live(action) => {
-            if let Some(event) = live::press(model, action) {
+            if let Some(event) = shell::live::press(model, action) {
                 model.with_run(|run, role, cx| {
                     explain::update(run, role, cx, ExplainAction::Of(Subject::Event(event)))
                 });
@@ -112,22 +115,22 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         }
         Action::Open(action) => open(model, action),
         Action::Leave(action) => leave(model, action),
-        Action::Runs(action) => runs::change(model, action),
+        Action::Runs(action) => shell::runs::change(model, action),
         Action::Share(action) => sharing::update(model, action),
         Action::Search(action) => search::update(model, action),
-        Action::Lecture(action) => lecture::update(model, *action),
-        Action::Marks(action) => lesson::results::update(model, action),
-        Action::Lesson(LessonAction::Leave) => lesson::opening::return_to_list(model),
-        Action::Lesson(action) => update_course(model, |model| lesson::update(model, action)),
-        Action::Puzzle(action) => crate::shell::exercises::update_puzzle(model, action),
-        Action::Practice(action) => crate::shell::exercises::update_practice(model, action),
+        Action::Lecture(action) => shell::lecture::update(model, *action),
+        Action::Marks(action) => results::update(model, action),
+        Action::Lesson(LessonAction::Leave) => course::opening::return_to_list(model),
+        Action::Lesson(action) => update_course(model, |model| update::update(model, action)),
+        Action::Puzzle(action) => exercises::update_puzzle(model, action),
+        Action::Practice(action) => exercises::update_practice(model, action),
         Action::Palette(action) => update_palette(model, action),
-        Action::Show(Dialog::Palette) => palette::open(model),
+        Action::Show(Dialog::Palette) => shell::palette::open(model),
         Action::Show(Dialog::Picture) => {
             sharing::update(model, ShareAction::Show);
-            screen::open_dialog(model, Dialog::Picture);
+            settings::open_dialog(model, Dialog::Picture);
         }
-        Action::Show(dialog) => screen::open_dialog(model, dialog),
+        Action::Show(dialog) => settings::open_dialog(model, dialog),
         Action::Escape => {
             if article::takes_escape(&model.page()) {
                 article::pass_key(&mut model.surface.article, "Escape");
@@ -231,21 +234,19 @@ fn update_tool(run: &mut Run, role: &mut Role, cx: &mut Context, action: ToolAct
 
 fn open(model: &mut Model, action: OpenAction) {
     match action {
-        OpenAction::New => {
-            _ = runs::start_new_run(model, crate::model::run::first_setup(), NewPace::AsBefore)
-        }
-        OpenAction::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
-        OpenAction::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
+        OpenAction::New => _ = shell::runs::start_new_run(model, first_setup(), NewPace::AsBefore),
+        OpenAction::FreshCluster(servers) => shell::runs::start_over(model, Some(servers), NewPace::AsBefore),
+        OpenAction::OpeningScreen => shell::runs::start_over(model, None, NewPace::Usual),
         OpenAction::Begin { name, script, play } => {
             _ = opening::start_from_script(model, name, &script, play)
         }
-        OpenAction::Scenario(id) => _ = scenario::open(model, id),
-        OpenAction::Ending(id) => scenario::open_ending(model, id),
+        OpenAction::Scenario(id) => _ = scenarios::open(model, id),
+        OpenAction::Ending(id) => scenarios::open_ending(model, id),
         OpenAction::RunWithout(rule, script) => missing_rule::open(model, rule, script),
         OpenAction::RepairByEntry => model.with_run(|run, role, cx| repair::replay_by_entry(run, role, cx)),
         OpenAction::Saved(name) => {
-            if autosave::may_leave(model) {
-                autosave::schedule_save(model);
+            if saving::may_leave(model) {
+                saving::schedule_save(model);
                 model.effects.push(Effect::FetchRun(name));
             }
         }
@@ -259,12 +260,12 @@ fn open(model: &mut Model, action: OpenAction) {
 
 fn leave(model: &mut Model, action: LeaveAction) {
     match action {
-        LeaveAction::Scenario => scenario::leave(model),
+        LeaveAction::Scenario => scenarios::leave(model),
         LeaveAction::Course if model.page().shows_puzzles() => _ = model.go(Move::Leave),
-        LeaveAction::Course => lesson::opening::leave(model),
+        LeaveAction::Course => course::opening::leave(model),
         LeaveAction::Drafts => update_course(model, |model| {
             preview::close(model);
-            lesson::opening::show_list(model);
+            course::opening::show_list(model);
         }),
     }
 }
@@ -272,9 +273,9 @@ fn leave(model: &mut Model, action: LeaveAction) {
 fn update_page(model: &mut Model, action: PageAction) {
     match action {
         PageAction::CloseDialog => model.place.screen.dialog = None,
-        PageAction::OpenLibrary(shelf) => screen::open_library(model, shelf),
-        PageAction::SetHomework => screen::open_homework_form(model),
-        PageAction::Present => screen::toggle_presenting(model),
+        PageAction::OpenLibrary(library_tab) => settings::open_library(model, library_tab),
+        PageAction::SetHomework => settings::open_homework_form(model),
+        PageAction::Present => settings::toggle_presenting(model),
         PageAction::Blank => model.place.screen.is_blank ^= true,
         PageAction::OpenNotes => model.effects.push(Effect::OpenNotes),
         PageAction::SwitchProse => {
@@ -283,12 +284,12 @@ fn update_page(model: &mut Model, action: PageAction) {
         PageAction::UnfoldLogs => {
             model.place.activity.lesson_mut().into_iter().for_each(|open| open.at.shows_logs = true)
         }
-        PageAction::ChangeTheme => screen::change_theme(model),
-        PageAction::SetPreferences(chosen) => screen::apply_preferences(model, chosen),
-        PageAction::SwitchWords => screen::toggle_paper_words(model),
-        PageAction::SetTextSize(size) => screen::set_text_size(model, size),
-        PageAction::EnlargeText => screen::set_text_size(model, model.visitor.text_size.larger()),
-        PageAction::ShrinkText => screen::set_text_size(model, model.visitor.text_size.smaller()),
+        PageAction::ChangeTheme => settings::change_theme(model),
+        PageAction::SetPreferences(chosen) => settings::apply_preferences(model, chosen),
+        PageAction::SwitchWords => settings::toggle_paper_words(model),
+        PageAction::SetTextSize(size) => settings::set_text_size(model, size),
+        PageAction::EnlargeText => settings::set_text_size(model, model.visitor.text_size.larger()),
+        PageAction::ShrinkText => settings::set_text_size(model, model.visitor.text_size.smaller()),
         PageAction::ShowLocks => model.with_context(|cx| assignment::show_locks(cx)),
         PageAction::Define(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
         PageAction::Dismiss => model.place.screen.notice = None,
@@ -302,7 +303,7 @@ pub(super) fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) 
     let (index, glossary) = (model.visitor.course.index.clone(), model.visitor.course.glossary.clone());
     handle(model);
     if model.visitor.course.index != index || model.visitor.course.glossary != glossary {
-        palette::rebuild(model);
+        shell::palette::rebuild(model);
     }
 }
 

@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::{opening, review};
-use crate::activities::{decide, puzzles};
+use crate::activities::practice::{self, controls};
+use crate::activities::puzzles;
 use crate::base::direction::Direction;
 use crate::model::activity::Activity;
 use crate::model::context::Context;
-use crate::model::decide::{PracticeAction, Round, Source};
 use crate::model::lesson::LoadState;
 use crate::model::notice::Notice;
+use crate::model::practice::{PracticeAction, Round, Source};
 use crate::model::puzzles::{Mode, PuzzleAction, Puzzles};
+use crate::shell::course::{opening, review};
 use crate::shell::model::Model;
 use crate::words::language::phrase;
 
@@ -70,7 +71,7 @@ pub fn open_round(model: &mut Model, source: Source) {
 }
 
 pub fn start_round(model: &mut Model, source: Source) {
-    model.open(decide::start(source, model.visit.next_place(), &model.visitor.course));
+    model.open(practice::start(source, model.visit.next_place(), &model.visitor.course));
 }
 
 /// Lends the open round to a handler; does nothing in any other activity.
@@ -90,12 +91,12 @@ pub fn update_practice(model: &mut Model, msg: PracticeAction) {
         PracticeAction::Retry => Rc::make_mut(&mut model.visitor.course).bank = LoadState::Not,
         PracticeAction::LoadMissed => review::load_missed(model),
         PracticeAction::AskAgain(lesson, step) => review::open_missed(model, &lesson, &step),
-        msg => with_round(model, |round, cx| decide::controls::update(round, cx, msg)),
+        msg => with_round(model, |round, cx| controls::update(round, cx, msg)),
     }
 }
 
 pub fn receive_bank(model: &mut Model, text: Result<String, String>) {
-    Rc::make_mut(&mut model.visitor.course).bank = decide::read_bank(text);
+    Rc::make_mut(&mut model.visitor.course).bank = practice::read_bank(text);
     with_round(model, |round, cx| round.sync(&cx.visitor.course));
 }
 
@@ -103,7 +104,7 @@ pub fn receive_bank(model: &mut Model, text: Result<String, String>) {
 pub fn turn(model: &mut Model, direction: Direction) {
     model.with_activity(|activity, cx| match activity {
         Activity::Puzzle(open) => puzzles::turn(Rc::make_mut(open), cx, direction),
-        Activity::Practice(round) => decide::controls::turn(Rc::make_mut(round), cx, direction),
+        Activity::Practice(round) => controls::turn(Rc::make_mut(round), cx, direction),
         Activity::Run(..) | Activity::Loading(_) => {}
     });
 }

@@ -91,7 +91,7 @@ pub fn copy_story(page: &RunPage) -> Story {
     run.script = None;
     run.set_seek_goal(None);
     run.run_comparison = None;
-    run.playback.still = false;
+    run.playback.reduced_motion = false;
     let mut place = Place::new(Activity::Run(run, page.role.clone()));
     place.screen.open = page.screen.open;
     let mut model = Model {

@@ -1,7 +1,6 @@
 //! Takes what the browser reports. Where that means an intent, as a shortcut does, it goes on as an action.
 
-use crate::activities::decide;
-use crate::activities::lesson::{preview, results, review};
+use crate::activities::practice::controls;
 use crate::base::direction::Direction;
 use crate::model::action::{Action, TimeAction};
 use crate::model::input::Input;
@@ -11,6 +10,7 @@ use crate::model::presenter::PresenterMsg;
 use crate::model::press::KeyPress;
 use crate::model::storage::Request;
 use crate::shell::actions::{act, note_visitor, stop_job};
+use crate::shell::course::{preview, results, review};
 use crate::shell::dispatch::update_course;
 use crate::shell::model::Model;
 use crate::shell::update::{changes_panels, finish};
@@ -101,7 +101,7 @@ fn update(model: &mut Model, input: Input) {
         Input::DarkSystem(is_dark) => model.surface.has_dark_system = is_dark,
         Input::ReducedMotion(is_reduced) => {
             model.surface.reduces_motion = is_reduced;
-            model.with_run(|run, _, _| run.playback.still = is_reduced);
+            model.with_run(|run, _, _| run.playback.reduced_motion = is_reduced);
         }
         Input::FullyLoaded => model.surface.has_strip = true,
         Input::DialogClosed(dialog) => screen::on_dialog_closed(&mut model.place.screen, dialog),
@@ -124,9 +124,7 @@ fn press_key(model: &mut Model, press: &KeyPress, at: f64) {
     if press.key == "Escape" {
         return act(model, screen::message_for_escape(&model.page(), press.on));
     }
-    if let Some(action) =
-        model.page().practice().and_then(|round| decide::controls::translate_key(press, round))
-    {
+    if let Some(action) = model.page().practice().and_then(|round| controls::translate_key(press, round)) {
         return act(model, action);
     }
     // A puzzle has no field for words, and a stray key must not leave it.

@@ -1,37 +1,20 @@
 //! The whole state of the page, and how the shell lends its parts to other code.
 
-use crate::model::activity::{Activity, Role};
-use crate::model::article::Article;
-use crate::model::console::{ConsoleState, InputHistory};
-use crate::model::context::{Context, Request};
-use crate::model::decide::Round;
-use crate::model::lecture::Lecture;
-use crate::model::lesson::LessonState;
-use crate::model::lesson_preview::LessonPreview;
-use crate::model::live::Live;
+use crate::model::activity::Activity;
+use crate::model::context::Request;
+
 use crate::model::msg::Effect;
-use crate::model::notice::Notice;
 use crate::model::page::Page;
-use crate::model::palette::items::Palette;
 use crate::model::panes::Panes;
-use crate::model::puzzles::Puzzles;
-use crate::model::run::Run;
+
 use crate::model::runs::SavedRunInfo;
-use crate::model::screen::TextSize;
-use crate::model::screen::{Preferences, Screen};
-use crate::model::search::SearchState;
+use crate::model::screen::{Preferences, TextSize};
 use crate::model::services::Services;
-use crate::model::sharing::Sharing;
-use crate::model::storage;
-use crate::model::storage::Pending;
+use crate::model::storage::{self};
 use crate::model::surface::Surface;
-use crate::model::visit::Place;
-use crate::model::visit::Visit;
+use crate::model::visit::{Place, Visit};
 use crate::model::visitor::Visitor;
 use crate::raft::ServerId;
-use crate::recording::link::locks::Locks;
-use crate::shell::requests;
-use std::rc::Rc;
 
 /// The state of the whole page. Only the shell can reach its fields.
 ///
@@ -39,17 +22,17 @@ use std::rc::Rc;
 /// the rest. The shell carries those requests out after the handler has returned, so the place never changes under a handler.
 #[derive(Clone)]
 pub struct Model {
-    pub(crate) visitor: Visitor,
-    pub(crate) surface: Surface,
-    pub(crate) services: Services,
-    pub(crate) place: Place,
-    pub(crate) visit: Visit,
+    pub(super) visitor: Visitor,
+    pub(super) surface: Surface,
+    pub(super) services: Services,
+    pub(super) place: Place,
+    pub(super) visit: Visit,
     /// What the browser has yet to do, in order.
-    pub(crate) effects: Vec<Effect>,
+    pub(super) effects: Vec<Effect>,
     /// What the running handler has requested of the shell.
-    pub(crate) requests: Vec<Request>,
+    pub(super) requests: Vec<Request>,
     /// The key that was just pressed outside the command line; `None` once anything else was done.
-    pub(crate) last_key: Option<LastKey>,
+    pub(super) last_key: Option<LastKey>,
 }
 
 /// A key that may turn out to be part of a word.
@@ -65,13 +48,13 @@ pub enum LastKey {
 #[derive(Clone, Default)]
 pub struct StartupInput {
     /// The user's preferences.
-    pub look: Preferences,
+    pub preferences: Preferences,
     /// Whether the system uses a dark theme.
     pub dark_system: bool,
     /// The console's input history.
     pub history: Vec<String>,
     /// Whether the system prefers reduced motion.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// The saved runs.
     pub runs: Vec<SavedRunInfo>,
     /// The serialized lesson progress.
@@ -117,108 +100,18 @@ impl Model {
         &self.place.activity
     }
 
-    pub(crate) fn set_presenting(&mut self, is_presenting: bool) {
+    pub(super) fn set_presenting(&mut self, is_presenting: bool) {
         self.place.screen.set_presenting(&mut self.surface, is_presenting);
     }
 
     /// Asks the page to do something with the storage after its next render.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(crate) fn request_storage(&mut self, request: storage::Request) {
+    pub(super) fn request_storage(&mut self, request: storage::Request) {
         self.services.pending.requests.push(request);
     }
 
     /// Returns what the browser has to do, and forgets it.
     pub fn take_effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
-    }
-
-    #[inline(never)] // Otherwise each caller would grow by all the fields.
-    fn split(&mut self) -> (&mut Activity, Context<'_>) {
-        let cx = Context {
-            visitor: &self.visitor,
-            surface: &self.surface,
-            services: &self.services,
-            visit: &self.visit,
-            lecture: &self.place.lecture,
-            screen: &mut self.place.screen,
-            effects: &mut self.effects,
-            requests: &mut self.requests,
-        };
-        (&mut self.place.activity, cx)
-    }
-
-    /// Lends the activity to a handler, and then carries out the handler's requests.
-    pub(crate) fn with_activity<T>(&mut self, handle: impl FnOnce(&mut Activity, &mut Context) -> T) -> T {
-        let (activity, mut cx) = self.split();
-        let result = handle(activity, &mut cx);
-        requests::carry_out(self);
-        result
-    }
-
-    pub(crate) fn with_context<T>(&mut self, handle: impl FnOnce(&mut Context) -> T) -> T {
-        self.with_activity(|_, cx| handle(cx))
-    }
-
-    /// Lends the run to a handler. Returns `None`, and does nothing, if the activity has no run.
-    pub fn try_with_run<T>(
-        &mut self,
-        handle: impl FnOnce(&mut Run, &mut Role, &mut Context) -> T,
-    ) -> Option<T> {
-        self.with_activity(|activity, cx| match activity {
-            Activity::Run(run, role) => Some(handle(run, role, cx)),
-            Activity::Loading(_) | Activity::Puzzle(_) | Activity::Practice(_) => None,
-        })
-    }
-
-    pub fn with_run(&mut self, handle: impl FnOnce(&mut Run, &mut Role, &mut Context)) {
-        self.try_with_run(handle);
-    }
-
-    /// Lends the open lesson to a handler; does nothing outside lessons. A lesson that is loading gets a new run, which it
-    /// keeps only if the handler has put a step into it.
-    pub(crate) fn with_lesson(&mut self, handle: impl FnOnce(&mut Rc<LessonState>, &mut Run, &mut Context)) {
-        self.with_activity(|activity, cx| {
-            let was_loading = activity.begin_lesson(cx);
-            if let Activity::Run(run, Role::Lesson(lesson)) = activity {
-                handle(lesson, run, cx);
-                if was_loading && (lesson.trouble.is_some() || !lesson.is_loaded()) {
-                    *activity = Activity::Loading(lesson.clone());
-                }
-            }
-        });
-    }
-}
-
-/// Lets tests reach what they know to be there.
-#[cfg(test)]
-impl Model {
-    #[track_caller]
-    pub(crate) fn run(&self) -> &Run {
-        self.activity().run().expect("the activity has a run")
-    }
-
-    #[track_caller]
-    pub(crate) fn run_mut(&mut self) -> &mut Run {
-        self.place.activity.run_mut().expect("the activity has a run")
-    }
-
-    #[track_caller]
-    pub(crate) fn run_page(&self) -> crate::model::page::RunPage<'_> {
-        self.page().with_run().expect("the activity has a run")
-    }
-
-    #[track_caller]
-    pub(crate) fn role(&self) -> &Role {
-        self.run_page().role
-    }
-
-    #[track_caller]
-    pub(crate) fn open_lesson(&self) -> &Rc<LessonState> {
-        self.page().lesson().expect("a lesson is open")
-    }
-
-    #[track_caller]
-    pub(crate) fn open_lesson_mut(&mut self) -> &mut LessonState {
-        self.place.activity.lesson_mut().expect("a lesson is open")
     }
 }

@@ -3,14 +3,13 @@
 use std::rc::Rc;
 
 use crate::activities::lesson::{self, LessonAction};
-use crate::activities::{decide, puzzles, story};
+use crate::activities::story;
 use crate::base::direction::Direction;
 use crate::first_screen::stage::timers;
 use crate::first_screen::stops;
 use crate::model::action::Action;
 use crate::model::activity::Role;
-use crate::model::context::Context;
-use crate::model::context::Request;
+use crate::model::context::{Context, Request};
 use crate::model::inside::InsideAction;
 use crate::model::layout::Narrator;
 use crate::model::page::RunPage;
@@ -18,11 +17,11 @@ use crate::model::run::Run;
 use crate::model::script_runner::ScriptAction;
 use crate::model::stops::Stops;
 use crate::run::compare_runs;
-use crate::shell::article;
+use crate::shell::lecture::playing;
 use crate::shell::model::Model;
+use crate::shell::{article, exercises};
 use crate::time::inside;
 use crate::tools::console::script_runner;
-use crate::tools::lecture::playing;
 
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
 /// guide shows in place of *Next*, for the caller to apply.
@@ -43,9 +42,9 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     // A lesson or a story keeps the clicker, unless the class has something to guess.
     let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.surface.is_embedded;
     if narrator == Some(Narrator::Puzzle) {
-        crate::shell::exercises::turn(model, direction);
+        exercises::turn(model, direction);
     } else if narrator == Some(Narrator::Case) {
-        crate::shell::exercises::turn(model, direction);
+        exercises::turn(model, direction);
     } else if model.activity().run().and_then(|run| inside::current(run)).is_some() && !is_told
         || model.activity().run().is_some_and(|run| inside::has_more_to_guess(run, direction))
     {

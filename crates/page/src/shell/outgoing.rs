@@ -5,10 +5,9 @@ use std::rc::Rc;
 
 use crate::first_screen::stage::transcript;
 use crate::model::activity::HistoryChange;
-
 use crate::model::page::ActivityRef;
 use crate::shell::model::Model;
-use crate::tools::screen;
+use crate::shell::settings;
 use crate::words::language::current::has_paper_words;
 
 #[derive(Default)]
@@ -49,7 +48,7 @@ impl Model {
     pub fn select_words(&mut self) {
         let page = self.page();
         if !matches!(page.activity, ActivityRef::Loading(_)) && page.has_paper_words() != has_paper_words() {
-            screen::select_words(self);
+            settings::select_words(self);
             self.refresh_transcript();
         }
     }

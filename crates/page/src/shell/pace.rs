@@ -1,14 +1,8 @@
 //! Tells the frame scheduler whether and how fast time passes.
 
-use crate::activities::lesson;
 use crate::activities::live::tracking;
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
 use crate::model::time::lost::MAX_DETAILED_MESSAGES;
-use crate::model::time::playback::Pace;
-use crate::raft::Micros;
-use crate::shell::model::Model;
-use crate::tools::console::script_runner;
 use crate::tools::find::event_list;
 
 impl Page<'_> {
@@ -44,7 +38,7 @@ impl RunPage<'_> {
             && !self.is_busy()
             && !self.screen.is_blank
             && !self.run.tracks_real_time()
-            && !self.run.playback.still
+            && !self.run.playback.reduced_motion
             && flights <= MAX_DETAILED_MESSAGES;
         self.run.playback.steady_rate(&self.run.player).filter(|_| glides)
     }

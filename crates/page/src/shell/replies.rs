@@ -1,9 +1,6 @@
 //! Gives each reply to whoever holds its ticket. No reply ends a job, though an action that it leads to may.
 
-use std::rc::Rc;
-
-use crate::activities::lesson::{loading, preview, progress_file};
-use crate::activities::{decide, live, puzzles};
+use crate::activities::puzzles;
 use crate::commands::statements;
 use crate::model::action::OpenAction;
 use crate::model::live::LiveReport;
@@ -11,14 +8,14 @@ use crate::model::notice::Notice;
 use crate::model::reply::{Reply, Ticket};
 use crate::model::tickets;
 use crate::shell::actions::act;
+use crate::shell::course::{loading, preview, progress_file};
 use crate::shell::dispatch::update_course;
-use crate::shell::exercises;
 use crate::shell::model::Model;
+use crate::shell::runs::storage_reports;
 use crate::shell::update::finish;
+use crate::shell::{self, exercises, search, sharing};
 use crate::time::origins;
-use crate::tools::find::{palette, search};
-use crate::tools::runs::storage_reports;
-use crate::tools::{screen, sharing};
+use crate::tools::screen;
 
 /// Applies a reply, and returns whether more than the ring and the caption must be re-rendered.
 ///
@@ -47,7 +44,7 @@ fn update(model: &mut Model, reply: Reply) {
         // `deliver` handles it.
         Reply::Storage(_) => {}
         Reply::Live(report) => {
-            for statement in live::update(model, report).unwrap_or_default() {
+            for statement in shell::live::update(model, report).unwrap_or_default() {
                 model.with_run(|run, role, cx| statements::simulate_instead(run, role, cx, statement));
             }
         }
@@ -64,7 +61,7 @@ fn update(model: &mut Model, reply: Reply) {
         }
         Reply::Languages(languages) => {
             model.services.languages = languages;
-            palette::rebuild(model);
+            shell::palette::rebuild(model);
         }
         Reply::SavedRun { name, text } => return act(model, OpenAction::Text { name, text }.into()),
         Reply::File { name, text } => return act(model, OpenAction::File { name, text }.into()),
@@ -77,7 +74,7 @@ fn update(model: &mut Model, reply: Reply) {
         {
             open.at.copy_status = Some(sharing::describe_copy(is_done))
         }
-        Reply::Copied(is_done) => model.place.screen.sharing.said = sharing::describe_copy(is_done).into(),
+        Reply::Copied(is_done) => model.place.screen.sharing.status = sharing::describe_copy(is_done).into(),
         Reply::ReleaseFound(address) => {
             model.with_run(|run, _, cx| origins::add_release_button(run, &mut cx.screen.notice, address))
         }

@@ -1,16 +1,76 @@
-//! Carries out what a handler has requested of the shell.
+//! Lends parts of the model to a handler, and carries out what the handler has requested.
 
 use std::rc::Rc;
 
-use crate::activities::lesson::{loading, opening, progress_file};
 use crate::activities::live::orders;
-use crate::model::context::Request;
-use crate::run::autosave;
-use crate::shell::actions;
+use crate::model::activity::{Activity, Role};
+use crate::model::context::{Context, Request};
+use crate::model::lesson::LessonState;
+use crate::model::run::Run;
+use crate::shell::course::{loading, opening, progress_file};
 use crate::shell::model::Model;
+use crate::shell::{actions, saving};
+
+impl Model {
+    #[inline(never)] // Otherwise each caller would grow by all the fields.
+    fn split(&mut self) -> (&mut Activity, Context<'_>) {
+        let cx = Context {
+            visitor: &self.visitor,
+            surface: &self.surface,
+            services: &self.services,
+            visit: &self.visit,
+            lecture: &self.place.lecture,
+            screen: &mut self.place.screen,
+            effects: &mut self.effects,
+            requests: &mut self.requests,
+        };
+        (&mut self.place.activity, cx)
+    }
+
+    /// Lends the activity to a handler, and then carries out the handler's requests.
+    pub(super) fn with_activity<T>(&mut self, handle: impl FnOnce(&mut Activity, &mut Context) -> T) -> T {
+        let (activity, mut cx) = self.split();
+        let result = handle(activity, &mut cx);
+        carry_out(self);
+        result
+    }
+
+    pub(super) fn with_context<T>(&mut self, handle: impl FnOnce(&mut Context) -> T) -> T {
+        self.with_activity(|_, cx| handle(cx))
+    }
+
+    /// Lends the run to a handler. Returns `None`, and does nothing, if the activity has no run.
+    pub fn try_with_run<T>(
+        &mut self,
+        handle: impl FnOnce(&mut Run, &mut Role, &mut Context) -> T,
+    ) -> Option<T> {
+        self.with_activity(|activity, cx| match activity {
+            Activity::Run(run, role) => Some(handle(run, role, cx)),
+            Activity::Loading(_) | Activity::Puzzle(_) | Activity::Practice(_) => None,
+        })
+    }
+
+    pub fn with_run(&mut self, handle: impl FnOnce(&mut Run, &mut Role, &mut Context)) {
+        self.try_with_run(handle);
+    }
+
+    /// Lends the open lesson to a handler; does nothing outside lessons. A lesson that is loading gets a new run, which it
+    /// keeps only if the handler has put a step into it.
+    pub(super) fn with_lesson(&mut self, handle: impl FnOnce(&mut Rc<LessonState>, &mut Run, &mut Context)) {
+        self.with_activity(|activity, cx| {
+            let was_loading = activity.begin_lesson(cx);
+            if let Activity::Run(run, Role::Lesson(lesson)) = activity {
+                handle(lesson, run, cx);
+                if was_loading && (lesson.error.is_some() || !lesson.is_loaded()) {
+                    *activity = Activity::Loading(lesson.clone());
+                }
+            }
+        });
+    }
+}
 
 /// Carries out the waiting requests, in order.
-pub(super) fn carry_out(model: &mut Model) {
+fn carry_out(model: &mut Model) {
     if !model.requests.is_empty() {
         std::mem::take(&mut model.requests).into_iter().for_each(|request| carry_out_one(model, request));
     }
@@ -23,8 +83,8 @@ fn carry_out_one(model: &mut Model, request: Request) {
         Request::Open(activity) => _ = model.open(activity),
         Request::Act(action) => actions::act(model, action),
         Request::PassOn(direction) => _ = model.place.lecture.pass_on(direction),
-        Request::Save => autosave::schedule_save(model),
-        Request::SaveClosed(run) => autosave::save_closed_run(model, run),
+        Request::Save => saving::schedule_save(model),
+        Request::SaveClosed(run) => saving::save_closed_run(model, run),
         Request::Storage(request) => model.request_storage(request),
         Request::Remember(line) => model.visitor.input_history.add(&line),
         Request::Order(statement) => {

@@ -2,45 +2,23 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson;
 use crate::lesson::view::View;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move, PlaceId};
-use crate::model::article::Article;
-use crate::model::caption::CaptionState;
+use crate::model::activity::{Activity, PlaceId, Role};
 use crate::model::console::InputHistory;
 use crate::model::course::Course;
-use crate::model::event_list::found::EventMatches;
-use crate::model::guide::Guide;
-use crate::model::last_statement::LastStatement;
-use crate::model::layout::Tool;
-use crate::model::lecture::Lecture;
-use crate::model::lesson::LessonState;
-use crate::model::live::Tracking;
-use crate::model::operation_log;
 use crate::model::panes::Pane;
 use crate::model::run::Run;
 use crate::model::runs::SavedRuns;
-use crate::model::screen::{Preferences, Screen};
-use crate::model::services::Services;
-use crate::model::sharing::Sharing;
-use crate::model::stage::Stage;
 use crate::model::storage::Request;
 use crate::model::surface::Surface;
-use crate::model::time::playback::DEFAULT_SPEED;
-use crate::model::visit::Place;
-use crate::model::visit::Visit;
+use crate::model::visit::{Place, Visit};
 use crate::model::visitor::Visitor;
-use crate::recording::Player;
-use crate::recording::link::locks::Locks;
 use crate::shell::model::{Model, StartupInput};
+use crate::shell::runs::opening;
 use crate::shell::visit::address;
 use crate::shell::visit::reload::{self, TabMemory};
-use crate::sim::statement::{Refused, Setup};
-use crate::story::TriedActions;
 use crate::time::{inside, origins};
 use crate::tools::history;
-use crate::tools::runs;
 
 impl Model {
     /// Creates the model as the page loads. It opens the place that the tab remembers, or else the URL, or else the last
@@ -63,9 +41,9 @@ impl Model {
                 .find_map(Pane::tool)
                 .into_iter()
                 .for_each(|tool| model.place.screen.open_tool(tool));
-            model.with_run(|run, role, cx| runs::resume(run, role, cx, input.left_open));
+            model.with_run(|run, role, cx| opening::resume(run, role, cx, input.left_open));
             if !input.returns && model.activity().run().is_some_and(|run| !run.branches.all.is_empty()) {
-                model.with_run(|run, role, cx| runs::opening::leave_abandoned_what_if(run, role, cx));
+                model.with_run(|run, role, cx| opening::leave_abandoned_what_if(run, role, cx));
             }
             if !input.fragment.is_empty() {
                 address::open_first(&mut model, &input.fragment, input.returns);
@@ -99,7 +77,7 @@ impl Model {
     /// Creates the model of a fresh cluster.
     fn blank(first_place: PlaceId, input: &StartupInput) -> Model {
         let visitor = Visitor {
-            preferences: input.look,
+            preferences: input.preferences,
             course: Rc::new(Course::new(&input.progress)),
             saved_runs: SavedRuns { all: input.runs.clone() },
             input_history: InputHistory { lines: input.history.clone() },
@@ -110,7 +88,7 @@ impl Model {
         let surface = Surface {
             is_embedded: input.embedded,
             has_dark_system: input.dark_system,
-            reduces_motion: input.still,
+            reduces_motion: input.reduced_motion,
             ..Surface::default()
         };
         let services = input.services.clone();

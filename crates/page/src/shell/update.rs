@@ -5,16 +5,13 @@
 
 use std::rc::Rc;
 
-use crate::activities::lesson::{self};
+use crate::activities::lesson;
 use crate::activities::live::banner::Banner;
-use crate::activities::live::{self, orders, tracking};
-use crate::activities::story;
-use crate::activities::story::Navigator;
+use crate::activities::live::orders;
+use crate::activities::story::{self, Navigator};
 use crate::base::clock;
 use crate::base::direction::Direction;
 use crate::base::selection::Selection;
-use crate::commands;
-use crate::facts;
 use crate::first_screen::{guide, stage};
 use crate::model::action::Action;
 use crate::model::activity::Role;
@@ -25,31 +22,28 @@ use crate::model::course::Course;
 use crate::model::event_list::EventList;
 use crate::model::input::Input;
 use crate::model::job::Job;
-use crate::model::layout::{Sheet, Tool};
+use crate::model::layout::{Overlay, Tool};
 use crate::model::lesson::LessonState;
 use crate::model::msg::{Effect, Msg};
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
 use crate::model::presenter::PresenterMsg;
 use crate::model::run::Run;
 use crate::model::stage::Skip;
 use crate::model::time::playback::Pause;
 use crate::model::time::viewport::Scene;
 use crate::recording::Frame;
-use crate::run::autosave::schedule_save;
-use crate::shell::article;
+use crate::shell::lecture::playing;
+use crate::shell::live::watching;
 use crate::shell::model::Model;
 use crate::shell::visit::{address, reload};
-use crate::shell::{actions, inputs, replies};
+use crate::shell::{self, actions, article, inputs, replies};
 use crate::sim::event::EventId;
-use crate::time::inside;
-use crate::time::origins;
+use crate::time::{inside, origins};
 use crate::tools::console::script_runner;
 use crate::tools::find::event_list;
 use crate::tools::find::selection::resume_after_message;
-use crate::tools::history;
-use crate::tools::lecture::playing;
-use crate::tools::screen::{self};
+use crate::tools::{history, screen};
+use crate::{commands, facts};
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
 /// render.
@@ -218,7 +212,11 @@ impl RenderKey {
         RenderKey {
             frame: page.run.throttled_frame.frame.clone(),
             playing: page.run.playback.playing,
-            script_progress: page.run.script.as_ref().map(|script| (script.said, page.run.runs_script())),
+            script_progress: page
+                .run
+                .script
+                .as_ref()
+                .map(|script| (script.lines_run, page.run.runs_script())),
             digits: clock::digits(page.run.now).len(),
             countdown: match facts::has_deadlines(&page.run.frame.cluster) {
                 true => (page.run.now - page.run.frame.cluster.now).0 / 100_000,
@@ -230,7 +228,7 @@ impl RenderKey {
             lesson: page.lesson().cloned(),
             course: page.visitor.course.clone(),
             event_list: page.run.event_list.clone(),
-            comparison: page.run.run_comparison.as_ref().map(|it| it.edition),
+            comparison: page.run.run_comparison.as_ref().map(|it| it.revision),
             decision: page.run.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
@@ -256,15 +254,15 @@ impl PartialEq for RenderKey {
 /// Brings all features up to date after a handler. `wall` is the real time that has passed, if the message was a tick.
 pub(super) fn finish(model: &mut Model, wall: Option<f64>) {
     model.with_run(|run, _, cx| _ = run.stage.help.take_if(|_| cx.screen.tool() != Some(Tool::Commands)));
-    if model.place.screen.sheet() != Some(Sheet::Share)
+    if model.place.screen.overlay() != Some(Overlay::Share)
         && model.place.activity.run_mut().is_some_and(|run| run.playback.lift(Pause::Share))
         && model.services.live.is_some()
     {
-        live::catch_up(model);
+        shell::live::catch_up(model);
     }
     model.try_with_run(commands::release_due);
     if model.services.live.is_some() {
-        tracking::sync(model);
+        watching::sync(model);
     }
     reload::finish(model);
     sync_views(model, wall);
@@ -307,7 +305,7 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
 
 fn tick(model: &mut Model, wall: f64) {
     if model.try_with_run(|run, role, cx| advance_run(run, role, cx, wall)).unwrap_or_default() {
-        tracking::tick(model, wall);
+        watching::tick(model, wall);
     }
 }
 

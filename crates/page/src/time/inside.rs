@@ -14,7 +14,6 @@ use crate::model::screen::Screen;
 use crate::raft::ServerId;
 use crate::raft::server::Effect;
 use crate::recording::{Moment, Player};
-use crate::shell::model::Model;
 use crate::sim::event::{Event, EventId};
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{Party, Statement};
@@ -54,7 +53,7 @@ pub fn sync(run: &mut Run, role: &Role, cx: &mut Context, wall: Option<f64>) {
 
 fn find_viewpoint(run: &Run) -> Viewpoint {
     let mut now = Viewpoint {
-        edition: run.player.edition(),
+        revision: run.player.edition(),
         event: last_event_id(&run.player),
         server: run.selected_server().or(run.inside.server),
         message: None,

@@ -1,8 +1,7 @@
 //! Finds the stops of a run that has captions. A caption is a `note` statement.
 
 use crate::base::direction::Direction;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::context::Context;
 use crate::model::demo::hash_last_line;
 use crate::model::guide::Guide;
@@ -10,7 +9,6 @@ use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording, Timed};
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::time::seek;
@@ -37,7 +35,7 @@ pub fn in_run(player: &Player) -> impl DoubleEndedIterator<Item = (Position, &st
 
 /// Returns the notes, and then the run's ending if that comes after the last note.
 fn captions<'a>(player: &'a Player, guide: &Guide) -> impl DoubleEndedIterator<Item = (Position, &'a str)> {
-    let ending = guide.ending.filter(|_| guide.ending_edition == Some(player.edition()));
+    let ending = guide.ending.filter(|_| guide.ending_revision == Some(player.edition()));
     in_run(player).chain(ending.map(|position| (position, phrase!("stops.ending").text())))
 }
 
@@ -49,8 +47,8 @@ pub fn exist(run: &Run) -> bool {
 /// whose ending was deleted, end at their last caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
-    let edition = Some(run.player.edition());
-    if std::mem::replace(&mut run.guide.ending_edition, edition) == edition {
+    let revision = Some(run.player.edition());
+    if std::mem::replace(&mut run.guide.ending_revision, revision) == revision {
         return;
     }
     let recording = run.player.recording();

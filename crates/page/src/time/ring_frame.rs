@@ -8,7 +8,6 @@ use crate::model::page::RunPage;
 use crate::model::time::lost::{LostMark, is_dot};
 use crate::raft::{Micros, Time};
 use crate::recording::Frame;
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::story::tallies::Tallies;

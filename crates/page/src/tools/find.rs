@@ -5,5 +5,4 @@ pub mod explain;
 pub mod highlight;
 pub mod history_highlights;
 pub mod palette;
-pub mod search;
 pub mod selection;

@@ -9,14 +9,12 @@ use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::Explanation;
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
 use crate::model::panes::Pane;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::room::{Needs, Room};
 use crate::model::time::viewport::{Present, Viewport};
-use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::time::inside;
 use crate::tools::picture::Drawing;
@@ -88,7 +86,7 @@ fn follow_lesson(run: &mut Run, screen: &mut Screen, lesson: Option<&LessonState
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(viewport: &mut Viewport, page: &RunPage, wall: Option<f64>) {
     let is_real_time = page.run.min_visible_flight().0 > 0;
-    let wall = wall.filter(|_| page.run.playback.is_advancing() && !page.run.playback.still);
+    let wall = wall.filter(|_| page.run.playback.is_advancing() && !page.run.playback.reduced_motion);
     // A slow device can't paint the diagram in every frame. During playback in real time, such a device moves the
     // diagram only when the page's texts are updated.
     let moves_in_stills =

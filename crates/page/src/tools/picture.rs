@@ -11,17 +11,14 @@ pub mod slide;
 pub mod stage;
 
 use crate::base::clock;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Story};
-use crate::model::decide::Source;
+use crate::model::activity::{Role, Story};
 use crate::model::page::RunPage;
+use crate::model::picture::View;
+use crate::model::practice::Source;
 use crate::model::run::Run;
-use crate::shell::model::Model;
 use crate::tools::picture::palette::Palette;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
-
-use crate::model::picture::View;
 
 /// A drawing without a title, and its size.
 #[derive(Clone, Debug, PartialEq)]
@@ -142,6 +139,7 @@ pub fn escape_xml(text: &str) -> String {
 mod tests {
     use super::*;
     use crate::model::action::Command;
+    use crate::shell::model::Model;
     use crate::shell::model::StartupInput;
 
     use crate::page_fixture;

@@ -6,16 +6,15 @@ use percent_encoding::percent_decode_str;
 use crate::examples::Example;
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
-use crate::model::decide::Source;
 use crate::model::lecture::Parcel;
 use crate::model::lesson::link::{Link, read_homework};
 use crate::model::parameters::{Parameters, trim_to_word};
 use crate::model::plan;
+use crate::model::practice::Source;
 use crate::recording::link::locks::Locks;
 use crate::recording::link::{Link as RunLink, LinkError, has_link};
-use crate::tools::lecture;
 use crate::tools::scenario::find_situation;
-use crate::tools::script_link;
+use crate::tools::{lecture, script_link};
 
 /// A parsed address.
 #[derive(Debug, PartialEq)]

@@ -11,31 +11,24 @@ use crate::model::action::{Action, PageAction, TimeAction, ToolAction};
 use crate::model::activity::Role;
 use crate::model::compare_runs::RunComparison;
 use crate::model::context::Context;
-use crate::model::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
-use crate::model::lesson::LessonAction;
-use crate::model::lesson::LessonState;
+use crate::model::layout::{Layout, LibraryTab, Narrator, Overlay, Picture, SurfaceKind, Tool};
+use crate::model::lesson::{LessonAction, LessonState};
 use crate::model::msg::Effect;
-use crate::model::page::ActivityRef;
-use crate::model::page::Page;
+use crate::model::page::{ActivityRef, Page};
 use crate::model::press::Focus;
 use crate::model::puzzles::Mode;
 use crate::model::run::Run;
-use crate::model::screen::TextSize;
-use crate::model::surface::Surface;
+use crate::model::screen::{Dialog, Screen};
 use crate::model::time::playback::Pause;
-use crate::run::autosave;
-use crate::shell::model::Model;
 use crate::time::notes;
-use crate::words::language::{current, phrase};
-
-use crate::model::screen::{Dialog, Preferences, Screen, Theme};
+use crate::words::language::phrase;
 
 impl<'a> Page<'a> {
     pub fn layout(&self) -> Layout {
-        let host = match (self.surface.is_embedded, self.surface.is_presenting) {
-            (true, _) => Host::Embedded,
-            (false, true) => Host::Presenting,
-            (false, false) => Host::Page,
+        let surface = match (self.surface.is_embedded, self.surface.is_presenting) {
+            (true, _) => SurfaceKind::Embedded,
+            (false, true) => SurfaceKind::Presenting,
+            (false, false) => SurfaceKind::Page,
         };
         let picture = match (self.shows_history(), self.screen.prefers_logs && !self.screen.parting) {
             _ if self.shows_puzzles() => Picture::Puzzle,
@@ -50,10 +43,16 @@ impl<'a> Page<'a> {
             }
             ActivityRef::Loading(_) | ActivityRef::Practice(_) => None,
         };
-        Layout { host, picture, narrator: self.narrator(host, picture), tool, sheet: self.screen.sheet() }
+        Layout {
+            surface,
+            picture,
+            narrator: self.narrator(surface, picture),
+            tool,
+            overlay: self.screen.overlay(),
+        }
     }
 
-    fn narrator(&self, host: Host, picture: Picture) -> Option<Narrator> {
+    fn narrator(&self, surface: SurfaceKind, picture: Picture) -> Option<Narrator> {
         match self.activity {
             ActivityRef::Practice(_) => Some(Narrator::Case),
             ActivityRef::Puzzle(_) => Some(Narrator::Puzzle),
@@ -63,14 +62,14 @@ impl<'a> Page<'a> {
                 Some(Narrator::Notes)
             }
             ActivityRef::Run(..) => {
-                (host == Host::Page && picture != Picture::History).then_some(Narrator::Card)
+                (surface == SurfaceKind::Page && picture != Picture::History).then_some(Narrator::Card)
             }
         }
     }
 
     /// Returns the comparison that covers the page; `None` if none is open.
     pub fn comparison_shown(&self) -> Option<&'a RunComparison> {
-        self.run()?.run_comparison.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Beside))
+        self.run()?.run_comparison.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Comparison))
     }
 
     /// Returns whether the selected server, link, message or client has its menu open.
@@ -86,8 +85,8 @@ impl<'a> Page<'a> {
     /// a lesson or challenge that isn't for beginners, or in a story that asks for them.
     pub fn has_paper_words(&self) -> bool {
         let is_for_experts = |open: &Rc<LessonState>| {
-            let is_first_challenge =
-                open.lesson.is_none() && open.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
+            let is_first_challenge = open.lesson.is_none()
+                && open.sheet.as_ref().is_some_and(|overlay| overlay.challenge.level == 1);
             !is_first_challenge && !open.is_lesson_for_beginners()
         };
         let is_chosen_by_lesson =
@@ -95,7 +94,7 @@ impl<'a> Page<'a> {
         let is_practice = self.practice().is_some()
             || self.role().is_some_and(Role::is_mistake)
             || self.is_run_of_figure_2()
-            || matches!(self.screen.shelf(), Some(Shelf::Practice | Shelf::Figure2(_)));
+            || matches!(self.screen.library_tab(), Some(LibraryTab::Practice | LibraryTab::Figure2(_)));
         self.visitor.wants_paper_words.unwrap_or(is_practice)
             || is_chosen_by_lesson && !self.visitor.overrules_lessons
     }
@@ -138,44 +137,6 @@ pub fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>) {
     }
 }
 
-/// Opens a tab of the library.
-pub fn open_library(model: &mut Model, shelf: Shelf) {
-    open_dialog(model, Dialog::Runs);
-    model.place.screen.open_library(shelf);
-    lesson::opening::request_index(model);
-    model.place.screen.shows_homework_form = false;
-}
-
-pub fn open_homework_form(model: &mut Model) {
-    open_library(model, Shelf::Teaching);
-    Rc::make_mut(&mut model.visitor.course).close_results();
-    model.place.screen.shows_homework_form = true;
-}
-
-/// Opens a dialog, or the tool that has its content. The palette has its own `open`, which also fills it.
-pub fn open_dialog(model: &mut Model, dialog: Dialog) {
-    // Clear the old status message, which would be misleading in a new dialog.
-    model.place.screen.status.clear();
-    model.place.screen.is_run_too_large =
-        model.page().with_run().is_some_and(|page| !autosave::is_storable(&page));
-    match dialog {
-        Dialog::NewRun => model.place.screen.open_section(Section::NewRun),
-        Dialog::Health => model.place.screen.open_section(Section::Health),
-        Dialog::Branches => model.place.screen.open_tool(Tool::Branches),
-        Dialog::Scenarios => model.place.screen.open_library(Shelf::Scenarios),
-        Dialog::Keys
-        | Dialog::Look
-        | Dialog::Runs
-        | Dialog::Palette
-        | Dialog::Picture
-        | Dialog::About
-        | Dialog::Beside
-        | Dialog::Share
-        | Dialog::Menu => {}
-    }
-    model.place.screen.dialog = Some(dialog);
-}
-
 /// Notes that the browser closed a dialog; another one may be open already.
 pub fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
     screen.dialog = screen.dialog.filter(|open| *open != dialog);
@@ -184,49 +145,11 @@ pub fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
 pub fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &str) {
     let text = phrase!("picture.failed", why = why).to_string();
-    if screen.sheet() == Some(Sheet::Share) {
+    if screen.overlay() == Some(Overlay::Share) {
         screen.status = text;
     } else {
         run.caption.refuse(run.now, &text);
     }
-}
-
-/// Begins or ends the presentation.
-pub fn toggle_presenting(model: &mut Model) {
-    model.place.screen.dialog = None;
-    model.with_run(|run, role, cx| {
-        // The captions stay when the presentation ends, so that the stop stays too.
-        if notes::are_told(&cx.page(run, role)) {
-            notes::tell(role);
-        }
-        run.guide.extends_demo = false;
-    });
-    model.set_presenting(!model.surface.is_presenting);
-    model.effects.push(Effect::Paint);
-}
-
-/// Switches between the paper's words and everyday ones.
-pub fn toggle_paper_words(model: &mut Model) {
-    let wants = !model.page().has_paper_words();
-    let is_chosen = model.page().lesson().is_some() || lesson::subject::of(&model.page()).has_paper_words;
-    (model.visitor.wants_paper_words, model.visitor.overrules_lessons) = (Some(wants), !wants && is_chosen);
-    model.place.screen.dialog = None;
-    model.effects.push(Effect::SavePreferences);
-}
-
-/// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
-pub fn set_text_size(model: &mut Model, size: TextSize) {
-    if model.surface.is_presenting {
-        model.visitor.text_size = size;
-        model.effects.extend([Effect::Paint, Effect::SavePreferences]);
-    }
-}
-
-/// Makes a light page dark, and a dark one light.
-pub fn change_theme(model: &mut Model) {
-    let preferences = model.visitor.preferences;
-    let theme = if model.surface.is_dark(preferences.theme) { Theme::Light } else { Theme::Dark };
-    apply_preferences(model, Preferences { theme, ..preferences });
 }
 
 /// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
@@ -236,7 +159,7 @@ pub fn message_for_escape(page: &Page, focus: Focus) -> Action {
     let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.stage.mistake.is_some());
     if page.run().is_some_and(|run| run.skip().is_some()) {
         Action::Time(TimeAction::StopSkip)
-    } else if page.screen.sheet().is_some() || is_typing || page.has_menu() || page.screen.parting {
+    } else if page.screen.overlay().is_some() || is_typing || page.has_menu() || page.screen.parting {
         Action::Escape
     } else if page.screen.tool().is_some() && !page.shows_puzzles() {
         Action::Tool(ToolAction::Close)
@@ -253,22 +176,16 @@ pub fn message_for_escape(page: &Page, focus: Focus) -> Action {
 }
 
 /// Closes the dialog, or ends grouping, or else clears the selection.
-pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &mut Vec<Effect>) {
-    if screen.sheet().is_some() {
+pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, effects: &mut Vec<Effect>) {
+    if screen.overlay().is_some() {
         screen.dialog = None;
     } else if screen.parting {
         screen.parting = false;
     } else {
         screen.close_if_open(Tool::Why);
         close_menu(screen, selection);
-        errands.push(Effect::LeaveLine);
+        effects.push(Effect::LeaveLine);
     }
-}
-
-/// Applies and saves the user's preferences.
-pub fn apply_preferences(model: &mut Model, preferences: Preferences) {
-    model.visitor.preferences = preferences;
-    model.effects.extend([Effect::Paint, Effect::SavePreferences]);
 }
 
 /// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
@@ -282,23 +199,6 @@ pub fn go_to_command(role: &Role, cx: &mut Context) {
 pub fn go_to_console(role: &Role, cx: &mut Context) {
     cx.screen.open_tool(Tool::Commands);
     go_to_command(role, cx);
-}
-
-/// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.
-pub fn select_words(model: &mut Model) {
-    if current::has_paper_words() == model.page().has_paper_words() {
-        return;
-    }
-    current::select_paper_words(model.page().has_paper_words());
-    if let Some(run) = model.place.activity.run_mut()
-        && let Some(event) = run.caption.told.event
-    {
-        match run.frame.violations.iter().find(|it| it.event == event && run.caption.told.broken) {
-            Some(violation) => run.caption.show_violation(violation, run.player.events(), &run.frame),
-            None => run.caption.show_event(event, run.player.events(), &run.frame),
-        }
-        run.throttled_frame.told = run.caption.told.clone();
-    }
 }
 
 /// Resumes playback after a command, and uncovers the ring, so that the user can watch the result. If the user chose to

@@ -12,7 +12,7 @@ use crate::words::language::phrase;
 
 pub(super) const PREFIX: &str = "#script=";
 /// The script is run before anything is shown, so its length and its work are limited.
-pub(super) const MAX_SCRIPT_BYTES: usize = 64 << 10;
+pub(crate) const MAX_SCRIPT_BYTES: usize = 64 << 10;
 const MAX_EVENTS: u64 = 100_000;
 /// The number of wrong lines that are named, as on the command line.
 const MAX_NAMED_LINES: usize = 20;
@@ -79,7 +79,7 @@ impl Quotes {
 }
 
 /// Runs a script, and returns its recording or why it can't be played.
-pub(super) fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
+pub(crate) fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(phrase!("link.script.long", n = MAX_SCRIPT_BYTES >> 10).to_string());
     }

@@ -9,7 +9,6 @@ use crate::ui::state::model::action::{Action, Command, RingAction, StoryAction};
 use crate::ui::state::model::compare_runs::{RunComparison, WhatIfAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::stage::menu::PressMenu;

@@ -11,7 +11,6 @@ use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::place::SeekTarget;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::scrubbing::open_target;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::stage::{move_focus_with_arrows, tab_index};

@@ -65,7 +65,7 @@ pub fn Concerns(props: &Props) -> Html {
 fn concerns(frame: &Frame) -> Vec<Concern> {
     let mut all = words::concerns(&frame.cluster);
     if !all.iter().any(|concern| concern.grave) {
-        let fault = why::explain_main_problem(&frame.cluster, &[], &[]).map(|trouble| trouble.cause);
+        let fault = why::explain_main_problem(&frame.cluster, &[], &[]).map(|error| error.cause);
         if let Some(text) = fault.or_else(|| describe_elections(frame).map(|it| it.to_string())) {
             all.insert(0, Concern { grave: true, text });
         }

@@ -3,9 +3,7 @@
 use yew::prelude::*;
 
 use crate::ui::state::model::course::Course;
-use crate::ui::state::model::lesson::LessonAction;
-use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::LoadState;
+use crate::ui::state::model::lesson::{LessonAction, LoadState};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::{button, prose};
 use crate::words::language::phrase;

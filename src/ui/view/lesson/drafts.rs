@@ -16,7 +16,7 @@ pub fn view(drafts: &LessonPreview, send: &Callback<Msg>) -> Html {
             <section class="drafts" aria-label={phrase!("course.origin").text()}>
                 <p class="row"><b>{ phrase!("course.lesson_isnt").text() }</b>
                     <button class="btn plain" onclick={leave}>{ phrase!("course.close").text() }</button></p>
-                if let Some(why) = &drafts.trouble { <p role="alert">{ phrase!("course.unreadable", why = why.as_str()).to_string() }</p> }
+                if let Some(why) = &drafts.error { <p role="alert">{ phrase!("course.unreadable", why = why.as_str()).to_string() }</p> }
             </section>
         };
     }
@@ -36,7 +36,7 @@ pub(crate) fn own_course_line(course: &Course) -> Html {
 }
 
 fn status_text(drafts: &LessonPreview) -> String {
-    match (&drafts.trouble, drafts.faults.len()) {
+    match (&drafts.error, drafts.faults.len()) {
         (Some(why), _) => phrase!("course.unreadable", why = why.as_str()).to_string(),
         (None, 0) if drafts.files.is_empty() => "Checking …".into(),
         (None, 0) => "✓ Nothing is wrong. It is read again whenever you save.".into(),

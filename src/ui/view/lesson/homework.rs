@@ -10,7 +10,7 @@ use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::IndexEntry;
 use crate::ui::state::model::lesson::link::print_homework;
 use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::tools::sharing::describe_copy;
+use crate::ui::state::shell::sharing::describe_copy;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -68,13 +68,13 @@ fn challenge_box(listed: &IndexEntry, chosen: &UseStateHandle<Vec<String>>) -> H
 }
 
 /// Draws the codes of all solved challenges of the homework, if the open challenge is one of them.
-pub(super) fn codes(learning: &LessonState, course: &Course) -> Html {
-    let open = learning.homework_position().map(|position| &learning.homework[position]);
+pub(super) fn codes(lesson: &LessonState, course: &Course) -> Html {
+    let open = lesson.homework_position().map(|position| &lesson.homework[position]);
     if open.is_none_or(|id| course.progress.solution(id).is_none()) {
         return Html::default();
     }
-    let codes = homework::list_codes(learning, course);
-    let label = phrase!("homework.codes", n = codes.len(), all = learning.homework.len()).to_string();
+    let codes = homework::list_codes(lesson, course);
+    let label = phrase!("homework.codes", n = codes.len(), all = lesson.homework.len()).to_string();
     html! { <CopyField {label} button={phrase!("homework.copy").text()} text={codes.join("\n")} /> }
 }
 

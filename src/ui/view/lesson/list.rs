@@ -2,13 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::model::course::Course;
 use crate::ui::state::model::lecture::LectureAction;
-use crate::ui::state::model::lesson::LessonAction;
-use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::data::{Index, IndexEntry};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::progress::Progress;
+use crate::ui::state::model::lesson::{LessonAction, LoadState};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::state::model::plan::{FIRST_LESSON, PLANS};

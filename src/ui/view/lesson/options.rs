@@ -7,7 +7,6 @@ use crate::raft::options::{BackUp, Changes};
 use crate::sim::settings::Setting;
 use crate::ui::state::activities::lesson::options;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::shell::model::Model;
 use crate::words::language::{name_rule, phrase};
 
 /// The number of Latin letters that fit into one row on a phone.
@@ -48,17 +47,17 @@ pub(crate) fn view(page: &RunPage) -> Option<(Html, String)> {
 }
 
 fn list_pieces(page: &RunPage) -> Vec<Piece> {
-    let Some(learning) = page.lesson().filter(|lesson| lesson.is_loaded()) else { return Vec::new() };
+    let Some(lesson_state) = page.lesson().filter(|lesson| lesson.is_loaded()) else { return Vec::new() };
     let mut pieces = Vec::new();
-    for (rule, is_on) in options::list_rules(learning, &page.run.frame.cluster) {
+    for (rule, is_on) in options::list_rules(lesson_state, &page.run.frame.cluster) {
         let words = match is_on {
             true => phrase!("lesson.options.rule_on", rule = name_rule(rule)),
             false => phrase!("lesson.options.rule_off", rule = name_rule(rule)),
         };
         pieces.push(Piece::Words(words.to_string()));
     }
-    pieces.extend(options::list(learning, &page.run.frame.cluster).into_iter().map(name_option));
-    let opening = match (learning.at.begins_new_run && !learning.at.away, pieces.is_empty()) {
+    pieces.extend(options::list(lesson_state, &page.run.frame.cluster).into_iter().map(name_option));
+    let opening = match (lesson_state.at.begins_new_run && !lesson_state.at.away, pieces.is_empty()) {
         (true, true) => Piece::Words(phrase!("lesson.options.new_run").to_string()),
         (true, false) => Piece::Words(phrase!("lesson.options.in_new_run").to_string()),
         (false, false) => Piece::Label(phrase!("lesson.options").to_string()),
@@ -110,6 +109,7 @@ mod tests {
     use crate::ui::state::activities::lesson::LessonAction;
     use crate::ui::state::model::action::Action;
     use crate::ui::state::model::lesson::link::Link;
+    use crate::ui::state::shell::model::Model;
 
     use crate::ui::state::shell::update::apply;
 

@@ -4,13 +4,12 @@ use yew::prelude::*;
 
 use crate::decide::Mastery;
 use crate::ui::state::activities::lesson::LoadState;
-use crate::ui::state::model::course::Course;
-use crate::ui::state::model::course::Review;
-use crate::ui::state::model::decide::PracticeAction;
+use crate::ui::state::model::course::{Course, Review};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::practice::PracticeAction;
 use crate::ui::view::button::{button, send_on_click};
-use crate::ui::view::decide::skills;
 use crate::ui::view::lesson::review::draw_question;
+use crate::ui::view::practice::skills;
 use crate::ui::view::puzzles::{self, use_stylesheet};
 use crate::words::language::phrase;
 
@@ -19,7 +18,7 @@ pub(crate) fn view(course: &Course, send: &Callback<Msg>) -> Html {
     let practice = course.practice();
     let right = practice.puzzles.values().filter(|is_right| **is_right).count();
     html! {
-        <Shelf send={send.clone()}>
+        <LibraryTab send={send.clone()}>
             <section>{ rounds(&practice.mastery, send) }</section>
             <section>
                 <h2>{ phrase!("practice.missed").text() }</h2>
@@ -31,7 +30,7 @@ pub(crate) fn view(course: &Course, send: &Callback<Msg>) -> Html {
                     if !practice.puzzles.is_empty() { <span>{ phrase!("decide.score", n = right, all = practice.puzzles.len()).to_string() }</span> }
                 </p>
             </section>
-        </Shelf>
+        </LibraryTab>
     }
 }
 
@@ -43,7 +42,7 @@ struct Props {
 
 /// Asks for the missed questions when it is mounted, and draws its content once the stylesheet has loaded.
 #[component]
-fn Shelf(Props { children, send }: &Props) -> Html {
+fn LibraryTab(Props { children, send }: &Props) -> Html {
     let (stylesheet, is_styled) = use_stylesheet();
     let send = send.clone();
     use_effect_with((), move |()| send.emit(PracticeAction::LoadMissed.into()));

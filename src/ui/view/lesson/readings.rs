@@ -8,7 +8,6 @@ use crate::store::{Contents, Store, text};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::shell::model::Model;
 use crate::words::language::{Phrase, phrase};
 
 /// The maximum number of values in a row such as "11→10→9".

@@ -12,11 +12,10 @@ use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::controls::label_delivery;
 use crate::ui::state::model::action::{FieldAction, ToolAction};
 use crate::ui::state::model::layout::Section;
-use crate::ui::state::model::lesson::LessonAction;
-use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{SolutionState, StepState};
 use crate::ui::state::model::lesson::requests::delivery_statements;
+use crate::ui::state::model::lesson::{LessonAction, LessonState};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::controls::{TaskControls, statement_button};
 use crate::ui::view::lesson::dial::Slider;
@@ -25,9 +24,9 @@ use crate::words::language::{Phrase, phrase};
 
 /// Draws the goal, and under it the controls that the learner needs.
 pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
-    let Props { learning, send, .. } = props;
-    let at = &learning.at;
-    let challenge = learning.sheet.as_ref().map(|sheet| &sheet.challenge);
+    let Props { lesson_state, send, .. } = props;
+    let at = &lesson_state.at;
+    let challenge = lesson_state.sheet.as_ref().map(|sheet| &sheet.challenge);
     html! {
         <>
             <div class="asked">
@@ -47,22 +46,22 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
                 { help_buttons(task, at, props) }
             </p>
             if let Some(challenge) = challenge { <p class="facts">{ describe_limits(challenge, at.actions) }</p> }
-            if at.outlook.is_clock_off { <p class="facts">{ describe_stopped_clock(learning).text() }</p> }
+            if at.outlook.is_clock_off { <p class="facts">{ describe_stopped_clock(lesson_state).text() }</p> }
         </>
     }
 }
 
 /// Says what still happens by itself. A challenge stays paused after an action, and a lesson's own task doesn't.
-fn describe_stopped_clock(learning: &LessonState) -> Phrase {
-    if learning.sheet.is_some() { phrase!("task.clock_off.by_hand") } else { phrase!("task.clock_off") }
+fn describe_stopped_clock(lesson_state: &LessonState) -> Phrase {
+    if lesson_state.sheet.is_some() { phrase!("task.clock_off.by_hand") } else { phrase!("task.clock_off") }
 }
 
 /// Draws the solution and the hints that were asked for, newest first, and how far the learner has come.
 pub(super) fn feedback(task: &Task, props: &Props) -> Html {
-    let at = &props.learning.at;
-    let challenge = props.learning.sheet.as_ref().map(|sheet| &sheet.challenge);
+    let at = &props.lesson_state.at;
+    let challenge = props.lesson_state.sheet.as_ref().map(|sheet| &sheet.challenge);
     let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
-    let verdict = html! { <>{ verdict(task, challenge, props) }{ homework::codes(&props.learning, &props.course) }{ next_challenge(props) }</> };
+    let verdict = html! { <>{ verdict(task, challenge, props) }{ homework::codes(&props.lesson_state, &props.course) }{ next_challenge(props) }</> };
     let help = html! {
         <>
             if at.solution != SolutionState::Closed { <pre>{ strip_expectations(&task.solution).trim_end().to_owned() }</pre> }
@@ -77,12 +76,12 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
 
 /// Draws the way to another challenge, once a lesson's challenge is solved.
 fn next_challenge(props: &Props) -> Html {
-    let learning = &props.learning;
-    let is_solved = matches!(learning.at.reached, Some(Ok(_)));
+    let lesson_state = &props.lesson_state;
+    let is_solved = matches!(lesson_state.at.reached, Some(Ok(_)));
     let Some(next) = props
         .course
-        .next_challenge(learning)
-        .filter(|_| is_solved && learning.lesson.is_some() && !learning.is_in_lecture)
+        .next_challenge(lesson_state)
+        .filter(|_| is_solved && lesson_state.lesson.is_some() && !lesson_state.is_in_lecture)
     else {
         return html! {};
     };
@@ -101,19 +100,19 @@ fn dead_end(why: &str, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the buttons that advance a paused run, and the one that opens the settings.
-fn run_buttons(task: &Task, Props { learning, send, .. }: &Props) -> Html {
+fn run_buttons(task: &Task, Props { lesson_state, send, .. }: &Props) -> Html {
     let lines: Vec<Line> = parse_lines(task.actions()).collect();
     let acts = lines.iter().any(|line| matches!(line, Line::Act(_)));
     let waits = lines.iter().any(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
     let sets = task.dial.is_none() && lines.iter().any(|line| matches!(line, Line::Act(Statement::Set(_))));
     let delivery = delivery_statements(task);
-    let deliver_all = label_delivery(phrase!("task.deliver_all"), learning.at.outlook.has_slow_writes);
+    let deliver_all = label_delivery(phrase!("task.deliver_all"), lesson_state.at.outlook.has_slow_writes);
     let open_settings = send.reform(|_: MouseEvent| ToolAction::OpenSection(Section::AllSettings).into());
     html! {
         <>
             if sets { <button class="btn" onclick={open_settings}>{ phrase!("rail.settings").text() }</button> }
             if !delivery.is_empty() { { statement_button(&deliver_all, &delivery, send) } }
-            if waits && (!acts || learning.sheet.is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonAction::Wait) } }
+            if waits && (!acts || lesson_state.sheet.is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonAction::Wait) } }
         </>
     }
 }
@@ -165,8 +164,8 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
 }
 
 /// Draws whether the goal was reached and, if so, the task's explanation.
-fn verdict(task: &Task, challenge: Option<&Challenge>, Props { learning, send, .. }: &Props) -> Html {
-    let at = &learning.at;
+fn verdict(task: &Task, challenge: Option<&Challenge>, Props { lesson_state, send, .. }: &Props) -> Html {
+    let at = &lesson_state.at;
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {
         (None, _) => {
@@ -185,7 +184,7 @@ fn verdict(task: &Task, challenge: Option<&Challenge>, Props { learning, send, .
             <>
                 <p><b>{ phrase!("task.solved").text() }</b>{ describe_grade(grade, challenge.par) }</p>
                 { for then() }
-                if let Some(code) = code.as_ref().filter(|_| learning.homework_position().is_none()) {
+                if let Some(code) = code.as_ref().filter(|_| lesson_state.homework_position().is_none()) {
                     <label class="code-of">{ phrase!("task.result_code").text() }<textarea readonly=true rows="3" value={code.clone()} /></label>
                     <p class="row">
                         { button(send, "", phrase!("task.copy_code").text(), LessonAction::CopyCode) }

@@ -5,7 +5,6 @@ use yew::prelude::*;
 use crate::diagram::svg::{self, Paint};
 use crate::diagram::{Level, draw_events};
 use crate::sim::event::EventId;
-use crate::ui::probes::Probes;
 use crate::ui::state::model::action::{Action, Command, TimeAction};
 use crate::ui::state::shell::model::{Model, StartupInput};
 use crate::ui::state::shell::update::apply;
@@ -33,7 +32,7 @@ const SCRIPT: [&str; 17] = [
 
 /// Draws the whole sample run at this level of detail, as it would look in an exported file.
 pub fn view(level: Level) -> Html {
-    let player = sample_run().run().player.clone();
+    let player = sample_run().activity().run().expect("the sample is a run").player.clone();
     let drawing = draw_events(
         &player,
         EventId(0)..=player.timeline().last(),
@@ -57,6 +56,7 @@ fn sample_run() -> Model {
 mod tests {
     use super::*;
     use crate::recording::timeline::Category;
+    use crate::ui::probes::Probes;
 
     #[test]
     fn the_sample_run_has_every_kind_of_turning_point() {

@@ -47,8 +47,8 @@ pub(super) fn time_of(log: &Log, step: StepId) -> Time {
 pub(super) fn lay_out(run: &Run, servers: &[log::ServerId], lines: Range<StepId>) -> Layout {
     let follower = Look { standing: Standing::Follower, term: Term(0) };
     let mut reader = Reader { run, looks: servers.iter().map(|id| (*id, follower)).collect() };
-    (0..lines.start).for_each(|step| _ = reader.update_look(step));
-    let looks = reader.looks.iter().map(|(id, look)| (row_of(*id), *look)).collect();
+    (0..lines.start).for_each(|step| _ = reader.update_preferences(step));
+    let looks = reader.looks.iter().map(|(id, preferences)| (row_of(*id), *preferences)).collect();
     let first = Step {
         event: EventId(lines.start as u64),
         at: time_of(&run.log, lines.start),
@@ -91,11 +91,13 @@ impl Reader<'_> {
             Event::Apply(..) => step.marks.push((row, Mark::Applied)),
             Event::Link { .. } | Event::End => {}
         }
-        if let Some(look) = self.update_look(line) {
-            step.looks.push((row_of(server), look));
+        if let Some(preferences) = self.update_preferences(line) {
+            step.looks.push((row_of(server), preferences));
+            step.captions.extend(
+                (preferences.standing == Standing::Candidate).then(|| caption(Tone::Boxed, "RequestVote")),
+            );
             step.captions
-                .extend((look.standing == Standing::Candidate).then(|| caption(Tone::Boxed, "RequestVote")));
-            step.captions.extend((look.standing == Standing::Leader).then(|| caption(Tone::Crown, "leads")));
+                .extend((preferences.standing == Standing::Leader).then(|| caption(Tone::Crown, "leads")));
         }
         if let (Event::Reply(_), Some(call @ Call { rpc: Rpc::Vote, answer: Answer::Yes, .. })) =
             (log.steps[line].event, log.call_at(line))
@@ -136,11 +138,11 @@ impl Reader<'_> {
 
     /// Updates a server's `Look`, which is its role and term, from what this line reveals. Returns the new `Look`, or
     /// `None` if nothing changed.
-    fn update_look(&mut self, line: StepId) -> Option<Look> {
+    fn update_preferences(&mut self, line: StepId) -> Option<Look> {
         let log = &self.run.log;
         let known = self.looks.get_mut(&actor_of(log, line)?)?;
         let term_of = |term: log::Term| Term(term.max(0) as u64);
-        let look = match (log.steps[line].event, log.call_at(line)) {
+        let preferences = match (log.steps[line].event, log.call_at(line)) {
             (Event::Crash(_), _) => Look { standing: Standing::Down, ..*known },
             (Event::Start(_), _) => Look { standing: Standing::Follower, ..*known },
             (_, Some(call)) if call.is_ghost || known.standing == Standing::Down => return None,
@@ -164,6 +166,6 @@ impl Reader<'_> {
             }
             _ => return None,
         };
-        (std::mem::replace(known, look) != look).then_some(look)
+        (std::mem::replace(known, preferences) != preferences).then_some(preferences)
     }
 }

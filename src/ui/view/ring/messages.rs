@@ -44,7 +44,7 @@ pub struct FlightsProps {
     pub plan: Rc<Plan>,
     pub now: Time,
     /// Reduced motion: an arrow replaces the tail.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// Messages that fly for less than this are dots.
     pub blink: Micros,
     pub selected: Option<MessageId>,
@@ -117,7 +117,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
     let arrows = traffic
         .routes
         .iter()
-        .filter(|route| props.still && route.drag_position.is_none() && !route.is_orphan);
+        .filter(|route| props.reduced_motion && route.drag_position.is_none() && !route.is_orphan);
     let arrows: Html = arrows.map(|route| arrow(route, &props.plan)).collect();
     let nodes = (bodies.clone(), tails.clone());
     use_motion(DisplayTime { now: props.now, ..DisplayTime::default() }, move || {
@@ -220,7 +220,7 @@ impl Traffic {
                 size: (!form.is_quiet() && drag_position.is_none()).then_some(size),
             };
             let is_orphan = props.crashed.iter().any(|id| packet.from == (*id).into());
-            let has_tail = drag_position.is_none() && !props.still && !has_line && !is_orphan;
+            let has_tail = drag_position.is_none() && !props.reduced_motion && !has_line && !is_orphan;
             Some((
                 Route {
                     mark: mark.clone(),
@@ -432,7 +432,7 @@ mod tests {
             flights: scene.flights,
             plan: plan.clone(),
             now: Time(0),
-            still: false,
+            reduced_motion: false,
             blink: Micros(0),
             selected: None::<MessageId>,
             carried: None::<DraggedMessage>,

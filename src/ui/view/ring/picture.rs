@@ -57,7 +57,7 @@ pub struct Props {
     pub wording: Wording,
     /// Whether the reader prefers reduced motion.
     #[prop_or_default]
-    pub still: bool,
+    pub reduced_motion: bool,
     /// Messages whose latency is below this are drawn as plain dots.
     #[prop_or_default]
     pub blink: Micros,
@@ -173,7 +173,7 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
         flights: scene.flights.clone(),
         plan: props.plan.clone(),
         now: *now,
-        still: props.still,
+        reduced_motion: props.reduced_motion,
         blink: props.blink,
         selected: if let Some(Selection::Message(id)) = props.selection { Some(id) } else { None },
         playing: props.playing,

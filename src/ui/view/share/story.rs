@@ -13,7 +13,6 @@ use crate::ui::browser::{canvas, files, printing};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::shell::film::{self, Film, Medium, Shot};
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::tools::picture::animation::{self, Animation};
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};

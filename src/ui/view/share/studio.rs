@@ -18,7 +18,6 @@ use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::state::shell::film::Shot;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::tools::picture::Drawing;
 use crate::ui::view::ring::Ring;

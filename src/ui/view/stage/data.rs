@@ -16,7 +16,6 @@ use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::stage::SkipTarget;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::notes;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
@@ -387,12 +386,12 @@ fn skip_button(key: &[u8], deadline: Time, expiry: &Expiry, send: &Callback<Msg>
 }
 
 fn dot(line: &DataLine, data: &Data, id: ServerId, class: Option<&'static str>) -> Html {
-    let (look, name) = match line.holders.contains(&id) {
+    let (preferences, name) = match line.holders.contains(&id) {
         true => ("dot", phrase!("data.has")),
         false if data.down.contains(&id) => ("dot down", phrase!("log.crashed")),
         false => ("dot lacking", phrase!("data.lacks")),
     };
-    html! { <td {class}><i class={look} role="img" aria-label={name.to_string()}></i></td> }
+    html! { <td {class}><i class={preferences} role="img" aria-label={name.to_string()}></i></td> }
 }
 
 fn count(line: &DataLine, data: &Data) -> Html {

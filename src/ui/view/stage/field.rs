@@ -11,22 +11,17 @@ use crate::sim::statement::ClientId;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::document;
 use crate::ui::state::commands::queue;
-use crate::ui::state::first_screen::stage::answers;
-use crate::ui::state::first_screen::stage::{self, skip};
+use crate::ui::state::first_screen::stage::{self, answers, skip};
 use crate::ui::state::model::action::{Action, Command, QueueAction, TimeAction, ToolAction};
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::state::model::page::Page;
-use crate::ui::state::model::page::RunPage;
+use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::run::Run;
 use crate::ui::state::model::stage::{Help, Mistake};
-use crate::ui::state::model::transcript::Answer;
-use crate::ui::state::model::transcript::Content;
-use crate::ui::state::model::transcript::Item;
-use crate::ui::state::shell::model::Model;
+use crate::ui::state::model::transcript::{Answer, Content, Item};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{help_line, item, line, sentence};
 use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
@@ -78,7 +73,7 @@ pub(crate) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
                 { for examples.iter().copied().enumerate().map(example) }
                 { help_button(tab_index(examples.len()), send) }
             </div>
-            <Field talk={page.screen.field.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(page)} skipping={skip::count_remaining(page.run)} {client} {placeholder} send={send.clone()} />
+            <Field console={page.screen.field.clone()} {targets} completes={has_tool || has_cell} can_skip={skip::is_offered(page)} skipping={skip::count_remaining(page.run)} {client} {placeholder} send={send.clone()} />
             <div class="replies" data-announce={page.run.stage.mistake.is_some().then_some("")}>
                 if has_answers { { draw_answers(page, send) } }
                 if let Some(it) = &page.run.stage.mistake { { mistake(it, send) } }
@@ -154,7 +149,7 @@ fn transcript_switch(is_open: bool, send: &Callback<Msg>) -> Html {
 
 #[derive(Properties)]
 struct Props {
-    talk: Rc<ConsoleState>,
+    console: Rc<ConsoleState>,
     /// The leader that commands go to, and the other one; `None` unless there are two.
     targets: Option<(ServerId, ServerId)>,
     /// Whether completions appear while the visitor types, and not only after Tab.
@@ -172,8 +167,8 @@ struct Props {
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        (&self.talk.input, &self.talk.offers, self.targets)
-            == (&other.talk.input, &other.talk.offers, other.targets)
+        (&self.console.input, &self.console.offers, self.targets)
+            == (&other.console.input, &other.console.offers, other.targets)
             && (self.skipping, &self.placeholder) == (other.skipping, &other.placeholder)
             && (self.completes, self.can_skip, self.client) == (other.completes, other.can_skip, other.client)
     }
@@ -181,10 +176,12 @@ impl PartialEq for Props {
 
 /// Draws the field.
 #[component]
-fn Field(Props { talk, targets, completes, can_skip, skipping, client, placeholder, send }: &Props) -> Html {
-    let chosen = talk.offers.chosen;
-    let is_listing = chosen.is_some() || talk.offers.of_history || *completes && talk.offers.are_open();
-    let props = line::Props { input: talk.input.clone(), offered: is_listing, chosen, send: send.clone() };
+fn Field(
+    Props { console, targets, completes, can_skip, skipping, client, placeholder, send }: &Props,
+) -> Html {
+    let chosen = console.offers.chosen;
+    let is_listing = chosen.is_some() || console.offers.of_history || *completes && console.offers.are_open();
+    let props = line::Props { input: console.input.clone(), offered: is_listing, chosen, send: send.clone() };
     let placeholder = placeholder.clone().unwrap_or_else(|| phrase!("field.placeholder").to_string());
     let input = line::use_input(&props, phrase!("field.title").to_string(), placeholder, false);
     let target = targets.map(|(now, other)| {
@@ -198,12 +195,12 @@ fn Field(Props { talk, targets, completes, can_skip, skipping, client, placehold
             <span aria-hidden="true">{ client.map(|it| it.to_string()).unwrap_or_default() }{ "›" }</span>
             { input }
             { target.unwrap_or_default() }
-            if !talk.input.trim().is_empty() {
+            if !console.input.trim().is_empty() {
                 { button("btn", &phrase!("field.send").to_string(), Action::Command(Command::Submit), send) }
             } else if *can_skip {
                 { skip_button(*skipping, send) }
             }
-            { line::suggestion_list(if is_listing { talk } else { &no_list }, send) }
+            { line::suggestion_list(if is_listing { console } else { &no_list }, send) }
         </div>
     }
 }

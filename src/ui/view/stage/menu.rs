@@ -17,7 +17,6 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::run::action_list::Symbol;
 use crate::ui::state::run::zone::Zone;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::diagram::forward;
 use crate::ui::view::inspector::packet::name_entries;

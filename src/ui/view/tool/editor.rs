@@ -19,7 +19,6 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
 use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode};
 use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::shell::model::Model;
 use crate::words::language::phrase;
 
 /// The limits on how many columns and terms the editor offers. If the logs need more than the maximum, only the highest

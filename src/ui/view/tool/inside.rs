@@ -14,7 +14,6 @@ use super::fold;
 use crate::facts::SavedEntries;
 use crate::raft::Time;
 use crate::raft::rules::Rule;
-use crate::story;
 use crate::story::inside::memory::Memory;
 use crate::story::inside::{Cause, CloseUp};
 use crate::ui::base::clock;
@@ -24,20 +23,18 @@ use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::model::action::Command;
-use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::activity::Role;
 use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::run::action_list;
-use crate::ui::state::shell::model::Model;
 use crate::ui::state::time::inside;
 use crate::ui::view::button::{button, listed_buttons, send_on_click};
 use crate::ui::view::inspector::Details;
 use crate::ui::view::inspector::annotated::AnnotatedMessage;
-use crate::words;
 use crate::words::language::phrase;
+use crate::{story, words};
 
 pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
     let Some(close_up) = inside::current(page.run) else {
@@ -95,7 +92,7 @@ fn details(selection: Option<Selection>, page: &RunPage, send: &Callback<Msg>) -
         }
         Some(_) | None => None,
     };
-    html! { <Details moment={Moment(page.run.frame.clone())} trails={page.run.operation_log.clone()} {selection} {portrait} send={send.clone()} /> }
+    html! { <Details moment={Moment(page.run.frame.clone())} operation_log={page.run.operation_log.clone()} {selection} {portrait} send={send.clone()} /> }
 }
 
 #[derive(Properties)]

@@ -10,7 +10,6 @@ use crate::ui::base::moment::Moment;
 use crate::ui::state::model::event_list::{EventList, RowPosition};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::events::{self, Events};
 
 const REFRESH_INTERVAL_MS: f64 = 1_000.0;

@@ -19,7 +19,6 @@ use crate::ui::state::model::console::answer::describe_call;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::run::Run;
 use crate::ui::state::model::transcript::Answer;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::ring::labels::tests::lay_out;
 use crate::why::{self, Subject};
 

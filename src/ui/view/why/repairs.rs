@@ -10,7 +10,6 @@ use crate::ui::state::first_screen::guide::short_answer::{offers_new_run, propos
 use crate::ui::state::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
-use crate::ui::state::shell::model::Model;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::words::language::phrase;

@@ -11,43 +11,42 @@ use crate::model::lesson::place::AnswerState;
 use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::raft::ServerId;
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
 
 /// Returns the question that is open, if it is answered in this way.
-fn open_question(learning: &LessonState, by: AnswerMethod) -> Option<&Ask> {
-    let is_open = learning.is_staged() && learning.at.answer == AnswerState::Open;
-    match learning.step().map(|step| &step.part) {
+fn open_question(lesson: &LessonState, by: AnswerMethod) -> Option<&Ask> {
+    let is_open = lesson.is_staged() && lesson.at.answer == AnswerState::Open;
+    match lesson.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) if is_open && ask.by == by => Some(ask),
         _ => None,
     }
 }
 
 /// Uses a clicked server as the answer. Returns whether the question consumed the click; a double click counts once.
-pub fn press_server(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, id: ServerId) -> bool {
-    if is_same_press(learning, run, id) {
+pub fn press_server(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, id: ServerId) -> bool {
+    if is_same_press(lesson, run, id) {
         return true;
     }
-    if open_question(learning, AnswerMethod::Servers).is_some() {
-        toggle_pick(learning, id);
+    if open_question(lesson, AnswerMethod::Servers).is_some() {
+        toggle_pick(lesson, id);
         return true;
     }
-    let Some(ask) = open_question(learning, AnswerMethod::Server) else { return false };
+    let Some(ask) = open_question(lesson, AnswerMethod::Server) else { return false };
     let choice = ask.choice_of_server(id);
     if choice.is_none() {
         run.caption.remark(run.now, phrase!("lesson.no_option", s = id).to_string());
         return true;
     }
-    Rc::make_mut(learning).at.pressed_server = Some(id);
-    let sequel = predict(learning, choice);
-    steps::carry_out(learning, run, cx, sequel);
+    Rc::make_mut(lesson).at.pressed_server = Some(id);
+    let sequel = predict(lesson, choice);
+    steps::carry_out(lesson, run, cx, sequel);
     true
 }
 
 /// Returns whether this server was pressed as the answer, and the run is still showing what happens.
-fn is_same_press(learning: &LessonState, run: &Run, id: ServerId) -> bool {
-    let at = &learning.at;
+fn is_same_press(lesson: &LessonState, run: &Run, id: ServerId) -> bool {
+    let at = &lesson.at;
     at.pressed_server == Some(id) && matches!(at.answer, AnswerState::Given(_)) && show::is_under_way(run)
 }
 
@@ -56,15 +55,15 @@ fn is_same_press(learning: &LessonState, run: &Run, id: ServerId) -> bool {
 /// # Errors
 /// If the statement is what a double click does, and the server is the answer that is being shown.
 pub fn reject_double_click_on_answer(
-    learning: &LessonState,
+    lesson: &LessonState,
     run: &Run,
     statement: &Statement,
 ) -> Result<(), String> {
     match statement {
-        Statement::Kill(id) | Statement::Start(id) if is_same_press(learning, run, *id) => {
+        Statement::Kill(id) | Statement::Start(id) if is_same_press(lesson, run, *id) => {
             Err(phrase!("message.was_answer", s = *id).to_string())
         }
-        Statement::Kill(_) | Statement::Start(_) if learning.is_asking() && learning.at.picked.is_some() => {
+        Statement::Kill(_) | Statement::Start(_) if lesson.is_asking() && lesson.at.picked.is_some() => {
             Err(phrase!("message.are_picking").to_string())
         }
         _ => Ok(()),
@@ -72,18 +71,18 @@ pub fn reject_double_click_on_answer(
 }
 
 /// Takes a number that was typed as the answer. For any other text, the page asks for a number.
-pub fn type_number(learning: &mut Rc<LessonState>, text: &str) -> Sequel {
-    let Some(ask) = open_question(learning, AnswerMethod::Number) else { return Sequel::Nothing };
+pub fn type_number(lesson: &mut Rc<LessonState>, text: &str) -> Sequel {
+    let Some(ask) = open_question(lesson, AnswerMethod::Number) else { return Sequel::Nothing };
     let number = text.trim().parse::<u64>().ok();
     let choice = number.and_then(|number| ask.choice_of_number(number));
-    Rc::make_mut(learning).at.typed = Some(text.trim().to_string()).filter(|text| !text.is_empty());
-    if number.is_some() { predict(learning, choice) } else { Sequel::Nothing }
+    Rc::make_mut(lesson).at.typed = Some(text.trim().to_string()).filter(|text| !text.is_empty());
+    if number.is_some() { predict(lesson, choice) } else { Sequel::Nothing }
 }
 
 /// Adds a server to the answer, or removes it if it is there.
-pub fn toggle_pick(learning: &mut Rc<LessonState>, id: ServerId) {
-    if open_question(learning, AnswerMethod::Servers).is_some() {
-        let picked = Rc::make_mut(learning).at.picked.get_or_insert_default();
+pub fn toggle_pick(lesson: &mut Rc<LessonState>, id: ServerId) {
+    if open_question(lesson, AnswerMethod::Servers).is_some() {
+        let picked = Rc::make_mut(lesson).at.picked.get_or_insert_default();
         if !picked.remove(&id) {
             picked.insert(id);
         }
@@ -91,9 +90,9 @@ pub fn toggle_pick(learning: &mut Rc<LessonState>, id: ServerId) {
 }
 
 /// Adds a server to the answer, unless it is there already.
-pub fn add_pick(learning: &mut Rc<LessonState>, id: ServerId) {
-    if learning.at.picked.as_ref().is_none_or(|picked| !picked.contains(&id)) {
-        toggle_pick(learning, id);
+pub fn add_pick(lesson: &mut Rc<LessonState>, id: ServerId) {
+    if lesson.at.picked.as_ref().is_none_or(|picked| !picked.contains(&id)) {
+        toggle_pick(lesson, id);
     }
 }
 
@@ -105,26 +104,26 @@ pub fn picked_servers(page: &Page) -> Option<Vec<ServerId>> {
 }
 
 /// Takes the picked servers as the answer, even if there are none.
-pub fn answer_picked(learning: &mut Rc<LessonState>) -> Sequel {
-    let Some(ask) = open_question(learning, AnswerMethod::Servers) else { return Sequel::Nothing };
-    let picked = learning.at.picked.clone().unwrap_or_default();
+pub fn answer_picked(lesson: &mut Rc<LessonState>) -> Sequel {
+    let Some(ask) = open_question(lesson, AnswerMethod::Servers) else { return Sequel::Nothing };
+    let picked = lesson.at.picked.clone().unwrap_or_default();
     let choice = ask.choice_of_servers(&picked);
-    Rc::make_mut(learning).at.picked = Some(picked);
-    predict(learning, choice)
+    Rc::make_mut(lesson).at.picked = Some(picked);
+    predict(lesson, choice)
 }
 
 /// Takes a choice that was pressed as the answer, or with `None` skips the question.
-pub fn choose(learning: &mut Rc<LessonState>, choice: Option<usize>) -> Sequel {
-    let at = &mut Rc::make_mut(learning).at;
+pub fn choose(lesson: &mut Rc<LessonState>, choice: Option<usize>) -> Sequel {
+    let at = &mut Rc::make_mut(lesson).at;
     if at.answer == AnswerState::Open {
         (at.typed, at.pressed_server, at.picked) = (None, None, None);
     }
-    predict(learning, choice)
+    predict(lesson, choice)
 }
 
 /// Ends the open question for a presenter. Servers that were picked count as the room's answer.
-pub fn reveal(learning: &mut Rc<LessonState>) -> Sequel {
-    let has_picks = open_question(learning, AnswerMethod::Servers).is_some()
-        && learning.at.picked.as_ref().is_some_and(|picked| !picked.is_empty());
-    if has_picks { answer_picked(learning) } else { choose(learning, None) }
+pub fn reveal(lesson: &mut Rc<LessonState>) -> Sequel {
+    let has_picks = open_question(lesson, AnswerMethod::Servers).is_some()
+        && lesson.at.picked.as_ref().is_some_and(|picked| !picked.is_empty());
+    if has_picks { answer_picked(lesson) } else { choose(lesson, None) }
 }

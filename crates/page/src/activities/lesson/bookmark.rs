@@ -9,17 +9,16 @@ use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::run::Run;
 use crate::model::segment::SegmentKind;
 use crate::run::saved_run;
-use crate::shell::model::Model;
 use crate::stored::exercises::StepBookmark;
 use crate::story::turning::stops::moment_of;
 use std::rc::Rc;
 
 /// Returns the stop in the open step or challenge; `None` if there is none that its address would open again.
-pub fn write(learning: &LessonState, run: &Run) -> Option<StepBookmark> {
-    let learning = learning;
+pub fn write(lesson: &LessonState, run: &Run) -> Option<StepBookmark> {
+    let lesson = lesson;
     // A review has other names for its servers than the step at its address.
-    let link = Some(&learning.link).filter(|_| !learning.is_review)?;
-    let at = &learning.at;
+    let link = Some(&lesson.link).filter(|_| !lesson.is_review)?;
+    let at = &lesson.at;
     let choice = match at.answer {
         AnswerState::Open => None,
         AnswerState::Given(choice) | AnswerState::Told(choice, _) => choice,
@@ -27,7 +26,7 @@ pub fn write(learning: &LessonState, run: &Run) -> Option<StepBookmark> {
     let segment = run.segment.as_ref().filter(|_| show::is_under_way(run));
     let effect = segment.filter(|it| matches!(it.kind, SegmentKind::ActionEffect | SegmentKind::Delivery));
     // The learner's own run has its position in itself.
-    let is_in_segment = segment.is_some() && !has_own_run(learning, run);
+    let is_in_segment = segment.is_some() && !has_own_run(lesson, run);
     Some(StepBookmark {
         fragment: link.fragment(),
         is_answered: at.answer != AnswerState::Open,
@@ -46,23 +45,23 @@ pub fn write(learning: &LessonState, run: &Run) -> Option<StepBookmark> {
 }
 
 /// Returns whether the run is more than the step's script, because the learner has acted or has let time pass.
-pub fn has_own_run(learning: &LessonState, run: &Run) -> bool {
+pub fn has_own_run(lesson: &LessonState, run: &Run) -> bool {
     let has_gone_on = run.segment.as_ref().is_some_and(|segment| {
         segment.kind != SegmentKind::Script
             || run.latest > segment.end.0
             || run.player.time_and_event_count() > segment.end
     });
-    learning.at.away || learning.at.actions > 0 || has_gone_on
+    lesson.at.away || lesson.at.actions > 0 || has_gone_on
 }
 
 /// Returns to a stop in the step that has just loaded.
-pub fn restore(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bookmark: &StepBookmark) {
-    let choices = match learning.step().map(|step| &step.part) {
+pub fn restore(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bookmark: &StepBookmark) {
+    let choices = match lesson.step().map(|step| &step.part) {
         Some(Part::Ask(ask)) => ask.choices.len(),
         Some(Part::Read | Part::Do(_) | Part::Challenge(_)) | None => 0,
     };
-    let has_solution = learning.has_solution();
-    let at = &mut Rc::make_mut(learning).at;
+    let has_solution = lesson.has_solution();
+    let at = &mut Rc::make_mut(lesson).at;
     if bookmark.is_answered {
         at.answer = AnswerState::Given(bookmark.choice.filter(|choice| *choice < choices));
     }
@@ -74,7 +73,7 @@ pub fn restore(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, 
     at.picked = bookmark.picked.as_ref().map(|picked| picked.iter().copied().collect());
     at.left_at = bookmark.left_at;
     at.hints = bookmark.hints;
-    steps::load_step_run(learning, run, cx, bookmark.position.is_some());
+    steps::load_step_run(lesson, run, cx, bookmark.position.is_some());
     if let Some(position) = bookmark.position {
         run.go_to_event(moment_of(position));
         if bookmark.is_playing {

@@ -8,8 +8,7 @@ use crate::lesson::data::Task;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::stage::Moment;
 use crate::model::run::Run;
-use crate::model::segment::Segment;
-use crate::model::segment::{SegmentKind, preview_events};
+use crate::model::segment::{Segment, SegmentKind, preview_events};
 use crate::model::time::playback::{Pause, Playback};
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
@@ -109,12 +108,12 @@ fn has_settled(cluster: &Cluster) -> bool {
 }
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
-pub fn show_effect(run: &mut Run, learning: &LessonState, statement: &Statement, before: EventId) {
+pub fn show_effect(run: &mut Run, lesson: &LessonState, statement: &Statement, before: EventId) {
     let is_busy = run.playback.playing || run.is_batching;
-    if is_busy || learning.lesson.is_none() && learning.sheet.is_none() {
+    if is_busy || lesson.lesson.is_none() && lesson.sheet.is_none() {
         return;
     }
-    let goal = learning.task().filter(|_| learning.is_staged() && learning.at.reached.is_none());
+    let goal = lesson.task().filter(|_| lesson.is_staged() && lesson.at.reached.is_none());
     let answer = AwaitedEffect::expected_for(statement);
     let here = run.player.time_and_event_count();
     let (shows, events, end) = match answer {
@@ -124,7 +123,7 @@ pub fn show_effect(run: &mut Run, learning: &LessonState, statement: &Statement,
             (SegmentKind::Delivery, done.cloned().collect(), here)
         }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster
-            if stays_paused(&run.playback, &run.player, learning, answer) =>
+            if stays_paused(&run.playback, &run.player, lesson, answer) =>
         {
             return;
         }
@@ -138,9 +137,9 @@ pub fn show_effect(run: &mut Run, learning: &LessonState, statement: &Statement,
 }
 
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
-pub fn let_time_pass(run: &mut Run, learning: &LessonState) {
+pub fn let_time_pass(run: &mut Run, lesson: &LessonState) {
     prepare_for_action(run);
-    let (events, end) = play_ahead(&run.player, AwaitedEffect::Cluster, learning.task());
+    let (events, end) = play_ahead(&run.player, AwaitedEffect::Cluster, lesson.task());
     play(run, SegmentKind::ActionEffect, &events, end, None);
 }
 
@@ -201,17 +200,17 @@ fn play_ahead(player: &Player, answer: AwaitedEffect, goal: Option<&Task>) -> (V
 
 /// Returns whether a challenge stays paused: its timers are off, or its solution takes further actions at this moment.
 /// With timers on, a client's request always gets its answer.
-fn stays_paused(playback: &Playback, player: &Player, learning: &LessonState, answer: AwaitedEffect) -> bool {
+fn stays_paused(playback: &Playback, player: &Player, lesson: &LessonState, answer: AwaitedEffect) -> bool {
     if playback.is_pause_chosen() {
         return true;
     }
-    let Some(sheet) = learning.sheet.as_ref().filter(|_| learning.is_staged()) else {
+    let Some(sheet) = lesson.sheet.as_ref().filter(|_| lesson.is_staged()) else {
         return false;
     };
     let is_by_hand = !player.checked().cluster.settings.timers;
     is_by_hand
         || answer == AwaitedEffect::Cluster
-            && count_actions(player, learning) < sheet.task.count_first_actions()
+            && count_actions(player, lesson) < sheet.task.count_first_actions()
 }
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.

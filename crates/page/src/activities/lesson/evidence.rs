@@ -12,7 +12,6 @@ use crate::model::lesson::LessonState;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::script::line::Claim;
-use crate::shell::model::Model;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::time::inside;
 use crate::words::{self, Weight};
@@ -38,8 +37,8 @@ pub(super) fn hide_earlier_losses(run: &mut Run) {
 }
 
 /// Shows the caption of what decided the step, even if an earlier event of the step was more important.
-pub(super) fn caption_stop(run: &mut Run, learning: &LessonState) {
-    if let Some(violation) = find_violation(run, learning).cloned() {
+pub(super) fn caption_stop(run: &mut Run, lesson: &LessonState) {
+    if let Some(violation) = find_violation(run, lesson).cloned() {
         run.caption.show_violation(&violation, run.player.events(), &run.frame);
     } else if let Some(event) = find_deciding_event(run).map(|event| event.id) {
         run.caption.show_event(event, run.player.events(), &run.frame);
@@ -47,9 +46,9 @@ pub(super) fn caption_stop(run: &mut Run, learning: &LessonState) {
 }
 
 /// Returns an invariant that the step has broken, preferably one that the step's scripts or conditions name.
-fn find_violation<'a>(run: &'a Run, learning: &LessonState) -> Option<&'a Violation> {
+fn find_violation<'a>(run: &'a Run, lesson: &LessonState) -> Option<&'a Violation> {
     let first = run.player.events().get(count_earlier_events(run))?.id;
-    let lines = list_lines(learning);
+    let lines = list_lines(lesson);
     let is_named = |violation: &&Violation| {
         lines.iter().filter_map(claim_of).any(|it| *it == Claim::Violated(violation.invariant))
     };
@@ -84,6 +83,6 @@ pub(super) fn restore_close_up(run: &mut Run, cx: &mut Context) {
 }
 
 /// Chooses between the ring and the logs, of which a phone has room for only one beside a tool.
-pub(super) fn choose_picture(screen: &mut Screen, learning: &LessonState) {
-    screen.prefers_logs = learning.step().is_some_and(is_about_logs);
+pub(super) fn choose_picture(screen: &mut Screen, lesson: &LessonState) {
+    screen.prefers_logs = lesson.step().is_some_and(is_about_logs);
 }

@@ -55,10 +55,10 @@ pub(super) fn read_assumptions(cluster: &Cluster) -> Assumptions {
 
 /// Returns what the step before assumes, for a learner who hasn't come from there. A task's solution is left out, because
 /// the learner may still want to find it.
-pub(super) fn read_earlier_assumptions(learning: &LessonState) -> Assumptions {
-    let Some(lesson) = &learning.lesson else { return Assumptions::default() };
-    let mut scripts = earlier_scripts(lesson, learning.at.step);
-    if matches!(lesson.steps[..learning.at.step].last().map(|step| &step.part), Some(Part::Do(_))) {
+pub(super) fn read_earlier_assumptions(lesson_state: &LessonState) -> Assumptions {
+    let Some(lesson) = &lesson_state.lesson else { return Assumptions::default() };
+    let mut scripts = earlier_scripts(lesson, lesson_state.at.step);
+    if matches!(lesson.steps[..lesson_state.at.step].last().map(|step| &step.part), Some(Part::Do(_))) {
         scripts.pop();
     }
     let mut broken_rules = Vec::new();
@@ -74,16 +74,16 @@ pub(super) fn read_earlier_assumptions(learning: &LessonState) -> Assumptions {
 }
 
 /// Removes the settings that the open step's answer or solution sets, because naming them would give it away.
-pub(super) fn remove_secrets(settings: &mut Vec<Setting>, learning: &LessonState) {
-    let Some(step) = learning.step() else { return };
+pub(super) fn remove_secrets(settings: &mut Vec<Setting>, lesson: &LessonState) {
+    let Some(step) = lesson.step() else { return };
     let secret =
-        read_settings(&[learning.task().map_or(reveal_or_solution(step), |task| task.solution.as_str())]);
+        read_settings(&[lesson.task().map_or(reveal_or_solution(step), |task| task.solution.as_str())]);
     settings.retain(|setting| find_alike(&secret, *setting).is_none());
 }
 
 /// Returns whether the open step leaves the run of the step before for a new one.
-pub(super) fn leaves_earlier_run(learning: &LessonState) -> bool {
-    let Some(step) = learning.step().filter(|_| learning.at.step > 0 && !learning.is_review) else {
+pub(super) fn leaves_earlier_run(lesson: &LessonState) -> bool {
+    let Some(step) = lesson.step().filter(|_| lesson.at.step > 0 && !lesson.is_review) else {
         return false;
     };
     matches!(step.part, Part::Challenge(_)) || begins_new_run(&step.show)
@@ -92,12 +92,12 @@ pub(super) fn leaves_earlier_run(learning: &LessonState) -> bool {
 /// Returns the rules to show with the picture, each with whether it is on: those that are off, and those that were off in
 /// the step before. A lesson for beginners shows none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn list_rules(learning: &LessonState, cluster: &Cluster) -> Vec<(Rule, bool)> {
-    if learning.is_lesson_for_beginners() {
+pub fn list_rules(lesson: &LessonState, cluster: &Cluster) -> Vec<(Rule, bool)> {
+    if lesson.is_lesson_for_beginners() {
         return Vec::new();
     }
     let mut rules: Vec<(Rule, bool)> = cluster.rules.broken().map(|rule| (rule, false)).collect();
-    for rule in learning.at.earlier.iter().flat_map(|earlier| &earlier.broken_rules) {
+    for rule in lesson.at.earlier.iter().flat_map(|earlier| &earlier.broken_rules) {
         if rules.iter().all(|(listed, _)| listed != rule) {
             rules.push((*rule, true));
         }
@@ -107,12 +107,12 @@ pub fn list_rules(learning: &LessonState, cluster: &Cluster) -> Vec<(Rule, bool)
 
 /// Returns the options to show with the picture. A lesson for beginners shows none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn list(learning: &LessonState, cluster: &Cluster) -> Vec<Setting> {
+pub fn list(lesson: &LessonState, cluster: &Cluster) -> Vec<Setting> {
     let unusual = changed_settings(&cluster.settings);
-    let earlier = learning.at.earlier.as_ref().map_or(&[][..], |earlier| &earlier.settings);
+    let earlier = lesson.at.earlier.as_ref().map_or(&[][..], |earlier| &earlier.settings);
     let has_changed = |now: Setting| find_alike(earlier, now).is_some_and(|before| before != now);
     let options =
-        all(&cluster.settings).into_iter().filter(|it| is_option(*it) && !learning.is_lesson_for_beginners());
+        all(&cluster.settings).into_iter().filter(|it| is_option(*it) && !lesson.is_lesson_for_beginners());
     // A lesson from an old link has `expiry=off` throughout.
     let matters = |setting: &Setting| !matches!(setting, Setting::Expiry(_)) || has_deadlines(cluster);
     options.filter(matters).filter(|it| unusual.contains(it) || has_changed(*it)).collect()

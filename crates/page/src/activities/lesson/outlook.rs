@@ -13,23 +13,23 @@ use crate::script::settings;
 use crate::words::language::phrase;
 
 /// Updates the outlook once the step's own playback is over.
-pub(super) fn sync_outlook(run: &mut Run, learning: &mut Rc<LessonState>, is_over: bool) {
+pub(super) fn sync_outlook(run: &mut Run, lesson: &mut Rc<LessonState>, is_over: bool) {
     let is_clock_off = !run.player.checked().cluster.settings.timers;
     if is_clock_off && is_over && run.playback.playing && run.player.next_at().is_none() {
         run.playback.pause(Pause::Waiting);
         run.caption.remark(run.now, phrase!("clock.off").to_string());
     }
-    let outlook = Outlook { is_clock_off, ..assess(&run.player, learning).unwrap_or_default() };
-    if learning.at.outlook != outlook {
-        Rc::make_mut(learning).at.outlook = outlook;
+    let outlook = Outlook { is_clock_off, ..assess(&run.player, lesson).unwrap_or_default() };
+    if lesson.at.outlook != outlook {
+        Rc::make_mut(lesson).at.outlook = outlook;
     }
 }
 
 /// Returns `None` outside a task.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn assess(player: &Player, learning: &LessonState) -> Option<Outlook> {
-    let at = &learning.at;
-    let assignment = learning.assignment()?;
+fn assess(player: &Player, lesson: &LessonState) -> Option<Outlook> {
+    let at = &lesson.at;
+    let assignment = lesson.assignment()?;
     let checked = player.checked();
     let is_trying = at.shown && at.reached.is_none() && at.solution != SolutionState::Played;
     Some(Outlook {

@@ -4,10 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::activities::lesson::slide;
 use crate::model::page::Page;
-use crate::shell::model::Model;
-use crate::words::language::{phrase, scenario_text};
-
 use crate::model::presenter::PresenterMsg;
+use crate::words::language::{phrase, scenario_text};
 
 /// What the notes window shows about the current step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,10 +33,10 @@ pub struct SpeakerNotes {
 impl SpeakerNotes {
     /// Returns the notes for the open step of a lesson.
     pub fn of_step(page: &Page) -> SpeakerNotes {
-        let Some(learning) = page.lesson() else { return SpeakerNotes::default() };
-        let notes = slide::write_notes(learning, page.visitor.locks);
-        let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else {
-            let Some(sheet) = &learning.sheet else { return SpeakerNotes::default() };
+        let Some(lesson_state) = page.lesson() else { return SpeakerNotes::default() };
+        let notes = slide::write_notes(lesson_state, page.visitor.locks);
+        let (Some(lesson), Some(step)) = (&lesson_state.lesson, lesson_state.step()) else {
+            let Some(sheet) = &lesson_state.sheet else { return SpeakerNotes::default() };
             return SpeakerNotes {
                 lesson: phrase!("lesson.challenge").to_string(),
                 step: 1,
@@ -49,7 +47,7 @@ impl SpeakerNotes {
                 ..SpeakerNotes::default()
             };
         };
-        let at = learning.at.step;
+        let at = lesson_state.at.step;
         SpeakerNotes {
             lesson: lesson.title.clone(),
             step: at as u64 + 1,
@@ -57,7 +55,7 @@ impl SpeakerNotes {
             title: step.title.clone(),
             notes,
             seconds: step.seconds,
-            cue: learning.at.remark.as_deref().map(scenario_text).unwrap_or_default().into(),
+            cue: lesson_state.at.remark.as_deref().map(scenario_text).unwrap_or_default().into(),
             next: lesson.steps.get(at + 1).map(|next| next.title.clone()).unwrap_or_default(),
             playing: page.is_playing(),
         }

@@ -5,7 +5,6 @@ use crate::model::run::Run;
 use crate::model::segment::{self, step_towards};
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
-use crate::shell::model::Model;
 use crate::sim::event::Event;
 
 /// Returns whether there is a segment that has not ended yet.
@@ -18,7 +17,7 @@ pub fn advance(run: &mut Run, wall: f64) -> bool {
     if !is_under_way(run) {
         return false;
     }
-    let wall = (!run.playback.still).then_some(wall);
+    let wall = (!run.playback.reduced_motion).then_some(wall);
     run.play_on(wall);
     true
 }

@@ -15,47 +15,44 @@ use crate::model::segment::is_note;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::script::Line;
 use crate::script::line::Claim;
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the title of the open challenge or step; empty while it loads.
-pub fn title(learning: &LessonState) -> &str {
-    let of_challenge = learning.sheet.as_ref().map(|sheet| &sheet.challenge.title);
-    learning.step().map(|step| &step.title).or(of_challenge).map_or("", String::as_str)
+pub fn title(lesson: &LessonState) -> &str {
+    let of_challenge = lesson.sheet.as_ref().map(|sheet| &sheet.challenge.title);
+    lesson.step().map(|step| &step.title).or(of_challenge).map_or("", String::as_str)
 }
 
 /// Returns whether the projector shows the prose. A puzzle's run begins with it, because its titles say too little.
-pub fn shows_prose(learning: &LessonState) -> bool {
-    learning.at.is_prose_switched != learning.is_generated() && !learning.at.away
+pub fn shows_prose(lesson: &LessonState) -> bool {
+    lesson.at.is_prose_switched != lesson.is_generated() && !lesson.at.away
 }
 
 /// Returns whether the reason for the answer has taken the question's place. The prose has that reason too.
-pub fn shows_reason(learning: &LessonState) -> bool {
-    learning.at.explanation != Explanation::Hidden
-        && !shows_prose(learning)
-        && !write_reasons(learning).is_empty()
+pub fn shows_reason(lesson: &LessonState) -> bool {
+    lesson.at.explanation != Explanation::Hidden && !shows_prose(lesson) && !write_reasons(lesson).is_empty()
 }
 
 /// Returns whether the latest event is a caption that the slide has as its text, so that the headline needn't repeat it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn has_caption_as_text(page: &RunPage) -> bool {
-    let Some(learning) = page.lesson() else { return false };
-    let has_no_exercise = learning.step().is_some_and(|step| matches!(step.part, Part::Read));
-    learning.is_staged() && has_no_exercise && page.run.player.events().last().is_some_and(is_note)
+    let Some(lesson) = page.lesson() else { return false };
+    let has_no_exercise = lesson.step().is_some_and(|step| matches!(step.part, Part::Read));
+    lesson.is_staged() && has_no_exercise && page.run.player.events().last().is_some_and(is_note)
 }
 
 /// Returns whether the summary of a plan has taken the place of its last goal.
-pub fn shows_summary(learning: &LessonState) -> bool {
-    learning.at.explanation == Explanation::Summary && learning.has_ended_plan() && !learning.at.away
+pub fn shows_summary(lesson: &LessonState) -> bool {
+    lesson.at.explanation == Explanation::Summary && lesson.has_ended_plan() && !lesson.at.away
 }
 
 /// Returns the points of a plan's summary. If the plan's last challenge has broken a guarantee, the picture beside them
 /// would contradict the last point, so a further point says why.
-pub fn list_summary(learning: &LessonState) -> Vec<Phrase> {
+pub fn list_summary(lesson: &LessonState) -> Vec<Phrase> {
     let mut points =
         vec![phrase!("plan.summary.leader"), phrase!("plan.summary.majority"), phrase!("plan.summary.split")];
-    let mut goals = learning.sheet.iter().flat_map(|sheet| &sheet.challenge.goals);
+    let mut goals = lesson.sheet.iter().flat_map(|sheet| &sheet.challenge.goals);
     if goals.any(|goal| matches!(goal.condition.claim, Claim::Violated(_))) {
         points.push(phrase!("plan.summary.broken"));
     }
@@ -63,15 +60,15 @@ pub fn list_summary(learning: &LessonState) -> Vec<Phrase> {
 }
 
 /// Returns the part of the explanation that the clicker goes to; `None` if there is none in that direction.
-pub fn find_explanation(learning: &LessonState, direction: Direction) -> Option<Explanation> {
-    if learning.at.away || true_choices(learning).is_empty() && !learning.has_ended_plan() {
+pub fn find_explanation(lesson: &LessonState, direction: Direction) -> Option<Explanation> {
+    if lesson.at.away || true_choices(lesson).is_empty() && !lesson.has_ended_plan() {
         return None;
     }
-    let has_reason = !shows_prose(learning) && !write_reasons(learning).is_empty();
+    let has_reason = !shows_prose(lesson) && !write_reasons(lesson).is_empty();
     let reason = has_reason.then_some(Explanation::Reason);
-    let close_up = learning.offered_close_up().map(|_| Explanation::CloseUp);
-    let summary = learning.has_ended_plan().then_some(Explanation::Summary);
-    match (direction, learning.at.explanation) {
+    let close_up = lesson.offered_close_up().map(|_| Explanation::CloseUp);
+    let summary = lesson.has_ended_plan().then_some(Explanation::Summary);
+    match (direction, lesson.at.explanation) {
         (Direction::Onward, Explanation::Hidden) => reason.or(close_up).or(summary),
         (Direction::Onward, Explanation::Reason) => close_up,
         (Direction::Back, Explanation::CloseUp) => reason.or(Some(Explanation::Hidden)),
@@ -82,23 +79,19 @@ pub fn find_explanation(learning: &LessonState, direction: Direction) -> Option<
 }
 
 /// Returns the HTML of the reasons for the options that came true.
-pub fn write_reasons(learning: &LessonState) -> String {
-    let reasons = true_choices(learning).into_iter().filter_map(|choice| choice.why.as_deref());
+pub fn write_reasons(lesson: &LessonState) -> String {
+    let reasons = true_choices(lesson).into_iter().filter_map(|choice| choice.why.as_deref());
     reasons.flat_map(|why| ["<p>✓ ", why, "</p>"]).collect()
 }
 
 /// Returns the classes from which `styles/grid.css` takes the height of the slide's text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn frame_classes(learning: &LessonState, screen: &Screen) -> &'static str {
-    if shows_prose(learning)
-        || shows_summary(learning)
-        || screen.aside.is_some()
-        || learning.trouble.is_some()
-    {
+pub fn frame_classes(lesson: &LessonState, screen: &Screen) -> &'static str {
+    if shows_prose(lesson) || shows_summary(lesson) || screen.aside.is_some() || lesson.error.is_some() {
         "is-slide with-prose"
-    } else if learning.at.away || learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
+    } else if lesson.at.away || lesson.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         "is-slide"
-    } else if has_actions(learning) {
+    } else if has_actions(lesson) {
         "is-slide with-goal"
     } else {
         "is-slide with-exercise"
@@ -106,14 +99,14 @@ pub fn frame_classes(learning: &LessonState, screen: &Screen) -> &'static str {
 }
 
 /// Returns whether the slide has the action buttons: for a task without a slider, and during a "what if".
-pub fn has_actions(learning: &LessonState) -> bool {
-    learning.at.away || learning.task().is_some_and(|task| task.dial.is_none())
+pub fn has_actions(lesson: &LessonState) -> bool {
+    lesson.at.away || lesson.task().is_some_and(|task| task.dial.is_none())
 }
 
 /// Returns the options that came true; none until the answer has been shown.
-pub fn true_choices(learning: &LessonState) -> Vec<&Choice> {
+pub fn true_choices(lesson: &LessonState) -> Vec<&Choice> {
     let (Some(Part::Ask(ask)), AnswerState::Told(_, happened)) =
-        (learning.step().map(|step| &step.part), &learning.at.answer)
+        (lesson.step().map(|step| &step.part), &lesson.at.answer)
     else {
         return Vec::new();
     };
@@ -121,23 +114,23 @@ pub fn true_choices(learning: &LessonState) -> Vec<&Choice> {
 }
 
 /// Returns the HTML of the step's text, and of the explanation of its answer or solution once that has been shown.
-pub fn write_prose(learning: &LessonState) -> String {
-    let mut html = learning.step().map(|step| step.html.clone()).unwrap_or_default();
-    html.extend(learning.sheet.as_ref().map(|sheet| sheet.html.as_str()));
-    html += &write_reasons(learning);
+pub fn write_prose(lesson: &LessonState) -> String {
+    let mut html = lesson.step().map(|step| step.html.clone()).unwrap_or_default();
+    html.extend(lesson.sheet.as_ref().map(|sheet| sheet.html.as_str()));
+    html += &write_reasons(lesson);
     // The explanation may be false of another way to the goal.
-    let solved = learning.task().filter(|_| learning.at.solution == SolutionState::Played);
+    let solved = lesson.task().filter(|_| lesson.at.solution == SolutionState::Played);
     html.extend(solved.and_then(|task| task.then.as_ref()).map(|then| format!("<p>{then}</p>")));
     html
 }
 
 /// Returns the HTML for the notes window: the speaker's notes, the prose, and the hints unless they are locked.
-pub(super) fn write_notes(learning: &LessonState, locks: Locks) -> String {
-    let hints = learning.task().filter(|_| !locks.has(Lock::Hints)).into_iter().flat_map(|task| &task.hints);
+pub(super) fn write_notes(lesson: &LessonState, locks: Locks) -> String {
+    let hints = lesson.task().filter(|_| !locks.has(Lock::Hints)).into_iter().flat_map(|task| &task.hints);
     let hints: String = hints.flat_map(|hint| ["<p>", hint, "</p>"]).collect();
-    let notes = learning.step().map(|step| step.notes.clone()).unwrap_or_default();
+    let notes = lesson.step().map(|step| step.notes.clone()).unwrap_or_default();
     notes
-        + &write_section(&phrase!("desk.prose"), &write_prose(learning))
+        + &write_section(&phrase!("desk.prose"), &write_prose(lesson))
         + &write_section(&phrase!("task.hint"), &hints)
 }
 
@@ -148,10 +141,10 @@ fn write_section(heading: &Phrase, html: &str) -> String {
 
 /// Returns whether an action is an attempt at the open task: one that the challenge allows, or of a kind that the task's
 /// solution has. On a slide, every other action is a "what if".
-pub(super) fn is_attempt(learning: &LessonState, statement: &Statement) -> bool {
-    let Some(task) = learning.unsolved_task() else { return false };
+pub(super) fn is_attempt(lesson: &LessonState, statement: &Statement) -> bool {
+    let Some(task) = lesson.unsolved_task() else { return false };
     let is_alike = |line| matches!(line, Line::Act(act) if discriminant(&act) == discriminant(statement));
-    let fits = match &learning.sheet {
+    let fits = match &lesson.sheet {
         Some(sheet) => sheet.challenge.check_allowed(statement).is_ok(),
         None => parse_lines(&task.solution).any(is_alike),
     };

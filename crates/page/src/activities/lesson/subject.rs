@@ -7,19 +7,16 @@ use crate::lesson::Goal;
 use crate::lesson::data::{Part, Step, Task};
 use crate::lesson::means::parse_lines;
 use crate::lesson::view::NamedSubject;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, Subject};
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
 use crate::model::run::Run;
 use crate::raft::Index;
 use crate::raft::log::{Log, Payload};
 use crate::recording::saved::read_subject;
 use crate::script::Line;
 use crate::script::line::{Claim, ServerField};
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
@@ -76,22 +73,22 @@ pub fn keep_comments(run: &mut Run, script: &str) {
 }
 
 /// Finds the subject of the open step or challenge.
-pub(super) fn of_step(learning: &LessonState) -> Subject {
-    let lines = list_lines(learning);
-    let (show, is_logs_checked) = match (&learning.sheet, learning.step()) {
+pub(super) fn of_step(lesson: &LessonState) -> Subject {
+    let lines = list_lines(lesson);
+    let (show, is_logs_checked) = match (&lesson.sheet, lesson.step()) {
         (Some(sheet), _) => (sheet.challenge.start.text.as_str(), lines.iter().any(checks_logs)),
         (None, Some(step)) => (step.show.as_str(), is_about_logs(step) || spells_out_logs(step)),
         (None, None) => ("", false),
     };
-    let view = learning
+    let view = lesson
         .sheet
         .as_ref()
-        .map_or_else(|| learning.step()?.view.as_ref(), |sheet| sheet.challenge.view.as_ref());
+        .map_or_else(|| lesson.step()?.view.as_ref(), |sheet| sheet.challenge.view.as_ref());
     let named = view.and_then(|view| view.subject);
     let has_logs = match named {
         Some(named) => named == NamedSubject::Logs,
         // The author's labels are in the ring, and beginners watch the servers.
-        None if view.is_some_and(|view| view.labels.is_some()) || learning.is_lesson_for_beginners() => false,
+        None if view.is_some_and(|view| view.labels.is_some()) || lesson.is_lesson_for_beginners() => false,
         None => {
             is_logs_checked
                 || parse_lines(show).any(|line| matches!(line, Line::Given(it) if !it.log.is_empty()))
@@ -99,7 +96,7 @@ pub(super) fn of_step(learning: &LessonState) -> Subject {
     };
     let has_data = named == Some(NamedSubject::Data)
         || named != Some(NamedSubject::Ring) && lines.iter().any(reads_data)
-        || learning.is_lesson_for_beginners();
+        || lesson.is_lesson_for_beginners();
     Subject { has_logs, has_data, ..Subject::default() }
 }
 
@@ -120,11 +117,12 @@ pub fn is_data_empty(cluster: &Cluster) -> bool {
 
 /// Returns the scripts of the open step or challenge, and its goals and answers as expectations. A step without any speaks of
 /// the picture that the one before has left.
-pub(super) fn list_lines(learning: &LessonState) -> Vec<Line> {
-    if let Some(sheet) = &learning.sheet {
+pub(super) fn list_lines(lesson_state: &LessonState) -> Vec<Line> {
+    if let Some(sheet) = &lesson_state.sheet {
         return lines_of_task(&sheet.task);
     }
-    let steps = learning.lesson.iter().flat_map(|lesson| lesson.steps.iter().take(learning.at.step + 1));
+    let steps =
+        lesson_state.lesson.iter().flat_map(|lesson| lesson.steps.iter().take(lesson_state.at.step + 1));
     steps.rev().map(lines_of_step).find(|lines| !lines.is_empty()).unwrap_or_default()
 }
 
@@ -222,12 +220,12 @@ pub fn summarize_logs(cluster: &Cluster) -> LogSummary {
 ///
 /// A task is judged by what the learner is going to do, so that its controls stay in place. A question is judged by what
 /// there is to see, and again once it is answered.
-pub(super) fn needs_logs(learning: &LessonState, at_end: &Cluster) -> bool {
-    if learning.task().is_some_and(|task| lines_of_task(task).iter().any(involves_logs)) {
+pub(super) fn needs_logs(lesson: &LessonState, at_end: &Cluster) -> bool {
+    if lesson.task().is_some_and(|task| lines_of_task(task).iter().any(involves_logs)) {
         return true;
     }
-    let is_subject = learning.step().is_some_and(|step| {
-        let is_revealed = learning.at.answer != AnswerState::Open;
+    let is_subject = lesson.step().is_some_and(|step| {
+        let is_revealed = lesson.at.answer != AnswerState::Open;
         let reveals_change = matches!(&step.part, Part::Ask(ask) if is_revealed && parse_lines(&ask.reveal).any(|line| involves_logs(&line)));
         reveals_change || step.view.as_ref().is_some_and(|view| view.subject == Some(NamedSubject::Logs)) || is_about_logs(step) || spells_out_logs(step)
     });
@@ -248,6 +246,6 @@ fn spells_out_logs(step: &Step) -> bool {
 }
 
 /// Returns whether a phone shows one line in place of the logs.
-pub fn folds_logs(learning: &LessonState) -> bool {
-    !learning.at.shows_logs && !learning.at.away
+pub fn folds_logs(lesson: &LessonState) -> bool {
+    !lesson.at.shows_logs && !lesson.at.away
 }

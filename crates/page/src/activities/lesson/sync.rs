@@ -3,97 +3,90 @@
 use std::rc::Rc;
 
 use crate::activities::lesson::own_run::{adopt_run, mark_stop};
-use crate::activities::lesson::progress_file::save;
 use crate::activities::lesson::{answers, consequence, evidence, outlook, slide};
 use crate::lesson::code::Code;
 use crate::lesson::data::Part;
 use crate::lesson::means::parse_lines;
 use crate::lesson::{Goal, Grade};
 use crate::model::activity::Role;
-use crate::model::context::Context;
-use crate::model::context::Request;
+use crate::model::context::{Context, Request};
 use crate::model::course::Achievement;
 use crate::model::event_list::kind::note_of;
 use crate::model::layout::Tool;
 use crate::model::lesson::LessonState;
 use crate::model::lesson::place::{AnswerState, SolutionState};
 use crate::model::lesson::progress::StepOutcome;
-use crate::model::msg::Effect;
-use crate::model::page::Page;
 use crate::model::run::Run;
-use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;
 use crate::raft::Micros;
 use crate::recording::{Player, Timed};
 use crate::script::Line;
-use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 
 /// Updates the step's state from the run.
 pub fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
-    if let Role::Lesson(learning) = role {
-        sync_lesson(learning, run, cx);
+    if let Role::Lesson(lesson) = role {
+        sync_lesson(lesson, run, cx);
     }
     // In the learner's own run, a finished segment is not shown again.
     run.segment.take_if(|_| is_over && !role.is_staged());
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn sync_lesson(learning: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
-    let is_improvised = cx.surface.is_presenting && learning.at.away;
-    if learning.at.is_improvised != is_improvised {
-        Rc::make_mut(learning).at.is_improvised = is_improvised;
+pub(super) fn sync_lesson(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+    let is_improvised = cx.surface.is_presenting && lesson.at.away;
+    if lesson.at.is_improvised != is_improvised {
+        Rc::make_mut(lesson).at.is_improvised = is_improvised;
     }
-    if learning.is_staged() {
+    if lesson.is_staged() {
         let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
-        sync_staged_step(run, learning, cx, is_over);
+        sync_staged_step(run, lesson, cx, is_over);
     }
 }
 
-fn sync_staged_step(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context, is_over: bool) {
-    remember_step(learning, cx);
+fn sync_staged_step(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context, is_over: bool) {
+    remember_step(lesson, cx);
     evidence::hide_earlier_losses(run);
-    if is_over && !learning.at.shown {
-        evidence::caption_stop(run, learning);
-        evidence::choose_picture(cx.screen, learning);
+    if is_over && !lesson.at.shown {
+        evidence::caption_stop(run, lesson);
+        evidence::choose_picture(cx.screen, lesson);
     }
-    let at = &learning.at;
+    let at = &lesson.at;
     let (remark, actions) = (latest_note(run), actions(&run.player, at.setup_statement_count).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
-        let at = &mut Rc::make_mut(learning).at;
+        let at = &mut Rc::make_mut(lesson).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
-    let has_more_notes = !learning.at.shown && has_note_ahead(&run.player);
-    if learning.at.has_more_notes != has_more_notes {
-        Rc::make_mut(learning).at.has_more_notes = has_more_notes;
+    let has_more_notes = !lesson.at.shown && has_note_ahead(&run.player);
+    if lesson.at.has_more_notes != has_more_notes {
+        Rc::make_mut(lesson).at.has_more_notes = has_more_notes;
     }
     if is_over {
-        judge_answer(run, learning, cx);
-        check_goal(run, learning, cx);
+        judge_answer(run, lesson, cx);
+        check_goal(run, lesson, cx);
     }
-    outlook::sync_outlook(run, learning, is_over);
-    let unmet =
-        if is_over && !run.playback.playing { unmet_goals(&run.player, learning) } else { Vec::new() };
-    if learning.at.unmet_goals != unmet {
-        Rc::make_mut(learning).at.unmet_goals = unmet;
+    outlook::sync_outlook(run, lesson, is_over);
+    let unmet = if is_over && !run.playback.playing { unmet_goals(&run.player, lesson) } else { Vec::new() };
+    if lesson.at.unmet_goals != unmet {
+        Rc::make_mut(lesson).at.unmet_goals = unmet;
     }
 }
 
 /// Saves the open step as the one at which the course continues. A review or a puzzle's run is no part of the course.
-fn remember_step(learning: &LessonState, cx: &mut Context) {
-    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return };
+fn remember_step(lesson_state: &LessonState, cx: &mut Context) {
+    let (Some(lesson), Some(step)) = (&lesson_state.lesson, lesson_state.step()) else { return };
     let is_known = cx.visitor.course.progress.left_at() == Some((lesson.id.as_str(), step.id.as_str()));
-    if !(is_known || learning.is_review || learning.is_generated()) {
+    if !(is_known || lesson_state.is_review || lesson_state.is_generated()) {
         cx.request(Request::Record(Achievement::LeftAt { lesson: lesson.id.clone(), step: step.id.clone() }));
     }
 }
 
 /// Returns the indexes of the goals that don't hold although the learner has acted.
-fn unmet_goals(player: &Player, learning: &LessonState) -> Vec<usize> {
-    let at = &learning.at;
-    let Some(task) = learning.task().filter(|_| at.actions > 0 && at.reached.is_none()) else {
+fn unmet_goals(player: &Player, lesson: &LessonState) -> Vec<usize> {
+    let at = &lesson.at;
+    let Some(task) = lesson.task().filter(|_| at.actions > 0 && at.reached.is_none()) else {
         return Vec::new();
     };
     (0..task.goals.len()).filter(|goal| !player.holds(&task.goals[*goal].condition)).collect()
@@ -118,75 +111,75 @@ fn actions(player: &Player, first: usize) -> impl Iterator<Item = &Timed> {
 }
 
 /// Returns how many actions were taken since the step began.
-pub fn count_actions(player: &Player, learning: &LessonState) -> usize {
-    actions(player, learning.at.setup_statement_count).count()
+pub fn count_actions(player: &Player, lesson: &LessonState) -> usize {
+    actions(player, lesson.at.setup_statement_count).count()
 }
 
 /// Returns whether the learner has done something else than the step's solution, so that no other step continues their run.
-pub(super) fn has_left_script(player: &Player, learning: &LessonState) -> bool {
-    let Some(task) = learning.task().filter(|_| learning.at.actions > 0 && !learning.at.away) else {
-        return learning.at.away;
+pub(super) fn has_left_script(player: &Player, lesson: &LessonState) -> bool {
+    let Some(task) = lesson.task().filter(|_| lesson.at.actions > 0 && !lesson.at.away) else {
+        return lesson.at.away;
     };
     let is_action = |line: &Line| matches!(line, Line::Act(it) if !matches!(it, Statement::Note(_)));
-    let own = actions(player, learning.at.setup_statement_count).map(|act| Line::Act(act.statement.clone()));
+    let own = actions(player, lesson.at.setup_statement_count).map(|act| Line::Act(act.statement.clone()));
     !own.eq(parse_lines(&task.solution).filter(is_action))
 }
 
 /// Records which choices came true, once the reveal has ended. A presented answer is the class's, so it isn't graded.
-fn judge_answer(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context) {
-    let AnswerState::Given(chosen) = learning.at.answer else { return };
-    let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return };
+fn judge_answer(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
+    let AnswerState::Given(chosen) = lesson.at.answer else { return };
+    let Some(Part::Ask(ask)) = lesson.step().map(|step| &step.part) else { return };
     let all_hold = |goals: &[Goal]| goals.iter().all(|goal| run.player.holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
         _ if cx.surface.is_presenting => None,
         Some(chosen) if happened[chosen] => Some(StepOutcome::Right),
         Some(_) => Some(StepOutcome::Wrong),
-        None => learning.at.is_answered_freely().then_some(StepOutcome::Wrong),
+        None => lesson.at.is_answered_freely().then_some(StepOutcome::Wrong),
     };
-    Rc::make_mut(learning).at.answer = AnswerState::Told(chosen, happened);
-    mark.into_iter().for_each(|mark| record_outcome(learning, cx, mark));
+    Rc::make_mut(lesson).at.answer = AnswerState::Told(chosen, happened);
+    mark.into_iter().for_each(|mark| record_outcome(lesson, cx, mark));
 }
 
-fn check_goal(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context) {
-    let Some(task) = learning.task() else { return };
+fn check_goal(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
+    let Some(task) = lesson.task() else { return };
     // After an attempt that didn't count, changing the past allows another one.
-    let goal_reached_revision = matches!(learning.at.reached, Some(Err(_)))
-        && run.player.edition() != learning.at.goal_reached_revision;
+    let goal_reached_revision =
+        matches!(lesson.at.reached, Some(Err(_))) && run.player.edition() != lesson.at.goal_reached_revision;
     if goal_reached_revision || !run.player.is_waiting() {
         let goals = task.goals.iter().map(|goal| goal.condition.clone()).collect();
         run.player.wait_for(goals);
-        Rc::make_mut(learning).at.reached = None;
+        Rc::make_mut(lesson).at.reached = None;
     }
-    if run.player.conditions_met_at().is_some() && learning.at.reached.is_none() {
-        record_success(run, learning, cx);
+    if run.player.conditions_met_at().is_some() && lesson.at.reached.is_none() {
+        record_success(run, lesson, cx);
     }
 }
 
-fn record_success(run: &mut Run, learning: &mut Rc<LessonState>, cx: &mut Context) {
+fn record_success(run: &mut Run, lesson: &mut Rc<LessonState>, cx: &mut Context) {
     // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
     if !evidence::shows_close_up(cx.screen) {
         cx.screen.close_tool();
     }
-    let graded = grade(&run.player, learning);
+    let graded = grade(&run.player, lesson);
     run.playback.pause(Pause::Waiting);
     let edition = run.player.edition();
-    let at = &mut Rc::make_mut(learning).at;
+    let at = &mut Rc::make_mut(lesson).at;
     (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
     if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
-        let sheet = learning.sheet.clone();
+        let sheet = lesson.sheet.clone();
         if let (Some(sheet), Some(code)) = (sheet, code) {
             let id = sheet.challenge.id.clone();
             cx.request(Request::Record(Achievement::Challenge { id, actions: grade.actions, code }));
         }
         let mark = if cx.surface.is_presenting { StepOutcome::Seen } else { StepOutcome::Right };
-        record_outcome(learning, cx, mark);
+        record_outcome(lesson, cx, mark);
     }
 }
 
 /// Returns the grade, and a challenge's code. A challenge is replayed, exactly as when its code is verified.
-fn grade(player: &Player, learning: &LessonState) -> Result<(Grade, Option<String>), String> {
-    let LessonState { sheet, at, .. } = learning;
+fn grade(player: &Player, lesson: &LessonState) -> Result<(Grade, Option<String>), String> {
+    let LessonState { sheet, at, .. } = lesson;
     let end = player.conditions_met_at().unwrap_or_else(|| player.time_and_event_count());
     let acts: Vec<Timed> =
         actions(player, at.setup_statement_count).filter(|act| (act.at, act.nth) < end).cloned().collect();
@@ -201,10 +194,10 @@ fn grade(player: &Player, learning: &LessonState) -> Result<(Grade, Option<Strin
 }
 
 /// Adds the step's outcome to the progress.
-fn record_outcome(learning: &LessonState, cx: &mut Context, outcome: StepOutcome) {
-    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return };
+fn record_outcome(lesson_state: &LessonState, cx: &mut Context, outcome: StepOutcome) {
+    let (Some(lesson), Some(step)) = (&lesson_state.lesson, lesson_state.step()) else { return };
     let (lesson, step) = (lesson.id.clone(), step.id.clone());
-    cx.request(Request::Record(match learning.is_review {
+    cx.request(Request::Record(match lesson_state.is_review {
         true => Achievement::Review { lesson, step, outcome },
         false => Achievement::Step { lesson, step, outcome },
     }));
@@ -221,17 +214,17 @@ pub fn before_action(
     statement: &Statement,
 ) -> Result<(), String> {
     let is_for_task = is_for_task(role, cx, statement);
-    let Role::Lesson(learning) = role else {
+    let Role::Lesson(lesson) = role else {
         consequence::prepare_for_action(run);
         return Ok(());
     };
-    if learning.is_staged() {
-        answers::reject_double_click_on_answer(learning, run, statement)?;
+    if lesson.is_staged() {
+        answers::reject_double_click_on_answer(lesson, run, statement)?;
     }
-    if is_for_task || !learning.is_staged() {
+    if is_for_task || !lesson.is_staged() {
         consequence::prepare_for_action(run);
     } else {
-        mark_stop(learning, &run.player);
+        mark_stop(lesson, &run.player);
     }
     Ok(())
 }
@@ -252,15 +245,15 @@ pub fn after_action(
     before: EventId,
 ) {
     let is_for_task = is_for_task(role, cx, statement);
-    let Role::Lesson(learning) = role else { return };
+    let Role::Lesson(lesson) = role else { return };
     if !is_for_task {
-        adopt_run(learning, run, cx);
+        adopt_run(lesson, run, cx);
     }
     // A challenge may need several settings, and each control changes only one.
     let is_choosing = matches!(statement, Statement::Set(_))
-        && learning.sheet.is_some()
+        && lesson.sheet.is_some()
         && cx.screen.tool() == Some(Tool::Settings);
     if !run.runs_script() && !is_choosing {
-        consequence::show_effect(run, learning, statement, before);
+        consequence::show_effect(run, lesson, statement, before);
     }
 }

@@ -5,7 +5,6 @@ use crate::model::live::{Connection, Highlight, Live, Tracking};
 use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::raft::Micros;
-use crate::shell::model::Model;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::real::RealEvent;
 use crate::words;

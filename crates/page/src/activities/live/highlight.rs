@@ -28,7 +28,7 @@ const MAX_COMMAND_CHARS: usize = 24;
 const MAX_CAUSES: usize = 100;
 
 /// Returns what to keep after the events that followed `seen`. Only an election replaces an election.
-pub(super) fn update(player: &Player, seen: EventId, kept: Option<Highlight>) -> Option<Highlight> {
+pub(crate) fn update(player: &Player, seen: EventId, kept: Option<Highlight>) -> Option<Highlight> {
     let may_replace = |new: &Highlight| {
         kept.as_ref().is_none_or(|kept| {
             let is_continued = new.kind == kept.kind && new.kind != HighlightKind::Write;
@@ -100,7 +100,7 @@ fn describe_change(statement: &Statement) -> Option<String> {
 }
 
 /// Plays the highlight from just before its beginning, as slowly as an audience can bear.
-pub(super) fn replay(run: &mut Run, live: &mut Live) {
+pub(crate) fn replay(run: &mut Run, live: &mut Live) {
     let Some(Highlight { began, ended, .. }) = live.highlight else { return };
     run.playback.slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
     (run.selection, run.explanation) = (None, None);
@@ -110,7 +110,7 @@ pub(super) fn replay(run: &mut Run, live: &mut Live) {
 }
 
 /// Pauses a replay at the end of the highlight.
-pub(super) fn stop_at_end(run: &mut Run, live: &mut Live) {
+pub(crate) fn stop_at_end(run: &mut Run, live: &mut Live) {
     if live.replays_highlight
         && let Some(highlight) = live.highlight.clone().filter(|highlight| run.now >= highlight.ended)
     {
@@ -119,7 +119,7 @@ pub(super) fn stop_at_end(run: &mut Run, live: &mut Live) {
 }
 
 /// Goes to the end of the highlight, and returns the event to explain; `None` if there is no highlight.
-pub(super) fn explain(run: &mut Run, live: &mut Live) -> Option<EventId> {
+pub(crate) fn explain(run: &mut Run, live: &mut Live) -> Option<EventId> {
     let highlight = live.highlight.clone()?;
     // The events that led to it may no longer be in memory.
     run.player.seek(Time(highlight.began.0.saturating_sub(1)));

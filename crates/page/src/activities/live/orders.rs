@@ -60,7 +60,7 @@ pub(super) fn is_answer_to(line: &str, asked: &str) -> bool {
 }
 
 /// Shows the cluster's answer. If only the simulator can run the statement, returns it and those queued after it.
-pub(super) fn on_reply(
+pub(crate) fn on_reply(
     run: &mut Run,
     live: &mut Live,
 

@@ -4,8 +4,7 @@ use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::job::Job;
 use crate::model::run::Run;
-use crate::model::time::stop_search::{PressKind, WaitingPress};
-use crate::shell::model::Model;
+use crate::model::time::stop_search::PressKind;
 
 /// Repeats the press, which searches for one more frame. Playing, seeking or changing the run cancels the press.
 #[inline(never)] // Keeps it out of the code that a first visit loads.

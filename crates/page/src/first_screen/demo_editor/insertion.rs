@@ -8,7 +8,6 @@ use crate::model::stage::Mistake;
 use crate::raft::Micros;
 use crate::recording::{Author, Player, Timed};
 use crate::script::{Line, paste};
-use crate::shell::model::Model;
 use crate::tools::console::{command, mistakes, pasting};
 use crate::words::language::phrase;
 

@@ -1,11 +1,9 @@
 //! Decides whether the page still reports the harm of a broken guarantee, or only marks that there was some.
 
-use crate::model::activity::Activity;
 use crate::model::activity::Role;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::raft::Time;
-use crate::shell::model::Model;
 use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
 use crate::story::{self, Narration, harm};
 use crate::time::notes;

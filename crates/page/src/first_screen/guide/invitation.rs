@@ -1,7 +1,6 @@
 //! The invitation to the scenarios and the course, which ends the tour of the three buttons.
 
 use crate::model::page::RunPage;
-use crate::shell::model::Model;
 use crate::story::card::Card;
 
 /// With more statements than this, or more actions beside the three buttons, a run is an experiment and no longer the tour.

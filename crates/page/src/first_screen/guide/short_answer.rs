@@ -5,7 +5,6 @@ use crate::first_screen::guide::advise;
 use crate::first_screen::guide::alarm::Alarm;
 use crate::model::action::OpenAction;
 use crate::model::page::RunPage;
-use crate::shell::model::Model;
 use crate::story::advice::Proposals;
 use crate::story::card::SAFETY_TIPS;
 use crate::story::{self, Diagnosis, Reason, harm};

@@ -5,7 +5,6 @@ use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
 };
 use crate::model::action::{self, Action, QueueAction};
-use crate::model::activity::Activity;
 use crate::model::activity::Role;
 use crate::model::console::answer::{describe_watch, list_changes};
 use crate::model::console::issued::{Listed, RecordedLine, Source};
@@ -15,9 +14,9 @@ use crate::model::demo::Mark;
 use crate::model::page::RunPage;
 use crate::model::queue::Waiting;
 use crate::model::run::Run;
+use crate::model::transcript::Answer;
 use crate::raft::Time;
 use crate::recording::{Author, Player, Timed};
-use crate::shell::model::Model;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{EventId, Trigger};
@@ -25,17 +24,13 @@ use crate::sim::packet::{Body, Packet};
 use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::{Command, Kind, Response, shown};
-use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
-use crate::story::idle_client;
 use crate::story::sides::is_gone;
+use crate::story::{Scene, idle_client};
 use crate::time::notes;
 use crate::tools::console::mistakes;
-use crate::why;
-use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
-
-use crate::model::transcript::Answer;
+use crate::{why, words};
 
 /// The number of answers under the field.
 const MAX_ANSWERS: usize = 2;

@@ -6,7 +6,7 @@ use crate::base::selection::Selection;
 use crate::commands;
 use crate::model::activity::Role;
 use crate::model::compare_runs::{Pressed, RunComparison, WhatIfAction};
-use crate::model::context::Context;
+use crate::model::context::{Context, Request};
 use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
 use crate::model::policy::{Policy, Refusal};
@@ -14,7 +14,6 @@ use crate::model::run::Run;
 use crate::model::stage::{Mistake, Stage};
 use crate::run::compare_runs::what_if::Order;
 use crate::script::Line;
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Pattern;
 use crate::sim::statement::Statement;
@@ -28,7 +27,7 @@ pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: WhatIfAction) {
     let is_item = cx.lecture.is_at_comparison();
     let pressed = both.pressed.take();
     let refusal = std::mem::take(&mut both.refusal);
-    both.edition = both.edition.wrapping_add(1);
+    both.revision = both.revision.wrapping_add(1);
     match msg {
         WhatIfAction::Press(side, subject) => {
             both.pause();
@@ -42,7 +41,7 @@ pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: WhatIfAction) {
         WhatIfAction::Escape if both.what_if.is_some() => both.resume(),
         // As in any other item of a lecture, the stop stays.
         WhatIfAction::Escape if is_item && cx.surface.is_presenting => {
-            cx.request(crate::model::context::Request::EndPresenting);
+            cx.request(Request::EndPresenting);
             cx.effects.push(Effect::Paint);
         }
         WhatIfAction::Escape => cx.screen.dialog = None,

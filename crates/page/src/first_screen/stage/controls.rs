@@ -8,7 +8,7 @@ use crate::first_screen::stage::{next_server, skip};
 use crate::model::action::{Action, Command, UserAction};
 use crate::model::activity::Role;
 use crate::model::console::line::LineContent;
-use crate::model::context::Context;
+use crate::model::context::{Context, Request};
 use crate::model::layout::{Section, Tool};
 use crate::model::msg::Effect;
 use crate::model::page::Page;
@@ -18,7 +18,6 @@ use crate::model::stage::{Mistake, SkipTarget, Stage};
 use crate::recording::Author;
 use crate::run::actions;
 use crate::script::{self, Line};
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::story::{self, Action as Button, Scene};
 use crate::tools::console::command::{self, Entrance, Failure};
@@ -160,7 +159,7 @@ fn submit(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let text = Rc::make_mut(&mut cx.screen.field).take_input();
     // Several lines join the history one by one, as they run.
     if !text.contains('\n') {
-        cx.request(crate::model::context::Request::Remember(text.clone()));
+        cx.request(Request::Remember(text.clone()));
     }
     run_typed(run, role, cx, &text);
     let is_name = std::mem::take(&mut run.stage.asks_name) && text.starts_with(NAME_COMMAND);

@@ -8,9 +8,9 @@ use std::mem::discriminant;
 use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
 use crate::first_screen::stage::network::{Choice, custom_links, link_values, set_everywhere};
 use crate::model::page::RunPage;
+use crate::model::run::first_setup;
 use crate::raft::Micros;
 use crate::script::settings::{all, changed_settings, name_and_value};
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::{Ends, Setup, Statement};
@@ -28,7 +28,7 @@ type Fault = (Phrase, Vec<Statement>);
 pub fn list(page: &RunPage) -> Vec<Choice> {
     let is_narrated = notes::are_told(page) || page.run.script.is_some();
     let run = page.run.player.recording();
-    let is_fresh = run.acts.is_empty() && run.setup == crate::model::run::first_setup();
+    let is_fresh = run.acts.is_empty() && run.setup == first_setup();
     if is_narrated || is_fresh || run.is_real() || !page.policy().offers_setup() {
         Vec::new()
     } else {

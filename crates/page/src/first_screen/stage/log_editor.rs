@@ -2,17 +2,14 @@
 
 use std::rc::Rc;
 
-use crate::activities::puzzles;
 use crate::model::context::Context;
 use crate::model::layout::Tool;
-use crate::model::log_editor::{LogEditor, LogEditorAction};
-use crate::model::notice::Notice;
+use crate::model::log_editor::LogEditor;
 use crate::model::page::Page;
-use crate::model::puzzles::{Mode, PuzzleAction};
+use crate::model::puzzles::Mode;
 use crate::model::run::Run;
 use crate::puzzle::{Table, name};
 use crate::run::starting_logs;
-use crate::shell::model::Model;
 use crate::words::language::{Phrase, phrase};
 
 /// Opens the editor with the present logs. Earlier edits of the same logs are kept.
@@ -37,19 +34,6 @@ pub fn reopen(run: &mut Run, cx: &mut Context, text: Option<String>) {
     }
 }
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update(model: &mut Model, msg: LogEditorAction) {
-    let Some(mut editor) = current(&model.page()) else { return };
-    if msg == LogEditorAction::Start {
-        return start(model, &editor);
-    }
-    edit(Rc::make_mut(&mut editor), msg);
-    match model.page().shows_puzzles() {
-        true => crate::shell::exercises::update_puzzle(model, PuzzleAction::Type(editor.text.clone())),
-        false => model.with_run(|run, _, _| run.stage.log_editor = Some(editor)),
-    }
-}
-
 /// Returns what the editor shows: the typed table of the open log puzzle, or else its own copy of the run's logs.
 pub fn current(page: &Page) -> Option<Rc<LogEditor>> {
     let Some(Mode::Own { text, .. }) = page.puzzles().map(|open| &open.mode) else {
@@ -60,33 +44,9 @@ pub fn current(page: &Page) -> Option<Rc<LogEditor>> {
     Some(Rc::new(editor))
 }
 
-fn edit(editor: &mut LogEditor, msg: LogEditorAction) {
-    let Table { logs, down, .. } = &mut editor.logs.table;
-    match msg {
-        LogEditorAction::SetTerm { server, index, term } => {
-            let Some(log) = logs.get_mut(server).filter(|_| index > 0 && term > 0) else { return };
-            log.resize(log.len().max(index), term);
-            log[index - 1] = term;
-        }
-        LogEditorAction::Truncate { server, index } => {
-            logs.get_mut(server).into_iter().for_each(|log| log.truncate(index.saturating_sub(1)));
-        }
-        LogEditorAction::ToggleDown(server) if down.contains(&server) => {
-            down.retain(|other| *other != server)
-        }
-        LogEditorAction::ToggleDown(server) => down.push(server),
-        LogEditorAction::Type(text) => return retype(editor, text),
-        LogEditorAction::Start => return,
-    }
-    // The clash and the notes describe the text that was typed, which the edit replaces.
-    editor.logs.table.clash = None;
-    editor.logs.table.notes.clear();
-    (editor.text, editor.error) = (print(&editor.logs.table), None);
-}
-
 /// Replaces the editor's table with the one that the user typed. If the text has an error, the last valid table is
 /// kept.
-fn retype(editor: &mut LogEditor, text: String) {
+pub fn retype(editor: &mut LogEditor, text: String) {
     let is_whole =
         |table: &Table| table.unknown.is_empty() && !table.logs.iter().flatten().any(|term| *term == 0);
     editor.error = match Table::read_as_written(&text) {
@@ -101,23 +61,7 @@ fn retype(editor: &mut LogEditor, text: String) {
     editor.text = text;
 }
 
-fn start(model: &mut Model, editor: &LogEditor) {
-    if editor.error.is_some() {
-        return;
-    }
-    let setup = starting_logs::setup(model.activity().run(), &editor.logs, None);
-    if let Err(why) = starting_logs::start(model, setup, &editor.logs.table.down) {
-        let text = phrase!("open.cannot_begin", why = why).to_string();
-        if model.page().shows_puzzles() {
-            model.place.screen.notice = Some(Notice { text, offer: None });
-        } else {
-            let editor = Rc::new(LogEditor { error: Some(text), ..editor.clone() });
-            model.with_run(|run, _, _| run.stage.log_editor = Some(editor));
-        }
-    }
-}
-
-fn print(table: &Table) -> String {
+pub fn print(table: &Table) -> String {
     let row = |server| format!("{}: {}", name(server), table.words(server).join(" "));
     (0..table.logs.len()).map(row).collect::<Vec<_>>().join("\n")
 }

@@ -2,12 +2,10 @@
 
 use crate::facts::Connection;
 use crate::model::action::{Action, Command, OpenAction, ToolAction};
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};
 use crate::run::rewiring::split_off;
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{LinkSettings, Setting, Settings, Share};
 use crate::sim::statement::{Ends, Party, Statement};

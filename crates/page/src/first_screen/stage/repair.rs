@@ -9,7 +9,6 @@ use crate::model::run::Run;
 use crate::raft::ServerId;
 use crate::raft::note::Note;
 use crate::raft::options::BackUp;
-use crate::shell::model::Model;
 use crate::sim::event::{Event, EventId};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;

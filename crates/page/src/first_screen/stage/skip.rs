@@ -15,7 +15,6 @@ use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::stage::{Skip, SkipTarget};
 use crate::raft::{Micros, Time};
-use crate::shell::model::Model;
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
 use crate::time::notes;

@@ -9,7 +9,6 @@ use crate::model::context::Context;
 use crate::model::run::Run;
 use crate::model::time::playback::Pause;
 use crate::recording::Player;
-use crate::shell::model::Model;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::Scene;

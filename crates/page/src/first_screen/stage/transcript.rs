@@ -14,7 +14,6 @@ use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::transcript::{Item, Outline};
 use crate::recording::Author;
-use crate::shell::model::Model;
 use crate::time::notes;
 use crate::words::language::current::has_paper_words;
 
@@ -34,7 +33,7 @@ fn update(run: &mut Run, role: &Role, cx: &mut Context, is_tick: bool) {
     let listing = run.listing();
     let is_real = listing.cluster.is_replay();
     let outline = Outline {
-        edition: if is_real { 0 } else { run.player.edition() },
+        revision: if is_real { 0 } else { run.player.edition() },
         executed_statements: if is_real { 0 } else { listing.playhead.executed },
         next_entry: listing.output.next_id(),
         past_entries: listing.output.entries().iter().filter(|it| !it.is_after(listing.playhead)).count(),

@@ -4,14 +4,11 @@ use super::lecture;
 use crate::activities::story::find_way_back;
 use crate::first_screen::demo_editor;
 use crate::model::action::{Action, LeaveAction, StoryAction};
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::lecture::LectureAction;
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::page::{Page, RunPage};
 use crate::model::runs::show_name;
 use crate::model::stops::{Control, Stop, Stops};
-use crate::shell::model::Model;
 use crate::stored::bookmark::Kind;
 use crate::words::language::{Phrase, phrase, scenario_text};
 

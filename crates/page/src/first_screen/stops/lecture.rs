@@ -5,7 +5,7 @@ use crate::first_screen::demo_editor as editor;
 use crate::lesson::data::Part;
 use crate::model::action::{Action, PageAction};
 use crate::model::demo::DemoAction;
-use crate::model::layout::Shelf;
+use crate::model::layout::LibraryTab;
 use crate::model::lecture::LectureAction;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::place::AnswerState;
@@ -13,12 +13,11 @@ use crate::model::page::Page;
 use crate::model::plan;
 use crate::model::puzzles::Disclosure;
 use crate::model::stops::{Control, Stop, Stops};
-use crate::shell::model::Model;
 use crate::time::notes;
 use crate::tools::lecture::items;
 use crate::words::language::{phrase, scenario_text};
 
-const OPEN_EDITOR: Action = Action::Page(PageAction::OpenLibrary(Shelf::Runs));
+const OPEN_EDITOR: Action = Action::Page(PageAction::OpenLibrary(LibraryTab::Runs));
 
 /// Returns *Add to lecture* for what is on the screen, or the way to the lecture that has it already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.

@@ -38,7 +38,7 @@ pub struct EventMatches {
 /// The contiguous range of events that has been scanned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct ScannedRange {
-    edition: u32,
+    revision: u32,
     first: (EventId, Time),
     last: (EventId, Time),
 }
@@ -85,9 +85,9 @@ impl EventMatches {
     /// Scans the new events in the player's memory. Starts over if they are not adjacent to the scanned
     /// range.
     fn scan_cached_events(&mut self, player: &Player, filter: &Filter) {
-        let edition = player.edition();
-        if let Some(scanned) = self.scanned.filter(|scanned| scanned.edition + 1 == edition) {
-            self.truncate_after(player.last_unchanged_event(), ScannedRange { edition, ..scanned });
+        let revision = player.edition();
+        if let Some(scanned) = self.scanned.filter(|scanned| scanned.revision + 1 == revision) {
+            self.truncate_after(player.last_unchanged_event(), ScannedRange { revision, ..scanned });
         }
         // At the start of a run, the player may have no events in memory.
         let known = match player.kept_events() {
@@ -97,12 +97,12 @@ impl EventMatches {
         let touches = |scanned: &ScannedRange| {
             let first = known.first().is_some_and(|first| first.id.0 <= scanned.last.0.0 + 1);
             let last = known.last().is_some_and(|last| last.id.0 + 1 >= scanned.first.0.0);
-            scanned.edition == edition && first && last
+            scanned.revision == revision && first && last
         };
         if !self.scanned.as_ref().is_some_and(touches) {
             (self.rows, self.scanned) = (Vec::new(), None);
         }
-        self.add(&known, edition, filter);
+        self.add(&known, revision, filter);
     }
 
     /// Drops the rows after `event`, because the run was changed from there.
@@ -114,11 +114,11 @@ impl EventMatches {
     }
 
     /// Scans those of `events` that extend the scanned range at either end.
-    fn add(&mut self, events: &[Event], edition: u32, filter: &Filter) {
+    fn add(&mut self, events: &[Event], revision: u32, filter: &Filter) {
         let Some((first, last)) = events.first().zip(events.last()) else { return };
         let (first, last) = ((first.id, first.at), (last.id, last.at));
         let old = self.scanned.unwrap_or(ScannedRange {
-            edition,
+            revision,
             first: (EventId(u64::MAX), Time(0)),
             last: (EventId(0), Time(0)),
         });
@@ -130,7 +130,7 @@ impl EventMatches {
         };
         self.rows.splice(0..0, matching_rows(&events[..before]));
         self.rows.extend(matching_rows(&events[split..]));
-        self.scanned = Some(ScannedRange { edition, first: old.first.min(first), last: old.last.max(last) });
+        self.scanned = Some(ScannedRange { revision, first: old.first.min(first), last: old.last.max(last) });
     }
 
     /// Drops the oldest rows if there are too many, unless the user has paged away.

@@ -25,13 +25,13 @@ pub struct UpcomingRequest {
 
 /// Returns the first requests in the script that answers the open question or solves the unstarted task. Later requests
 /// might give the answer away.
-pub fn upcoming(learning: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest> {
-    match learning.step().map(|step| &step.part) {
-        Some(Part::Ask(ask)) if learning.is_asking() => opening_requests(&ask.reveal, cluster),
+pub fn upcoming(lesson: &LessonState, cluster: &Cluster) -> Vec<UpcomingRequest> {
+    match lesson.step().map(|step| &step.part) {
+        Some(Part::Ask(ask)) if lesson.is_asking() => opening_requests(&ask.reveal, cluster),
         Some(Part::Do(task))
-            if learning.is_staged()
-                && learning.at.actions == 0
-                && learning.at.solution != SolutionState::Played =>
+            if lesson.is_staged()
+                && lesson.at.actions == 0
+                && lesson.at.solution != SolutionState::Played =>
         {
             opening_requests(&task.solution, cluster)
         }
@@ -53,30 +53,30 @@ fn opening_requests(script: &str, cluster: &Cluster) -> Vec<UpcomingRequest> {
 }
 
 /// Returns the solution of the task on screen, or its outline.
-fn solution(learning: &LessonState) -> Option<&str> {
-    Some(learning.task().filter(|_| learning.is_staged())?.actions())
+fn solution(lesson: &LessonState) -> Option<&str> {
+    Some(lesson.task().filter(|_| lesson.is_staged())?.actions())
 }
 
 /// Returns the write that the open task is about; `None` unless its solution has exactly one `SET`.
-pub fn task_write(learning: &LessonState) -> Option<(ClientId, Command)> {
-    means::only_write(solution(learning)?).map(|(client, operation)| (client, operation.command))
+pub fn task_write(lesson: &LessonState) -> Option<(ClientId, Command)> {
+    means::only_write(solution(lesson)?).map(|(client, operation)| (client, operation.command))
 }
 
 /// Makes the Write button send the open task's write.
-pub fn fit_to_task(learning: &LessonState, mut offer: Offer) -> Offer {
-    let is_challenge = learning.sheet.is_some();
-    if let Some(command) = solution(learning).and_then(|it| means::fit_write(&mut offer, it, is_challenge)) {
+pub fn fit_to_task(lesson: &LessonState, mut offer: Offer) -> Offer {
+    let is_challenge = lesson.sheet.is_some();
+    if let Some(command) = solution(lesson).and_then(|it| means::fit_write(&mut offer, it, is_challenge)) {
         offer.title = phrase!("lesson.write", what = command_label(&command)).to_string();
     }
     offer
 }
 
 /// Gives a typed command to the client that the open task speaks of, unless the line names one.
-pub fn fit_typed(learning: &LessonState, cluster: &Cluster, text: &str, line: &mut Line) {
-    if let (Some(solution), Line::Act(statement)) = (solution(learning), line)
+pub fn fit_typed(lesson: &LessonState, cluster: &Cluster, text: &str, line: &mut Line) {
+    if let (Some(solution), Line::Act(statement)) = (solution(lesson), line)
         && !names_client(text, statement)
     {
-        means::address(statement, solution, learning.sheet.is_some(), cluster);
+        means::address(statement, solution, lesson.sheet.is_some(), cluster);
     }
 }
 

@@ -1,12 +1,9 @@
 //! Works out the policy of the open place.
 
 use super::{Awaited, Owner, Policy, RunOrigin, TaskLimits};
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::live::Tracking;
-use crate::model::page::ActivityRef;
-use crate::model::page::Page;
-use crate::shell::model::Model;
+use crate::model::page::{ActivityRef, Page};
 
 impl Page<'_> {
     pub fn policy(&self) -> Policy {

@@ -51,7 +51,7 @@ pub struct Playback {
     /// The factor by which the slowest speed is slowed further, until another speed is chosen. It is usually 1.
     extra_slowdown: u32,
     /// Whether the user prefers reduced motion. Playback then steps from event to event.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// The rate to use until the first leader is elected, and the time at which to give up.
     until_leader: Option<(f64, Time)>,
     /// The fraction of a simulated microsecond carried over from the last frame.
@@ -103,7 +103,7 @@ pub enum Pace {
 
 impl Playback {
     /// Starts playing a new run, sped up until it has a leader.
-    pub fn new(player: &Player, still: bool) -> Playback {
+    pub fn new(player: &Player, reduced_motion: bool) -> Playback {
         let until_leader = first_election(&player.checked().cluster)
             .map(|at| (at.0 as f64 / FIRST_ELECTION_DELAY, Time(at.0.saturating_mul(MAX_FIRST_ELECTIONS))));
         Playback {
@@ -111,7 +111,7 @@ impl Playback {
             held: false,
             stop: DEFAULT_SPEED,
             extra_slowdown: 1,
-            still,
+            reduced_motion,
             until_leader,
             remainder: 0.0,
             event_age: 0.0,
@@ -126,7 +126,7 @@ impl Playback {
     /// Prepares for another run in the same activity. Keeps the speed, and a pause that the visitor has chosen.
     pub fn restart(&mut self, player: &Player) {
         let is_pause_chosen = self.is_pause_chosen();
-        *self = Playback { stop: self.stop, ..Playback::new(player, self.still) };
+        *self = Playback { stop: self.stop, ..Playback::new(player, self.reduced_motion) };
         if is_pause_chosen {
             self.pause(Pause::Chosen);
         }
@@ -196,7 +196,7 @@ impl Playback {
 
     /// Returns whether time is moving at its real speed, with animations.
     pub fn is_in_real_time(&self) -> bool {
-        self.is_advancing() && !self.still && self.slowdown() == 1
+        self.is_advancing() && !self.reduced_motion && self.slowdown() == 1
     }
 
     /// Returns the rate until the next event if it is slow and steady enough for browser animations.
@@ -343,7 +343,7 @@ impl Playback {
     pub fn pace(&self, player: &Player) -> Pace {
         match quiet_segment(player) {
             _ if self.awaits_first_leader(player) => Pace::UntilLeader,
-            _ if self.still => Pace::Still,
+            _ if self.reduced_motion => Pace::Still,
             Some(segment) if segment / QUIET_DURATION > self.chosen_rate() => Pace::Quiet,
             _ if self.fast_forwards && self.slowdown() >= MIN_ANIMATED_SLOWDOWN => Pace::Quiet,
             _ => Pace::Chosen,

@@ -25,7 +25,7 @@ pub struct StopSearch {
     pub direction: Direction,
     search: Search,
     /// The edition of the run that is searched.
-    edition: u32,
+    revision: u32,
     /// Whether the search has needed more than one frame.
     is_long: bool,
 }
@@ -36,12 +36,12 @@ impl StopSearch {
             Direction::Onward => Search::for_next(player),
             Direction::Back => Search::for_previous(player),
         };
-        StopSearch { direction, search, edition: player.edition(), is_long: false }
+        StopSearch { direction, search, revision: player.edition(), is_long: false }
     }
 
     /// Returns whether the player still has the run and the position from which the search began.
     pub fn is_for(&self, player: &Player) -> bool {
-        self.edition == player.edition() && self.search.origin() == player.time_and_event_count()
+        self.revision == player.edition() && self.search.origin() == player.time_and_event_count()
     }
 
     /// Does one frame's work.

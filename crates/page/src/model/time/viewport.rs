@@ -43,7 +43,7 @@ pub struct Viewport {
     sheet: Option<Box<Sheet>>,
     /// The value of `Player::edition` when `sheet` was last checked against the run; `None` if `sheet` must be checked
     /// again.
-    edition: Option<u32>,
+    revision: Option<u32>,
     /// Whether `sheet` was laid out quickly (see `Present::is_hurried`), so that it may not fill the picture.
     is_rough: bool,
     /// The scroll position: the position in the figure at which the picture begins.
@@ -148,7 +148,7 @@ impl Viewport {
     /// Makes the next update check the layout against the run. Call this when the run may have been replaced by another
     /// run that has some of the same events.
     pub fn doubt(&mut self) {
-        self.edition = None;
+        self.revision = None;
     }
 
     pub fn figure(&self) -> Option<&Figure> {
@@ -221,7 +221,7 @@ impl Viewport {
     pub fn update(&mut self, room: Room, present: &Present) {
         let Present { player, is_hurried, .. } = *present;
         let (event, now) = (current_event(player), player.now());
-        let is_edited = self.edition.replace(player.edition()) != Some(player.edition());
+        let is_edited = self.revision.replace(player.edition()) != Some(player.edition());
         self.is_panned &= !is_edited;
         let is_near =
             |sheet: &Sheet| (sheet.first_event().0..=sheet.last_event().0 + MAX_CATCH_UP).contains(&event.0);

@@ -4,27 +4,19 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::model::activity::Move;
-use crate::model::activity::Role;
-use crate::model::branches::{Branch, Branches};
+use crate::model::activity::{Move, Role};
+use crate::model::branches::{Branch, Branches, MAX_UNDO_STEPS, StepScope, UndoStep};
 use crate::model::console::line::LineContent;
-use crate::model::context::Context;
-use crate::model::context::Request;
+use crate::model::context::{Context, Request};
+use crate::model::live::Tracking;
 use crate::model::page::Page;
-use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::runs::hash_text;
-use crate::model::storage;
-use crate::model::storage::UndoPosition;
+use crate::model::storage::{self, UndoPosition};
 use crate::model::time::playback::Pause;
 use crate::recording::Recording;
-use crate::run::autosave;
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
-
-use crate::model::branches::{MAX_UNDO_STEPS, StepScope, UndoStep};
-use crate::model::live::Tracking;
 
 impl UndoStep {
     /// Describes the run as it is now. `is_staged` says whether the run belongs to a lesson's step.
@@ -201,7 +193,7 @@ fn restore(run: &mut Run, role: &Role, cx: &mut Context, state: UndoStep) {
     }
     (run.branches.all, run.branches.open) = (state.branches.clone(), state.open);
     run.demo.no_ending_after = state.no_ending_after;
-    run.guide.ending_edition = None;
+    run.guide.ending_revision = None;
     load_state(run, cx, &state);
 }
 

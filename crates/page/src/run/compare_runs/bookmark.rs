@@ -4,7 +4,6 @@ use crate::model::activity::Role;
 use crate::model::compare_runs::RunComparison;
 use crate::model::context::Context;
 use crate::model::run::Run;
-use crate::shell::model::Model;
 use crate::stored::comparison::ComparisonBookmark;
 
 /// Returns the comparison's bookmark. If the runs are on their way to a stop, the bookmark names that stop.

@@ -137,7 +137,8 @@ impl RunComparison {
         if self.leaves_what_if(direction, position.0) {
             return self.resume();
         }
-        let jumps = direction == Direction::Back || playback.still && !self.plays_on || self.at >= self.end;
+        let jumps =
+            direction == Direction::Back || playback.reduced_motion && !self.plays_on || self.at >= self.end;
         let segment =
             if jumps { None } else { Segment::to_stop(&self.players[side], position, playback.slowdown()) };
         match segment {
@@ -235,7 +236,7 @@ impl RunComparison {
 
     /// Gives each run the sentence about its whole cluster.
     fn describe(&mut self) {
-        self.edition = self.edition.wrapping_add(1);
+        self.revision = self.revision.wrapping_add(1);
         for (side, player) in self.players.iter().enumerate() {
             let frame = player.frame();
             let narration = narrate_run(&frame.cluster, &frame.violations, player.events());
@@ -251,6 +252,6 @@ impl RunComparison {
 
     fn toggle(&mut self, view: ComparedView) {
         self.view = if self.view == view { ComparedView::Rings } else { view };
-        self.edition = self.edition.wrapping_add(1);
+        self.revision = self.revision.wrapping_add(1);
     }
 }

@@ -103,7 +103,7 @@ impl RunComparison {
     pub fn resume(&mut self) {
         let Some(WhatIf { original, .. }) = self.what_if.take() else { return };
         let original = Rc::unwrap_or_clone(original);
-        *self = RunComparison { view: self.view, edition: self.edition, plays_on: false, ..original };
+        *self = RunComparison { view: self.view, revision: self.revision, plays_on: false, ..original };
         self.arrive(self.stop.clone());
     }
 

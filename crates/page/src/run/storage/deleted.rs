@@ -8,7 +8,7 @@ use crate::model::storage::{DeletedRun, Reopening, StorageReport, UndoPosition, 
 
 impl SavedWork<'_> {
     /// Deletes a run and its items in the lecture, and remembers both.
-    pub(super) fn delete_for_undo(&mut self, name: &str, was_open: bool, undo_position: UndoPosition) {
+    pub(crate) fn delete_for_undo(&mut self, name: &str, was_open: bool, undo_position: UndoPosition) {
         if let Some(text) = self.load_run(name) {
             let listed = self.load_lecture().into_iter().enumerate();
             let items = listed.filter(|(_, item)| item.run_name() == Some(name)).collect();
@@ -20,7 +20,7 @@ impl SavedWork<'_> {
 
     /// Stores the run that was deleted last, and its items. It overwrites no run that has taken its name meanwhile.
     /// Returns the report; `None` if nothing was deleted.
-    pub(super) fn restore_run(&mut self, now: UndoPosition) -> Option<StorageReport> {
+    pub(crate) fn restore_run(&mut self, now: UndoPosition) -> Option<StorageReport> {
         let DeletedRun { name: old, text, mut items, was_open, undo_position } =
             self.pending.deleted.pop()?;
         let name = self.write_run(&self.find_free_name(&old), UnsavedRun { text, replaces: None });

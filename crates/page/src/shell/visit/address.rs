@@ -11,33 +11,29 @@
 use std::cmp::Ordering;
 
 use crate::activities::lesson::homework;
-use crate::activities::lesson::opening::LESSONS_FRAGMENT;
 use crate::activities::live;
-use crate::base::selection::Selection;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, HistoryChange, HistoryEntry, Move, Story};
+use crate::model::activity::{HistoryChange, HistoryEntry, Move, Role, Story};
 use crate::model::course::VERIFY_FRAGMENT;
-use crate::model::decide::Source;
 use crate::model::figure_2;
-use crate::model::layout::Shelf;
-use crate::model::page::ActivityRef;
-use crate::model::page::Page;
-use crate::model::screen::{Dialog, Screen};
-use crate::model::visit::Place;
-use crate::model::visit::{AddressBar, Visit};
+use crate::model::layout::LibraryTab;
+use crate::model::page::{ActivityRef, Page};
+use crate::model::practice::Source;
+use crate::model::screen::Dialog;
+use crate::model::visit::{AddressBar, Place, Visit};
 use crate::run::assignment::append_locks;
+use crate::shell::course::opening::LESSONS_FRAGMENT;
 use crate::shell::model::Model;
+use crate::shell::sharing;
 use crate::tools::route::{Route, Target};
 use crate::tools::screen;
-use crate::tools::sharing;
 
 /// Returns the fragment that the address bar should have; empty for none.
 pub fn derive(page: &Page) -> String {
     let is_own = page.is_own() && page.services.drafts.is_none() && page.visit.here.link.is_empty();
-    match page.screen.shelf() {
-        Some(Shelf::Teaching) if page.visitor.course.results.is_some() => VERIFY_FRAGMENT.into(),
-        Some(Shelf::Figure2(marked)) => append_locks(&figure_2::fragment(marked), page.visitor.locks),
-        Some(Shelf::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, page.visitor.locks),
+    match page.screen.library_tab() {
+        Some(LibraryTab::Teaching) if page.visitor.course.results.is_some() => VERIFY_FRAGMENT.into(),
+        Some(LibraryTab::Figure2(marked)) => append_locks(&figure_2::fragment(marked), page.visitor.locks),
+        Some(LibraryTab::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, page.visitor.locks),
         _ => of_place(page),
     }
 }
@@ -76,7 +72,7 @@ pub(super) fn of_place(page: &Page) -> String {
 pub fn count_covers(page: &Page) -> usize {
     let has_tool = page.surface.is_small && page.screen.tool().is_some() && !page.shows_puzzles();
     let is_item = page.comparison_shown().is_some() && page.lecture.is_at_comparison();
-    usize::from(page.screen.sheet().is_some() && !is_item) + usize::from(has_tool)
+    usize::from(page.screen.overlay().is_some() && !is_item) + usize::from(has_tool)
 }
 
 /// Brings the browser's history up to date with the model.
@@ -182,7 +178,7 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
             close_covers_beyond(model, entry);
         }
         if let Target::Figure2(id) = Route::parse(fragment).target {
-            model.place.screen.open_library(figure_2::find_shelf(&id));
+            model.place.screen.open_library(figure_2::find_library_tab(&id));
         }
         return;
     }
@@ -201,7 +197,7 @@ fn close_covers_beyond(model: &mut Model, entry: HistoryEntry) {
 
 fn close_cover(visit: &mut Visit, place: &mut Place) {
     let screen = &mut place.screen;
-    if screen.sheet().is_some() {
+    if screen.overlay().is_some() {
         // The search and Share are filled when they open, so they can't simply be shown again.
         let is_filled = |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
         visit.here.closed_dialog = screen.dialog.take().filter(|dialog| !is_filled(dialog));

@@ -3,42 +3,36 @@
 use std::mem::take;
 use std::rc::Rc;
 
-use crate::activities::live::tracking;
-use crate::activities::story::Navigator;
-use crate::activities::{lesson, puzzles, story};
+use crate::activities::story::{self, Navigator};
+use crate::activities::{lesson, puzzles};
 use crate::examples::scenarios::Scenario;
 use crate::first_screen::stage::log_editor;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::branches::BranchAction;
 use crate::model::context::Context;
 use crate::model::figure_2;
-use crate::model::layout::{Shelf, Tool};
-use crate::model::page::ActivityRef;
-use crate::model::page::Page;
-use crate::model::page::RunPage;
+use crate::model::layout::{LibraryTab, Tool};
+use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::model::panes::Pane;
 use crate::model::run::Run;
 use crate::model::runs::{TextHash, hash_text};
 use crate::model::script_runner::{Cases, ScriptRunner};
 use crate::model::time::playback::Pause;
 use crate::model::visit::PlaceInfo;
-use crate::model::visit::{Place, Visit};
 use crate::raft::Time;
 use crate::recording::{Moment, Player, Recording};
-use crate::run::autosave;
-use crate::run::branches;
 use crate::run::notes::open_story;
-use crate::run::{compare_runs, loading, saved_run};
-use crate::shell::exercises;
+use crate::run::{autosave, branches, compare_runs, loading, saved_run};
+use crate::shell::course::results;
+use crate::shell::live::watching;
 use crate::shell::model::Model;
 use crate::shell::visit::{address, named_run};
+use crate::shell::{exercises, saving, sharing};
 use crate::stored::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::story::turning::stops::moment_of;
 use crate::time::notes;
 use crate::tools::history;
 use crate::tools::scenario::find_situation;
-use crate::tools::sharing;
 
 /// Describes the open place. The bookmark still has the text of a saved run, for [`named_run::take_text`].
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -58,14 +52,14 @@ pub(super) fn write(page: &Page) -> Bookmark {
         lecture: page.lecture.cursor.clone().map(Into::into),
         is_presenting: page.surface.is_presenting,
         is_covered: address::count_covers(page) > 0,
-        figure_2: figure_2::find_open_row(page.screen.shelf()).map(String::from),
+        figure_2: figure_2::find_open_row(page.screen.library_tab()).map(String::from),
         typed: page.screen.field.input.clone(),
         puzzle: page.puzzles().map(|open| open.bookmark(page.lesson().map_or(0, |lesson| lesson.at.step))),
         round: page.practice().map(|round| round.state.clone().into()),
         result_codes: results.map(|results| results.text.clone()),
         marked_homework: results.map(|results| results.homework.clone()).unwrap_or_default(),
         student_columns: results.and_then(|results| results.student_columns.clone()),
-        shows_result_codes: page.screen.shelf() == Some(Shelf::Teaching),
+        shows_result_codes: page.screen.library_tab() == Some(LibraryTab::Teaching),
         ..Bookmark::default()
     };
     match page.with_run() {
@@ -145,7 +139,7 @@ fn find_role(kind: &Kind) -> Option<Role> {
 fn write_script(script: &ScriptRunner) -> ScriptBookmark {
     ScriptBookmark {
         lines: script.lines.to_vec(),
-        done: script.said,
+        done: script.lines_run,
         failed: script.failed.clone(),
         cases: script.cases.as_ref().map(|(cases, open)| (cases.names.clone(), cases.text.clone(), *open)),
     }
@@ -196,15 +190,10 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
         model.visit.here.pending = bookmark.real_past.map(|_| bookmark.clone());
     }
     if let Some(codes) = bookmark.result_codes.clone() {
-        lesson::results::read(
-            model,
-            codes,
-            bookmark.marked_homework.clone(),
-            bookmark.student_columns.clone(),
-        );
+        results::read(model, codes, bookmark.marked_homework.clone(), bookmark.student_columns.clone());
     }
     if bookmark.shows_result_codes && model.visitor.course.results.is_some() && !is_lesson {
-        lesson::results::show(model, None);
+        results::show(model, None);
     }
 }
 
@@ -254,11 +243,11 @@ fn restore_run(run: &mut Run, role: &mut Role, cx: &mut Context, bookmark: &Book
     }
     run.guide.has_only_auto_write = bookmark.has_only_auto_write;
     run.script = bookmark.script.clone().map(|script| {
-        let said = script.done.min(script.lines.len());
+        let lines_run = script.done.min(script.lines.len());
         let cases = script.cases.filter(|(names, _, open)| *open < names.len());
         let cases = cases.map(|(names, text, open)| (Rc::new(Cases { names, text }), open));
         let fresh = ScriptRunner::of(run.player.recording().setup.clone(), script.lines);
-        Rc::new(ScriptRunner { said, failed: script.failed, cases, ..fresh })
+        Rc::new(ScriptRunner { lines_run, failed: script.failed, cases, ..fresh })
     });
     true
 }
@@ -293,11 +282,11 @@ pub(super) fn finish(model: &mut Model) {
     let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
         return;
     };
-    model.with_lesson(|learning, run, cx| lesson::bookmark::restore(learning, run, cx, step));
+    model.with_lesson(|lesson_state, run, cx| lesson::bookmark::restore(lesson_state, run, cx, step));
     if step.is_away && bookmark.is_saved {
         open_run(model, &bookmark);
         // The storage may have refused this "what if" before the reload.
-        autosave::schedule_save(model);
+        saving::schedule_save(model);
     } else if let Some(text) = named_run::find_text(&model.page(), &bookmark) {
         model.with_run(|run, role, cx| lesson::bookmark::restore_attempt(run, role, cx, &text));
     }
@@ -322,7 +311,7 @@ fn return_to_real_past(model: &mut Model) {
     if run.is_live() && position.0 <= run.latest && setup == hash_setup(&run.player) {
         run.go_to_event(moment_of(position));
         model.with_run(|run, role, cx| restore_view(run, role, cx, view));
-        tracking::sync(model);
+        watching::sync(model);
     }
 }
 

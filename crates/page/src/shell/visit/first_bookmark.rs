@@ -4,11 +4,11 @@
 
 use std::rc::Rc;
 
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::context::Context;
 use crate::model::run::Run;
 use crate::shell::model::Model;
+use crate::shell::scenarios;
 use crate::shell::visit::bookmark;
 use crate::stored::bookmark::Bookmark;
 use crate::stored::tab::FirstBookmark;
@@ -25,7 +25,7 @@ pub(super) fn restore(model: &mut Model, text: &str) {
         return;
     }
     if let Some(example) = first.situation.as_deref().and_then(scenario::find_situation) {
-        scenario::open_situation(model, example, &example.title());
+        scenarios::open_situation(model, example, &example.title());
     }
     model.with_run(|run, role, cx| restore_stop(run, role, cx, first));
 }

@@ -1,25 +1,23 @@
 //! Changes the activity: sets the open place aside, and opens a fresh place or one that was left.
 
-use std::mem::discriminant;
 use std::rc::Rc;
 
-use crate::activities::lesson::{loading, steps};
+use crate::activities::lesson::steps;
 use crate::model::action::Action;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Move, PlaceId, Story};
+use crate::model::activity::{Activity, Move, PlaceId, Role, Story};
 use crate::model::figure_2;
-use crate::model::layout::Shelf;
+use crate::model::layout::LibraryTab;
 use crate::model::live::Tracking;
 use crate::model::msg::Effect;
 use crate::model::notice::Notice;
 use crate::model::panes::Pane;
 use crate::model::run::Run;
-use crate::model::runs::ClosedRun;
-use crate::model::runs::RunsAction;
-use crate::model::visit::PlaceInfo;
-use crate::model::visit::{Place, Snapshot, Visit};
+use crate::model::runs::{ClosedRun, RunsAction};
+use crate::model::visit::{Place, PlaceInfo, Snapshot, Visit};
 use crate::run::autosave;
+use crate::shell::course::loading;
 use crate::shell::model::Model;
+use crate::shell::saving;
 use crate::shell::visit::{bookmark, named_run};
 use crate::stored::bookmark::{Bookmark, Kind};
 use crate::time::notes;
@@ -42,7 +40,7 @@ impl Model {
                 | Activity::Puzzle(_)
                 | Activity::Practice(_)
         ) && (self.place.activity.is_own() || !autosave::needs_saving(&self.page()));
-        if !is_glance && !autosave::may_leave(self) {
+        if !is_glance && !saving::may_leave(self) {
             // The storage is full or forbidden, so the visitor has to choose.
             let discard = Action::Runs(RunsAction::Discard);
             let screen = &mut self.place.screen;
@@ -95,7 +93,7 @@ fn open_fresh(model: &mut Model, mut activity: Activity) {
     // After several lessons or scenarios in a row, Leave returns to where the first one was opened.
     let is_sequel =
         !kind.is_own() && !before.is_own() && (kind == before || is_story(&kind) && is_story(&before));
-    let is_from_figure_2 = figure_2::find_open_row(model.place.screen.shelf()).is_some();
+    let is_from_figure_2 = figure_2::find_open_row(model.place.screen.library_tab()).is_some();
     let came_from = if is_sequel && !is_from_figure_2 { came_from } else { Some(id) };
     // A lecture goes on in a case's mistake, in a puzzle's run, and on a presenter's detour to another of the same kind.
     let is_part_of_item = matches!(kind, Kind::Mistake(_)) || before == Kind::Puzzles && kind == Kind::Course;
@@ -116,13 +114,13 @@ fn is_story(kind: &Kind) -> bool {
 
 fn leave(model: &mut Model) -> bool {
     let came_from = model.visit.here.came_from;
-    let marks = model.page().role().is_some_and(Role::is_solution).then_some(Shelf::Teaching);
-    let shelf = marks.or(model.visit.figure_2_row().map(figure_2::find_shelf));
+    let marks = model.page().role().is_some_and(Role::is_solution).then_some(LibraryTab::Teaching);
+    let library_tab = marks.or(model.visit.figure_2_row().map(figure_2::find_library_tab));
     if !came_from.is_some_and(|place| return_to(model, place)) {
         go_home(model);
     }
-    match shelf {
-        Some(shelf) => model.place.screen.open_library(shelf),
+    match library_tab {
+        Some(library_tab) => model.place.screen.open_library(library_tab),
         None => model.place.screen.close_library(),
     }
     true
@@ -155,7 +153,7 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
             place.activity.run_mut().into_iter().for_each(|run| run.seen = bookmark.seen);
             exchange(model, left, info, place);
             // The file that the lesson was waiting for may have arrived meanwhile, and was then ignored.
-            let lesson = model.page().lesson().filter(|lesson| lesson.trouble.is_none());
+            let lesson = model.page().lesson().filter(|lesson| lesson.error.is_none());
             if let Some(file) = lesson.and_then(|lesson| steps::pending_file(lesson)) {
                 loading::fetch(model, &file);
             }
@@ -166,8 +164,8 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
         }
     }
     model.surface.is_presenting = is_presenting;
-    autosave::give_up_taken_name(model);
-    autosave::schedule_save(model);
+    saving::give_up_taken_name(model);
+    saving::schedule_save(model);
     true
 }
 
@@ -201,7 +199,7 @@ fn take_snapshot(model: &mut Model) -> Snapshot {
     let mut bookmark = Bookmark { result_codes: None, ..bookmark::write(&model.page()) };
     if let Some(text) = named_run::take_text(&mut bookmark) {
         let seen = model.activity().run().and_then(|run| run.seen);
-        autosave::save_closed_run(model, ClosedRun { name: bookmark.run_name.clone(), text, seen });
+        saving::save_closed_run(model, ClosedRun { name: bookmark.run_name.clone(), text, seen });
     }
     // A save that is still to come would save the next run.
     model.effects.retain(|effect| *effect != Effect::SaveRun);
@@ -215,7 +213,8 @@ fn take_snapshot(model: &mut Model) -> Snapshot {
 
 /// Ends what lasts only for a moment, and so shouldn't come back with the place.
 fn end_moment(model: &mut Model) {
-    let keeps_dialog = model.place.screen.shelf().is_some() || model.page().comparison_shown().is_some();
+    let keeps_dialog =
+        model.place.screen.library_tab().is_some() || model.page().comparison_shown().is_some();
     if let Some(run) = model.place.activity.run_mut() {
         run.hovered = None;
         run.is_batching = false;

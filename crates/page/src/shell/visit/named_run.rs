@@ -6,7 +6,6 @@ use crate::model::page::Page;
 use crate::model::runs::is_numbered;
 use crate::run::saved_run::hash_content;
 use crate::run::storage::is_seen;
-use crate::shell::model::Model;
 use crate::stored::bookmark::{Bookmark, ViewBookmark};
 
 /// Takes the text of a saved run out of a bookmark, which keeps the run's name and version.

@@ -8,8 +8,8 @@ use crate::base::clock;
 use crate::commands::{self, EnteredLine, Manner, queue};
 use crate::model::activity::Role;
 use crate::model::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
-use crate::model::context::Context;
-use crate::model::context::Request;
+use crate::model::context::{Context, Request};
+use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::model::layout::Tool;
 use crate::model::lesson::requests;
 use crate::model::policy::Refusal;
@@ -18,26 +18,18 @@ use crate::model::screen::Screen;
 use crate::model::stage::{Help, Mistake, Stage};
 use crate::model::time::playback::Pause;
 use crate::raft::{Micros, Time};
-use crate::recording::Player;
-use crate::recording::{Author, Moment};
-use crate::run::loading;
-use crate::run::{autosave, saved_run};
-use crate::run::{branches, starting_logs};
-use crate::script::Error;
+use crate::recording::{Author, Moment, Player};
+use crate::run::{autosave, branches, loading, starting_logs};
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
 use crate::script::parse::parse_lines;
-use crate::script::{self, Line, Names};
-use crate::shell::model::Model;
+use crate::script::{self, Error, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
 use crate::tools::console::{mistakes, pasting};
 use crate::tools::find::palette;
 use crate::tools::screen;
 use crate::words::language::phrase;
-
-use crate::model::last_statement::LastStatement;
-use crate::model::last_statement::MAX_STATEMENT_EVENTS;
 
 /// Where a line of text comes from, which decides how it is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

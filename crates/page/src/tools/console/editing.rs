@@ -7,16 +7,14 @@ use crate::model::activity::Role;
 use crate::model::console::ConsoleState;
 use crate::model::console::suggestions::Suggestions;
 use crate::model::context::Context;
+use crate::model::editing::Edit;
 use crate::model::msg::Effect;
 use crate::model::run::Run;
 use crate::script::{self, KnownNames};
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::tools::console::command::page_commands;
 use crate::tools::screen::go_to_command;
 use crate::words;
-
-use crate::model::editing::Edit;
 
 /// Applies an edit to the command line.
 pub fn edit(run: &mut Run, role: &Role, cx: &mut Context, edit: Edit) {

@@ -8,16 +8,14 @@ use std::rc::Rc;
 use crate::commands::queue;
 use crate::model::activity::Role;
 use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
-use crate::model::context::Context;
+use crate::model::context::{Context, Request};
 use crate::model::msg::Effect;
 use crate::model::run::Run;
 use crate::model::stage::{Mistake, PlannedLine, RunnableLines};
 use crate::run::branches::undo;
-use crate::script::Error;
-use crate::script::Line;
 use crate::script::parse::parse_lines;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
-use crate::shell::model::Model;
+use crate::script::{Error, Line};
 use crate::store::text::cut;
 use crate::tools::console::command::{self, Entrance, Failure, expects_refusal, page_commands, print_line};
 use crate::tools::console::mistakes;
@@ -197,7 +195,7 @@ fn run_lines(
             undo::end_step(run);
         }
         let first_id = run.stage.queue.next_id();
-        cx.request(crate::model::context::Request::Remember(line.text.clone()));
+        cx.request(Request::Remember(line.text.clone()));
         if let Some(note) = &line.note {
             run.list_command(Unrecorded::for_page(&line.text, CommandReply::Remark(note.clone())));
             continue;

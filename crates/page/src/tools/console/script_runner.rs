@@ -13,19 +13,17 @@ use crate::model::context::Context;
 use crate::model::job::Job;
 use crate::model::notice::Notice;
 use crate::model::run::Run;
+use crate::model::script_runner::{Cases, ScriptAction, ScriptRunner};
 use crate::model::search::with_separators;
 use crate::model::time::playback::Pause;
-use crate::run::autosave;
 use crate::run::branches::{self, undo};
+use crate::run::{autosave, loading};
 use crate::script::file::{Case, Source};
 use crate::script::run::{NoObserver, Report, run_case};
 use crate::script::{Line, Script, Session};
-use crate::shell::model::Model;
 use crate::time::notes;
 use crate::tools::script_link::describe_wrong_lines;
 use crate::words::language::phrase;
-
-use crate::model::script_runner::{Cases, ScriptAction, ScriptRunner};
 
 const MAX_LINES_PER_FRAME: usize = 2_000;
 
@@ -40,7 +38,7 @@ const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
 pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAction) {
-    let Some(stepping) = run.script.clone() else { return };
+    let Some(script) = run.script.clone() else { return };
     match lines {
         ScriptAction::Close => {
             stop(run, cx);
@@ -49,7 +47,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAct
         }
         ScriptAction::Stop => stop(run, cx),
         ScriptAction::Case(place) => {
-            let Some((cases, _)) = &stepping.cases else { return };
+            let Some((cases, _)) = &script.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
             let Ok(case) = read_case(&cases.text, place) else { return };
             // The lecture's item keeps the case with which it was added.
@@ -129,7 +127,7 @@ pub fn open_case(
     cx: &mut Context,
     script: ScriptRunner,
 ) -> Result<(), String> {
-    crate::run::loading::begin(run, role, cx, script.setup.clone()).map_err(|refused| refused.to_string())?;
+    loading::begin(run, role, cx, script.setup.clone()).map_err(|refused| refused.to_string())?;
     run.playback.pause(Pause::Waiting);
     // A script that only sets the cluster up has no lines to step through.
     if !script.lines.is_empty() || script.cases.is_some() || script.failed.is_some() {
@@ -139,9 +137,9 @@ pub fn open_case(
 }
 
 /// Opens a script and runs it. Asks first if it is very long.
-pub fn open_and_run(run: &mut Run, role: &mut Role, cx: &mut Context, stepping: ScriptRunner) {
-    let count = stepping.lines.len();
-    run.script = Some(Rc::new(stepping));
+pub fn open_and_run(run: &mut Run, role: &mut Role, cx: &mut Context, script: ScriptRunner) {
+    let count = script.lines.len();
+    run.script = Some(Rc::new(script));
     if count <= MAX_AUTORUN_LINES {
         return run_remaining(run, role, cx);
     }
@@ -182,7 +180,7 @@ pub fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
         && run.runs_script()
         && run.seek_goal().is_none()
     {
-        let left = run.script.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
+        let left = run.script.as_ref().map_or(0, |script| script.lines.len() - script.lines_run);
         run.is_batching = left > UNBATCHED_LINES;
         undo::end_step(run);
         if !line::run_next(run, role, cx)

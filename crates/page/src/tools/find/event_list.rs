@@ -4,23 +4,20 @@
 
 use std::rc::Rc;
 
+use crate::commands;
 use crate::model::activity::Role;
 use crate::model::context::Context;
 use crate::model::event_list::found::EventMatches;
 use crate::model::event_list::kind::note_of;
-use crate::model::page::RunPage;
-use crate::model::run::Run;
-
-use crate::commands;
+use crate::model::event_list::{EventList, EventListAction, ScanStatus};
 use crate::model::explain::ExplainAction;
 use crate::model::layout::Tool;
 use crate::model::msg::Effect;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
 use crate::run::notes;
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::tools::find::explain;
-
-use crate::model::event_list::{EventList, EventListAction, ScanStatus};
 
 /// Applies a user action to the event list.
 pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, browse: EventListAction) {

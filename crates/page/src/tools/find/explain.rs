@@ -3,27 +3,22 @@
 use std::rc::Rc;
 
 use crate::base::selection::Selection;
-use crate::commands;
 use crate::model::activity::Role;
 use crate::model::console::line::LineContent;
 use crate::model::context::Context;
+use crate::model::explain::{ExplainAction, OpenExplanation};
 use crate::model::layout::Tool;
-use crate::model::msg::Effect;
 use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::time::playback::Pause;
 use crate::raft::rules::Rule;
-use crate::run::autosave;
-use crate::run::branches;
-use crate::shell::model::Model;
+use crate::run::{autosave, branches};
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::why::{self, Subject};
-use crate::words;
 use crate::words::language::{Slot, name_rule, phrase};
-
-use crate::model::explain::{ExplainAction, OpenExplanation};
+use crate::{commands, words};
 
 /// Applies a user action to the "Why?" view.
 pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, msg: ExplainAction) {

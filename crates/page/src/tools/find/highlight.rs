@@ -12,7 +12,6 @@ use crate::raft::log::Payload;
 use crate::raft::note::Note;
 use crate::raft::{Index, ServerId};
 use crate::recording::{Frame, Player};
-use crate::shell::model::Model;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::packet::Packet;
 use crate::sim::statement::{Party, Statement};

@@ -4,7 +4,6 @@ use crate::base::clock;
 use crate::base::selection::Selection;
 use crate::diagram::{Figure, Line};
 use crate::model::page::RunPage;
-use crate::shell::model::Model;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::tools::find::highlight::{events_of_entry, lane_of};
 use crate::{why, words};

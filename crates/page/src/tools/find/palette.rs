@@ -11,20 +11,14 @@ use std::rc::Rc;
 
 pub use crate::model::palette::items::Item;
 
-use crate::activities::lesson;
 use crate::base::direction::Direction;
 use crate::model::action::{Action, PageAction, ToolAction};
 use crate::model::msg::Effect;
 use crate::model::page::Page;
-use crate::model::screen::Dialog;
-use crate::model::screen::Screen;
-use crate::shell::model::Model;
-use crate::time::places;
-use crate::tools::screen;
-
 use crate::model::palette::PaletteAction;
-
 use crate::model::palette::items::Palette;
+use crate::model::screen::{Dialog, Screen};
+use crate::time::places;
 
 const MAX_RESULTS: usize = 60;
 
@@ -36,7 +30,7 @@ impl Palette {
         palette
     }
 
-    fn set_query(&mut self, query: String) {
+    pub fn set_query(&mut self, query: String) {
         let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
         if fitting.is_empty() && places::items(&query).is_empty() {
             fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
@@ -58,28 +52,11 @@ impl Palette {
     }
 }
 
-/// Opens the palette with the actions that are available now.
-pub fn open(model: &mut Model) {
-    screen::open_dialog(model, Dialog::Palette);
-    lesson::request_index(model);
-    lesson::loading::request_definitions(model, "glossary");
-    model.place.screen.palette = Rc::new(Palette::of(&model.page()));
-}
-
 /// Returns the name of the best match for `typed`, ignoring hints.
 pub fn best_match(page: &Page, typed: &str) -> Option<String> {
     let all = items::all(page);
     let found = fuzzy::matching(typed, &all, |item| (&item.name, ""));
     found.first().map(|item| item.name.clone())
-}
-
-/// Rebuilds the open palette's items, keeping its query.
-pub fn rebuild(model: &mut Model) {
-    if model.place.screen.dialog == Some(Dialog::Palette) {
-        let mut palette = Palette { all: items::all(&model.page()), ..Palette::default() };
-        palette.set_query(model.place.screen.palette.query.clone());
-        model.place.screen.palette = Rc::new(palette);
-    }
 }
 
 /// The chosen action, which runs after the palette closes.

@@ -2,18 +2,15 @@
 
 use crate::activities::story::find_way_back;
 use crate::examples::scenarios::Scenario;
-use crate::model::activity::Role;
-use crate::model::activity::{Activity, Story};
+use crate::model::activity::{Role, Story};
 use crate::model::compare_runs::OtherRun;
-use crate::model::decide::Source;
 use crate::model::lecture::item::{Item, Subject};
 use crate::model::lesson::LoadState;
-use crate::model::page::ActivityRef;
-use crate::model::page::Page;
+use crate::model::page::{ActivityRef, Page};
+use crate::model::practice::Source;
 use crate::model::runs::show_name;
 use crate::run::{autosave, compare_runs};
 use crate::script::{Line, parse_line};
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::store::text::cut;
 use crate::tools::route::{Route, Target};
@@ -26,7 +23,7 @@ const ADDRESS_PREFIXES: [&str; 7] =
 const MAX_SHOWN_LETTERS: usize = 60;
 
 /// Returns what an item's address opens; `None` if it has no address that an item can have.
-pub(super) fn find_target(item: &Item) -> Option<Target> {
+pub(crate) fn find_target(item: &Item) -> Option<Target> {
     let Subject::Address(address) = &item.subject else { return None };
     let rest = ADDRESS_PREFIXES.iter().find_map(|prefix| address.strip_prefix(prefix))?;
     (!rest.contains('#')).then(|| Route::parse(address).target)

@@ -4,7 +4,6 @@ use super::items;
 use crate::activities::lesson::presenter::SpeakerNotes;
 use crate::model::page::Page;
 use crate::model::plan;
-use crate::shell::model::Model;
 use crate::time::notes;
 use crate::tools::picture::escape_xml;
 use crate::words::language::phrase;

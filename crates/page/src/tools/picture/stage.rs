@@ -4,13 +4,12 @@ use std::fmt::Write;
 
 use crate::model::page::RunPage;
 use crate::recording::Frame;
-use crate::shell::model::Model;
 use crate::store::shown;
 use crate::story::data::{Data, Sight};
 use crate::story::harm::write_red_line;
-use crate::tools::picture::logs::FONT_SIZE;
+use crate::tools::picture::logs::{self, FONT_SIZE};
 use crate::tools::picture::palette::Palette;
-use crate::tools::picture::{Drawing, escape_xml, logs, slide};
+use crate::tools::picture::{Drawing, escape_xml, slide};
 use crate::words::language::phrase;
 
 const MAX_DATA_LINES: usize = 8;

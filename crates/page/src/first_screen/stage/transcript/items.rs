@@ -12,7 +12,6 @@ use crate::model::transcript::{Content, Item, ItemKey};
 use crate::raft::{ServerId, Time};
 use crate::recording::Author;
 use crate::recording::timeline::Timeline;
-use crate::shell::model::Model;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::effects;

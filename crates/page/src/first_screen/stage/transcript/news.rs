@@ -9,7 +9,6 @@ use crate::model::context::Context;
 use crate::model::layout::Tool;
 use crate::model::run::Run;
 use crate::model::transcript::{Answer, Content, Item, ItemKey};
-use crate::shell::model::Model;
 use crate::store::shown;
 use crate::words::language::phrase;
 

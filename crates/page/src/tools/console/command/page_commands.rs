@@ -14,16 +14,12 @@ use crate::model::screen::Dialog;
 use crate::model::time::playback::Pause;
 use crate::raft::ServerId;
 use crate::recording::timeline::Category;
-use crate::run::branches;
-use crate::run::rewiring;
-use crate::shell::model::Model;
+use crate::run::{branches, rewiring};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
 use crate::time::places::{self, Destination};
 use crate::tools::console::command::{Entrance, status};
-use crate::tools::find::explain;
-use crate::tools::find::highlight;
-use crate::tools::screen;
+use crate::tools::find::{explain, highlight};
 use crate::words::language::phrase;
 
 /// Runs a page command. Returns `None` if the line is no page command, and otherwise why it has failed, if it has.

@@ -6,7 +6,6 @@ use crate::model::console::line::CommandReply;
 use crate::model::context::Context;
 use crate::model::layout::Section;
 use crate::model::run::Run;
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::words;
 use crate::words::language::phrase;

@@ -13,7 +13,6 @@ use crate::script::parse::{parse_line, parse_lines};
 use crate::script::paste::{
     self, MAX_PROBLEMS, Paste, PastedLine, Problem, WantedServer, context, greetings,
 };
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::{Bytes, Command};

@@ -17,7 +17,6 @@ use crate::model::time::playback::Pause;
 use crate::recording::{Author, Moment, Player, Timed};
 use crate::script::session::LineProgress;
 use crate::script::{self, Error, Line, LineResult, Session};
-use crate::shell::model::Model;
 use crate::tools::console::command::{self, Entrance, expects_refusal, print_line};
 use crate::tools::console::script_runner::MAX_EVENTS_PER_FRAME;
 use crate::words::language::phrase;
@@ -30,10 +29,10 @@ pub(super) fn run_next(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool
         run.script_progress =
             Rc::new(ScriptProgress { opens_story: run.script_progress.opens_story, ..restore(&script) });
     }
-    let index = script.said.saturating_sub(usize::from(run.script_progress.unfinished.is_some()));
+    let index = script.lines_run.saturating_sub(usize::from(run.script_progress.unfinished.is_some()));
     let Some((number, text)) = script.lines.get(index) else { return false };
     // Until the line has run, the run is the script's, even if this is its last line.
-    run.script = Some(Rc::new(ScriptRunner { said: index, ..(*script).clone() }));
+    run.script = Some(Rc::new(ScriptRunner { lines_run: index, ..(*script).clone() }));
     run.playback.pause(Pause::Waiting);
     let is_refusal_expected = || script.lines.get(index + 1).is_some_and(|(_, next)| expects_refusal(next));
     let failure = match script::parse_line(text) {
@@ -48,7 +47,7 @@ pub(super) fn run_next(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool
             result.err().map(|failure| Mistake::from(failure).reason)
         }
     };
-    run.script.iter_mut().for_each(|script| Rc::make_mut(script).said = index + 1);
+    run.script.iter_mut().for_each(|script| Rc::make_mut(script).lines_run = index + 1);
     if let (Some(why), Some(script)) = (failure, &mut run.script) {
         Rc::make_mut(script).failed.get_or_insert_with(|| (*number, why.clone()));
         Rc::make_mut(&mut run.script_progress).failures.push((*number, why));
@@ -60,7 +59,7 @@ pub(super) fn run_next(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool
 fn restore(script: &ScriptRunner) -> ScriptProgress {
     let mut session = Session { setup: script.setup.clone(), ..Session::default() };
     let mut budget = MAX_STATEMENT_EVENTS;
-    for (_, text) in script.lines.iter().take(script.said) {
+    for (_, text) in script.lines.iter().take(script.lines_run) {
         session.begin();
         let Some(line) = script::parse_line(text).transpose().filter(|_| budget > 0) else { continue };
         match check_names(&session, text, line) {
@@ -108,7 +107,7 @@ fn run_parsed(
     let progress = Rc::make_mut(&mut run.script_progress);
     let (at, after) = player.time_and_event_count();
     let moment = Moment { at, after: Some(after) };
-    progress.position = Some(ScriptPosition { edition: player.edition(), moment });
+    progress.position = Some(ScriptPosition { revision: player.edition(), moment });
     // A `run` may have passed statements that the visitor recorded earlier. The session lacks those, so it must copy the
     // player's cluster before the next line.
     if moment != position_of(&progress.session) || player.executed_statement_count() > statements {
@@ -120,7 +119,7 @@ fn run_parsed(
 /// Brings the player and the session to where the next line runs: after the previous line, or at the playhead if the
 /// visitor has changed the run since.
 fn return_to_script(player: &mut Player, progress: &mut ScriptProgress) {
-    let position = progress.position.filter(|position| position.edition == player.edition());
+    let position = progress.position.filter(|position| position.revision == player.edition());
     position.iter().for_each(|position| player.go_to(position.moment));
     if position.is_none() || !progress.session.has_begun() {
         progress.session.watched = Some(player.checked().clone());

@@ -4,7 +4,6 @@ use crate::model::action::{Action, PageAction};
 use crate::model::lesson::LoadState;
 use crate::model::page::Page;
 use crate::model::palette::items::Item;
-use crate::shell::model::Model;
 use crate::words::language::phrase;
 
 /// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has

@@ -8,10 +8,10 @@ use crate::model::keys::{ACTIONS, Group, NamedAction, label};
 use crate::model::layout::Tool;
 use crate::model::page::Page;
 use crate::model::palette::PaletteAction;
+use crate::model::palette::items::Item;
 use crate::model::panes::Pane;
 use crate::model::run::Run;
-use crate::model::screen::LanguageChoice;
-use crate::model::screen::{Preferences, Theme};
+use crate::model::screen::{LanguageChoice, Preferences, Theme};
 use crate::model::search::SearchAction;
 use crate::model::search::worker::protected_invariant;
 use crate::model::time::playback::SPEEDS;
@@ -22,7 +22,6 @@ use crate::run::actions;
 use crate::script::help::TOPICS;
 use crate::script::settings::SETTINGS;
 use crate::script::statements::STATEMENTS;
-use crate::shell::model::Model;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
@@ -30,8 +29,6 @@ use crate::time::places;
 use crate::tools::find::palette::{files, glossary, links, starting_points};
 use crate::words::language::{Phrase, TableText, phrase};
 use crate::words::rule_order;
-
-use crate::model::palette::items::Item;
 
 /// Returns all items. Their order breaks ties between equally good matches.
 pub fn all(page: &Page) -> Vec<Item> {

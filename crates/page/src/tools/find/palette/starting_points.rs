@@ -6,20 +6,18 @@ use crate::examples::scenarios::SCENARIOS;
 use crate::model::action::{Action, Command, OpenAction, PageAction};
 use crate::model::branches::BranchAction;
 use crate::model::compare_runs::CompareAction;
-use crate::model::decide::PracticeAction;
-use crate::model::figure_2::find_shelf;
-use crate::model::layout::Shelf;
-use crate::model::lesson::LessonAction;
-use crate::model::lesson::LoadState;
+use crate::model::figure_2::find_library_tab;
+use crate::model::layout::LibraryTab;
 use crate::model::lesson::data::IndexEntry;
 use crate::model::lesson::link::Link;
+use crate::model::lesson::{LessonAction, LoadState};
 use crate::model::page::Page;
 use crate::model::palette::items::Item;
+use crate::model::practice::PracticeAction;
 use crate::model::puzzles::PuzzleAction;
 use crate::model::runs::show_name;
 use crate::run::plan::{CLUSTER_SIZES, Plan};
 use crate::script::presets::PRESETS;
-use crate::shell::model::Model;
 use crate::sim::statement::Statement;
 use crate::tools::scenario::is_figure_8;
 use crate::words::language::{Phrase, phrase, scenario_text};
@@ -55,10 +53,10 @@ pub fn all(page: &Page) -> Vec<Item> {
             phrase!("message.lessons").text(),
             phrase!("figure_2.title").text(),
             phrase!("figure_2.hint").text(),
-            Action::Page(PageAction::OpenLibrary(Shelf::Figure2(None))),
+            Action::Page(PageAction::OpenLibrary(LibraryTab::Figure2(None))),
         )])
         .chain(VARIABLES.map(|(name, row, _)| {
-            let open = Action::Page(PageAction::OpenLibrary(find_shelf(row)));
+            let open = Action::Page(PageAction::OpenLibrary(find_library_tab(row)));
             Item::new(
                 phrase!("message.lessons").text(),
                 phrase!("figure_2.variable", name = name).to_string(),
@@ -111,7 +109,7 @@ fn teaching() -> [Item; 2] {
         item(
             phrase!("palette.lecture"),
             phrase!("palette.lecture.hint").text(),
-            Action::Page(PageAction::OpenLibrary(Shelf::Runs)),
+            Action::Page(PageAction::OpenLibrary(LibraryTab::Runs)),
         ),
         item(phrase!("homework.set"), "", Action::Page(PageAction::SetHomework)),
     ]

@@ -1,0 +1,27 @@
+//! Opens the palette, and keeps its items up to date.
+
+use std::rc::Rc;
+
+use crate::model::palette::items::Palette;
+use crate::model::screen::Dialog;
+use crate::shell::course::{loading, opening};
+use crate::shell::model::Model;
+use crate::shell::settings;
+use crate::tools::find::palette::items;
+
+/// Opens the palette with the actions that are available now.
+pub fn open(model: &mut Model) {
+    settings::open_dialog(model, Dialog::Palette);
+    opening::request_index(model);
+    loading::request_definitions(model, "glossary");
+    model.place.screen.palette = Rc::new(Palette::of(&model.page()));
+}
+
+/// Rebuilds the open palette's items, keeping its query.
+pub fn rebuild(model: &mut Model) {
+    if model.place.screen.dialog == Some(Dialog::Palette) {
+        let mut palette = Palette { all: items::all(&model.page()), ..Palette::default() };
+        palette.set_query(model.place.screen.palette.query.clone());
+        model.place.screen.palette = Rc::new(palette);
+    }
+}

@@ -1,0 +1,162 @@
+//! Shows what the storage reports: its lists, what isn't saved, and where a run went.
+
+use std::rc::Rc;
+
+use crate::model::action::{Action, OpenAction};
+use crate::model::console::line::LineContent;
+use crate::model::course::Course;
+use crate::model::lesson::progress::Progress;
+use crate::model::msg::Effect;
+use crate::model::notice::Notice;
+use crate::model::page::{Page, RunPage};
+use crate::model::runs::show_name;
+use crate::model::storage::StorageReport;
+use crate::run::autosave;
+use crate::run::storage::{backup, is_seen};
+use crate::shell::course::progress_file;
+use crate::shell::lecture::playing;
+use crate::shell::model::Model;
+use crate::shell::runs::{deleting, set_save_error};
+use crate::shell::{self, saving};
+use crate::words::language::phrase;
+
+/// Handles a report, and returns the action that continues it, if there is one.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn update(model: &mut Model, msg: StorageReport) -> Option<Action> {
+    match msg {
+        StorageReport::Listed { runs, lecture, progress, is_available } => {
+            model.visitor.saved_runs.all = runs;
+            model.place.lecture.replace_items(&mut model.visitor.lecture, lecture);
+            model.visitor.lecture.is_requested = true;
+            saving::claim_if_listed(model);
+            playing::sync(model);
+            let has_lesson = model.page().lesson().is_some_and(|open| open.lesson.is_some());
+            adopt_progress(&mut model.visitor.course, has_lesson, &progress);
+            saving::give_up_taken_name(model);
+            let error = model.page().with_run().and_then(|page| describe_error(&page, is_available));
+            model.place.activity.run_mut().into_iter().for_each(|run| set_save_error(run, error.clone()));
+        }
+        StorageReport::Moved(name) => {
+            let run = model.place.activity.run_mut()?;
+            let old = std::mem::replace(&mut run.name, name);
+            let name = &run.name;
+            run.branches.renamed(&old, name);
+            if model.visit.is_claimed(&old) {
+                model.visit.claim_run(name);
+            }
+            let status =
+                phrase!("storage.renamed", old = show_name(&old), name = show_name(name)).to_string();
+            run.print(LineContent::Remark(status.clone()));
+            model.place.screen.status = status;
+        }
+        StorageReport::LectureSaved { names, presents } => {
+            shell::lecture::keep_received(model, &names, presents)
+        }
+        StorageReport::SavedByCopy { pending, seen } => {
+            model.services.pending = *pending;
+            model.place.activity.run_mut()?.seen = seen;
+        }
+        StorageReport::Closed(name) => {
+            model.place.screen.notice =
+                announce_closed(&model.page(), &name).or(model.place.screen.notice.take())
+        }
+        // An outdated run is no loss, so the warning about an unsaved run stays.
+        StorageReport::Outdated(_)
+            if model.place.screen.notice.as_ref().is_some_and(autosave::is_about_unsaved_run) => {}
+        StorageReport::Outdated(name) => {
+            model.place.screen.notice = model
+                .page()
+                .with_run()
+                .and_then(|page| announce_outdated(&page, name))
+                .or(model.place.screen.notice.take())
+        }
+        StorageReport::Reused(name) => continue_as_saved_run(model, name),
+        StorageReport::Restored { name, reopening } => {
+            return deleting::show_restored(model, name, reopening);
+        }
+        StorageReport::BackupWritten(Ok(text)) => {
+            model.effects.push(Effect::Download { name: backup::FILE_NAME.into(), text });
+            progress_file::report(model, phrase!("backup.saved").to_string());
+        }
+        StorageReport::BackupWritten(Err(why)) => {
+            progress_file::report(model, phrase!("storage.failed", why = why).to_string());
+        }
+        StorageReport::BackupMerged(added) => {
+            let outcome = added.map_or(phrase!("playlist.no_room"), |n| phrase!("backup.merged", n = n));
+            progress_file::report(model, outcome.to_string());
+        }
+    }
+    None
+}
+
+fn continue_as_saved_run(model: &mut Model, name: String) {
+    let Some(run) = model.place.activity.run_mut() else { return };
+    // Undoing the file's lines would take them out of a run that was there before.
+    run.branches.clear_undo_stack();
+    model.place.screen.notice.take_if(|notice| *notice == autosave::announce_set_aside(&name));
+    model.place.screen.status = phrase!("message.open", run = show_name(&name)).to_string();
+    run.name = name;
+}
+
+/// Adds what other tabs have stored to the course's progress.
+fn adopt_progress(course: &mut Rc<Course>, has_lesson: bool, stored: &str) {
+    let own = course.course_progress.as_ref().unwrap_or(&course.progress);
+    let mut all = Progress::read(stored);
+    // An open lesson saves its step whenever the progress names another, so two tabs would take turns forever.
+    let left_at = all.left_at().filter(|_| !has_lesson);
+    let left_at = left_at.map(|(lesson, step)| (lesson.to_owned(), step.to_owned()));
+    all.merge_later(&own.write());
+    left_at.iter().for_each(|(lesson, step)| all.leave_at(lesson, step));
+    if all != *own {
+        let course = Rc::make_mut(course);
+        *course.course_progress.as_mut().unwrap_or(&mut course.progress) = all;
+    }
+}
+
+/// Says why the open run isn't saved; `None` if it is, or needn't be.
+fn describe_error(page: &RunPage, is_available: bool) -> Option<String> {
+    let pending = &page.services.pending;
+    let run = pending.runs.get(&page.run.name).filter(|_| autosave::needs_saving(page))?;
+    let name = show_name(&page.run.name);
+    let size = run.text.len() / 1_000 + 1;
+    let sentence = match page.visitor.saved_runs.all.len() {
+        _ if !is_available => phrase!("storage.none"),
+        0 | 1 => phrase!("storage.shared", name = name, size = size),
+        all => phrase!("storage.full", name = name, size = size, n = all),
+    };
+    Some(sentence.to_string())
+}
+
+/// Warns that a run was left unsaved, or says where it went if another run has taken its place.
+fn announce_closed(page: &Page, name: &str) -> Option<Notice> {
+    // An earlier place can have another run of the same name, if that run was deleted meanwhile.
+    let is_other_run = page
+        .services
+        .pending
+        .runs
+        .get(name)
+        .is_some_and(|run| !is_seen(page.run().and_then(|run| run.seen), &run.text));
+    if page.run_name() == Some(name) && !is_other_run {
+        return None;
+    }
+    if let Some(warning) = autosave::warn_if_unsaved(page.services, name) {
+        return Some(warning);
+    }
+    let is_shown_to_class = page.surface.is_presenting || page.lecture.is_on();
+    let is_news = page.visit.has_replaced(name, page.is_own())
+        && page.visitor.saved_runs.has(name)
+        && !is_shown_to_class;
+    (is_news && page.screen.notice.is_none()).then(|| autosave::announce_set_aside(name))
+}
+
+fn announce_outdated(page: &RunPage, name: String) -> Option<Notice> {
+    if name != page.run.name || page.surface.is_presenting || !autosave::needs_saving(page) {
+        return None;
+    }
+    if !page.visitor.saved_runs.has(&name) {
+        let text = phrase!("storage.deleted_elsewhere", name = show_name(&name)).to_string();
+        return Some(Notice { text, offer: None });
+    }
+    let text = phrase!("storage.changed_elsewhere", name = show_name(&name)).to_string();
+    Some(Notice::new(text, phrase!("storage.open_newer").text(), Action::Open(OpenAction::Saved(name))))
+}

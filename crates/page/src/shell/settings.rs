@@ -1,0 +1,112 @@
+//! Opens dialogs, and applies the visitor's preferences.
+
+use std::rc::Rc;
+
+use crate::activities::lesson;
+use crate::model::layout::{LibraryTab, Section, Tool};
+use crate::model::msg::Effect;
+use crate::model::screen::{Dialog, Preferences, TextSize, Theme};
+use crate::run::autosave;
+use crate::shell::course::opening;
+use crate::shell::model::Model;
+use crate::time::notes;
+use crate::words::language::current;
+
+/// Opens a tab of the library.
+pub fn open_library(model: &mut Model, library_tab: LibraryTab) {
+    open_dialog(model, Dialog::Runs);
+    model.place.screen.open_library(library_tab);
+    opening::request_index(model);
+    model.place.screen.shows_homework_form = false;
+}
+
+pub fn open_homework_form(model: &mut Model) {
+    open_library(model, LibraryTab::Teaching);
+    Rc::make_mut(&mut model.visitor.course).close_results();
+    model.place.screen.shows_homework_form = true;
+}
+
+/// Opens a dialog, or the tool that has its content. The palette has its own `open`, which also fills it.
+pub fn open_dialog(model: &mut Model, dialog: Dialog) {
+    // Clear the old status message, which would be misleading in a new dialog.
+    model.place.screen.status.clear();
+    model.place.screen.is_run_too_large =
+        model.page().with_run().is_some_and(|page| !autosave::is_storable(&page));
+    match dialog {
+        Dialog::NewRun => model.place.screen.open_section(Section::NewRun),
+        Dialog::Health => model.place.screen.open_section(Section::Health),
+        Dialog::Branches => model.place.screen.open_tool(Tool::Branches),
+        Dialog::Scenarios => model.place.screen.open_library(LibraryTab::Scenarios),
+        Dialog::Keys
+        | Dialog::Preferences
+        | Dialog::Runs
+        | Dialog::Palette
+        | Dialog::Picture
+        | Dialog::About
+        | Dialog::Comparison
+        | Dialog::Share
+        | Dialog::Menu => {}
+    }
+    model.place.screen.dialog = Some(dialog);
+}
+
+/// Begins or ends the presentation.
+pub fn toggle_presenting(model: &mut Model) {
+    model.place.screen.dialog = None;
+    model.with_run(|run, role, cx| {
+        // The captions stay when the presentation ends, so that the stop stays too.
+        if notes::are_told(&cx.page(run, role)) {
+            notes::tell(role);
+        }
+        run.guide.extends_demo = false;
+    });
+    model.set_presenting(!model.surface.is_presenting);
+    model.effects.push(Effect::Paint);
+}
+
+/// Switches between the paper's words and everyday ones.
+pub fn toggle_paper_words(model: &mut Model) {
+    let wants = !model.page().has_paper_words();
+    let is_chosen = model.page().lesson().is_some() || lesson::subject::of(&model.page()).has_paper_words;
+    (model.visitor.wants_paper_words, model.visitor.overrules_lessons) = (Some(wants), !wants && is_chosen);
+    model.place.screen.dialog = None;
+    model.effects.push(Effect::SavePreferences);
+}
+
+/// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
+pub fn set_text_size(model: &mut Model, size: TextSize) {
+    if model.surface.is_presenting {
+        model.visitor.text_size = size;
+        model.effects.extend([Effect::Paint, Effect::SavePreferences]);
+    }
+}
+
+/// Makes a light page dark, and a dark one light.
+pub fn change_theme(model: &mut Model) {
+    let preferences = model.visitor.preferences;
+    let theme = if model.surface.is_dark(preferences.theme) { Theme::Light } else { Theme::Dark };
+    apply_preferences(model, Preferences { theme, ..preferences });
+}
+
+/// Applies and saves the user's preferences.
+pub fn apply_preferences(model: &mut Model, preferences: Preferences) {
+    model.visitor.preferences = preferences;
+    model.effects.extend([Effect::Paint, Effect::SavePreferences]);
+}
+
+/// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.
+pub fn select_words(model: &mut Model) {
+    if current::has_paper_words() == model.page().has_paper_words() {
+        return;
+    }
+    current::select_paper_words(model.page().has_paper_words());
+    if let Some(run) = model.place.activity.run_mut()
+        && let Some(event) = run.caption.told.event
+    {
+        match run.frame.violations.iter().find(|it| it.event == event && run.caption.told.broken) {
+            Some(violation) => run.caption.show_violation(violation, run.player.events(), &run.frame),
+            None => run.caption.show_event(event, run.player.events(), &run.frame),
+        }
+        run.throttled_frame.told = run.caption.told.clone();
+    }
+}

@@ -1,0 +1,360 @@
+//! Creates and opens links that contain a whole run.
+
+use crate::activities::lesson::{self, subject};
+use crate::lesson::course::Files;
+use crate::model::action::{Action, OpenAction};
+use crate::model::activity::Move;
+use crate::model::context::Context;
+use crate::model::figure_2;
+use crate::model::layout::LibraryTab;
+use crate::model::lesson::LessonAction;
+use crate::model::msg::Effect;
+use crate::model::notice::Notice;
+use crate::model::page::RunPage;
+use crate::model::run::Run;
+use crate::model::screen::{Dialog, Screen};
+use crate::model::sharing::{ShareAction, Sharing};
+use crate::model::time::playback::{Pause, SPEEDS};
+use crate::recording::link::locks::{Lock, Locks};
+use crate::recording::link::{Link, Options, View, check_size};
+use crate::recording::saved::{SavedBranch, SavedRun};
+use crate::recording::{Digest, Moment, Origin};
+use crate::run::assignment::{self, show_locks, show_refusal};
+use crate::run::embed::SIZES;
+use crate::run::{loading, saved_run};
+use crate::shell::course::{opening, preview};
+use crate::shell::lecture::playing;
+use crate::shell::model::Model;
+use crate::shell::{self, exercises, scenarios, settings};
+use crate::sim::event::EventId;
+use crate::time::notes;
+use crate::tools::find::highlight;
+use crate::tools::find::selection::select;
+use crate::tools::route::{Route, Target};
+use crate::tools::runs::NewPace;
+use crate::tools::script_link::{self, ScriptLink};
+use crate::words::language::phrase;
+use crate::words::with_gap;
+
+/// Applies a user action to the Share dialog.
+pub fn update(model: &mut Model, share: ShareAction) {
+    match share {
+        ShareAction::Show => show_dialog(model, Locks::default()),
+        ShareAction::ShowWith(choice) => {
+            show_dialog(model, Locks::default());
+            model.place.screen.sharing.switch(choice);
+            update_link(model);
+        }
+        ShareAction::Switch(choice) => {
+            model.place.screen.sharing.switch(choice);
+            update_link(model);
+        }
+        ShareAction::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
+        ShareAction::OfLesson(of_lesson) => {
+            model.place.screen.sharing.of_lesson = of_lesson;
+            update_link(model);
+        }
+        ShareAction::Lock(lock) => {
+            model.place.screen.sharing.options.locks.toggle(lock);
+            update_link(model);
+        }
+        ShareAction::Copy => model.effects.push(copy(&model.place.screen.sharing, None)),
+        ShareAction::Size(size) => model.place.screen.sharing.size = size.min(SIZES.len() - 1),
+        ShareAction::CopySnippet => model
+            .effects
+            .push(copy(&model.place.screen.sharing, Some(SIZES[model.place.screen.sharing.size]))),
+        ShareAction::SaveLesson => {
+            let name = format!(
+                "{}.txt",
+                model.page().lesson().map(|lesson| &lesson.link).map_or("lesson", |link| &link.file)
+            );
+            model
+                .effects
+                .push(Effect::Download { name, text: model.place.screen.sharing.fragment.clone() + "\n" });
+        }
+        ShareAction::SaveOpenBranch => {
+            let Some(page) = model.page().with_run() else { return };
+            let text = capture_shared_run(&page).to_file();
+            model.effects.push(Effect::Download { name: format!("{}.raft", page.run.name), text });
+        }
+    }
+}
+
+/// Says whether a text was copied, or else what to do.
+pub fn describe_copy(done: bool) -> &'static str {
+    if done { phrase!("share.copied").text() } else { phrase!("share.browser_blocked").text() }
+}
+
+fn show_dialog(model: &mut Model, locks: Locks) {
+    model.with_run(|run, _, _| run.playback.pause(Pause::Share));
+    let options = Options { locks, ..Options::default() };
+    let of_lesson = model.page().is_staged()
+        || model.page().shows_puzzles()
+        || model.page().unmodified_scenario().is_some();
+    let size = model.place.screen.sharing.size;
+    model.place.screen.sharing = Sharing {
+        here: model.activity().run().is_none_or(|run| notes::slide(run).count == 0)
+            || model.page().is_staged(),
+        is_assignment: !locks.is_empty(),
+        of_lesson,
+        size,
+        options,
+        ..Sharing::default()
+    };
+    model.place.screen.dialog = Some(Dialog::Share);
+    model.place.screen.status.clear();
+    update_link(model);
+}
+
+/// Returns the effect that copies the link, or with `frame` the HTML of an embed of that size.
+fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> Effect {
+    Effect::CopyAddress { fragment: sharing.fragment.clone(), frame }
+}
+
+fn update_link(model: &mut Model) {
+    model.place.screen.sharing.other_branches =
+        model.activity().run().map_or(0, |run| run.branches.all.len().saturating_sub(1));
+    let page = model.page();
+    let mut sharing = page.screen.sharing.clone();
+    let own = preview::link_to_share(&page).filter(|_| sharing.of_lesson);
+    let lesson = own.clone().and_then(Result::ok).or_else(|| Some(page.lesson()?.link.fragment()));
+    let lesson = page.puzzles().map(|puzzles| puzzles.fragment()).or(lesson);
+    let lesson = page.practice().map(|round| round.fragment_to_share()).or(lesson);
+    let lesson = page.lesson().and_then(|open| lesson::homework::fragment(open)).or(lesson);
+    let named = lesson.or_else(|| page.unmodified_scenario().map(|scenario| scenario.fragment()));
+    match (named, page.with_run()) {
+        (Some(fragment), run) if sharing.of_lesson || run.is_none() => {
+            sharing.fragment = assignment::append_locks(&fragment, sharing.options.locks);
+            sharing.other_branches = 0;
+            sharing.waiting_commands = 0;
+        }
+        (_, Some(page)) => {
+            let link = make_link(&page);
+
+            sharing.fragment = link.encode();
+            sharing.waiting_commands = link.run.count_waiting();
+        }
+        (_, None) => {}
+    }
+    sharing.refusal = own.map_or_else(|| check_size(&sharing.fragment).err(), Result::err);
+    sharing.digest = page.with_run().filter(|_| !sharing.of_lesson).map(|page| digest(&page));
+    sharing.status.clear();
+    model.place.screen.sharing = sharing;
+}
+
+/// Returns the digest at the position where the link opens.
+fn digest(page: &RunPage) -> (Digest, Moment) {
+    let start = opening_moment(page.run);
+    if page.screen.sharing.here || page.run.now == page.run.latest && start == Moment::end_of(page.run.latest)
+    {
+        return (page.run.player.digest(), page.run.player.moment());
+    }
+    let mut player = page.run.player.clone();
+    player.go_to(start);
+    (player.digest(), player.moment())
+}
+
+/// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
+fn opening_moment(run: &Run) -> Moment {
+    run.player.recording().first_note().unwrap_or(Moment::end_of(run.latest))
+}
+
+/// Returns the run with the branches that the dialog shares.
+fn capture_shared_run(page: &RunPage) -> SavedRun {
+    let mut run = saved_run::capture(page.run);
+    if page.screen.sharing.leaves_branches_out() {
+        run.branches.clear();
+    }
+    run
+}
+
+fn make_link(page: &RunPage) -> Link {
+    let mut run = capture_shared_run(page);
+    let mut view = capture_view(page.run);
+    if !page.screen.sharing.here {
+        run.open.now = opening_moment(page.run);
+        view = View::default();
+    }
+    let name = notes::exist(page.run).then(|| page.run.name.clone());
+    Link { run, name, options: page.screen.sharing.options, view }
+}
+
+/// Captures the current speed, caption and selection.
+fn capture_view(run: &Run) -> View {
+    View {
+        seen: None,
+        slowed: Some(SPEEDS[run.playback.stop]),
+        told: run.caption.told.event.filter(|_| run.guide.shows_events).map(|event| event.0),
+        selected: run.selection.and_then(highlight::format_attribute),
+    }
+}
+
+/// Restores the view stored in a link, ignoring items that do not exist.
+fn restore_view(run: &mut Run, cx: &mut Context, view: &View) {
+    view.slowed.into_iter().for_each(|slowdown| run.playback.choose_slowdown(slowdown));
+    if let Some(event) = view.told {
+        run.caption.show_event(EventId(event), run.player.events(), &run.frame);
+    }
+    let selected = view.selected.as_deref().and_then(|name| name.split_once('='));
+    let selected = selected.and_then(|(attribute, value)| highlight::parse_attribute(run, attribute, value));
+    if let Some(thing) = selected.filter(|thing| thing.exists(run)) {
+        select(run, cx, Some(thing));
+    }
+}
+
+/// Opens the run, script, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
+pub fn open(model: &mut Model, fragment: &str) {
+    open_route(model, Route::parse(fragment));
+}
+
+/// Opens a route's target, and adds its locks.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn open_route(model: &mut Model, route: Route) {
+    let earlier_notice = model.place.screen.notice.clone();
+    if let Err(why) = open_target(model, route.target) {
+        show_error(&mut model.place.screen, why);
+    }
+    // `lock` itself keeps the notice about a run from another version.
+    let warning = model.place.screen.notice.clone().filter(|_| {
+        model.place.screen.notice != earlier_notice
+            && !model.activity().run().is_some_and(|run| run.told_of_origin)
+    });
+    model.place.screen.unknown_lock = route.unknown_lock;
+    lock(model, route.locks);
+    if warning.is_some() {
+        model.place.screen.notice = warning;
+    }
+}
+
+pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
+    match target {
+        Target::Elsewhere | Target::Unknown => {}
+        Target::Live => shell::live::open(model),
+        Target::LessonList => {
+            model.go(Move::Home);
+            crate::shell::course::update::update(model, LessonAction::Show);
+        }
+        Target::DailyChallenge => crate::shell::course::update::update(model, LessonAction::OpenDaily),
+        Target::Verify(code) => crate::shell::course::update::update(model, LessonAction::ShowResults(code)),
+        Target::Logs(table) => exercises::open_table(model, &table),
+        Target::Puzzle(number) => exercises::open_puzzle(model, number),
+        Target::Figure2(id) => settings::open_library(model, figure_2::find_library_tab(&id)),
+        Target::Round(source) => exercises::open_round(model, source),
+        Target::Scenario(id) => _ = scenarios::open(model, &id),
+        Target::Situation(_) if !admits(model, &OpenAction::New.into()) => {}
+        Target::Situation(example) => _ = scenarios::open_situation(model, example, &example.title()),
+        Target::Lesson { link, homework } => opening::open_link(model, link, homework),
+        Target::Plan { plan, step } => playing::present_plan(model, plan?, step),
+        Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,
+        Target::Lecture(parcel) => {
+            model.place.lecture.received = Some(parcel?);
+            model.place.lecture.replacement = None;
+            model.place.lecture.status.clear();
+            settings::open_library(model, LibraryTab::Runs);
+        }
+        Target::Script { text, slowdown } => {
+            open_script(model, script_link::record(&text, slowdown)?)?;
+            model.with_run(|run, _, _| subject::keep_comments(run, &text));
+        }
+        Target::Run(run) => open_link(model, *run.map_err(|why| why.to_string())?)?,
+    }
+    Ok(())
+}
+
+/// Opens a lesson that was handed out as a file.
+pub fn open_own_lesson(model: &mut Model, files: Files) {
+    if let Err(why) = preview::receive(model, files, None) {
+        show_error(&mut model.place.screen, why.into());
+    }
+}
+
+fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
+    let ScriptLink { recording, end, slowdown, warning } = script;
+    let open = SavedBranch { now: Moment::default(), ..SavedBranch::new(recording, end, Origin::current()) };
+    open_run(model, &open.into(), phrase!("share.script").text())?;
+    // In a script, `remove` does only what it says.
+    model.with_run(|run, _, _| {
+        run.stage.queue.reopened_at = None;
+        run.playback.slow_down_by_at_most(slowdown);
+        run.playback.play();
+    });
+    warning.into_iter().for_each(|why| show_error(&mut model.place.screen, why));
+    Ok(())
+}
+
+fn open_link(model: &mut Model, Link { run, name, options, view }: Link) -> Result<(), String> {
+    open_run(model, &run, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))?;
+    model.with_run(|run, role, cx| {
+        let has_notes = notes::exist(run);
+        if has_notes {
+            notes::show_as_story(run, role, cx);
+        }
+        restore_view(run, cx, &view);
+        if options.playing {
+            run.playback.play();
+        }
+        run.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+    });
+    apply_options(model, options);
+    Ok(())
+}
+
+/// Opens the run of a link, paused. On an error, the open run stays.
+fn open_run(model: &mut Model, saved: &SavedRun, name: &str) -> Result<(), String> {
+    let describe = |why: String| phrase!("share.unplayable", why = why).to_string();
+    saved.open.recording.check_setup().map_err(describe)?;
+    if !shell::runs::open_free_play(model, NewPace::Usual) {
+        return Err(model.place.screen.status.clone());
+    }
+    model
+        .try_with_run(|run, role, cx| loading::open_saved_run(run, role, cx, saved))
+        .transpose()
+        .map_err(describe)?;
+    model.with_run(|run, _, cx| run.name = cx.visitor.saved_runs.unique_name(name));
+    Ok(())
+}
+
+/// Works like [`reopen_after_reload`], for an address that has been parsed.
+pub fn reopen_route(model: &mut Model, route: Route) {
+    let Target::Run(Ok(run)) = &route.target else { return open_route(model, route) };
+    apply_options(model, run.options);
+    lock(model, route.locks);
+}
+
+fn apply_options(model: &mut Model, options: Options) {
+    model.surface.is_embedded |= options.embedded;
+    model.set_presenting(model.surface.is_presenting || options.presenting);
+    model.surface.has_strip |= options.embedded;
+    model.place.screen.folded |= options.without_console;
+    model.effects.push(Effect::Paint);
+}
+
+fn show_error(screen: &mut Screen, text: String) {
+    // Also set the dialog's status, because a dialog may cover the notice.
+    screen.status.clone_from(&text);
+    screen.notice = Some(Notice { text, offer: None });
+}
+
+/// Adds locks and announces them. Locks last until a reload, so a link inside a lesson cannot remove them.
+pub fn lock(model: &mut Model, locks: Locks) {
+    model.visitor.locks =
+        Lock::ALL.into_iter().filter(|lock| locks.has(*lock)).fold(model.visitor.locks, Locks::with);
+    if !locks.is_empty() {
+        let origin = model
+            .place
+            .screen
+            .notice
+            .take()
+            .filter(|_| model.place.activity.run().is_some_and(|run| run.told_of_origin));
+        model.with_context(|cx| show_locks(cx));
+        if let (Some(notice), Some(origin)) = (&mut model.place.screen.notice, origin) {
+            notice.text = with_gap(&origin.text) + &notice.text;
+        }
+    }
+}
+
+/// Returns whether an action is allowed, and shows why if it isn't. It is for a link, which opens its target by itself.
+pub fn admits(model: &mut Model, action: &Action) -> bool {
+    let resolved = model.page().policy().resolve(action);
+    resolved.map_err(|refusal| show_refusal(&mut model.place.screen.notice, refusal)).is_ok()
+}

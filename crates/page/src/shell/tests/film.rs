@@ -1,0 +1,140 @@
+//! Tests the moments of which an animation and a handout are made.
+
+use std::task::Poll;
+
+use super::story::demo;
+use super::*;
+use crate::first_screen::stops;
+use crate::model::action::{Action, Command, OpenAction};
+use crate::model::input::Input;
+use crate::model::msg::Msg;
+use crate::model::practice::PracticeAction;
+use crate::recording::{Player, Recording};
+use crate::run::loading;
+use crate::shell::film::{self, FRAME_TIME, Film, Medium, Shot};
+use crate::shell::update::apply;
+use crate::tools::picture::find_fragment;
+
+fn stories() -> [Model; 2] {
+    [OpenAction::Scenario("split-brain"), OpenAction::Text { name: "Demo".into(), text: Ok(demo()) }].map(
+        |msg| {
+            let mut model = new_model();
+            update(&mut model, msg);
+            model
+        },
+    )
+}
+
+fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) -> Vec<(Shot, Time)> {
+    let mut film = Film::new(&film::copy_story(&model.run_page()), stops, medium);
+    let mut shots = Vec::new();
+    while let Some(progress) = film.next_shot() {
+        if let Poll::Ready(shot) = progress {
+            shots.push((shot, film.page().run.now));
+        }
+    }
+    shots
+}
+
+#[test]
+fn an_animation_moves_as_next_does_and_rests_at_each_stop() {
+    for mut model in stories() {
+        let count = film::count_stops(&model.run_page());
+        let shots = shoot(&model, 1..=count, Medium::Animation);
+        let first = stops::of_notes(&model.run_page()).0.list.remove(0);
+        update(&mut model, first.open);
+        let mut seen = vec![(stops::of_notes(&model.run_page()).1, model.run().now, true)];
+        for _ in 1..count {
+            update(&mut model, Action::GoToStop(Direction::Onward));
+            while model.run().playback.playing {
+                update(&mut model, Msg::Frame(100_000.0));
+                seen.push((
+                    stops::of_notes(&model.run_page()).1,
+                    model.run().now,
+                    !model.run().playback.playing,
+                ));
+            }
+        }
+        let filmed: Vec<_> =
+            shots.iter().map(|(shot, now)| (shot.caption.clone(), *now, shot.is_at_stop)).collect();
+        assert_eq!(filmed, seen);
+        assert!(shots.len() > 10 * count);
+        assert!(shots.iter().all(|(shot, _)| if shot.is_at_stop {
+            shot.duration >= 200
+        } else {
+            shot.duration == FRAME_TIME
+        }));
+    }
+}
+
+#[test]
+fn a_handout_has_the_stops_of_its_range_as_the_animation_rests_at_them() {
+    for mut model in stories() {
+        update(&mut model, Input::ReducedMotion(true));
+        let mut rests = shoot(&model, 2..=3, Medium::Animation);
+        assert!(rests.len() > 2, "an animation moves even for a visitor who prefers reduced motion");
+        rests.retain(|(shot, _)| shot.is_at_stop);
+        assert_eq!(shoot(&model, 2..=3, Medium::Handout), rests);
+        let titles: Vec<_> =
+            stops::of_notes(&model.run_page()).0.list.into_iter().map(|stop| stop.title).collect();
+        assert_eq!(rests.into_iter().map(|(shot, _)| shot.caption).collect::<Vec<_>>(), titles[1..3]);
+    }
+}
+
+#[test]
+fn only_a_story_has_stops_and_a_caption_for_its_picture() {
+    let [_, demo] = stories();
+    assert_eq!(
+        (film::count_stops(&demo.run_page()), film::find_caption(&demo.run_page())),
+        (3, Some("one".into()))
+    );
+    assert_eq!(
+        (film::count_stops(&new_model().run_page()), film::find_caption(&new_model().run_page())),
+        (0, None)
+    );
+}
+
+#[test]
+fn a_mistake_is_filmed_from_its_first_caption_to_its_harm() {
+    let mut model = Model::start(
+        StartupInput { fragment: "#case=3".into(), ..StartupInput::default() },
+        Default::default(),
+        None,
+    );
+    apply(&mut model, super::decide::deliver_bank());
+    for msg in [PracticeAction::Answer(true), PracticeAction::Watch] {
+        apply(&mut model, Action::Practice(msg));
+    }
+    let titles: Vec<_> =
+        stops::of_notes(&model.run_page()).0.list.into_iter().map(|stop| stop.title).collect();
+    assert!(titles.last().unwrap().contains("SET y 2 is lost"), "{titles:?}");
+    for medium in [Medium::Handout, Medium::Animation] {
+        let rests = shoot(&model, 1..=titles.len(), medium).into_iter().filter(|(shot, _)| shot.is_at_stop);
+        assert_eq!(rests.map(|(shot, _)| shot.caption).collect::<Vec<_>>(), titles);
+    }
+}
+
+#[test]
+fn a_far_stop_is_reached_in_short_steps_and_keeps_its_own_caption() {
+    let mut model = new_model();
+    let script = "cluster 5\nnote \"near\"\nrun 200s\nnote \"far\"\nnote \"same time\"";
+    model.with_run(|run, role, cx| {
+        loading::begin_with(run, role, cx, Player::open(Recording::of_text(script).unwrap().0).unwrap())
+    });
+    model.run_mut().latest = Time(200_000_000);
+    for medium in [Medium::Handout, Medium::Animation] {
+        let mut film = Film::new(&film::copy_story(&model.run_page()), 1..=2, medium);
+        let steps: Vec<_> = std::iter::from_fn(|| film.next_shot()).collect();
+        assert!(steps.iter().filter(|step| step.is_pending()).count() > 5, "{steps:?}");
+        assert!(matches!(steps.last(), Some(Poll::Ready(shot)) if shot.caption == "far"), "{steps:?}");
+    }
+}
+
+#[test]
+fn a_picture_has_an_address_only_while_that_leads_to_its_run() {
+    let [mut scenario, demo] = stories();
+    assert_eq!(find_fragment(&scenario.run_page()).as_deref(), Some("#scenario=split-brain"));
+    assert_eq!(find_fragment(&demo.run_page()), None);
+    apply(&mut scenario, Action::Command(Command::Scripted("kill S1".into())));
+    assert_eq!(find_fragment(&scenario.run_page()), None);
+}

@@ -1,0 +1,78 @@
+//! The table of result codes.
+
+use super::*;
+use crate::model::input::Input;
+use crate::model::msg::Msg;
+use crate::model::reply::Reply;
+use crate::page_fixture::{self, run_command_line};
+
+/// Judges all codes, and returns each label with whether its code is confirmed.
+fn table(model: &mut Model) -> Vec<(String, bool)> {
+    serve_requested_files(model);
+    for _ in 0..model.visitor.course.results.as_ref().unwrap().submissions.len() {
+        learn(model, Input::JudgeNext);
+    }
+    let results = model.visitor.course.results.as_ref().unwrap();
+    results
+        .submissions
+        .iter()
+        .zip(&results.verdicts)
+        .map(|(row, verdict)| (row.label.clone(), verdict.is_ok()))
+        .collect()
+}
+
+fn paste(text: &str) -> Vec<(String, bool)> {
+    let mut model = new_model();
+    learn(&mut model, LessonAction::ShowResults(Some(text.into())));
+    table(&mut model)
+}
+
+const RELEASED_CODES: &str = include_str!("../../../../../../tests/specimens/codes.txt");
+
+#[test]
+fn codes_of_earlier_editions_are_confirmed() {
+    let rows = paste(RELEASED_CODES);
+    assert!(rows.len() >= 24 && rows.iter().all(|(_, is_confirmed)| *is_confirmed), "{rows:?}");
+}
+
+#[test]
+fn each_pasted_code_gets_a_name_and_a_verdict() {
+    let code = RELEASED_CODES.lines().find(|line| line.starts_with("elect-s3.")).unwrap();
+    let (head, tail) = code.split_at(code.len() - 5);
+    let text = format!(
+        "name,code\nA One,{code}\nB: {head}\nC\n{code}\nD\n> {head}\n> {tail}\n{code}\n{code}\tE\n{code}"
+    );
+    let expected =
+        [("A One", true), ("B", false), ("C", true), ("D", true), ("D", true), ("E", true), ("", true)];
+    assert_eq!(paste(&text), expected.map(|(label, is_confirmed)| (label.to_owned(), is_confirmed)));
+    assert_eq!(paste("no code"), [(String::new(), false)]);
+    assert_eq!(paste(" \n"), []);
+}
+
+#[test]
+fn copying_a_code_says_whether_it_worked() {
+    let mut model = open(Link::challenge("hand-over"));
+    // The goal doesn't ask for the shortest way.
+    for line in ["transfer S2", "run 300ms", "transfer S3", "run 300ms"] {
+        assert!(run_command_line(&mut model, line), "{line}");
+        update(&mut model, Msg::Frame(1.0));
+    }
+    update(&mut model, LessonAction::CopyCode);
+    update(&mut model, Reply::Copied(true));
+    assert_eq!(model.open_lesson().at.copy_status, Some("Copied."));
+}
+
+#[test]
+fn a_shared_link_checks_its_code() {
+    let mut model = open(Link::challenge("everybody-wins"));
+    enter_line(&mut model, "timeout S1");
+    enter_line(&mut model, "timeout S3");
+    update(&mut model, LessonAction::CopyResultLink);
+    let fragment = model.effects.iter().find_map(|effect| {
+        if let Effect::CopyAddress { fragment, .. } = effect { Some(fragment.clone()) } else { None }
+    });
+    let mut friend = page_fixture::at_address(&fragment.unwrap());
+    assert_eq!(table(&mut friend), [(String::new(), true)]);
+    learn(&mut friend, LessonAction::Leave);
+    assert!(friend.visitor.course.results.is_none());
+}

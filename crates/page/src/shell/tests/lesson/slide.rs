@@ -1,0 +1,137 @@
+//! Tests presented steps.
+
+use super::*;
+use crate::activities::lesson::presenter::SpeakerNotes;
+use crate::activities::lesson::{notes_keys, slide};
+use crate::model::action::{Action, PageAction, RingAction};
+use crate::model::inside::InsideAction;
+use crate::model::layout::Tool;
+use crate::model::press::{Focus, KeyPress};
+use crate::recording::link::locks::Lock;
+
+fn present(link: Link) -> Model {
+    let mut model = new_model();
+    learn(&mut model, LessonAction::Open(link));
+    learn(&mut model, LessonAction::Skip);
+    update(&mut model, PageAction::Present);
+    model
+}
+
+#[test]
+fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
+    let mut model = present(Link::lesson("05-replication", Some("on-its-way")));
+    enter_line(&mut model, "kill S1");
+    assert!(model.page().is_away() && model.open_lesson().at.reached.is_none());
+    assert_eq!(model.run().frame.cluster.leader(), None);
+    learn(&mut model, LessonAction::ComeBack);
+    assert!(!model.page().is_away() && model.run().frame.cluster.leader().is_some());
+
+    let mut model = present(Link::challenge("elect-s3"));
+    enter_line(&mut model, "timeout S3");
+    assert_eq!((model.page().is_away(), model.open_lesson().at.actions), (false, 1));
+}
+
+#[test]
+fn the_answers_of_a_class_are_not_the_lecturers() {
+    let mut model = present(Link::lesson("01-one-server", Some("it-crashes")));
+    learn(&mut model, LessonAction::Answer(Some(0)));
+    learn(&mut model, LessonAction::Skip);
+    assert_eq!(slide::true_choices(model.open_lesson()).len(), 1);
+    assert_eq!(model.visitor.course.progress.of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
+}
+
+#[test]
+fn the_clicker_stops_at_an_answers_reason_and_then_at_the_close_up() {
+    let mut model = present(Link::lesson("13-reads", Some("whom-to-ask")));
+    learn(&mut model, LessonAction::Next);
+    learn(&mut model, LessonAction::Skip);
+    let mut press = |direction| {
+        update(&mut model, Action::GoToStop(direction));
+        let lesson = model.open_lesson();
+        (
+            lesson.at.step,
+            slide::true_choices(lesson).len(),
+            slide::shows_reason(lesson),
+            model.place.screen.tool(),
+        )
+    };
+    assert_eq!(press(Direction::Onward), (0, 1, true, None));
+    assert_eq!(press(Direction::Back), (0, 1, false, None));
+    assert_eq!(press(Direction::Onward), (0, 1, true, None));
+    assert_eq!(press(Direction::Onward), (0, 1, true, Some(Tool::Inside)));
+    assert_eq!(press(Direction::Back), (0, 1, true, None));
+    assert_eq!(press(Direction::Onward), (0, 1, true, Some(Tool::Inside)));
+    assert_eq!(press(Direction::Onward), (1, 0, false, None));
+}
+
+/// Presents the step on ReadIndex, up to its close-up of S1.
+fn present_close_up() -> Model {
+    let mut model = present(Link::lesson("13-reads", Some("readindex")));
+    learn(&mut model, LessonAction::Next);
+    learn(&mut model, LessonAction::Skip);
+    update(&mut model, Action::GoToStop(Direction::Onward));
+    update(&mut model, Action::GoToStop(Direction::Onward));
+    assert_eq!(model.run().inside.shown.as_ref().map(|it| it.server.0), Some(1));
+    model
+}
+
+#[test]
+fn the_clicker_goes_on_when_nothing_is_left_to_guess() {
+    let mut model = present_close_up();
+    let step = model.open_lesson().at.step;
+    update(&mut model, InsideAction::SwitchGuessing);
+    update(&mut model, Action::GoToStop(Direction::Back));
+    update(&mut model, Action::GoToStop(Direction::Onward));
+    assert_eq!(
+        (model.open_lesson().at.step, model.run().inside.uncovered),
+        (step, Some(0)),
+        "the class guesses first"
+    );
+    let goes_on = (0..20).any(|_| {
+        update(&mut model, Action::GoToStop(Direction::Onward));
+        model.open_lesson().at.step == step + 1
+    });
+    assert!(goes_on);
+}
+
+#[test]
+fn a_slide_has_its_own_close_up_again_after_a_what_if() {
+    let describe = |model: &Model| {
+        let shown = model.run().inside.shown.as_ref().unwrap();
+        (shown.server.0, shown.event.as_ref().map(|event| event.id))
+    };
+    let mut model = present_close_up();
+    let before = describe(&model);
+    enter_line(&mut model, "kill S1");
+    update(&mut model, RingAction::SelectNth(1));
+    assert_eq!(describe(&model).0, 2);
+    learn(&mut model, LessonAction::ComeBack);
+    assert_eq!(describe(&model), before);
+}
+
+#[test]
+fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
+    let mut model = present(Link::challenge("elect-s3"));
+    let sheet = model.open_lesson().sheet.clone().unwrap();
+    let has_texts = |model: &Model| {
+        [&sheet.html, &sheet.task.hints[0]].map(|it| SpeakerNotes::of(&model.page()).notes.contains(it))
+    };
+    assert_eq!(has_texts(&model), [true, true]);
+    model.visitor.locks.toggle(Lock::Hints);
+    assert_eq!(has_texts(&model), [true, false]);
+
+    let press = KeyPress { key: "o".into(), shift: false, command: false, on: Focus::Page, letters: true };
+    assert!(!slide::shows_prose(model.open_lesson()));
+    update(&mut model, notes_keys::word_for_key(&press).and_then(notes_keys::message_for_word).unwrap());
+    assert!(slide::shows_prose(model.open_lesson()));
+}
+
+#[test]
+fn a_summary_beside_a_broken_guarantee_says_why_it_is_broken() {
+    let explains_picture = |challenge| {
+        let points = slide::list_summary(&present(Link::challenge(challenge)).open_lesson());
+        points.iter().any(|point| point.text().starts_with("The picture shows"))
+    };
+    assert!(explains_picture("break-the-restriction"));
+    assert!(!explains_picture("two-leaders"));
+}

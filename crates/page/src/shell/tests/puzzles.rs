@@ -1,0 +1,118 @@
+//! Tests the log puzzles: their links, the clicker, and the way to a run and back.
+
+use super::*;
+use crate::activities::puzzles::find_neighbour;
+use crate::model::action::{Action, PageAction, TimeAction};
+use crate::model::msg::Msg;
+use crate::model::puzzles::{Disclosure, Mode, PuzzleAction};
+use crate::model::reply::Reply;
+use crate::page_fixture;
+use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
+
+fn table(model: &Model) -> String {
+    model.page().puzzles().unwrap().solution().table.to_link()
+}
+
+#[test]
+fn the_specimens_of_links_open_their_tables() {
+    for line in include_str!("../../../../../tests/specimens/puzzles.txt").lines() {
+        let (link, logs) = line.split_once(' ').unwrap();
+        assert_eq!(table(&page_fixture::at_address(link)), logs, "{link}");
+    }
+}
+
+#[test]
+fn a_mistake_keeps_the_address_and_hides_the_answers() {
+    let mut model = page_fixture::at_address("#logs");
+    update(&mut model, PuzzleAction::Type("1 2\n1".into()));
+    assert_eq!(model.rewritten_addresses().last(), Some(&"#logs=1,2/1"));
+    update(&mut model, PuzzleAction::Type("1 2\n1 x".into()));
+    assert!(matches!(model.page().puzzles().unwrap().mode, Mode::Own { error: Some(_), .. }));
+    assert_eq!(table(&model), "1,2/1");
+    assert_eq!(model.page().puzzles().unwrap().answer(), None);
+}
+
+#[test]
+fn a_long_search_goes_on_after_the_keystroke() {
+    let (mut model, hard) =
+        (page_fixture::at_address("#logs=1/1"), "1,2,5,9,12/1,3,7,14/1,4,8,11/1,6,10/1,2,13/1,3,15/16");
+    let solved = |text| Reply::PuzzleSolved(Box::new(Solution::of(Table::read(text).unwrap())));
+    update(&mut model, PuzzleAction::Type(hard.into()));
+    update(&mut model, solved("2/2"));
+    assert_eq!(table(&model), "1/1");
+    update(&mut model, solved(hard));
+    assert_eq!(table(&model), hard);
+}
+
+#[test]
+fn a_clicker_reaches_every_question_and_then_plays_a_run() {
+    let mut model = page_fixture::at_address("#logs=1,2,4/1,2/1,2/1/1,3");
+    update(&mut model, PageAction::Present);
+    for question in 0..3 {
+        let shown = |model: &Model| model.page().puzzles().map(|it| (it.question, it.progress));
+        assert_eq!(shown(&model), Some((question, Disclosure::Hidden)));
+        update(&mut model, Action::GoToStop(Direction::Onward));
+        assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
+        update(&mut model, Action::GoToStop(Direction::Onward));
+    }
+    assert!(!model.page().shows_puzzles() && model.run().playback.playing);
+    for _ in 0..20 {
+        if !model.page().shows_puzzles() {
+            assert_eq!(model.open_lesson().error, None);
+            update(&mut model, Action::GoToStop(Direction::Onward));
+        }
+    }
+    assert!(model.page().shows_puzzles() && model.visitor.course.progress.is_empty());
+}
+
+#[test]
+fn going_back_from_a_run_keeps_the_guess() {
+    let mut model = page_fixture::at_address("#puzzle=20");
+    update(&mut model, PuzzleAction::Answer(Some(Guess::Safe(3))));
+    assert_eq!(
+        model.place.screen.aside,
+        Some(("misconceptions", "an-entry-on-a-majority-is-committed".into()))
+    );
+    let before = model.page().puzzles().unwrap().mode.clone();
+    update(&mut model, PuzzleAction::Watch(Run::Loss(0)));
+    assert!(!model.page().shows_puzzles());
+    update(&mut model, Msg::linked("#puzzle=20".into()));
+    assert!(model.page().shows_puzzles() && model.page().puzzles().unwrap().mode == before);
+    update(&mut model, TimeAction::PlayOrPause);
+    assert!(model.activity().run().is_none(), "Play doesn't leave the puzzle");
+    update(&mut model, Msg::linked(String::new()));
+    assert!(model.page().puzzles().is_none() && model.run().playback.playing);
+}
+
+#[test]
+fn a_lock_on_solutions_hides_the_answer() {
+    let mut model = page_fixture::at_address("#puzzle=20&locks=solutions");
+    update(&mut model, PuzzleAction::Answer(None));
+    update(&mut model, PuzzleAction::Watch(Run::Past));
+    update(&mut model, Action::GoToStop(Direction::Onward));
+    assert!(model.page().shows_puzzles() && model.page().puzzles().unwrap().answer().is_none());
+}
+
+#[test]
+fn the_trap_of_figure_8_comes_early_and_often_and_every_puzzle_comes_once() {
+    let order = std::iter::successors(Some(1), |number| Some(find_neighbour(*number, Direction::Onward)));
+    let mut order: Vec<u32> = order.take(100).collect();
+    let is_trap = |number: &&u32| {
+        let puzzle = Puzzle::numbered(**number);
+        let mut blamed = (0..8).filter_map(|count| puzzle.judge(Some(&Guess::Safe(count))).misconception);
+        *number % 3 == 2 && blamed.any(|name| name == "an-entry-on-a-majority-is-committed")
+    };
+    assert_eq!(Vec::from_iter(order[..15].iter().filter(is_trap)), [&20, &44, &50]);
+    assert!(order.windows(2).all(|pair| find_neighbour(pair[1], Direction::Back) == pair[0]));
+    order.sort();
+    assert_eq!(order, Vec::from_iter(1..=100));
+}
+
+#[test]
+fn only_the_first_answer_to_a_puzzle_counts() {
+    let mut model = page_fixture::at_address("#puzzle=20");
+    for guess in [None, Some(Guess::Safe(3)), Some(Guess::Safe(2))] {
+        update(&mut model, PuzzleAction::Answer(guess));
+    }
+    assert!(model.visitor.course.progress.write().ends_with("\npuzzle 20 wrong\n"));
+}
