@@ -40,7 +40,7 @@ pub(crate) fn view(page: &Page, send: &Callback<Msg>) -> Html {
     let cluster = page.run().map(|run| &run.frame.cluster);
     let is_modified = cluster.is_some_and(is_modified);
     let unsaved = page.has_unsaved_work().then(|| page.name_unsaved_work());
-    let can_be_item = heading.is_some() || page.run().is_some_and(|run| notes::exist(run));
+    let can_be_item = heading.is_some() || page.run().is_some_and(notes::exist);
     let title = heading.as_ref().map(|heading| heading.stops.title.clone());
     let offers_lectures = page.layout().surface == SurfaceKind::Presenting && !page.lecture.is_on();
     let has_chip = is_modified || !faults.is_empty();

@@ -86,7 +86,7 @@ pub(crate) fn view(page: &Page, action_buttons: &Html, send: &Callback<Msg>) -> 
         course: page.visitor.course.clone(),
         aside: page.screen.aside.clone(),
         drafts: page.services.drafts.clone(),
-        showing: page.run().is_some_and(|run| show::is_under_way(run)),
+        showing: page.run().is_some_and(show::is_under_way),
         locks: page.visitor.locks,
         send: send.clone(),
     };

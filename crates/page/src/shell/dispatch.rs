@@ -66,7 +66,7 @@ pub(super) fn dispatch(model: &mut Model, action: Action) {
         Action::Story(StoryAction::GoTo(stop)) => {
             model.with_run(|run, role, cx| story::go_to_stop(run, role, cx, stop))
         }
-        Action::Story(StoryAction::Resume) => model.with_run(|run, role, cx| story::resume(run, role, cx)),
+        Action::Story(StoryAction::Resume) => model.with_run(story::resume),
         Action::Branch(action) => model.with_run(|run, role, cx| branches::change(run, role, cx, action)),
         Action::History(HistoryAction::Zoom { factor, x }) => {
             model.with_run(|run, _, _| scrubbing::zoom(run, factor, x))
@@ -237,13 +237,11 @@ fn open(model: &mut Model, action: OpenAction) {
         OpenAction::New => _ = shell::runs::start_new_run(model, first_setup(), NewPace::AsBefore),
         OpenAction::FreshCluster(servers) => shell::runs::start_over(model, Some(servers), NewPace::AsBefore),
         OpenAction::OpeningScreen => shell::runs::start_over(model, None, NewPace::Usual),
-        OpenAction::Begin { name, script, play } => {
-            _ = opening::start_from_script(model, name, &script, play)
-        }
+        OpenAction::Begin { name, script, play } => opening::start_from_script(model, name, &script, play),
         OpenAction::Scenario(id) => _ = scenarios::open(model, id),
         OpenAction::Ending(id) => scenarios::open_ending(model, id),
         OpenAction::RunWithout(rule, script) => missing_rule::open(model, rule, script),
-        OpenAction::RepairByEntry => model.with_run(|run, role, cx| repair::replay_by_entry(run, role, cx)),
+        OpenAction::RepairByEntry => model.with_run(repair::replay_by_entry),
         OpenAction::Saved(name) => {
             if saving::may_leave(model) {
                 saving::schedule_save(model);
@@ -290,7 +288,7 @@ fn update_page(model: &mut Model, action: PageAction) {
         PageAction::SetTextSize(size) => settings::set_text_size(model, size),
         PageAction::EnlargeText => settings::set_text_size(model, model.visitor.text_size.larger()),
         PageAction::ShrinkText => settings::set_text_size(model, model.visitor.text_size.smaller()),
-        PageAction::ShowLocks => model.with_context(|cx| assignment::show_locks(cx)),
+        PageAction::ShowLocks => model.with_context(assignment::show_locks),
         PageAction::Define(text) => model.place.screen.notice = Some(Notice { text, offer: None }),
         PageAction::Dismiss => model.place.screen.notice = None,
         // The views carry these out.

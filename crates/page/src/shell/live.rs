@@ -91,7 +91,7 @@ pub fn go_to_present(model: &mut Model) -> bool {
 /// Goes on with the live view after a pause, unless the playhead has moved meanwhile. Returns whether it does.
 #[inline(never)]
 pub fn catch_up(model: &mut Model) -> bool {
-    model.activity().run().is_some_and(|run| was_at_present(run)) && go_to_present(model)
+    model.activity().run().is_some_and(was_at_present) && go_to_present(model)
 }
 
 fn report_difference(model: &mut Model, why: &str) {

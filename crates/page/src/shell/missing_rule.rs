@@ -19,7 +19,7 @@ pub fn open(model: &mut Model, rule: Rule, script: String) {
         model.visitor.saved_runs.unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
     opening::on_text_loaded(model, &name, Ok(story.unwrap_or(script)));
     if model.activity().run().is_some_and(|run| run.save_error.is_none()) {
-        model.with_run(|run, role, cx| notes::open_at_first(run, role, cx));
+        model.with_run(notes::open_at_first);
     }
 }
 

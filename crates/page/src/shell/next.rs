@@ -30,7 +30,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     model.place.screen.notice.take_if(|notice| playing::is_about_end(notice));
     if direction == Direction::Onward
         && model.surface.is_presenting
-        && model.try_with_run(|run, role, cx| timers::start_if_needed(run, role, cx)).unwrap_or_default()
+        && model.try_with_run(timers::start_if_needed).unwrap_or_default()
     {
         return None;
     }

@@ -99,7 +99,7 @@ fn open_result(model: &mut Model) {
     match story {
         _ if !opened => {}
         Some(_) => {
-            model.with_run(|run, role, cx| notes::open_at_first(run, role, cx));
+            model.with_run(notes::open_at_first);
         }
         None => model.with_run(|run, _, _| run.go_before_violation()),
     }

@@ -346,7 +346,7 @@ pub fn lock(model: &mut Model, locks: Locks) {
             .notice
             .take()
             .filter(|_| model.place.activity.run().is_some_and(|run| run.told_of_origin));
-        model.with_context(|cx| show_locks(cx));
+        model.with_context(show_locks);
         if let (Some(notice), Some(origin)) = (&mut model.place.screen.notice, origin) {
             notice.text = with_gap(&origin.text) + &notice.text;
         }

@@ -43,7 +43,7 @@ impl Model {
                 .for_each(|tool| model.place.screen.open_tool(tool));
             model.with_run(|run, role, cx| opening::resume(run, role, cx, input.left_open));
             if !input.returns && model.activity().run().is_some_and(|run| !run.branches.all.is_empty()) {
-                model.with_run(|run, role, cx| opening::leave_abandoned_what_if(run, role, cx));
+                model.with_run(opening::leave_abandoned_what_if);
             }
             if !input.fragment.is_empty() {
                 address::open_first(&mut model, &input.fragment, input.returns);

@@ -164,7 +164,7 @@ impl<'a> Access<'a> {
         if storage::load_run(self.storage, &self.name).is_some() {
             self.set_open();
         }
-        if self.model.activity().run().is_some_and(|run| undo::has_written_words(run)) {
+        if self.model.activity().run().is_some_and(undo::has_written_words) {
             self.storage.ask_to_persist();
         }
         self.report_if_outdated();

@@ -169,7 +169,7 @@ pub fn find_page_turn(page: &Page, msg: &Msg) -> Option<PageTurn> {
             let is_covered = page.screen.is_blank || page.comparison_shown().is_some();
             let is_reading = page.run().is_none_or(|run| run.inside.uncovered.is_none())
                 && !is_covered
-                && !page.run().is_some_and(|run| story::is_under_way(run));
+                && !page.run().is_some_and(story::is_under_way);
             is_reading.then_some(PageTurn::ToEnd)
         }
         Msg::Action(Action::Select(Some(Selection::Server(_)))) => (page.lesson().is_some()

@@ -57,7 +57,7 @@ pub(super) fn view(title: Phrase, page: &Page, send: &Callback<Msg>) -> Html {
             <div class="row">
                 if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureAction::RemoveUnticked.into(), send) } }
                 if undoes_replacement == Some(false) { { undo(phrase!("branches.undo")) } }
-                if page.run().is_some_and(|run| notes::exist(run)) && page.lesson().is_none() { { button("btn", phrase!("captions.rehearse").text(), Action::Story(StoryAction::GoTo(1)), send) } }
+                if page.run().is_some_and(notes::exist) && page.lesson().is_none() { { button("btn", phrase!("captions.rehearse").text(), Action::Story(StoryAction::GoTo(1)), send) } }
             </div>
         </section>
     }

@@ -15,7 +15,6 @@ use std::rc::Rc;
 
 /// Returns the stop in the open step or challenge; `None` if there is none that its address would open again.
 pub fn write(lesson: &LessonState, run: &Run) -> Option<StepBookmark> {
-    let lesson = lesson;
     // A review has other names for its servers than the step at its address.
     let link = Some(&lesson.link).filter(|_| !lesson.is_review)?;
     let at = &lesson.at;

@@ -58,7 +58,7 @@ fn find_violation<'a>(run: &'a Run, lesson: &LessonState) -> Option<&'a Violatio
 
 /// Returns the event for which a `run until` has waited, or, while the clock is off, the most important event of the
 /// last statement. `None` if the script ends with a plain wait.
-fn find_deciding_event<'a>(run: &'a Run) -> Option<&'a Event> {
+fn find_deciding_event(run: &Run) -> Option<&Event> {
     let events = run.player.events();
     let latest = events.last().filter(|latest| latest.at == run.player.now())?;
     if run.frame.cluster.settings.timers {

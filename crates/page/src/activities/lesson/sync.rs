@@ -40,6 +40,10 @@ pub(super) fn sync_lesson(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut 
     if lesson.at.is_improvised != is_improvised {
         Rc::make_mut(lesson).at.is_improvised = is_improvised;
     }
+    // The learner's attempt at the task ends when the run becomes their own.
+    if lesson.at.away && lesson.at.actions > 0 {
+        Rc::make_mut(lesson).at.actions = 0;
+    }
     if lesson.is_staged() {
         let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
         sync_staged_step(run, lesson, cx, is_over);

@@ -249,7 +249,7 @@ impl Visitor {
     }
 
     fn press_menu(&mut self, model: &Model) -> Option<Msg> {
-        match menu::open(&model.run_page()) {
+        match menu::open(&model.page().with_run()?) {
             Some(menu) => Some(self.pick(menu.items)?.action.into()),
             None => self.pick(
                 (0..5)
@@ -380,9 +380,10 @@ fn prepare_views(model: &Model) {
     {
         Solution::of(table).answers();
     }
-    answers::latest(&model.run_page());
+    let Some(page) = model.page().with_run() else { return };
+    answers::latest(&page);
     for &(view, _) in VIEWS {
-        picture::drawing(&model.run_page(), view, &LIGHT);
+        picture::drawing(&page, view, &LIGHT);
     }
 }
 

@@ -158,7 +158,7 @@ fn a_note_is_kept_with_the_run_and_changes_nothing_else() {
     let event = again.run().event_list.rows[0].event;
     update(&mut again, EventListAction::Forget(event));
     assert!(texts(&again).is_empty());
-    assert!(!saved_run::write(&again.run()).contains("note "), "{}", saved_run::write(&again.run()));
+    assert!(!saved_run::write(again.run()).contains("note "), "{}", saved_run::write(again.run()));
     update(&mut again, SeekAction::Latest);
     assert_eq!(description(&again), end.0);
 }

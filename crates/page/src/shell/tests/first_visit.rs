@@ -71,7 +71,7 @@ fn the_idle_write_never_changes_a_users_run() {
         ..StartupInput::default()
     });
     let saved = page_fixture::in_new_tab(StartupInput {
-        left_open: Some(("Mine".into(), saved_run::write(&touched.run()))),
+        left_open: Some(("Mine".into(), saved_run::write(touched.run()))),
         ..StartupInput::default()
     });
     let lesson = page_fixture::open_lesson(Link::challenge("elect-s3"));

@@ -16,7 +16,7 @@ const CHILD_VARIABLE: &str = "RAFTARIUM_TEST_IN_SPANISH";
 fn a_spanish_page_words_errors_in_spanish() {
     if std::env::var_os(CHILD_VARIABLE).is_none() {
         let mut test = Command::new(std::env::current_exe().unwrap());
-        test.args(["--exact", "tests::languages::a_spanish_page_words_errors_in_spanish"]);
+        test.args(["--exact", "shell::tests::languages::a_spanish_page_words_errors_in_spanish"]);
         let report = String::from_utf8(test.env(CHILD_VARIABLE, "1").output().unwrap().stdout).unwrap();
         return assert!(report.contains("1 passed"), "{report}");
     }

@@ -68,7 +68,7 @@ fn a_line_of_several_statements_moves_through_time_as_one() {
         update(&mut model, back);
         assert_eq!((count_crashed(&model), model.run().transcript.items[0].is_later), (0, true));
         while count_crashed(&model) == 0 {
-            update(&mut model, onward.clone());
+            update(&mut model, onward);
         }
         assert_eq!(count_crashed(&model), 2);
         assert_eq!(items(&model), ["kill S4 S5 Done."]);

@@ -32,8 +32,7 @@ fn sample_run(last: &str) -> Model {
 #[test]
 fn difference_is_reported_once_with_a_link_to_the_original_release() {
     let (theirs, ours) = (sample_run("kill S2"), sample_run("kill S3"));
-    let mut model =
-        open(as_other_version(&saved_run::write(&ours.run()), theirs.run().player.origin().trail));
+    let mut model = open(as_other_version(&saved_run::write(ours.run()), theirs.run().player.origin().trail));
     let notice = model.place.screen.notice.clone().unwrap();
     assert!(notice.text.contains("This one plays it differently, beginning between "), "{}", notice.text);
     assert!(console_lines(&model).contains(&notice.text));
@@ -63,7 +62,7 @@ fn difference_is_reported_once_with_a_link_to_the_original_release() {
 #[test]
 fn run_that_plays_the_same_opens_without_a_notice() {
     let ours = sample_run("kill S3");
-    let text = as_other_version(&saved_run::write(&ours.run()), ours.run().player.origin().trail);
+    let text = as_other_version(&saved_run::write(ours.run()), ours.run().player.origin().trail);
     assert_eq!(open(text).place.screen.notice, None);
 }
 
@@ -78,7 +77,7 @@ fn each_branch_keeps_its_origin() {
     let other = text.replacen(&format!("#| # Core {CORE} "), &format!("#| # Core {} ", CORE + 1), 1);
     let mut again = open(other);
     assert_eq!(again.place.screen.notice, None);
-    assert!(saved_run::write(&again.run()).contains(&format!("#| # Core {} ", CORE + 1)));
+    assert!(saved_run::write(again.run()).contains(&format!("#| # Core {} ", CORE + 1)));
     let left =
         again.run().branches.all.iter().find(|branch| branch.id != again.run().branches.open).unwrap().id;
     update(&mut again, BranchAction::Open(left));

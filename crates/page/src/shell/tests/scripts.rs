@@ -271,7 +271,7 @@ fn all_wrong_lines_are_named_with_the_spelling_that_works() {
 fn a_script_names_the_subjects_of_its_stops_and_its_saved_run_keeps_them() {
     let file =
         opened("# Subject 2: logs\n# Subject 3: ring\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s\nnote \"c\"");
-    for mut model in [opened(&saved_run::write(&file.run())), file] {
+    for mut model in [opened(&saved_run::write(file.run())), file] {
         let has_logs = [1, 2, 3].map(|stop| {
             notes::go_to_number(model.run_mut(), stop);
             subject::of(&model.page()).has_logs

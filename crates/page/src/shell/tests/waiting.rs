@@ -50,7 +50,7 @@ fn a_write_that_looks_for_the_leader_is_neither_overtaken_nor_given_up() {
     // An empty line skips the wait.
     enter(&mut model, "");
     while model.run().skip().is_some() {
-        model.with_run(|run, role, cx| skip::run_slice(run, role, cx));
+        model.with_run(skip::run_slice);
     }
     assert_eq!(super::stage::replies(&model)[0], "GET k → 1");
     assert!(model.place.screen.notice.is_none());
@@ -163,13 +163,13 @@ fn a_paste_counts_its_waiting_lines_and_is_summed_up_after_the_last() {
 
 #[test]
 fn a_run_of_an_earlier_release_says_which_commands_were_never_sent() {
-    let text = saved_run::write(&paused_cluster(5, true).run());
+    let text = saved_run::write(paused_cluster(5, true).run());
     let text = text.replacen('\n', "\n# Not sent: branch 0, 2 from SET k2 v\n", 1);
     let mut reopened = new_model();
     update(&mut reopened, OpenAction::Text { name: "run".into(), text: Ok(text) });
     let text = &reopened.place.screen.notice.as_ref().unwrap().text;
     assert!(text.starts_with("2 commands were still waiting") && text.contains("`SET k2 v`"), "{text}");
-    assert!(!saved_run::write(&reopened.run()).contains("Not sent"));
+    assert!(!saved_run::write(reopened.run()).contains("Not sent"));
 }
 
 #[test]

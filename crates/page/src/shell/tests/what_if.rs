@@ -84,7 +84,7 @@ fn a_scenario_ends_the_pause_and_an_action_ends_one_that_the_page_made() {
     update(&mut model, OpenAction::Scenario("crash"));
     assert!(model.run().playback.playing);
 
-    let left_open = Some(("Run 1".into(), saved_run::write(&paused().run())));
+    let left_open = Some(("Run 1".into(), saved_run::write(paused().run())));
     let mut model = page_fixture::in_new_tab(StartupInput { left_open, ..StartupInput::default() });
     assert!(!model.run().playback.playing);
     update(&mut model, Command::Button(Button::Write));

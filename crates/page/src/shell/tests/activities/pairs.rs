@@ -47,7 +47,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
             // The presenter view is the visitor's, so it stays.
             assert!(tab.model.surface.is_presenting || !used.model.surface.is_presenting, "{pair}");
             tab.model.surface.is_presenting = fresh_tab.model.surface.is_presenting;
-            let servers = |tab: &Tab| tab.model.run().frame.cluster.machines.len();
+            let servers = |tab: &Tab| tab.model.activity().run().map(|run| run.frame.cluster.machines.len());
             assert_eq!(servers(&tab), servers(fresh_tab), "{pair}");
             assert_eq!(&describe_fully(&tab), expected, "{pair}");
 
@@ -255,8 +255,10 @@ fn a_refused_move_changes_no_place_and_a_move_keeps_the_locks() {
         }
         let mut tab = used.clone();
         tab.send(open_file("bad.raft", "cluster 99\n".into()));
-        tab.model.report_saving(Some("It does not fit."));
-        tab.send(OpenAction::OpeningScreen);
+        if tab.model.activity().run().is_some() {
+            tab.model.report_saving(Some("It does not fit."));
+            tab.send(OpenAction::OpeningScreen);
+        }
         assert_eq!((describe(&tab.model), tab.place()), (before, used.place()), "{name}");
 
         let mut tab = used.clone();

@@ -259,7 +259,7 @@ fn a_what_if_is_renamed_and_deleted_from_its_scenario() {
 
 #[test]
 fn a_run_with_an_unreadable_branch_is_refused_and_stays_as_it_is() {
-    let text = saved_run::write(&record(&["run 100ms", "kill S1", "go 50ms", "kill S2"]).model.run());
+    let text = saved_run::write(record(&["run 100ms", "kill S1", "go 50ms", "kill S2"]).model.run());
     for (known, unknown) in
         [(" kill S1", " teleport S1"), ("0, left at", "0, parked at"), (", open:", ", shown:")]
     {

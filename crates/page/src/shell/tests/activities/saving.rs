@@ -82,7 +82,7 @@ fn a_run_that_makes_way_is_kept_and_a_notice_leads_back_to_it() {
 
 #[test]
 fn an_unchanged_file_opens_as_the_run_that_it_made_before() {
-    let recording = saved_run::write(&tab_with_a_run().model.run());
+    let recording = saved_run::write(tab_with_a_run().model.run());
     for (file, name, text) in [
         ("mine.raft", "mine", "cluster 3\nrun 400ms\nnote one\nkill S1\n"),
         ("long.raft", "long", "cluster 7\nkill S1\nrun 20s\nSET x 1\n"),

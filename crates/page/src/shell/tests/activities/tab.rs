@@ -46,8 +46,10 @@ impl Clone for Tab {
     fn clone(&self) -> Tab {
         let mut model = self.model.clone();
         // Copies of a model share this log.
-        model.run_mut().operation_log = Default::default();
-        model.run().operation_log.0.borrow_mut().sync(model.run().player.events());
+        if let Some(run) = model.place.activity.run_mut() {
+            run.operation_log = Default::default();
+            run.operation_log.0.borrow_mut().sync(run.player.events());
+        }
         Tab {
             model,
             storage: Rc::new((*self.storage).clone()),

@@ -86,7 +86,7 @@ fn find_tags(text: &str) -> BTreeSet<String> {
 
 /// Returns the tags in the open branch.
 fn find_played_tags(model: &Model) -> BTreeSet<String> {
-    find_tags(&statements(model).concat())
+    model.activity().run().map(|_| find_tags(&statements(model).concat())).unwrap_or_default()
 }
 
 /// What the storage and the tabs hold at one moment.

@@ -172,7 +172,7 @@ fn the_commands_that_waited_in_another_branch_are_sent_there() {
 
 #[test]
 fn a_file_may_have_any_statement_wait() {
-    let text = saved_run::write(&make_forked_run().model.run());
+    let text = saved_run::write(make_forked_run().model.run());
     for statement in ["kill S1", "kill S9", "heal", "note \"x\"", "settle", "c7: GET x @S9", "real off"] {
         let mut tab = Tab::open("");
         drop_file(&mut tab, "run.raft", &text.replace("ms SET x 2", &format!("ms {statement}")));

@@ -209,7 +209,7 @@ fn a_withheld_solution_is_never_played_and_the_challenge_gives_its_code() {
     for msg in [LessonAction::Skip, LessonAction::Solution, LessonAction::Solution] {
         learn(&mut model, msg);
     }
-    model.with_lesson(|lesson, run, cx| lesson::steps::show_outcome(lesson, run, cx));
+    model.with_lesson(lesson::steps::show_outcome);
     assert_eq!(model.open_lesson().at.solution, SolutionState::Closed);
     enter_line(&mut model, "timeout S3");
     watch(&mut model);

@@ -129,7 +129,7 @@ fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
 #[test]
 fn a_summary_beside_a_broken_guarantee_says_why_it_is_broken() {
     let explains_picture = |challenge| {
-        let points = slide::list_summary(&present(Link::challenge(challenge)).open_lesson());
+        let points = slide::list_summary(present(Link::challenge(challenge)).open_lesson());
         points.iter().any(|point| point.text().starts_with("The picture shows"))
     };
     assert!(explains_picture("break-the-restriction"));

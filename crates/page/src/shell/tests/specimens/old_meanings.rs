@@ -24,10 +24,10 @@ fn find_digest(name: &str) -> String {
 /// Checks each branch of a run, before and after it is saved again.
 fn check_run(name: &str, text: String) {
     let first = open("run.raft", text);
-    let second = open("run.raft", saved_run::write(&first.run()));
+    let second = open("run.raft", saved_run::write(first.run()));
     for mut model in [first, second] {
         update(&mut model, SeekAction::Latest);
-        model.with_run(|run, _, _| _ = run.player.seek(run.latest));
+        model.with_run(|run, _, _| run.player.seek(run.latest));
         assert_eq!(model.run().player.digest().to_string(), find_digest(name), "{name}");
         assert!(!model.run().player.is_foreign());
         for branch in model.run().branches.all.iter().filter(|branch| branch.id != model.run().branches.open)
@@ -95,7 +95,7 @@ fn links_keep_their_digests() {
     for name in ["commands", "deadline", "demo", "locked", "partition"] {
         let name = format!("links/{name}.txt");
         let mut model = page_fixture::at_address(specimen(&format!("1884b4c1/{name}")).trim());
-        model.with_run(|run, _, _| _ = run.player.run_to(run.latest));
+        model.with_run(|run, _, _| run.player.run_to(run.latest));
         assert_eq!(model.run().player.digest().to_string(), find_digest(&name), "{name}");
     }
 }
@@ -115,7 +115,7 @@ fn the_runs_of_a_backup_keep_their_digests() {
 
 #[test]
 fn a_tab_reopens_with_its_other_branch() {
-    check_run("stored/Run-2", saved_run::write(&reload("branches").run()));
+    check_run("stored/Run-2", saved_run::write(reload("branches").run()));
 }
 
 #[test]
