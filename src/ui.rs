@@ -5,7 +5,7 @@
 //! | [`page`] | the component `App` and its animation frames | everything below |
 //! | [`view`] | one component for each region of the screen | `browser`, `state`, `draw`, `base` |
 //! | [`browser`] | storage, files, clipboard, focus, the worker | `state`, `base` |
-//! | [`state`] | the model and all logic; no Yew and no browser, so it is tested natively | `base` |
+//! | [`state`] | `crates/page`, which has the model and all logic; no Yew and no browser, so it is tested natively | `base` |
 //! | [`draw`] | geometry, marks and motion; knows no model | `base` |
 //! | [`base`] | plain values | nothing else |
 //!
@@ -14,9 +14,9 @@
 //! # From a click to the screen
 //!
 //! 1. A component sends a [message](state::model::msg::Msg).
-//! 2. `state/shell/update.rs` calls the message's handler, which changes the model (`state/model.rs`).
-//! 3. A handler can't call the browser. If it needs a browser API, it queues a side effect.
-//! 4. The page draws the model. `browser.rs` then runs the side effects, and sends each result as another message.
+//! 2. The shell (`state::shell::update`) asks the policy whether it is allowed, and lends the open activity to its handler.
+//! 3. A handler can't call the browser. If it needs a browser API, it queues an effect.
+//! 4. The page draws the model. `browser.rs` then runs the effects, and sends each result as another message.
 //!
 //! `page` explains how a frame is drawn, and `state` lists its folders.
 

@@ -3,21 +3,24 @@
 //! | folder | what it holds |
 //! |---|---|
 //! | `stored` | The forms in which things are stored, whose names never change |
-//! | `model` | The data and the messages |
+//! | `base` | Plain values |
+//! | `model` | The data, the messages, and the policy |
 //! | `time` | Playing, seeking and stepping |
-//! | `run` | Changing a run: statements, branches, undo and saving |
+//! | `run` | Changing a run: statements, branches and undo |
 //! | `activities` | Lessons, stories, puzzles, *Be a server* and real servers |
 //! | `commands` | The one path that every command takes |
-//! | `tools` | The console, finding, pictures, the History, saved runs and sharing |
+//! | `tools` | The console, finding, pictures and the History |
 //! | `first_screen` | The stage, the guide and its stops |
-//! | `shell` | Routing messages, changing the activity, and starting |
+//! | `shell` | All that needs the whole `Model`: routing messages, changing the place, loading, saving and sharing |
 //!
-//! No folder imports a later one. If a function has work for a later folder, it returns that work to its caller, as
-//! `run::apply::simulate` does.
+//! No folder imports a later one. `tests/it/layering.rs` enforces that, and refuses an import cycle of more than 20 files.
 //!
-//! `tests/it/layering.rs` enforces this order, and refuses an import cycle of more than 20 files. The test sees only
-//! imports, so it misses calls of `Model`'s methods. Two such methods concern every feature, and earlier folders
-//! call them: `Model::go` changes the activity, and `Model::load_run` replaces the run within an activity.
+//! | a function that takes | may |
+//! |---|---|
+//! | [`Page`](model::page::Page) | read everything |
+//! | [`RunPage`](model::page::RunPage) | do the same, and count on a run |
+//! | `&mut Run` and a [`Context`](model::context::Context) | change the run and the screen, and request the rest of the shell |
+//! | `&mut Model` | change everything. Its fields are private to `shell` |
 
 #![forbid(unsafe_code)]
 

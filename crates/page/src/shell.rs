@@ -1,4 +1,6 @@
-//! What concerns every feature: routing messages, changing the activity, and starting the page.
+//! All that needs the whole model: routing messages, changing the place, loading, saving and sharing.
+//!
+//! Start with [`model`] and [`update`].
 
 mod actions;
 pub mod article;

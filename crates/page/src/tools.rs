@@ -1,4 +1,4 @@
-//! The tools and dialogs beside the picture: the console, finding, pictures, the History, saved runs and sharing.
+//! The tools and dialogs beside the picture: the console, finding, pictures and the History.
 
 pub mod console;
 pub mod find;

@@ -1,4 +1,4 @@
-//! Saves the open run automatically and prevents closing it unsaved.
+//! Says whether a run is worth saving, and whether it is saved.
 
 use crate::model::action::{Action, OpenAction};
 use crate::model::activity::Role;
@@ -119,7 +119,7 @@ impl Page<'_> {
             || has_code
     }
 
-    /// Returns the name of the most important thing that isn't saved, given that [`Model::has_unsaved_work`] holds.
+    /// Returns the name of the most important thing that isn't saved, given that [`Page::has_unsaved_work`] holds.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn name_unsaved_work(&self) -> String {
         let pending = &self.services.pending;

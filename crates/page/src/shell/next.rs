@@ -41,9 +41,7 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
     let narrator = model.page().layout().narrator;
     // A lesson or a story keeps the clicker, unless the class has something to guess.
     let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.surface.is_embedded;
-    if narrator == Some(Narrator::Puzzle) {
-        exercises::turn(model, direction);
-    } else if narrator == Some(Narrator::Case) {
+    if matches!(narrator, Some(Narrator::Puzzle | Narrator::Case)) {
         exercises::turn(model, direction);
     } else if model.activity().run().and_then(|run| inside::current(run)).is_some() && !is_told
         || model.activity().run().is_some_and(|run| inside::has_more_to_guess(run, direction))

@@ -1,4 +1,4 @@
-//! Edits the visitor's lecture, and keeps one that has arrived.
+//! The items of a lecture, its links, and the speaker's notes.
 
 pub mod items;
 pub mod link;

@@ -1,5 +1,4 @@
-//! Manages named runs. The open run is saved after every change, and cannot be closed while it has unsaved
-//! changes.
+//! Tells the kinds of files apart that can be opened as a run.
 
 pub mod file_kind;
 

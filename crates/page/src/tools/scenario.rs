@@ -1,4 +1,4 @@
-//! Opens scenarios and situations: the stories that are built into the page.
+//! Finds situations, which are stories that are built into the page.
 
 use crate::examples::{EXAMPLES, Example};
 

@@ -1,4 +1,4 @@
-//! Opens and closes tools and dialogs, and switches the theme.
+//! Works out the layout, and opens and closes tools and menus.
 
 pub mod panes;
 

@@ -1,4 +1,4 @@
-//! Moves the playhead through a real run: along with the cluster, or through its past.
+//! Feeds a real run to the player as it arrives.
 
 use crate::model::live::{Connection, Live, Loading};
 use crate::model::page::RunPage;

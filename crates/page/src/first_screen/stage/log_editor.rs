@@ -1,4 +1,4 @@
-//! The tool *Edit the logs*: changes a copy of the present logs or a log puzzle's table, and starts a run from it.
+//! The tool *Edit the logs*, which changes a copy of the present logs or a log puzzle's table.
 
 use std::rc::Rc;
 

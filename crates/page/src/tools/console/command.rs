@@ -179,7 +179,7 @@ fn run_parsed(
     text: &str,
     spelling: &str,
     mut lines: Vec<Line>,
-    Entrance { author, manner, .. }: Entrance,
+    entrance: Entrance,
 ) -> Result<(), String> {
     if let Some(lesson) = role.lesson() {
         lines
@@ -187,16 +187,17 @@ fn run_parsed(
             .for_each(|line| requests::fit_typed(lesson, &run.player.checked().cluster, text, line));
     }
     if lines.iter().all(|line| matches!(line, Line::Act(_))) {
-        return run_command(run, role, cx, text, spelling, lines, author, manner);
+        return run_command(run, role, cx, text, spelling, lines, entrance);
     }
     // A statement that stands at a certain time doesn't wait for its turn.
+    let exact = Entrance { manner: Manner::Exact, ..entrance };
     if lines.len() == 1 {
-        return run_command(run, role, cx, text, spelling, lines, author, Manner::Exact);
+        return run_command(run, role, cx, text, spelling, lines, exact);
     }
     let mut result = Ok(());
     for line in lines {
         let text = line.to_string();
-        result = result.and(run_command(run, role, cx, &text, &text, vec![line], author, Manner::Exact));
+        result = result.and(run_command(run, role, cx, &text, &text, vec![line], exact));
     }
     result
 }
@@ -209,8 +210,7 @@ fn run_command(
     text: &str,
     spelling: &str,
     lines: Vec<Line>,
-    author: Author,
-    manner: Manner,
+    Entrance { author, manner, .. }: Entrance,
 ) -> Result<(), String> {
     let slot = run.find_end_of_output();
     let mut statements = Vec::new();
