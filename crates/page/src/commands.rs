@@ -81,7 +81,7 @@ impl EnteredLine {
 
 /// Returns whether each of a line's statements takes its own turn. A line such as `kill S1 S2` never waits, so it is run as
 /// a whole, and gets one answer.
-pub fn takes_turns(statements: &[Statement]) -> bool {
+pub(crate) fn takes_turns(statements: &[Statement]) -> bool {
     statements.len() == 1 || statements.iter().any(queue::is_change)
 }
 
@@ -90,7 +90,7 @@ pub fn takes_turns(statements: &[Statement]) -> bool {
 /// # Errors
 ///
 /// Why a statement was refused. *Commands* then lists the refusal.
-pub fn execute(
+pub(crate) fn execute(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
@@ -286,7 +286,7 @@ fn report_finished_paste(run: &mut Run) {
 }
 
 /// Chooses the client and the server for a request. Any other statement stays as it is.
-pub fn address_request(statement: &mut Statement, stage: &Stage, cluster: &Cluster) {
+pub(crate) fn address_request(statement: &mut Statement, stage: &Stage, cluster: &Cluster) {
     if let Statement::Ask { client, operation } = statement {
         *client = queue::watcher(cluster, &operation.command).unwrap_or_else(|| story::idle_client(cluster));
         // A client never repeats a request that names its server.
@@ -297,7 +297,7 @@ pub fn address_request(statement: &mut Statement, stage: &Stage, cluster: &Clust
 }
 
 /// Runs all waiting commands that are due, and switches off removed servers. Returns whether it ran a statement.
-pub fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
+pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
     if run.stage.is_idle() || run.seek_goal().is_some() || !is_present(run) {
         return false;
     }
@@ -328,7 +328,7 @@ pub fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
 ///
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
-pub fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let is_batched = run.stage.queue.len() > UNBATCHED_COMMANDS;
     let hurried = run.is_batching;
     run.is_batching |= is_batched;
@@ -338,7 +338,7 @@ pub fn release_during_jump(run: &mut Run, role: &mut Role, cx: &mut Context) {
 
 /// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due. The
 /// caller must then sync the model with the player.
-pub fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time) {
+pub(crate) fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time) {
     if run.stage.is_idle() || run.seek_goal().is_some() {
         return;
     }
@@ -352,7 +352,7 @@ pub fn release_until(run: &mut Run, role: &mut Role, cx: &mut Context, end: Time
 
 /// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes
 /// by `end`.
-pub fn advance_towards(run: &mut Run, end: Time) -> bool {
+pub(crate) fn advance_towards(run: &mut Run, end: Time) -> bool {
     let event = run.player.next_at().filter(|at| *at <= end);
     let limit = order::find_next_limit(&run.stage, &run.player.checked().cluster);
     match limit.filter(|limit| *limit < event.unwrap_or(end)) {
@@ -365,7 +365,7 @@ pub fn advance_towards(run: &mut Run, end: Time) -> bool {
 }
 
 /// Keeps the headline and the short waits, which a statement from elsewhere ends.
-pub fn keep_watching(run: &mut Run) {
+pub(crate) fn keep_watching(run: &mut Run) {
     run.guide.statement_event = None;
     run.guide.shortens_waits = !run.is_in_lesson;
 }

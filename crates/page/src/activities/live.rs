@@ -19,7 +19,7 @@ use crate::words::language::phrase;
 pub const FRAGMENT: &str = "#live";
 
 /// Replaces a suggestion that would leave the real servers for a simulation.
-pub fn adapt_suggestion(page: &RunPage, usual: Suggestion) -> Suggestion {
+pub(crate) fn adapt_suggestion(page: &RunPage, usual: Suggestion) -> Suggestion {
     let text = match usual.step {
         _ if page.services.live.is_none() || !page.run.frame.cluster.is_replay() => return usual,
         _ if !page.run.is_live() => phrase!("live.press_back").text(),

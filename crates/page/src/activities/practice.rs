@@ -25,7 +25,7 @@ pub fn start(source: Source, place: PlaceId, course: &Course) -> Activity {
 }
 
 /// Reads the bank that has arrived.
-pub fn read_bank(text: Result<String, String>) -> LoadState<Bank> {
+pub(crate) fn read_bank(text: Result<String, String>) -> LoadState<Bank> {
     let damaged = |BadLine(line)| phrase!("decide.damaged", line = line).to_string();
     match text.map(|text| Bank::parse(&text)) {
         Ok(Ok(bank)) if bank.cases().is_empty() => LoadState::Failed(damaged(BadLine(1))),

@@ -52,7 +52,7 @@ pub fn start(mode: Mode) -> Rc<Puzzles> {
 }
 
 /// Returns the table of an address, or the example if the address has none.
-pub fn read_address(value: &str) -> Mode {
+pub(crate) fn read_address(value: &str) -> Mode {
     let value = match trim_sentence(value) {
         "" => EXAMPLE,
         value => value,
@@ -103,7 +103,7 @@ pub fn restore(open: &mut Puzzles, cx: &mut Context, bookmark: &PuzzleBookmark) 
 }
 
 /// Returns the puzzle that is offered after this one, or before it.
-pub fn find_neighbour(number: u32, direction: Direction) -> u32 {
+pub(crate) fn find_neighbour(number: u32, direction: Direction) -> u32 {
     let swap = |number| {
         SWAPPED_PUZZLES.iter().find(|pair| pair.contains(&number)).map_or(number, |[a, b]| a + b - number)
     };
@@ -255,7 +255,7 @@ fn advance(open: &mut Puzzles, cx: &mut Context) {
 }
 
 /// Goes to the table's last question, and reveals its answer.
-pub fn show_last_answer(open: &mut Puzzles, cx: &mut Context) {
+pub(crate) fn show_last_answer(open: &mut Puzzles, cx: &mut Context) {
     if let Mode::Own { answers, .. } = &open.mode {
         open.question = answers.len().saturating_sub(1);
     }

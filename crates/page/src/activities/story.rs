@@ -98,7 +98,7 @@ fn only_repeats(run: &Run) -> bool {
 }
 
 /// Returns the time at which the visitor left a story or a lesson's step; `None` unless they are in a "what if".
-pub fn find_way_back(page: &RunPage) -> Option<Time> {
+pub(crate) fn find_way_back(page: &RunPage) -> Option<Time> {
     match page.role {
         Role::Lesson(lesson) => lesson.at.away.then(|| lesson.at.left_at.map_or(Time(0), |(time, _)| time)),
         Role::FreePlay | Role::Story(_) | Role::Live => notes::find_what_if(page).map(|(_, time)| time),
@@ -148,7 +148,7 @@ pub fn go_to_end(run: &mut Run, role: &Role, cx: &mut Context) {
 }
 
 /// Jumps to the caption of this number, counted from 1, or to the beginning for 0.
-pub fn go_to_stop(run: &mut Run, role: &mut Role, cx: &mut Context, number: usize) {
+pub(crate) fn go_to_stop(run: &mut Run, role: &mut Role, cx: &mut Context, number: usize) {
     cx.screen.dialog = None;
     run.guide.extends_demo = false;
     if !cx.surface.is_embedded {
@@ -181,7 +181,7 @@ impl<'a> Navigator<'a> {
 
     /// Goes to the next or previous automatic stop, even if the run has captions.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn go_to_automatic_stop(&mut self, direction: Direction) {
+    pub(crate) fn go_to_automatic_stop(&mut self, direction: Direction) {
         self.run.finish_seek();
         if direction == Direction::Onward && self.arrive_at_once() {
             return;
@@ -219,7 +219,7 @@ impl<'a> Navigator<'a> {
 
     /// Skips to the stop that *Next* is playing to. Returns `false` if there is none.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn arrive_at_once(&mut self) -> bool {
+    pub(crate) fn arrive_at_once(&mut self) -> bool {
         let Some(segment) = self.run.segment.take_if(|segment| segment.kind == SegmentKind::Story) else {
             return false;
         };

@@ -41,7 +41,7 @@ pub fn name_in_list(rule: Rule) -> String {
 }
 
 /// The names of Figure 2, each with the row of our page *Figure 2* that explains it, and the rules that are about it.
-pub const VARIABLES: [(&str, &str, &[Rule]); 14] = [
+pub(crate) const VARIABLES: [(&str, &str, &[Rule]); 14] = [
     (
         "currentTerm",
         "persistent-term",

@@ -14,7 +14,7 @@ use crate::sim::statement::{ClientId, Party, Statement};
 use crate::store::Command;
 
 /// Returns the clients that send the user's requests, and no automatic load.
-pub fn own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
+pub(crate) fn own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
     cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id))
 }
 
@@ -33,7 +33,7 @@ pub(super) fn record_request(
 }
 
 /// Returns the sequence number of the last request that a client was given.
-pub fn last_sequence(client: &Client) -> u64 {
+pub(crate) fn last_sequence(client: &Client) -> u64 {
     client.latest().map_or(0, |call| call.sequence) + client.waiting.len() as u64
 }
 
@@ -83,7 +83,7 @@ fn is_repeated(call: &Call) -> bool {
 
 /// Returns how long the page waits for a call's answer: one `client-timeout`. A client that looks for the leader may lose
 /// a further timeout at each server that is down.
-pub fn measure_patience(cluster: &Cluster, call: &Call) -> Micros {
+pub(crate) fn measure_patience(cluster: &Cluster, call: &Call) -> Micros {
     let is_searching = call.operation.at.is_none();
     let silent = cluster.machines.values().filter(|machine| is_searching && !machine.is_running()).count();
     Micros(cluster.settings.client_timeout.0.saturating_mul(1 + silent as u64))

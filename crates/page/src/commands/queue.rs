@@ -137,7 +137,7 @@ fn is_request(statement: &Statement) -> bool {
 }
 
 /// Returns the client that has the user's watches, if `command` begins or ends one. `UNWATCH` only ends its own client's.
-pub fn watcher(cluster: &Cluster, command: &Command) -> Option<ClientId> {
+pub(crate) fn watcher(cluster: &Cluster, command: &Command) -> Option<ClientId> {
     let client =
         own_clients(cluster).find(|client| !client.watches.is_empty() || is_starting_watch(client))?;
     matches!(command, Command::Watch { .. } | Command::Unwatch).then_some(client.id)
@@ -148,12 +148,12 @@ fn is_starting_watch(client: &Client) -> bool {
 }
 
 /// Returns whether one of the user's requests still waits in the queue, or for its answer.
-pub fn has_open_request(stage: &Stage, cluster: &Cluster) -> bool {
+pub(crate) fn has_open_request(stage: &Stage, cluster: &Cluster) -> bool {
     stage.queue.statements().any(is_request) || own_clients(cluster).any(|client| client.open.is_some())
 }
 
 /// Returns whether a statement asks the leader, whichever it is, to change the members or to hand over.
-pub fn is_change(statement: &Statement) -> bool {
+pub(crate) fn is_change(statement: &Statement) -> bool {
     matches!(
         statement,
         Statement::Add { at: None, .. }
@@ -166,7 +166,7 @@ pub fn is_change(statement: &Statement) -> bool {
 }
 
 /// Returns the leader if it can save and has no change under way, so that it would take another.
-pub fn settled_leader(cluster: &Cluster) -> Option<&Server> {
+pub(crate) fn settled_leader(cluster: &Cluster) -> Option<&Server> {
     let server = &cluster.machines.get(&Scene::of(cluster).working_leader()?)?.host.as_ref()?.server;
     let awaits_own_commit = server.log.last_term() == server.current_term
         && server.log.term(server.commit_index) != Some(server.current_term);
@@ -198,12 +198,12 @@ fn describe_unrecorded(stage: &Stage) -> Option<String> {
 }
 
 /// Returns [`describe_unrecorded`] as a notice.
-pub fn warn_of_unrecorded(stage: &Stage) -> Option<Notice> {
+pub(crate) fn warn_of_unrecorded(stage: &Stage) -> Option<Notice> {
     describe_unrecorded(stage).map(|text| Notice { text, offer: None })
 }
 
 /// Removes the notice if it is from [`warn_of_unrecorded`]. Programs build [`Notice`], so it can't get a field for its kind.
-pub fn withdraw_warning(stage: &Stage, notice: &mut Option<Notice>) {
+pub(crate) fn withdraw_warning(stage: &Stage, notice: &mut Option<Notice>) {
     let warning = describe_unrecorded(stage);
     notice.take_if(|notice| Some(&notice.text) == warning.as_ref());
 }

@@ -52,7 +52,7 @@ pub(super) fn apply(
 }
 
 /// Simulates a statement that real servers have handed back, because they can't run it.
-pub fn simulate_instead(run: &mut Run, role: &mut Role, cx: &mut Context, statement: Statement) {
+pub(crate) fn simulate_instead(run: &mut Run, role: &mut Role, cx: &mut Context, statement: Statement) {
     let line = run.output_mut().take_unanswered(&statement).unwrap_or(CommandLine::by(Author::Pressed));
     if let Err(why) = simulate(run, role, cx, statement, line) {
         run.print(LineContent::Refused(why));

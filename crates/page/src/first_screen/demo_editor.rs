@@ -65,7 +65,7 @@ pub fn offer_to_keep_what_if(page: &RunPage) -> Option<Control<Action>> {
 }
 
 /// Returns the position of each stop that plays a marked line, from 0.
-pub fn list_marked_stops(run: &Run) -> impl Iterator<Item = usize> {
+pub(crate) fn list_marked_stops(run: &Run) -> impl Iterator<Item = usize> {
     run.demo.marks.keys().map(move |line| {
         let earlier = run.player.recording().acts.iter().take(*line);
         earlier.filter(|act| matches!(act.statement, Statement::Note(_))).count()

@@ -67,7 +67,7 @@ pub fn explain(run: &mut Run, role: &mut Role, cx: &mut Context) {
 }
 
 /// Runs the statements that fix the cluster's problem, and resumes playback.
-pub fn apply_remedy(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
+pub(crate) fn apply_remedy(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
     cx.screen.dialog = None;
     cx.screen.close_if_open(Tool::Why);
     commands::press(run, role, cx, statements);

@@ -96,7 +96,7 @@ fn needs_timers(cluster: &Cluster) -> bool {
     cluster.network.in_flight.is_empty() && cluster.machines.iter().any(lags)
 }
 
-pub fn open_tool(run: &mut Run, role: &mut Role, cx: &mut Context, tool: Tool) {
+pub(crate) fn open_tool(run: &mut Run, role: &mut Role, cx: &mut Context, tool: Tool) {
     if tool == Tool::Commands {
         screen::go_to_console(role, cx);
         return;

@@ -67,11 +67,11 @@ impl Activity {
         if let Activity::Run(run, _) = self { Some(run) } else { None }
     }
 
-    pub fn run_mut(&mut self) -> Option<&mut Run> {
+    pub(crate) fn run_mut(&mut self) -> Option<&mut Run> {
         if let Activity::Run(run, _) = self { Some(run) } else { None }
     }
 
-    pub fn lesson_mut(&mut self) -> Option<&mut LessonState> {
+    pub(crate) fn lesson_mut(&mut self) -> Option<&mut LessonState> {
         match self {
             Activity::Run(_, Role::Lesson(lesson)) | Activity::Loading(lesson) => Some(Rc::make_mut(lesson)),
             Activity::Run(_, Role::FreePlay | Role::Story(_) | Role::Live)
@@ -86,7 +86,7 @@ impl Activity {
 
     /// Gives a lesson that is loading a run. Returns `false`, and does nothing, for any other activity.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn begin_lesson(&mut self, cx: &Context) -> bool {
+    pub(crate) fn begin_lesson(&mut self, cx: &Context) -> bool {
         let Activity::Loading(lesson) = self else { return false };
         let mut run = Box::new(Run::fresh());
         run.fit(cx.visitor, cx.surface, cx.services);
@@ -116,7 +116,7 @@ impl Role {
     }
 
     /// Goes on with a story's run as free play, which shows no captions.
-    pub fn end_story(&mut self) {
+    pub(crate) fn end_story(&mut self) {
         if matches!(self, Role::Story(_)) {
             *self = Role::FreePlay;
         }
@@ -139,7 +139,7 @@ impl Role {
         matches!(self, Role::Story(Story::Mistake(_)))
     }
 
-    pub fn is_solution(&self) -> bool {
+    pub(crate) fn is_solution(&self) -> bool {
         matches!(self, Role::Story(Story::Solution))
     }
 

@@ -81,12 +81,12 @@ impl Branches {
     }
 
     /// Clears the undo stack, because there is nothing to return to before the page's first run.
-    pub fn clear_undo_stack(&mut self) {
+    pub(crate) fn clear_undo_stack(&mut self) {
         self.undo_stack.clear();
     }
 
     /// Renames the run in the undo and redo steps, so that undoing keeps the new name.
-    pub fn renamed(&mut self, old: &str, new: &str) {
+    pub(crate) fn renamed(&mut self, old: &str, new: &str) {
         for state in
             self.undo_stack.iter_mut().chain(&mut self.redo_stack).filter(|state| state.run_name == old)
         {
@@ -114,7 +114,7 @@ impl Branches {
 }
 
 /// Returns `wanted`, with a number appended if a branch already has that name.
-pub fn unique_name<'a>(all: impl Iterator<Item = &'a Branch> + Clone, wanted: &str) -> String {
+pub(crate) fn unique_name<'a>(all: impl Iterator<Item = &'a Branch> + Clone, wanted: &str) -> String {
     super::runs::free_name(wanted, wanted, |name| all.clone().any(|branch| branch.name == name))
 }
 
@@ -124,7 +124,7 @@ pub fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>
 }
 
 /// Maximum number of undo steps.
-pub const MAX_UNDO_STEPS: usize = 100;
+pub(crate) const MAX_UNDO_STEPS: usize = 100;
 
 /// Makes one line, paste or press one undo step, however many statements it leads to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -96,14 +96,14 @@ impl CaptionState {
     }
 
     /// Shows the caption of a specific event, such as the one stored in a shared link.
-    pub fn show_event(&mut self, event: EventId, events: &[Event], frame: &Frame) {
+    pub(crate) fn show_event(&mut self, event: EventId, events: &[Event], frame: &Frame) {
         if let Ok(index) = events.binary_search_by_key(&event, |event| event.id) {
             self.show(&events[index], events, frame);
         }
     }
 
     /// On pausing, shows a waiting event at once if it is at least as important as the current caption.
-    pub fn on_pause(&mut self, frame: &Frame, events: &[Event]) {
+    pub(crate) fn on_pause(&mut self, frame: &Frame, events: &[Event]) {
         let unshown = self.most_important_unshown(events);
         if let Some(event) = unshown.filter(|event| self.weight <= Some(words::weight(event))) {
             self.show(event, events, frame);
@@ -155,12 +155,12 @@ impl CaptionState {
     }
 
     /// Lets the next event replace the caption immediately.
-    pub fn allow_replacement(&mut self) {
+    pub(crate) fn allow_replacement(&mut self) {
         self.age = f64::INFINITY;
     }
 
     /// Shows a broken invariant.
-    pub fn show_violation(&mut self, violation: &Violation, events: &[Event], frame: &Frame) {
+    pub(crate) fn show_violation(&mut self, violation: &Violation, events: &[Event], frame: &Frame) {
         let text = format!("✕ {}", describe_violation(&frame.cluster, violation, events));
         let (weight, event) = (Some(Weight::Turning), Some(violation.event));
         let shown = CaptionText { at: Some(violation.at), text, section: None, broken: true, event };
@@ -212,7 +212,7 @@ impl CaptionState {
 
 /// Returns the most important of these events; of equally important ones, the latest. That a server refused or lacked
 /// entries is left out if it has accepted entries since, because the picture no longer shows that.
-pub fn most_important(events: &[Event]) -> Option<&Event> {
+pub(crate) fn most_important(events: &[Event]) -> Option<&Event> {
     let mut repaired = Vec::new();
     let mut best: Option<(Weight, &Event)> = None;
     for event in events.iter().rev() {

@@ -89,7 +89,7 @@ pub enum OtherRun {
 
 impl OtherRun {
     /// Reads the `change` of a lecture's item.
-    pub fn from_change(change: &str) -> OtherRun {
+    pub(crate) fn from_change(change: &str) -> OtherRun {
         let ids = change.strip_prefix("branches ").and_then(|ids| ids.split_once(' '));
         match ids.map(|(one, other)| (one.parse(), other.parse())) {
             Some((Ok(one), Ok(other))) => OtherRun::Branches(one, other),
@@ -98,7 +98,7 @@ impl OtherRun {
     }
 
     /// Returns the `change` of a lecture's item, given the id of the open branch.
-    pub fn to_change(&self, open: u32) -> String {
+    pub(crate) fn to_change(&self, open: u32) -> String {
         match self {
             OtherRun::Branch(other) => format!("branches {open} {other}"),
             OtherRun::Branches(one, other) => format!("branches {one} {other}"),

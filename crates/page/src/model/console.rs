@@ -52,20 +52,20 @@ impl ConsoleState {
     }
 
     /// Returns whether an arrow key moves through the suggestions rather than the history.
-    pub fn arrow_selects_suggestion(&self, direction: Direction) -> bool {
+    pub(crate) fn arrow_selects_suggestion(&self, direction: Direction) -> bool {
         let listed = !self.offers.words.is_empty() && self.history_index.is_none();
         listed && (direction == Direction::Onward || self.offers.chosen.is_some())
     }
 
     /// Returns the trimmed input and clears it.
-    pub fn take_input(&mut self) -> String {
+    pub(crate) fn take_input(&mut self) -> String {
         self.offers = Suggestions::default();
         self.history_index = None;
         std::mem::take(&mut self.input).trim().to_string()
     }
 
     /// Moves through the input history. Moving past the newest line restores the draft.
-    pub fn recall(&mut self, history: &[String], direction: Direction) {
+    pub(crate) fn recall(&mut self, history: &[String], direction: Direction) {
         let index = self.history_index.unwrap_or(history.len());
         let index = match direction {
             Direction::Back if index == 0 => return,

@@ -61,7 +61,7 @@ pub enum Request {
 
 impl Context<'_> {
     /// Runs a handler away from the page, as on a copy of a run. Nothing that it shows or requests happens.
-    pub fn detached<T>(handle: impl FnOnce(&mut Context) -> T) -> T {
+    pub(crate) fn detached<T>(handle: impl FnOnce(&mut Context) -> T) -> T {
         handle(&mut Context {
             visitor: &Visitor::default(),
             surface: &Surface::default(),
@@ -75,7 +75,7 @@ impl Context<'_> {
     }
 
     /// Returns a name for a new run that no run has, not even one that is still to be saved.
-    pub fn name_new_run(&self, open: &Run) -> String {
+    pub(crate) fn name_new_run(&self, open: &Run) -> String {
         let is_closing = |name: &str| {
             self.requests.iter().any(|it| matches!(it, Request::SaveClosed(run) if run.name == name))
         };
@@ -94,7 +94,7 @@ impl Context<'_> {
     }
 
     /// Hands a press over to the lecture. Returns `false` outside a lecture, where the activity decides what comes next.
-    pub fn pass_on(&mut self, direction: Direction) -> bool {
+    pub(crate) fn pass_on(&mut self, direction: Direction) -> bool {
         self.request(Request::PassOn(direction));
         self.lecture.is_on()
     }

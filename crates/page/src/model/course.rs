@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The fragment of the table of result codes.
-pub const VERIFY_FRAGMENT: &str = "#verify";
+pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
 
 /// What the page knows about the course, whichever activity is open.
 #[derive(Clone, Debug, Default)]
@@ -151,7 +151,7 @@ impl Course {
         &self.course_progress.as_ref().unwrap_or(&self.progress).practice
     }
 
-    pub fn practice_mut(&mut self) -> &mut Practice {
+    pub(crate) fn practice_mut(&mut self) -> &mut Practice {
         &mut self.course_progress.as_mut().unwrap_or(&mut self.progress).practice
     }
 
@@ -168,7 +168,7 @@ impl Course {
     }
 
     /// Closes the table of result codes, and keeps what was pasted.
-    pub fn close_results(&mut self) {
+    pub(crate) fn close_results(&mut self) {
         self.closed_results = self.results.take().or(self.closed_results.take());
     }
 
@@ -182,7 +182,7 @@ impl Course {
     }
 
     /// Returns the missed question after the open one.
-    pub fn find_next_missed(&self, open: &LessonState) -> Option<Review> {
+    pub(crate) fn find_next_missed(&self, open: &LessonState) -> Option<Review> {
         let open = (&open.lesson.as_ref()?.id, open.at.step);
         self.list_missed().into_iter().find(|it| (&it.lesson.id, it.step) > open)
     }

@@ -25,7 +25,7 @@ pub struct Demo {
 }
 
 /// Returns the hash of a run's last line; `None` if it has no lines.
-pub fn hash_last_line(run: &Recording) -> Option<TextHash> {
+pub(crate) fn hash_last_line(run: &Recording) -> Option<TextHash> {
     run.acts.last().map(|act| hash_text(&act.statement.to_string()))
 }
 
@@ -45,7 +45,7 @@ pub struct Backdrop {
 
 impl Backdrop {
     /// Returns this term and the term of `now`; `None` unless they are known to differ.
-    pub fn find_changed_term(&self, now: &Backdrop) -> Option<(Term, Term)> {
+    pub(crate) fn find_changed_term(&self, now: &Backdrop) -> Option<(Term, Term)> {
         self.term.zip(now.term).filter(|(before, now)| before != now)
     }
 

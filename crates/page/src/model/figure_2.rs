@@ -113,7 +113,7 @@ pub fn find_id(marked: Option<u8>) -> Option<&'static str> {
 }
 
 /// Returns the id of the marked row, or an empty text for no row; `None` if the shelf isn't this page.
-pub fn find_open_row(library_tab: Option<LibraryTab>) -> Option<&'static str> {
+pub(crate) fn find_open_row(library_tab: Option<LibraryTab>) -> Option<&'static str> {
     if let LibraryTab::Figure2(marked) = library_tab? {
         Some(find_id(marked).unwrap_or_default())
     } else {

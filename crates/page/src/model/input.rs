@@ -73,7 +73,7 @@ pub enum Input {
 
 impl Input {
     /// Returns false for the pointer's movements and for measurements, which come too often to derive the address each time.
-    pub fn may_change_address(&self) -> bool {
+    pub(crate) fn may_change_address(&self) -> bool {
         use Input::{Dragging, FullyLoaded, Grouping, Hover, Measured, PointAt, PointerMove, SmallScreen};
         !matches!(
             self,

@@ -29,7 +29,7 @@ impl Run {
     }
 
     /// Begins a seek, or with `None` ends it. A new seek ends any other job but a script.
-    pub fn set_seek_goal(&mut self, goal: Option<Time>) {
+    pub(crate) fn set_seek_goal(&mut self, goal: Option<Time>) {
         match (&mut self.job, goal) {
             (Some(Job::Script { seek }), _) => *seek = goal,
             (Some(Job::Seek(_)), None) | (_, Some(_)) => self.job = goal.map(Job::Seek),
@@ -42,16 +42,16 @@ impl Run {
     }
 
     /// Ends the skip that is under way, and returns it.
-    pub fn take_skip(&mut self) -> Option<Skip> {
+    pub(crate) fn take_skip(&mut self) -> Option<Skip> {
         self.skip().inspect(|_| self.job = None)
     }
 
-    pub fn is_finding_stop(&self) -> bool {
+    pub(crate) fn is_finding_stop(&self) -> bool {
         matches!(self.job, Some(Job::FindStop(_)))
     }
 
     /// Ends the search for a stop, and returns its press.
-    pub fn take_waiting_press(&mut self) -> Option<Box<WaitingPress>> {
+    pub(crate) fn take_waiting_press(&mut self) -> Option<Box<WaitingPress>> {
         let job = self.job.take_if(|job| matches!(job, Job::FindStop(_)));
         if let Some(Job::FindStop(press)) = job { Some(press) } else { None }
     }

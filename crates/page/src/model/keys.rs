@@ -424,12 +424,12 @@ pub fn normalise(key: String, physical: PhysicalKey) -> Option<String> {
 }
 
 /// Returns whether a key may be part of a word that is typed outside the command line.
-pub fn may_be_text(press: &KeyPress) -> bool {
+pub(crate) fn may_be_text(press: &KeyPress) -> bool {
     is_free_character(press) && (press.key.chars().all(char::is_alphanumeric) || message_for(press).is_some())
 }
 
 /// Returns whether a key is a character that no field and no dialog takes.
-pub fn is_free_character(press: &KeyPress) -> bool {
+pub(crate) fn is_free_character(press: &KeyPress) -> bool {
     is_free(press) && is_character(&press.key)
 }
 

@@ -7,7 +7,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 
 /// Maximum number of events that one `step` or `run until` may run.
-pub const MAX_STATEMENT_EVENTS: u64 = 100_000;
+pub(crate) const MAX_STATEMENT_EVENTS: u64 = 100_000;
 
 /// The latest statement that was not an expectation.
 #[derive(Clone, Debug, Default)]

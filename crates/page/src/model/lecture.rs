@@ -62,7 +62,7 @@ pub struct Removal {
 }
 
 impl Removal {
-    pub fn items_mut(&mut self) -> impl Iterator<Item = &mut Item> {
+    pub(crate) fn items_mut(&mut self) -> impl Iterator<Item = &mut Item> {
         self.removed.iter_mut().map(|(_, item)| item).chain(&mut self.added)
     }
 }
@@ -153,7 +153,7 @@ impl Lecture {
         self.cursor.is_some()
     }
 
-    pub fn is_at_comparison(&self) -> bool {
+    pub(crate) fn is_at_comparison(&self) -> bool {
         self.cursor.as_ref().is_some_and(|cursor| !cursor.item.change.is_empty())
     }
 
@@ -174,7 +174,7 @@ impl Lecture {
 
     /// Takes the list that the storage has. If the current item's run has another name there, the cursor goes with it. If
     /// the item was removed, the lecture ends.
-    pub fn replace_items(&mut self, own: &mut OwnLecture, items: Vec<Item>) {
+    pub(crate) fn replace_items(&mut self, own: &mut OwnLecture, items: Vec<Item>) {
         let position = self.position(own);
         let before = std::mem::replace(&mut own.items, items);
         if self.position(own).is_none() {
@@ -187,7 +187,7 @@ impl Lecture {
     }
 
     /// Hands a press over to the lecture. Returns `false` outside a lecture, where the activity decides what comes next.
-    pub fn pass_on(&mut self, direction: Direction) -> bool {
+    pub(crate) fn pass_on(&mut self, direction: Direction) -> bool {
         self.passed_press = self.is_on().then_some(direction);
         self.is_on()
     }

@@ -73,7 +73,7 @@ impl LessonState {
     }
 
     /// Creates the state of a lesson that needn't load, at one of its steps.
-    pub fn at_step(lesson: Rc<Lesson>, step: usize) -> LessonState {
+    pub(crate) fn at_step(lesson: Rc<Lesson>, step: usize) -> LessonState {
         let link = Link::lesson(&lesson.id, Some(&lesson.steps[step].id));
         LessonState {
             lesson: Some(lesson),
@@ -124,7 +124,7 @@ impl LessonState {
     }
 
     /// Returns whether [`Self::allows`] refuses any statement. Every challenge forbids some.
-    pub fn has_limits(&self) -> bool {
+    pub(crate) fn has_limits(&self) -> bool {
         self.sheet.is_some() || self.unsolved_task().is_some_and(|task| task.means != Means::default())
     }
 
@@ -145,12 +145,12 @@ impl LessonState {
     }
 
     /// Returns the open task or challenge; `None` once its goal is reached.
-    pub fn unsolved_task(&self) -> Option<&Task> {
+    pub(crate) fn unsolved_task(&self) -> Option<&Task> {
         self.task().filter(|_| self.at.reached.is_none())
     }
 
     /// Returns the view that the open step or challenge has chosen; `None` if neither is loaded.
-    pub fn chosen_view(&self) -> Option<View> {
+    pub(crate) fn chosen_view(&self) -> Option<View> {
         if let Some(sheet) = &self.sheet {
             // The view of the step around a challenge is for the explanation, once the goal is reached.
             let solved_step = self.step().filter(|_| self.at.reached.is_some());
@@ -180,7 +180,7 @@ impl LessonState {
     }
 
     /// Like [`LessonState::is_for_beginners`], also while the learner experiments.
-    pub fn is_lesson_for_beginners(&self) -> bool {
+    pub(crate) fn is_lesson_for_beginners(&self) -> bool {
         self.lesson.as_ref().is_some_and(|lesson| lesson.for_beginners)
     }
 
@@ -202,7 +202,7 @@ impl LessonState {
     }
 
     /// Returns whether the open lesson is the run of a log puzzle. Such a lesson has no name, no address and no progress.
-    pub fn is_generated(&self) -> bool {
+    pub(crate) fn is_generated(&self) -> bool {
         self.lesson.as_ref().is_some_and(|lesson| lesson.id.is_empty())
     }
 

@@ -152,12 +152,12 @@ impl<'a> Page<'a> {
     }
 
     /// Returns the items of the plan that is being given, or else the visitor's own.
-    pub fn lecture_list(&self) -> Cow<'a, [Item]> {
+    pub(crate) fn lecture_list(&self) -> Cow<'a, [Item]> {
         self.lecture.list(&self.visitor.lecture)
     }
 
     /// Returns the current item's position in that list; `None` outside a lecture.
-    pub fn lecture_position(&self) -> Option<usize> {
+    pub(crate) fn lecture_position(&self) -> Option<usize> {
         self.lecture.position(&self.visitor.lecture)
     }
 }

@@ -47,20 +47,20 @@ impl Parameters {
 }
 
 /// Removes the rest of `&amp;` from the text after a `&`. A link that was escaped twice has `&amp;amp;`.
-pub fn skip_entity(text: &str) -> &str {
+pub(crate) fn skip_entity(text: &str) -> &str {
     text.trim_start_matches("amp;")
 }
 
 /// Removes the punctuation after a number or one of our own names.
-pub fn trim_to_word(text: &str) -> &str {
+pub(crate) fn trim_to_word(text: &str) -> &str {
     text.trim_end_matches(|letter: char| !letter.is_alphanumeric())
 }
 
 /// Removes the punctuation after an id. A result code or an author's id may itself end in `-` or `_`.
-pub fn trim_to_id(text: &str) -> &str {
+pub(crate) fn trim_to_id(text: &str) -> &str {
     text.trim_end_matches(|letter| !is_id_letter(letter))
 }
 
-pub fn is_id_letter(letter: char) -> bool {
+pub(crate) fn is_id_letter(letter: char) -> bool {
     letter.is_alphanumeric() || ACCENTS.contains(&letter) || letter == '-' || letter == '_'
 }

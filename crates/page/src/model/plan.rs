@@ -66,7 +66,7 @@ pub fn find(text: &str) -> Result<u8, &'static str> {
 
 /// Returns the items of the plan with these minutes, or else those of the longest plan.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn list_items(minutes: u8) -> Vec<Item> {
+pub(crate) fn list_items(minutes: u8) -> Vec<Item> {
     let item =
         |(file, step, ..): &(&str, &str, _, _)| Item::of_address(&Link::lesson(file, Some(step)).fragment());
     STOPS[..count_stops(minutes)].iter().map(item).collect()
@@ -77,7 +77,7 @@ fn count_stops(minutes: u8) -> usize {
 }
 
 /// Returns the time at which the stop at this position starts, such as `7:15`.
-pub fn start_time(position: usize) -> &'static str {
+pub(crate) fn start_time(position: usize) -> &'static str {
     STOPS[position].2
 }
 
@@ -88,7 +88,7 @@ pub fn cue(position: usize) -> &'static str {
 
 /// Returns the headings of a plan, each with the position of the stop under it. The topic of a step is the title of its
 /// lesson among `lessons`.
-pub fn list_topics(minutes: u8, lessons: &[IndexEntry]) -> Vec<(usize, String)> {
+pub(crate) fn list_topics(minutes: u8, lessons: &[IndexEntry]) -> Vec<(usize, String)> {
     let mut topics: Vec<(usize, String)> = Vec::new();
     for (position, (file, step, ..)) in STOPS[..count_stops(minutes)].iter().enumerate() {
         if position == PLANS[0].1 {

@@ -131,7 +131,7 @@ impl Policy {
     /// # Errors
     ///
     /// As for [`Policy::resolve`].
-    pub fn resolve_line(&self, line: &Line) -> Result<Delivery, Refusal> {
+    pub(crate) fn resolve_line(&self, line: &Line) -> Result<Delivery, Refusal> {
         match line {
             Line::Act(statement) => return self.resolve_statement(statement),
             Line::At { line: Some(line), .. } => return self.resolve_line(line),
@@ -153,7 +153,7 @@ impl Policy {
     /// # Errors
     ///
     /// As for [`Policy::resolve`].
-    pub fn resolve_statement(&self, statement: &Statement) -> Result<Delivery, Refusal> {
+    pub(crate) fn resolve_statement(&self, statement: &Statement) -> Result<Delivery, Refusal> {
         self.check_statement_locks(statement)?;
         if self.limits.as_ref().is_some_and(|task| !task.0.allows(statement)) {
             return Err(Refusal::Task);
@@ -205,7 +205,7 @@ impl Policy {
 
     /// Returns whether commands wait for their turn. They don't in a lesson, which counts every statement as an action, and
     /// for real servers, which choose the client and find the leader themselves.
-    pub fn takes_turns(&self) -> bool {
+    pub(crate) fn takes_turns(&self) -> bool {
         self.deliver_command() == Ok(Delivery::InTurn)
     }
 
@@ -225,7 +225,7 @@ impl Policy {
     }
 
     /// Returns whether the visitor may rewrite the run, as the editor of demos does.
-    pub fn allows_editing(&self) -> bool {
+    pub(crate) fn allows_editing(&self) -> bool {
         let is_theirs = match self.owner {
             Owner::Visitor | Owner::Script => true,
             Owner::NoRun | Owner::Loading(_) | Owner::Story | Owner::Task | Owner::RealServers { .. } => {

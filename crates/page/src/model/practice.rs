@@ -39,7 +39,7 @@ pub enum Source {
 
 impl Source {
     /// Returns what `#decide=` asks for with this value.
-    pub fn of_round(value: &str) -> Source {
+    pub(crate) fn of_round(value: &str) -> Source {
         if let Some(row) = ROWS.iter().find(|row| row.id == value && !row.topics.is_empty()) {
             return Source::Rule(row);
         }
@@ -52,7 +52,7 @@ impl Source {
     }
 
     /// Returns what `#case=` asks for with this value.
-    pub fn of_case(value: &str) -> Source {
+    pub(crate) fn of_case(value: &str) -> Source {
         value.parse().map_or_else(|_| Source::Unknown(format!("{CASE_FRAGMENT}={value}")), Source::Single)
     }
 
@@ -169,7 +169,7 @@ impl Round {
     }
 
     /// Returns the address to hand on. Another learner's own round would have other cases, so its open case is named.
-    pub fn fragment_to_share(&self) -> String {
+    pub(crate) fn fragment_to_share(&self) -> String {
         match (&self.source, self.asked()) {
             (Source::Own(_) | Source::Rule(_), Some(asked)) => Source::Single(asked.number).fragment(),
             (source, _) => source.fragment(),

@@ -110,7 +110,7 @@ impl Queue {
 
     /// Begins to count the lines of a paste. `last_ids` has the last command of each line that had to wait. Returns false if
     /// none of those still waits.
-    pub fn add_paste(&mut self, lines: usize, last_ids: &[WaitingId]) -> bool {
+    pub(crate) fn add_paste(&mut self, lines: usize, last_ids: &[WaitingId]) -> bool {
         let positions: Vec<usize> = last_ids.iter().filter_map(|id| self.position_of(*id)).collect();
         let Some(id) = positions.last().map(|last| self.commands[*last].id) else { return false };
         let commands = Rc::make_mut(&mut self.commands);
@@ -124,13 +124,13 @@ impl Queue {
     }
 
     /// Forgets a paste of which no line waits any more, and returns the number of its lines that have run.
-    pub fn take_finished_paste(&mut self) -> Option<usize> {
+    pub(crate) fn take_finished_paste(&mut self) -> Option<usize> {
         let position = self.pastes.iter().position(|paste| paste.waiting == 0)?;
         Some(self.pastes.remove(position).ran)
     }
 
     /// Says that the waiting commands are dropped; `None` if none waits.
-    pub fn describe_dropping(&self) -> Option<String> {
+    pub(crate) fn describe_dropping(&self) -> Option<String> {
         let first = shown::line(&self.statements().next()?.to_string());
         Some(phrase!("result.dropped", n = self.len(), command = first).to_string())
     }

@@ -116,7 +116,7 @@ pub struct Run {
 }
 
 /// Returns the setup of a new run: five servers with default settings.
-pub fn first_setup() -> Setup {
+pub(crate) fn first_setup() -> Setup {
     Setup { servers: 5, ..Setup::default() }
 }
 
@@ -231,7 +231,7 @@ impl Run {
 
     /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
     /// playhead moves with the player instead.
-    pub fn dragged_to(&self) -> Option<Time> {
+    pub(crate) fn dragged_to(&self) -> Option<Time> {
         self.seek_goal().filter(|goal| *goal <= self.player.timeline().until())
     }
 
@@ -246,7 +246,7 @@ impl Run {
     }
 
     /// Returns the selected server, or the owner of the selected entry.
-    pub fn selected_server(&self) -> Option<ServerId> {
+    pub(crate) fn selected_server(&self) -> Option<ServerId> {
         if let Some(Selection::Server(id) | Selection::Entry(id, _)) = self.selection {
             Some(id)
         } else {
@@ -255,7 +255,7 @@ impl Run {
     }
 
     /// Returns whether there is a segment that has not ended yet.
-    pub fn is_within_segment(&self) -> bool {
+    pub(crate) fn is_within_segment(&self) -> bool {
         self.segment.as_ref().is_some_and(|segment| !segment.is_over(&self.player))
     }
 
@@ -264,7 +264,7 @@ impl Run {
         Listing::of(&self.player, &self.output, self.now)
     }
 
-    pub fn output_mut(&mut self) -> &mut Output {
+    pub(crate) fn output_mut(&mut self) -> &mut Output {
         Rc::make_mut(&mut self.output)
     }
 
@@ -275,18 +275,18 @@ impl Run {
     }
 
     /// Returns the place below all lines of the transcript.
-    pub fn find_end_of_output(&self) -> Slot {
+    pub(crate) fn find_end_of_output(&self) -> Slot {
         self.output.find_end(Position::of(&self.player, self.now))
     }
 
     /// Adds a command to the transcript that has left no statement in the recording.
-    pub fn list_command(&mut self, command: Unrecorded) {
+    pub(crate) fn list_command(&mut self, command: Unrecorded) {
         let slot = self.find_end_of_output();
         self.output_mut().add_command(slot, command);
     }
 
     /// Empties the transcript. The statements so far stay in the recording.
-    pub fn clear_transcript(&mut self) {
+    pub(crate) fn clear_transcript(&mut self) {
         let recorded = self.player.recording().acts.len();
         self.output_mut().clear(recorded);
     }

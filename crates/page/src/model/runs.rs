@@ -7,7 +7,7 @@ use crate::words::language::phrase;
 /// The names that the page gives to new runs, before their number, and to a run's first branch. They are stored as they are
 /// in every language, and [`show_name`] translates them.
 const RUN: &str = "Run";
-pub const MAIN_BRANCH: &str = "Main";
+pub(crate) const MAIN_BRANCH: &str = "Main";
 
 /// Returns the name of a run or a branch as it is shown. Only a name that the page has given is translated.
 pub fn show_name(name: &str) -> String {
@@ -38,7 +38,7 @@ pub struct SavedRuns {
 }
 
 /// Hashes a text with FNV-1a.
-pub fn hash_text(text: &str) -> TextHash {
+pub(crate) fn hash_text(text: &str) -> TextHash {
     fnv::hash(text.as_bytes())
 }
 
@@ -89,19 +89,19 @@ pub enum RunsAction {
 }
 
 /// Returns the first name that is not taken among `first`, `stem 2`, `stem 3` and so on.
-pub fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool) -> String {
+pub(crate) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool) -> String {
     let mut names = [first.to_owned()].into_iter().chain((2..).map(|number| format!("{stem} {number}")));
     names.find(|name| !is_taken(name)).expect("there are more numbers than names in use")
 }
 
 /// Returns whether a name is `stem` with a number, as [`free_name`] makes it.
-pub fn is_numbered(name: &str, stem: &str) -> bool {
+pub(crate) fn is_numbered(name: &str, stem: &str) -> bool {
     name.rsplit_once(' ').is_some_and(|(start, number)| start == stem && number.parse::<u32>().is_ok())
 }
 
 impl SavedRuns {
     /// Returns `wanted`, with a number appended if a saved run already has that name.
-    pub fn unique_name(&self, wanted: &str) -> String {
+    pub(crate) fn unique_name(&self, wanted: &str) -> String {
         // The stored lecture gives line ends and tabs a meaning.
         let wanted = wanted.replace(char::is_control, " ");
         free_name(&wanted, &wanted, |name| self.has(name))
@@ -112,11 +112,11 @@ impl SavedRuns {
     }
 
     /// Returns an unused name for a new run. `open` is the name of the open run, which may not be saved yet.
-    pub fn new_name(&self, open: Option<&str>) -> String {
+    pub(crate) fn new_name(&self, open: Option<&str>) -> String {
         name_new_run(|name| Some(name) == open || self.has(name))
     }
 }
 
-pub fn name_new_run(is_taken: impl Fn(&str) -> bool) -> String {
+pub(crate) fn name_new_run(is_taken: impl Fn(&str) -> bool) -> String {
     free_name(&format!("{RUN} 1"), RUN, is_taken)
 }

@@ -152,7 +152,7 @@ impl Screen {
     }
 
     /// Opens a tool in place of any other tool or dialog.
-    pub fn open_tool(&mut self, tool: Tool) {
+    pub(crate) fn open_tool(&mut self, tool: Tool) {
         self.tool = Some(tool);
         self.section = None;
         self.folded = false;
@@ -160,19 +160,19 @@ impl Screen {
         self.hides_menu = true;
     }
 
-    pub fn open_section(&mut self, section: Section) {
+    pub(crate) fn open_section(&mut self, section: Section) {
         self.open_tool(section.tool());
         self.section = Some(section);
     }
 
-    pub fn close_tool(&mut self) {
+    pub(crate) fn close_tool(&mut self) {
         self.tool = None;
         self.section = None;
         self.dialog = self.overlay().and(self.dialog);
     }
 
     /// Closes the open tool only if it is this one.
-    pub fn close_if_open(&mut self, tool: Tool) {
+    pub(crate) fn close_if_open(&mut self, tool: Tool) {
         if self.tool == Some(tool) {
             self.close_tool();
         }
@@ -201,21 +201,21 @@ impl Screen {
         self.dialog = Some(if library_tab == LibraryTab::Runs { Dialog::Runs } else { Dialog::Scenarios });
     }
 
-    pub fn close_library(&mut self) {
+    pub(crate) fn close_library(&mut self) {
         if self.library_tab().is_some() {
             self.dialog = None;
         }
     }
 
     /// Closes the tool and the dialog, so that a new lesson, scenario or situation begins in full sight.
-    pub fn make_room_for_text(&mut self) {
+    pub(crate) fn make_room_for_text(&mut self) {
         self.close_tool();
         self.dialog = None;
     }
 
     /// Starts or ends the presenter view. Starting it closes the tool, and ending it restores that tool. *Inside*
     /// stays open, because it is made for lectures.
-    pub fn set_presenting(&mut self, surface: &mut Surface, present: bool) {
+    pub(crate) fn set_presenting(&mut self, surface: &mut Surface, present: bool) {
         if surface.is_presenting == present {
             return;
         }

@@ -93,7 +93,7 @@ impl Segment {
     }
 
     /// Returns the segment from the player's position to a stop; `None` if it is too long to be played.
-    pub fn to_stop(player: &Player, end: Moment, slowed: u32) -> Option<Segment> {
+    pub(crate) fn to_stop(player: &Player, end: Moment, slowed: u32) -> Option<Segment> {
         let events = preview_events(player, end, MAX_PLAYED_EVENTS);
         let segment =
             Segment { end, kind: SegmentKind::Story, ..Segment::empty(player.time_and_event_count()) };
@@ -102,7 +102,7 @@ impl Segment {
 
     /// Returns the segment with its pace fitted to `events`, which start after `from`. Manual deliveries get time for
     /// an animation.
-    pub fn paced(self, mut from: Time, events: &[Event], slowed: u32) -> Segment {
+    pub(crate) fn paced(self, mut from: Time, events: &[Event], slowed: u32) -> Segment {
         let manual_deliveries =
             events.iter().filter_map(|event| Some((event.id, delivered_by_hand(event)?))).collect();
         let mut factors = BTreeMap::new();
@@ -153,12 +153,12 @@ impl Segment {
     }
 
     /// Returns the segment shortened to `end`.
-    pub fn cut_at(self, end: Moment) -> Segment {
+    pub(crate) fn cut_at(self, end: Moment) -> Segment {
         Segment { end, travelling: None, ..self }
     }
 
     /// Returns the message that the next event delivers by hand, if it does that.
-    pub fn delivered_next(&self, player: &Player) -> Option<MessageId> {
+    pub(crate) fn delivered_next(&self, player: &Player) -> Option<MessageId> {
         self.manual_deliveries.get(&next_event_id(player)).copied()
     }
 
@@ -203,7 +203,7 @@ fn fit_pauses(from: Time, events: &[Event], slowed: u32) -> Vec<(EventId, f64)> 
 }
 
 /// Returns the events up to `end`, but stops after `max` events. It simulates a copy of the run.
-pub fn preview_events(player: &Player, end: Moment, max: usize) -> Vec<Event> {
+pub(crate) fn preview_events(player: &Player, end: Moment, max: usize) -> Vec<Event> {
     let mut ahead = player.clone();
     let mut events = Vec::new();
     while ahead.time_and_event_count() < end && events.len() < max {
@@ -216,7 +216,7 @@ pub fn preview_events(player: &Player, end: Moment, max: usize) -> Vec<Event> {
 }
 
 /// Plays the next event, or moves to `end` if none comes before it.
-pub fn step_towards(player: &mut Player, end: Moment) {
+pub(crate) fn step_towards(player: &mut Player, end: Moment) {
     if end.1 == 0 && player.next_at() == Some(end.0) {
         player.go_to(moment_of(end));
     } else if !(player.next_at().is_some_and(|at| at <= end.0) && player.step()) {

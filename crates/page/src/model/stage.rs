@@ -49,7 +49,7 @@ pub enum SkipTarget {
 
 impl Stage {
     /// Returns whether the stage has nothing left to run.
-    pub fn is_idle(&self) -> bool {
+    pub(crate) fn is_idle(&self) -> bool {
         self.queue.is_empty() && self.queue.leaving.is_empty() && self.queue.reopened_at.is_none()
     }
 

@@ -42,7 +42,7 @@ impl<M> Control<M> {
         Control { label, msg: Some(msg) }
     }
 
-    pub fn only_if(self, is_possible: bool) -> Control<M> {
+    pub(crate) fn only_if(self, is_possible: bool) -> Control<M> {
         Control { msg: self.msg.filter(|_| is_possible), ..self }
     }
 }

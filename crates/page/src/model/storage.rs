@@ -37,7 +37,7 @@ pub struct Pending {
 }
 
 impl Pending {
-    pub fn texts_mut(&mut self) -> &mut BTreeMap<String, String> {
+    pub(crate) fn texts_mut(&mut self) -> &mut BTreeMap<String, String> {
         Rc::make_mut(&mut self.texts)
     }
 }

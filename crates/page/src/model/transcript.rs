@@ -164,7 +164,7 @@ impl Transcript {
     }
 
     /// Returns the transcript as plain text.
-    pub fn to_text(&self) -> String {
+    pub(crate) fn to_text(&self) -> String {
         let mut text = String::new();
         for item in self.items.iter().filter(|item| !item.is_undone) {
             let lines = match &item.content {

@@ -89,17 +89,17 @@ impl Visit {
     }
 
     /// Returns the changes that the browser has yet to make to its history.
-    pub fn take_history_changes(&mut self) -> Vec<HistoryChange> {
+    pub(crate) fn take_history_changes(&mut self) -> Vec<HistoryChange> {
         std::mem::take(&mut self.bar.changes)
     }
 
     /// Returns whether the visitor has moved since the address was last derived.
-    pub fn has_moved(&self) -> bool {
+    pub(crate) fn has_moved(&self) -> bool {
         self.bar.entry.place != self.here.id
     }
 
     /// Takes over what a later copy of this visit knows about the browser, because the model has gone back to this copy.
-    pub fn keep_browser_of(&mut self, later: Visit) {
+    pub(crate) fn keep_browser_of(&mut self, later: Visit) {
         self.bar = later.bar;
         self.latest_id = later.latest_id;
     }
@@ -110,17 +110,17 @@ impl Visit {
     }
 
     /// Returns the row of *Figure 2* to which *Leave* returns; `None` unless the place was opened from that page.
-    pub fn figure_2_row(&self) -> Option<&str> {
+    pub(crate) fn figure_2_row(&self) -> Option<&str> {
         self.find(self.here.came_from?)?.bookmark.figure_2.as_deref()
     }
 
     /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.
-    pub fn undo_target(&self, is_own_run: bool) -> Option<PlaceId> {
+    pub(crate) fn undo_target(&self, is_own_run: bool) -> Option<PlaceId> {
         self.here.came_from.filter(|id| is_own_run && self.find(*id).is_some())
     }
 
     /// Returns the place that Redo opens again; `None` unless Undo has just left one.
-    pub fn redo_target(&self) -> Option<PlaceId> {
+    pub(crate) fn redo_target(&self) -> Option<PlaceId> {
         self.undone.filter(|id| self.find(*id).is_some())
     }
 
@@ -134,16 +134,16 @@ impl Visit {
     }
 
     /// Returns the id that the next new place gets.
-    pub fn next_place(&self) -> PlaceId {
+    pub(crate) fn next_place(&self) -> PlaceId {
         PlaceId(self.latest_id.0 + 1)
     }
 
-    pub fn forget_redo(&mut self) {
+    pub(crate) fn forget_redo(&mut self) {
         self.undone = None;
     }
 
     /// Makes *Leave* return to where the lecture began, and lets the open place replace that of the `previous` item.
-    pub fn continue_lecture(&mut self, previous: Option<PlaceId>) {
+    pub(crate) fn continue_lecture(&mut self, previous: Option<PlaceId>) {
         for _ in 0..self.left.len() {
             let Some(left) = self.here.came_from.and_then(|id| self.find(id)) else { break };
             if left.bookmark.is_in_lecture {
@@ -157,7 +157,7 @@ impl Visit {
     }
 
     /// Returns whether the visitor's open run has taken the place of this saved run. Going from link to link doesn't count.
-    pub fn has_replaced(&self, run_name: &str, is_own_run: bool) -> bool {
+    pub(crate) fn has_replaced(&self, run_name: &str, is_own_run: bool) -> bool {
         self.undo_target(is_own_run).and_then(|id| self.find(id)).is_some_and(|left| {
             left.bookmark.has_saved_run(run_name)
                 && (left.bookmark.link.is_empty() || self.here.link.is_empty())
@@ -165,7 +165,7 @@ impl Visit {
     }
 
     /// Records that only the visitor may delete this run.
-    pub fn claim_run(&mut self, name: &str) {
+    pub(crate) fn claim_run(&mut self, name: &str) {
         if !self.is_claimed(name) {
             self.here.claimed_runs.push(name.into());
         }
@@ -176,7 +176,7 @@ impl Visit {
     }
 
     /// Lets the places that name a saved run use its new name.
-    pub fn rename_run(&mut self, old: &str, new: &str) {
+    pub(crate) fn rename_run(&mut self, old: &str, new: &str) {
         for left in self.left.iter_mut().filter(|left| left.bookmark.has_saved_run(old)) {
             let bookmark = Rc::make_mut(&mut left.bookmark);
             bookmark.run_name = new.into();
@@ -190,7 +190,7 @@ impl Visit {
     }
 
     /// Makes the lessons that were left load again on return, because other lessons have replaced the course.
-    pub fn unload_lessons(&mut self) {
+    pub(crate) fn unload_lessons(&mut self) {
         for left in &mut self.left {
             left.place.take_if(|_| left.bookmark.kind == Kind::Course);
         }

@@ -58,7 +58,7 @@ pub fn is_offered(page: &RunPage, policy: &Policy, action: &Action) -> bool {
 }
 
 /// Returns the link or message after the selected one, wrapping around.
-pub fn next_selection(run: &Run, kind: SelectableKind) -> Option<Selection> {
+pub(crate) fn next_selection(run: &Run, kind: SelectableKind) -> Option<Selection> {
     let cluster = &run.frame.cluster;
     let all: Vec<Selection> = match kind {
         SelectableKind::Message => {

@@ -37,7 +37,7 @@ pub struct Fork {
 /// # Errors
 ///
 /// Why the statement was refused.
-pub fn simulate(
+pub(crate) fn simulate(
     run: &mut Run,
     role: &Role,
     cx: &mut Context,
@@ -86,7 +86,7 @@ fn record_line(run: &mut Run, mut line: CommandLine) {
 
 /// Lets a statement wait at the playhead. Where running it would begin a branch, so does this, because waiting commands only
 /// continue their own branch. Returns the branch that was left, if any.
-pub fn enqueue(
+pub(crate) fn enqueue(
     run: &mut Run,
     role: &Role,
     cx: &mut Context,
@@ -106,7 +106,7 @@ pub fn enqueue(
 }
 
 /// Returns whether an action at the playhead begins a new branch.
-pub fn begins_branch(page: &RunPage) -> bool {
+pub(crate) fn begins_branch(page: &RunPage) -> bool {
     // A story stays as it was prepared, even at its end, unless the visitor is recording it.
     let leaves_story = || {
         are_told(page) && !page.run.guide.extends_demo

@@ -23,7 +23,7 @@ pub fn append_locks(fragment: &str, locks: Locks) -> String {
 }
 
 /// Shows a notice that lists the locks.
-pub fn show_locks(cx: &mut Context) {
+pub(crate) fn show_locks(cx: &mut Context) {
     let locks = Lock::ALL.into_iter().filter(|lock| cx.visitor.locks.has(*lock));
     let locks: Vec<String> = locks.map(|lock| lock.sentence().into()).collect();
     let mut text = phrase!("assignment.locks", locks = Slot::list(&locks)).to_string();
@@ -34,7 +34,7 @@ pub fn show_locks(cx: &mut Context) {
     cx.screen.notice = (!locks.is_empty()).then_some(Notice { text, offer: None });
 }
 
-pub fn show_refusal(notice: &mut Option<Notice>, refusal: Refusal) {
+pub(crate) fn show_refusal(notice: &mut Option<Notice>, refusal: Refusal) {
     if let Some(text) = refusal.describe() {
         *notice = Some(Notice { text, offer: None });
     }

@@ -20,7 +20,7 @@ const REAL_LINE_BYTES: usize = 45;
 
 /// Returns whether the run is a built-in story with no other branch, or a step whose "what if" has been undone. A run
 /// that the visitor has named or put into the lecture doesn't count.
-pub fn is_disposable(page: &RunPage) -> bool {
+pub(crate) fn is_disposable(page: &RunPage) -> bool {
     page.run.branches.all.len() <= 1
         && (page.is_prepared() || page.run.branches.is_step_again)
         && !page.visit.is_claimed(&page.run.name)
@@ -38,18 +38,18 @@ fn is_touched(page: &RunPage) -> bool {
 }
 
 /// Returns whether the run differs from that of the opening screen.
-pub fn has_changes(page: &RunPage) -> bool {
+pub(crate) fn has_changes(page: &RunPage) -> bool {
     has_own_statements(page) || page.run.player.recording().setup != first_setup()
 }
 
-pub fn has_own_statements(page: &RunPage) -> bool {
+pub(crate) fn has_own_statements(page: &RunPage) -> bool {
     // Until real servers have answered, the open run is only a placeholder, and so isn't worth saving.
     let has_waiting = !page.run.stage.queue.is_empty() && !matches!(page.role, Role::Live);
     has_waiting || page.run.player.recording().acts.len() > usize::from(page.run.guide.has_only_auto_write)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.
-pub fn is_storable(page: &RunPage) -> bool {
+pub(crate) fn is_storable(page: &RunPage) -> bool {
     let is_small = |run: &Recording| {
         let saved: usize = run.setup.saved.iter().map(|saved| saved.bytes.len()).sum();
         saved + run.acts.len() * REAL_LINE_BYTES <= MAX_REAL_RUN_BYTES
@@ -61,7 +61,7 @@ pub fn is_storable(page: &RunPage) -> bool {
             && page.run.branches.all.iter().all(|branch| is_small(&branch.run))
 }
 
-pub fn check_saved(run: &Run, screen: &mut Screen) -> bool {
+pub(crate) fn check_saved(run: &Run, screen: &mut Screen) -> bool {
     if run.save_error.is_some() {
         screen.status = phrase!("storage.must_export", name = show_name(&run.name)).to_string();
     }
@@ -70,7 +70,7 @@ pub fn check_saved(run: &Run, screen: &mut Screen) -> bool {
 
 /// Saves the run and continues with a copy whose name ends in `how`. Returns false if the run cannot be
 /// closed.
-pub fn branch_off(run: &mut Run, cx: &mut Context, how: &str) -> bool {
+pub(crate) fn branch_off(run: &mut Run, cx: &mut Context, how: &str) -> bool {
     if !check_saved(run, cx.screen) {
         run.caption.refuse(run.now, &cx.screen.status);
         return false;
@@ -85,12 +85,12 @@ pub fn close(run: &mut Run) -> ClosedRun {
     ClosedRun { seen: run.seen.take(), ..copy_for_storage(run) }
 }
 
-pub fn copy_for_storage(run: &Run) -> ClosedRun {
+pub(crate) fn copy_for_storage(run: &Run) -> ClosedRun {
     ClosedRun { name: run.name.clone(), text: saved_run::write(run), seen: run.seen }
 }
 
 /// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
-pub fn warn_if_unsaved(services: &Services, name: &str) -> Option<Notice> {
+pub(crate) fn warn_if_unsaved(services: &Services, name: &str) -> Option<Notice> {
     services.pending.runs.get(name)?;
     let text = phrase!("storage.left_unsaved", name = show_name(name)).to_string();
     let save = Action::Runs(RunsAction::SaveBackup);
@@ -98,12 +98,12 @@ pub fn warn_if_unsaved(services: &Services, name: &str) -> Option<Notice> {
 }
 
 /// Returns whether a notice comes from [`warn_if_unsaved`].
-pub fn is_about_unsaved_run(notice: &Notice) -> bool {
+pub(crate) fn is_about_unsaved_run(notice: &Notice) -> bool {
     matches!(notice.offer, Some((_, Action::Runs(RunsAction::SaveBackup))))
 }
 
 /// Returns the notice that says where a run went when another run took its place.
-pub fn announce_set_aside(name: &str) -> Notice {
+pub(crate) fn announce_set_aside(name: &str) -> Notice {
     let text = phrase!("storage.set_aside", name = show_name(name)).to_string();
     Notice::new(text, phrase!("storage.open_again").text(), Action::Open(OpenAction::Saved(name.into())))
 }

@@ -8,7 +8,7 @@ pub mod undo;
 
 use std::rc::Rc;
 
-pub use crate::run::branches::undo::{discard_step, push_step, record_playhead, replace_run};
+pub(crate) use crate::run::branches::undo::{discard_step, push_step, record_playhead, replace_run};
 
 use crate::base::clock;
 use crate::facts;
@@ -38,7 +38,7 @@ pub fn change(run: &mut Run, role: &Role, cx: &mut Context, fork: BranchAction) 
 }
 
 /// Like [`fork`], with the state that the old branch keeps. The waiting commands stay with that branch.
-pub fn fork_from(
+pub(crate) fn fork_from(
     run: &mut Run,
     role: &Role,
     cx: &mut Context,
@@ -149,6 +149,6 @@ fn without(branches: &Branches, id: u32) -> Option<Vec<Branch>> {
 }
 
 /// Returns the message shown after the past was changed.
-pub fn describe_fork(now: Time, old: &str) -> String {
+pub(crate) fn describe_fork(now: Time, old: &str) -> String {
     phrase!("branches.forked", time = clock::seconds(now), name = show_name(old)).to_string()
 }

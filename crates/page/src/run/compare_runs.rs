@@ -24,7 +24,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, Slot, phrase};
 
-pub use crate::run::compare_runs::clock::steer;
+pub(crate) use crate::run::compare_runs::clock::steer;
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
 
@@ -55,7 +55,7 @@ fn show(run: &mut Run, cx: &mut Context, both: RunComparison) {
 }
 
 /// Returns whether a line is a setting, a rule or a seed that this release knows.
-pub fn is_change(line: &str) -> bool {
+pub(crate) fn is_change(line: &str) -> bool {
     let is_setting =
         matches!(script::parse_line(&format!("set {line}")), Ok(Some(Line::Act(Statement::Set(_)))));
     is_setting || with_change(&Recording::default(), line).is_ok()

@@ -24,17 +24,17 @@ use crate::time::notes;
 use crate::words::language::phrase;
 
 /// The list would be of no use with more lines.
-pub const MAX_EDITED_LINES: usize = 200;
+pub(crate) const MAX_EDITED_LINES: usize = 200;
 
 /// Returns whether the run is short enough to be edited.
-pub fn is_short(player: &Player) -> bool {
+pub(crate) fn is_short(player: &Player) -> bool {
     let acts = &player.recording().acts;
     let is_known = acts.last().is_none_or(|last| last.at <= player.timeline().until());
     acts.len() <= MAX_EDITED_LINES && (is_known || player.timeline().last().0 <= MAX_EDITED_EVENTS)
 }
 
 /// Finds the marks again if the run has changed.
-pub fn update_marks(demo: &mut Demo, player: &Player) {
+pub(crate) fn update_marks(demo: &mut Demo, player: &Player) {
     if demo.marks_revision.replace(player.edition()) == Some(player.edition()) {
         return;
     }
@@ -55,7 +55,7 @@ fn find_marks(demo: &Demo, take: &Take) -> BTreeMap<usize, Mark> {
 }
 
 /// Remembers what the captions stand over before an edit. A caption that is marked already keeps its first backdrop.
-pub fn remember_backdrops(demo: &mut Demo, before: &Take) {
+pub(crate) fn remember_backdrops(demo: &mut Demo, before: &Take) {
     // A caption that was deleted must not mark a new one with the same text.
     demo.backdrops.retain(|caption, _| before.captions.values().any(|(other, _)| other == caption));
     for (caption, backdrop) in before.captions.values() {
@@ -64,7 +64,7 @@ pub fn remember_backdrops(demo: &mut Demo, before: &Take) {
 }
 
 /// Makes `take` the run, and goes to the moment after the line at `position`. The caller has pushed the undo step.
-pub fn replace_run(
+pub(crate) fn replace_run(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
@@ -94,14 +94,14 @@ pub fn replace_run(
     branches::record_playhead(run);
 }
 
-pub fn moment_after(act: &Timed) -> Moment {
+pub(crate) fn moment_after(act: &Timed) -> Moment {
     Moment { at: act.at, after: Some(act.nth + 1) }
 }
 
 /// Makes a "what if" that has just got a caption part of the demo, which is the branch `story`. The visitor left that
 /// branch at `left_at`. The demo's later lines follow the new ones, delayed by the time that those take.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn adopt_what_if(run: &mut Run, role: &mut Role, cx: &mut Context, story: u32, left_at: Time) {
+pub(crate) fn adopt_what_if(run: &mut Run, role: &mut Role, cx: &mut Context, story: u32, left_at: Time) {
     let Some(branch) = run.branches.get(story).cloned() else { return };
     let own = run.player.recording();
     let shared = own.acts.iter().zip(branch.run.acts.iter()).take_while(|(own, other)| own == other).count();

@@ -17,7 +17,7 @@ use crate::words::language::phrase;
 use std::rc::Rc;
 
 /// Opens a run, paused at its playhead.
-pub fn open_saved_run(
+pub(crate) fn open_saved_run(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
@@ -67,7 +67,7 @@ pub fn begin(run: &mut Run, role: &mut Role, cx: &mut Context, setup: Setup) -> 
 }
 
 /// Replaces the run with `player`'s. A story ends, and so does the watching of real servers.
-pub fn begin_with(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
+pub(crate) fn begin_with(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
     if matches!(role, Role::Story(_) | Role::Live) {
         *role = Role::FreePlay;
     }

@@ -52,7 +52,7 @@ pub fn delete(run: &mut Run, role: &Role, cx: &mut Context, event: EventId) {
 }
 
 /// Leaves a "what if" for the branch with the story, where the user left that branch.
-pub fn open_story(run: &mut Run, role: &Role, cx: &mut Context) {
+pub(crate) fn open_story(run: &mut Run, role: &Role, cx: &mut Context) {
     if let Some((id, _)) = find_story(run) {
         branches::change(run, role, cx, BranchAction::Open(id));
     }

@@ -6,14 +6,14 @@ use crate::sim::statement::{Ends, Statement};
 
 /// Returns the statements that cut the `chosen` servers off from all others. They heal no link, so the chosen servers
 /// become a further side of a split.
-pub fn split_off(cluster: &Cluster, chosen: &[ServerId]) -> Vec<Statement> {
+pub(crate) fn split_off(cluster: &Cluster, chosen: &[ServerId]) -> Vec<Statement> {
     rewire(cluster, chosen, &|one, other| {
         chosen.contains(&one) == chosen.contains(&other) && works(cluster, one, other)
     })
 }
 
 /// Returns the statements that link the `newcomers` with each other and with all servers of a `side`, and with no others.
-pub fn join_side(cluster: &Cluster, newcomers: &[ServerId], side: &[ServerId]) -> Vec<Statement> {
+pub(crate) fn join_side(cluster: &Cluster, newcomers: &[ServerId], side: &[ServerId]) -> Vec<Statement> {
     let is_inside = |id| newcomers.contains(&id) || side.contains(&id);
     rewire(cluster, newcomers, &|one, other| match newcomers.contains(&one) || newcomers.contains(&other) {
         true => is_inside(one) && is_inside(other),

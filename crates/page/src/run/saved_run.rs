@@ -61,7 +61,7 @@ pub fn capture_queue(queue: &Queue) -> Vec<WaitingCommand> {
 }
 
 /// Returns the branches of a stored run, with the comments that the page only has to keep.
-pub fn restore_branches(run: &SavedRun) -> Branches {
+pub(crate) fn restore_branches(run: &SavedRun) -> Branches {
     let mut all: Vec<Branch> = Vec::new();
     for entry in &run.branches {
         let content = entry.content.as_ref().unwrap_or(&run.open);
@@ -87,7 +87,7 @@ pub fn restore_branches(run: &SavedRun) -> Branches {
     Branches { all: Rc::new(all), open: run.open_id(), unknown_comments, ..Branches::default() }
 }
 
-pub fn restore_queue(branch: &SavedBranch) -> Queue {
+pub(crate) fn restore_queue(branch: &SavedBranch) -> Queue {
     let mut queue = Queue::default();
     queue.reopened_at = Some(branch.end);
     for WaitingCommand { statement, line, entered_at } in branch.waiting.iter().cloned() {
@@ -112,13 +112,13 @@ pub fn read(text: &str) -> Result<SavedRun, LoadError> {
 }
 
 /// Hashes [what a visitor has made](saved::list_content) of a saved run.
-pub fn hash_content(text: &str) -> TextHash {
+pub(crate) fn hash_content(text: &str) -> TextHash {
     hash_text(&saved::list_content(text))
 }
 
 /// Returns whether two saved runs have the same content, also if only one of them has been converted from the old meanings.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn is_copy_of(one: &str, other: &str) -> bool {
+pub(crate) fn is_copy_of(one: &str, other: &str) -> bool {
     let convert = |text: &str| Some(hash_content(&SavedRun { speed: Some(0), ..read(text).ok()? }.to_file()));
     hash_content(one) == hash_content(other)
         || Meanings::of_script(one) != Meanings::of_script(other)

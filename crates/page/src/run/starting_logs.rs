@@ -72,7 +72,7 @@ fn find_term(cluster: &Cluster, index: Index, later_term: Term) -> Option<Term> 
 
 /// Fills in the command of each entry in `given` that was typed as only a term, using the command that `logs` has at
 /// the same index and term. Otherwise two entries with the same index and term would differ, which breaks Log Matching.
-pub fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Given {
+pub(crate) fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Given {
     let first = given.snapshot.map_or(1, |(index, _)| index.0 as usize + 1);
     let typed = std::mem::take(&mut given.log);
     let entries = typed.iter().flat_map(|entries| std::iter::repeat_n(entries, entries.times));

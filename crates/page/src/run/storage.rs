@@ -100,7 +100,7 @@ fn run_key(name: &str) -> String {
 }
 
 /// Returns whether `seen` was taken from this run. Earlier releases hashed the whole text.
-pub fn is_seen(seen: Option<TextHash>, text: &str) -> bool {
+pub(crate) fn is_seen(seen: Option<TextHash>, text: &str) -> bool {
     seen.is_some_and(|seen| seen == hash_content(text) || seen == hash_text(text))
 }
 
@@ -115,7 +115,7 @@ impl SavedWork<'_> {
         load_latest(self.storage, &self.pending.runs, name)
     }
 
-    pub fn load_all_runs(&self) -> BTreeMap<String, String> {
+    pub(crate) fn load_all_runs(&self) -> BTreeMap<String, String> {
         let mut runs = load_runs(self.storage);
         for (name, run) in &self.pending.runs {
             runs.insert(name.clone(), run.text.clone());
@@ -128,7 +128,7 @@ impl SavedWork<'_> {
     }
 
     /// Saves a run that was made from the version `seen`, and returns the name under which it is kept.
-    pub fn save_run(&mut self, name: &str, text: &str, seen: &mut Option<TextHash>) -> String {
+    pub(crate) fn save_run(&mut self, name: &str, text: &str, seen: &mut Option<TextHash>) -> String {
         let content = hash_content(text);
         let before = seen.replace(content);
         match self.load_run(name) {
@@ -175,7 +175,13 @@ impl SavedWork<'_> {
 
     /// Saves a run under a new name, and returns the name that it got. The old copy is deleted, unless another tab has
     /// changed it or the new copy doesn't fit.
-    pub fn rename_run(&mut self, old: &str, new: &str, text: &str, seen: &mut Option<TextHash>) -> String {
+    pub(crate) fn rename_run(
+        &mut self,
+        old: &str,
+        new: &str,
+        text: &str,
+        seen: &mut Option<TextHash>,
+    ) -> String {
         let mut before = seen.take();
         let is_own = self.load_run(old).is_some_and(|known| is_seen(before, &known));
         if is_own && let Some(unsaved) = self.pending.runs.remove(old) {
@@ -196,7 +202,7 @@ impl SavedWork<'_> {
         name
     }
 
-    pub fn delete_run(&mut self, name: &str) {
+    pub(crate) fn delete_run(&mut self, name: &str) {
         self.pending.runs.remove(name);
         self.storage.remove(&run_key(name));
         // A "what if" may take the name, and must not open by itself then.
@@ -206,7 +212,7 @@ impl SavedWork<'_> {
         self.edit_lecture(LectureEdit::RemoveRun(name.into()));
     }
 
-    pub fn withdraw_run(&mut self, name: &str, seen: TextHash) {
+    pub(crate) fn withdraw_run(&mut self, name: &str, seen: TextHash) {
         // Another tab may have listed the run a moment ago.
         if self.load_lecture().iter().any(|item| item.run_name() == Some(name)) {
             return;
@@ -219,14 +225,14 @@ impl SavedWork<'_> {
     }
 
     /// Remembers the run with which the next visit starts; empty for a fresh cluster. A failure is harmless.
-    pub fn set_open(&self, name: &str) {
+    pub(crate) fn set_open(&self, name: &str) {
         self.storage.set(OPEN_RUN_KEY, name);
         self.storage.set_open_in_tab(name);
     }
 
     /// Stores runs from another browser, and returns their names and how many are new. A run that is stored already isn't
     /// added again. If they don't all fit, stores none and returns `None`.
-    pub fn add_runs(&self, runs: &[NamedRun]) -> Option<(Vec<String>, usize)> {
+    pub(crate) fn add_runs(&self, runs: &[NamedRun]) -> Option<(Vec<String>, usize)> {
         let mut names = Vec::new();
         let mut used = BTreeSet::new();
         let mut added: Vec<String> = Vec::new();
@@ -249,7 +255,7 @@ impl SavedWork<'_> {
     }
 
     /// Returns all items of the lecture, also those that this release can't play.
-    pub fn load_lecture(&self) -> Vec<Item> {
+    pub(crate) fn load_lecture(&self) -> Vec<Item> {
         let stored = self.storage.get(LECTURE_KEY).unwrap_or_default();
         let mut items = stored.lines().map(|line| Item::from(line.to_owned())).collect();
         self.pending.edits.iter().for_each(|edit| edit.apply(&mut items));
@@ -258,7 +264,7 @@ impl SavedWork<'_> {
 
     /// Returns where any tab has left the latest lecture; `None` if no lecture was given.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn load_lecture_place(&self) -> Option<Cursor> {
+    pub(crate) fn load_lecture_place(&self) -> Option<Cursor> {
         let stored = self.storage.get(LECTURE_PLACE_KEY).unwrap_or_default();
         match stored.split_once('\n') {
             Some((minutes, item)) => Some(Cursor::new(minutes.parse().ok(), Item::from(item.to_owned()))),
@@ -267,7 +273,7 @@ impl SavedWork<'_> {
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn save_lecture_place(&mut self, place: Cursor) {
+    pub(crate) fn save_lecture_place(&mut self, place: Cursor) {
         // If the storage is full, the old place must not hide the new one.
         self.storage.remove(LECTURE_PLACE_KEY);
         let minutes = place.plan.map(|minutes| minutes.to_string()).unwrap_or_default();
@@ -304,7 +310,7 @@ impl SavedWork<'_> {
     }
 
     /// Merges a tab's progress into the stored one. Saved runs are never deleted to make room for it.
-    pub fn save_progress(&mut self, text: &str) {
+    pub(crate) fn save_progress(&mut self, text: &str) {
         let stored = Progress::read(&load_progress(self.storage));
         let mut all = self.load_progress();
         all.merge_later(text);
@@ -338,7 +344,7 @@ impl SavedWork<'_> {
         moved
     }
 
-    pub fn make_backup(&self) -> Backup {
+    pub(crate) fn make_backup(&self) -> Backup {
         let runs = self.load_all_runs();
         let mut items = self.load_lecture();
         // In another browser, the name of a run that no longer exists could mean a different run.
@@ -350,7 +356,7 @@ impl SavedWork<'_> {
 
     /// Adds what a backup has and the storage lacks, and returns the number of new runs. If those don't fit, changes
     /// nothing and returns `None`.
-    pub fn merge_backup(&mut self, backup: &Backup) -> Option<usize> {
+    pub(crate) fn merge_backup(&mut self, backup: &Backup) -> Option<usize> {
         let (names, added) = self.add_runs(&backup.runs)?;
         let new_names: BTreeMap<_, _> = backup.runs.iter().map(|run| &run.name).zip(&names).collect();
         let mut items: Vec<Item> = backup.playlist.iter().cloned().map(Item::from).collect();

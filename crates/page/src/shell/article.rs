@@ -63,7 +63,7 @@ pub fn update(model: &mut Model, request: ArticleMsg) {
 }
 
 /// Returns the page key to pass on to the article; `None` while a note or a step is left in that direction.
-pub fn find_unused_page_key(page: &RunPage, direction: Direction) -> Option<&'static str> {
+pub(crate) fn find_unused_page_key(page: &RunPage, direction: Direction) -> Option<&'static str> {
     let (is_used, key) = match (direction, page.lesson()) {
         _ if !page.surface.is_embedded || story::find_way_back(page).is_some() => return None,
         (Direction::Onward, Some(lesson_state)) => (steps::has_more(lesson_state), "PageDown"),
@@ -77,13 +77,13 @@ pub fn find_unused_page_key(page: &RunPage, direction: Direction) -> Option<&'st
 }
 
 /// Returns whether Escape is for the article, because the embed has nothing to close.
-pub fn takes_escape(page: &Page) -> bool {
+pub(crate) fn takes_escape(page: &Page) -> bool {
     let has_selection = page.run().is_some_and(|run| run.selection.is_some() || run.explanation.is_some());
     page.surface.is_embedded && !has_selection && page.screen.overlay().is_none()
 }
 
 /// Passes a key on to the article.
-pub fn pass_key(article: &mut Article, key: &str) {
+pub(crate) fn pass_key(article: &mut Article, key: &str) {
     post(article, "key", json!({ "key": key }));
 }
 
@@ -109,7 +109,7 @@ fn run_line(run: &mut Run, role: &mut Role, cx: &mut Context, line: &str) -> Res
 }
 
 /// Reports what has changed since the last call: the leader, the clients' answers and the notice.
-pub fn report_changes(article: &mut Article, frame: &Frame, player: &Player, notice: Option<&Notice>) {
+pub(crate) fn report_changes(article: &mut Article, frame: &Frame, player: &Player, notice: Option<&Notice>) {
     let cluster = &frame.cluster;
     let leader =
         cluster.leader().and_then(|id| Some((id, cluster.machines[&id].host.as_ref()?.server.current_term)));

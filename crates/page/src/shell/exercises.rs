@@ -17,13 +17,13 @@ use crate::words::language::phrase;
 
 /// Opens the table of an address, or the example if the address has none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_table(model: &mut Model, value: &str) {
+pub(crate) fn open_table(model: &mut Model, value: &str) {
     show(model, puzzles::read_address(value));
 }
 
 /// Opens a numbered puzzle. With `None`, it opens the first puzzle and says that the address had no number.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_puzzle(model: &mut Model, number: Option<u32>) {
+pub(crate) fn open_puzzle(model: &mut Model, number: Option<u32>) {
     show(model, puzzles::practise(number.unwrap_or(1)));
     if number.is_none() {
         model.place.screen.notice =
@@ -44,7 +44,7 @@ fn show(model: &mut Model, mode: Mode) {
 }
 
 /// Lends the open table to a handler; does nothing in any other activity.
-pub fn with_puzzle(model: &mut Model, handle: impl FnOnce(&mut Puzzles, &mut Context)) {
+pub(crate) fn with_puzzle(model: &mut Model, handle: impl FnOnce(&mut Puzzles, &mut Context)) {
     model.with_activity(|activity, cx| {
         if let Activity::Puzzle(open) = activity {
             handle(Rc::make_mut(open), cx);
@@ -53,7 +53,7 @@ pub fn with_puzzle(model: &mut Model, handle: impl FnOnce(&mut Puzzles, &mut Con
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update_puzzle(model: &mut Model, msg: PuzzleAction) {
+pub(crate) fn update_puzzle(model: &mut Model, msg: PuzzleAction) {
     match msg {
         PuzzleAction::Show => open_table(model, ""),
         msg => with_puzzle(model, |open, cx| puzzles::update(open, cx, msg)),
@@ -62,7 +62,7 @@ pub fn update_puzzle(model: &mut Model, msg: PuzzleAction) {
 
 /// Opens a round or a case, unless it is open already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_round(model: &mut Model, source: Source) {
+pub(crate) fn open_round(model: &mut Model, source: Source) {
     if model.page().practice().is_some_and(|open| open.source == source && !open.is_over()) {
         model.place.screen.dialog = None;
     } else {
@@ -70,12 +70,12 @@ pub fn open_round(model: &mut Model, source: Source) {
     }
 }
 
-pub fn start_round(model: &mut Model, source: Source) {
+pub(crate) fn start_round(model: &mut Model, source: Source) {
     model.open(practice::start(source, model.visit.next_place(), &model.visitor.course));
 }
 
 /// Lends the open round to a handler; does nothing in any other activity.
-pub fn with_round(model: &mut Model, handle: impl FnOnce(&mut Round, &mut Context)) {
+pub(crate) fn with_round(model: &mut Model, handle: impl FnOnce(&mut Round, &mut Context)) {
     model.with_activity(|activity, cx| {
         if let Activity::Practice(round) = activity {
             handle(Rc::make_mut(round), cx);
@@ -84,7 +84,7 @@ pub fn with_round(model: &mut Model, handle: impl FnOnce(&mut Round, &mut Contex
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update_practice(model: &mut Model, msg: PracticeAction) {
+pub(crate) fn update_practice(model: &mut Model, msg: PracticeAction) {
     match msg {
         PracticeAction::Start(skill) => start_round(model, Source::Own(skill)),
         PracticeAction::StartRule(id) => open_round(model, Source::of_round(id)),
@@ -95,7 +95,7 @@ pub fn update_practice(model: &mut Model, msg: PracticeAction) {
     }
 }
 
-pub fn receive_bank(model: &mut Model, text: Result<String, String>) {
+pub(crate) fn receive_bank(model: &mut Model, text: Result<String, String>) {
     Rc::make_mut(&mut model.visitor.course).bank = practice::read_bank(text);
     with_round(model, |round, cx| round.sync(&cx.visitor.course));
 }

@@ -20,7 +20,7 @@ use crate::shell::update::apply;
 use crate::time::notes;
 
 /// How long a frame shows while the story moves, in hundredths of a second, which are a GIF's unit.
-pub const FRAME_TIME: u16 = 10;
+pub(crate) const FRAME_TIME: u16 = 10;
 /// How long a stop shows: a time to look at the picture, and a time to read each letter of the caption.
 const MIN_REST: usize = 200;
 const REST_PER_LETTER: usize = 5;

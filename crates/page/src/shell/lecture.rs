@@ -156,7 +156,7 @@ fn store_received_runs(model: &mut Model, presents: bool) {
 }
 
 /// Lists the received items, whose runs have been stored under these names, and takes over the lecture's wording.
-pub fn keep_received(model: &mut Model, names: &[String], presents: bool) {
+pub(crate) fn keep_received(model: &mut Model, names: &[String], presents: bool) {
     let Some(Parcel { mut items, runs, has_paper_words }) = model.place.lecture.received.take() else {
         return;
     };

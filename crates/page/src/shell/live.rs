@@ -80,7 +80,7 @@ pub fn press(model: &mut Model, action: LiveAction) -> Option<EventId> {
 
 /// Goes to the cluster's present, if the open run is the cluster's own. Returns whether it is.
 #[inline(never)]
-pub fn go_to_present(model: &mut Model) -> bool {
+pub(crate) fn go_to_present(model: &mut Model) -> bool {
     let is_real = model.page().with_run().is_some_and(|page| tracking::shows_real_run(&page));
     if is_real {
         watching::start(model);

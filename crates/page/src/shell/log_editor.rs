@@ -76,7 +76,7 @@ fn edit(editor: &mut LogEditor, msg: LogEditorAction) {
 ///
 /// If the set-up contradicts itself, or the open run can't be saved. In both cases the open run stays open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn start_run(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), String> {
+pub(crate) fn start_run(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), String> {
     let player = begin(setup, down)?;
     let notice = announce(&model.page());
     let mut run = Box::new(Run::new(player));

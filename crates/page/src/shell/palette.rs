@@ -18,7 +18,7 @@ pub fn open(model: &mut Model) {
 }
 
 /// Rebuilds the open palette's items, keeping its query.
-pub fn rebuild(model: &mut Model) {
+pub(crate) fn rebuild(model: &mut Model) {
     if model.place.screen.dialog == Some(Dialog::Palette) {
         let mut palette = Palette { all: items::all(&model.page()), ..Palette::default() };
         palette.set_query(model.place.screen.palette.query.clone());

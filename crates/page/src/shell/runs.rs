@@ -68,7 +68,7 @@ pub fn change(model: &mut Model, change: RunsAction) {
 }
 
 /// Opens free play with a fresh cluster, under a new name. Returns `false` if the open run can't be left.
-pub fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
+pub(crate) fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
     let mut run = Box::new(Run::fresh());
     let own =
         model.activity().run().filter(|open| model.activity().is_own() && !open.player.recording().is_real());
@@ -82,7 +82,7 @@ pub fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
 }
 
 /// Starts a run under a new name. Returns `false` if the set-up is invalid, or if the open run would be lost.
-pub fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> bool {
+pub(crate) fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> bool {
     let Ok(player) = Player::new(setup) else { return false };
     let has_opened = open_free_play(model, pace);
     if has_opened {
@@ -126,7 +126,7 @@ fn export_trace(run: &Run, form: Form) -> Result<Effect, String> {
 }
 
 /// Records why the open run isn't saved, and says so when the trouble begins.
-pub fn set_save_error(run: &mut Run, error: Option<String>) {
+pub(crate) fn set_save_error(run: &mut Run, error: Option<String>) {
     if let Some(why) = error.as_ref().filter(|_| run.save_error.is_none()) {
         run.caption.refuse(run.now, why);
         run.print(LineContent::Refused(why.clone()));

@@ -9,7 +9,7 @@ use crate::run::autosave::{check_saved, close, has_changes, is_disposable, needs
 use crate::shell::model::Model;
 
 /// Schedules a save after a change. A running script is saved only when it stops.
-pub fn schedule_save(model: &mut Model) {
+pub(crate) fn schedule_save(model: &mut Model) {
     claim_if_listed(model);
     let Some(page) = model.page().with_run() else { return };
     if is_disposable(&page) {
@@ -20,7 +20,7 @@ pub fn schedule_save(model: &mut Model) {
 }
 
 /// Protects the open run from Undo if the lecture has it.
-pub fn claim_if_listed(model: &mut Model) {
+pub(crate) fn claim_if_listed(model: &mut Model) {
     let Some(Run { name, seen, .. }) = model.place.activity.run() else { return };
     if seen.is_some() && model.visitor.lecture.items.iter().any(|item| item.run_name() == Some(name)) {
         model.visit.claim_run(name);
@@ -40,12 +40,12 @@ fn withdraw_what_if(model: &mut Model) {
 }
 
 /// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
-pub fn may_leave(model: &mut Model) -> bool {
+pub(crate) fn may_leave(model: &mut Model) -> bool {
     model.place.activity.run().is_none_or(|run| check_saved(run, &mut model.place.screen))
 }
 
 /// Saves the open run if it is worth saving, because another run is about to take its place.
-pub fn set_aside(model: &mut Model) {
+pub(crate) fn set_aside(model: &mut Model) {
     if needs_saving(&model.page())
         && let Some(closed) = model.place.activity.run_mut().map(close)
     {
@@ -55,7 +55,7 @@ pub fn set_aside(model: &mut Model) {
 }
 
 /// Saves a run whose place another run takes.
-pub fn save_closed_run(model: &mut Model, ClosedRun { name, text, mut seen }: ClosedRun) {
+pub(crate) fn save_closed_run(model: &mut Model, ClosedRun { name, text, mut seen }: ClosedRun) {
     // A renaming that is still to come would rename the next run. This run is saved as a copy instead.
     let is_renaming = |effect: &Effect| matches!(effect, Effect::RenameRun(_));
     if model.effects.iter().any(is_renaming) {
@@ -78,7 +78,7 @@ pub fn save_closed_run(model: &mut Model, ClosedRun { name, text, mut seen }: Cl
 }
 
 /// Gives a fresh cluster another name if it has none, or if a saved run has taken its name meanwhile.
-pub fn give_up_taken_name(model: &mut Model) {
+pub(crate) fn give_up_taken_name(model: &mut Model) {
     let is_fresh = model
         .page()
         .with_run()

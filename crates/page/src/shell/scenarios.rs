@@ -75,7 +75,7 @@ fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool
 }
 
 /// Opens an ending of Figure 8 at the last note that both endings share.
-pub fn open_ending(model: &mut Model, id: &str) {
+pub(crate) fn open_ending(model: &mut Model, id: &str) {
     if open(model, id) {
         model.with_run(|run, _, _| notes::go_to_number(run, SHARED_FIGURE_8_NOTES));
     }

@@ -56,7 +56,7 @@ fn start_search(model: &mut Model, rule: Rule) {
 }
 
 /// Handles a report from the worker; `None` if the worker has failed.
-pub fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
+pub(crate) fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
     let is_awaited = model.activity().run().and_then(|run| run.guide.awaited_search)
         == Some(Ticket::Search(model.services.search.searches))
         && model.page().policy().allows(&SearchAction::Take.into());

@@ -20,14 +20,14 @@ pub fn open_library(model: &mut Model, library_tab: LibraryTab) {
     model.place.screen.shows_homework_form = false;
 }
 
-pub fn open_homework_form(model: &mut Model) {
+pub(crate) fn open_homework_form(model: &mut Model) {
     open_library(model, LibraryTab::Teaching);
     Rc::make_mut(&mut model.visitor.course).close_results();
     model.place.screen.shows_homework_form = true;
 }
 
 /// Opens a dialog, or the tool that has its content. The palette has its own `open`, which also fills it.
-pub fn open_dialog(model: &mut Model, dialog: Dialog) {
+pub(crate) fn open_dialog(model: &mut Model, dialog: Dialog) {
     // Clear the old status message, which would be misleading in a new dialog.
     model.place.screen.status.clear();
     model.place.screen.is_run_too_large =
@@ -51,7 +51,7 @@ pub fn open_dialog(model: &mut Model, dialog: Dialog) {
 }
 
 /// Begins or ends the presentation.
-pub fn toggle_presenting(model: &mut Model) {
+pub(crate) fn toggle_presenting(model: &mut Model) {
     model.place.screen.dialog = None;
     model.with_run(|run, role, cx| {
         // The captions stay when the presentation ends, so that the stop stays too.
@@ -65,7 +65,7 @@ pub fn toggle_presenting(model: &mut Model) {
 }
 
 /// Switches between the paper's words and everyday ones.
-pub fn toggle_paper_words(model: &mut Model) {
+pub(crate) fn toggle_paper_words(model: &mut Model) {
     let wants = !model.page().has_paper_words();
     let is_chosen = model.page().lesson().is_some() || lesson::subject::of(&model.page()).has_paper_words;
     (model.visitor.wants_paper_words, model.visitor.overrules_lessons) = (Some(wants), !wants && is_chosen);
@@ -74,7 +74,7 @@ pub fn toggle_paper_words(model: &mut Model) {
 }
 
 /// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
-pub fn set_text_size(model: &mut Model, size: TextSize) {
+pub(crate) fn set_text_size(model: &mut Model, size: TextSize) {
     if model.surface.is_presenting {
         model.visitor.text_size = size;
         model.effects.extend([Effect::Paint, Effect::SavePreferences]);
@@ -82,7 +82,7 @@ pub fn set_text_size(model: &mut Model, size: TextSize) {
 }
 
 /// Makes a light page dark, and a dark one light.
-pub fn change_theme(model: &mut Model) {
+pub(crate) fn change_theme(model: &mut Model) {
     let preferences = model.visitor.preferences;
     let theme = if model.surface.is_dark(preferences.theme) { Theme::Light } else { Theme::Dark };
     apply_preferences(model, Preferences { theme, ..preferences });

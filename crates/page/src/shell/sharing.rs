@@ -209,7 +209,7 @@ pub fn open(model: &mut Model, fragment: &str) {
 
 /// Opens a route's target, and adds its locks.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_route(model: &mut Model, route: Route) {
+pub(crate) fn open_route(model: &mut Model, route: Route) {
     let earlier_notice = model.place.screen.notice.clone();
     if let Err(why) = open_target(model, route.target) {
         show_error(&mut model.place.screen, why);
@@ -262,7 +262,7 @@ pub fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
 }
 
 /// Opens a lesson that was handed out as a file.
-pub fn open_own_lesson(model: &mut Model, files: Files) {
+pub(crate) fn open_own_lesson(model: &mut Model, files: Files) {
     if let Err(why) = preview::receive(model, files, None) {
         show_error(&mut model.place.screen, why.into());
     }
@@ -315,7 +315,7 @@ fn open_run(model: &mut Model, saved: &SavedRun, name: &str) -> Result<(), Strin
 }
 
 /// Works like [`reopen_after_reload`], for an address that has been parsed.
-pub fn reopen_route(model: &mut Model, route: Route) {
+pub(crate) fn reopen_route(model: &mut Model, route: Route) {
     let Target::Run(Ok(run)) = &route.target else { return open_route(model, route) };
     apply_options(model, run.options);
     lock(model, route.locks);
@@ -354,7 +354,7 @@ pub fn lock(model: &mut Model, locks: Locks) {
 }
 
 /// Returns whether an action is allowed, and shows why if it isn't. It is for a link, which opens its target by itself.
-pub fn admits(model: &mut Model, action: &Action) -> bool {
+pub(crate) fn admits(model: &mut Model, action: &Action) -> bool {
     let resolved = model.page().policy().resolve(action);
     resolved.map_err(|refusal| show_refusal(&mut model.place.screen.notice, refusal)).is_ok()
 }

@@ -132,7 +132,7 @@ pub struct ScriptBookmark {
 impl Bookmark {
     /// Removes the stored sentences, which are in the language of the moment at which the bookmark was written. When the
     /// place opens again, the page writes a new headline in their place.
-    pub fn forget_sentences(&mut self) {
+    pub(crate) fn forget_sentences(&mut self) {
         if let Some(view) = &mut self.view {
             view.sentence = None;
         }
@@ -146,7 +146,7 @@ impl Bookmark {
         self.is_saved || self.run.is_some()
     }
 
-    pub fn has_saved_run(&self, name: &str) -> bool {
+    pub(crate) fn has_saved_run(&self, name: &str) -> bool {
         self.is_saved && self.run_name == name
     }
 }

@@ -10,9 +10,9 @@ use crate::story::turning::stops::Position;
 /// The version of a [`StoredVisit`]. Version 1 had no number, and is a [`FirstBookmark`].
 pub const VERSION: u32 = 4;
 /// The last version whose waiting commands have the old meanings.
-pub const VERSION_WITH_OLD_MEANINGS: u32 = 3;
+pub(crate) const VERSION_WITH_OLD_MEANINGS: u32 = 3;
 /// The version in which each place had a copy of its saved run.
-pub const VERSION_WITH_COPIES: u32 = 2;
+pub(crate) const VERSION_WITH_COPIES: u32 = 2;
 
 #[derive(Serialize, Deserialize)]
 pub struct StoredVisit {

@@ -33,7 +33,7 @@ pub fn open(run: &mut Run, screen: &mut Screen, server: ServerId) {
 }
 
 /// Opens the tool at the last input that a server has handled, even if that was only a heartbeat.
-pub fn open_at_last_input(run: &mut Run, screen: &mut Screen, server: ServerId) {
+pub(crate) fn open_at_last_input(run: &mut Run, screen: &mut Screen, server: ServerId) {
     open(run, screen, server);
     let last = run.player.events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
     if let Some(close_up) = last.and_then(|event| CloseUp::of(&run.player, event.id, server)) {
@@ -185,7 +185,7 @@ fn find_previous(player: &Player, shown: &CloseUp) -> Option<EventId> {
 
 /// Returns whether *Guess first* is on, and has a check or a decision left in this direction.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn has_more_to_guess(run: &Run, direction: Direction) -> bool {
+pub(crate) fn has_more_to_guess(run: &Run, direction: Direction) -> bool {
     let Some(shown) = current(run).filter(|_| run.inside.guesses_first) else { return false };
     match (direction, run.inside.uncovered) {
         (Direction::Onward, Some(_)) | (Direction::Back, Some(1..)) => true,
@@ -270,7 +270,7 @@ fn pin(run: &mut Run, screen: &mut Screen, close_up: CloseUp) {
 
 /// Shows the checks by which a server has refused a statement, if the tool is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn show_refusal(run: &mut Run, screen: &mut Screen, statement: &Statement) {
+pub(crate) fn show_refusal(run: &mut Run, screen: &mut Screen, statement: &Statement) {
     if screen.tool() == Some(Tool::Inside)
         && let Some(refusal) = run.player.observe_refusal(statement)
     {

@@ -46,7 +46,7 @@ pub fn exist(run: &Run) -> bool {
 /// Finds the run's ending again if the run has changed. Our own stories, embeds, runs that show a broken rule, and demos
 /// whose ending was deleted, end at their last caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
+pub(crate) fn update_ending(run: &mut Run, role: &Role, cx: &mut Context) {
     let revision = Some(run.player.edition());
     if std::mem::replace(&mut run.guide.ending_revision, revision) == revision {
         return;
@@ -83,7 +83,7 @@ pub fn slide(run: &Run) -> Slide {
 }
 
 /// Returns the number of captions up to the playhead.
-pub fn count_passed(player: &Player, guide: &Guide) -> usize {
+pub(crate) fn count_passed(player: &Player, guide: &Guide) -> usize {
     captions(player, guide).filter(|(position, _)| *position <= player.time_and_event_count()).count()
 }
 
@@ -99,24 +99,24 @@ pub fn find(run: &Run, direction: Direction) -> Option<Position> {
 
 /// Returns the number of a story's first stop. Scenarios and situations introduce themselves at their beginning, which is 0.
 /// Other runs start at their first caption.
-pub fn first_stop(page: &RunPage) -> usize {
+pub(crate) fn first_stop(page: &RunPage) -> usize {
     usize::from(!page.is_prepared() || page.role.is_mistake() || page.role.is_solution())
 }
 
 /// Returns the moment of the caption of this number, counted from 1, or the beginning for 0.
-pub fn moment_of_number(player: &Player, guide: &Guide, number: usize) -> Moment {
+pub(crate) fn moment_of_number(player: &Player, guide: &Guide, number: usize) -> Moment {
     let caption = number.checked_sub(1).and_then(|nth| captions(player, guide).nth(nth));
     caption.map_or(seek::BEGINNING, |(position, _)| moment_of(position))
 }
 
 /// Goes to the caption of this number, counted from 1, or to the beginning for 0.
-pub fn go_to_number(run: &mut Run, number: usize) {
+pub(crate) fn go_to_number(run: &mut Run, number: usize) {
     run.go_to_event(moment_of_number(&run.player, &run.guide, number));
     run.guide.shows_events = false;
 }
 
 /// Shows the first caption of a run that has just been opened, if the run has captions.
-pub fn open_at_first(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn open_at_first(run: &mut Run, role: &mut Role, cx: &mut Context) {
     if exist(run) {
         show_as_story(run, role, cx);
         go_to_number(run, 1);
@@ -124,7 +124,7 @@ pub fn open_at_first(run: &mut Run, role: &mut Role, cx: &mut Context) {
 }
 
 /// Lets the guide show the run's captions.
-pub fn show_as_story(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn show_as_story(run: &mut Run, role: &mut Role, cx: &mut Context) {
     run.output_mut().mark_as_reopened();
     cx.screen.make_room_for_text();
     tell(role);
@@ -157,14 +157,14 @@ pub fn are_told(page: &RunPage) -> bool {
 
 /// Returns whether the open branch is what the lecture's current item plays, and has only automatic stops.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn is_item_without_captions(page: &RunPage) -> bool {
+pub(crate) fn is_item_without_captions(page: &RunPage) -> bool {
     let run_name = page.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
     run_name == Some(page.run.name.as_str()) && !exist(page.run) && find_story(page.run).is_none()
 }
 
 /// Returns the branch of which a new branch would be a "what if"; `None` if the new branch would be the run from now on.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn find_story_to_keep(page: &RunPage) -> Option<u32> {
+pub(crate) fn find_story_to_keep(page: &RunPage) -> Option<u32> {
     match find_story(page.run) {
         Some((story, _)) => Some(story),
         None => (exist(page.run) || is_item_without_captions(page)).then_some(page.run.branches.open),
@@ -172,7 +172,7 @@ pub fn find_story_to_keep(page: &RunPage) -> Option<u32> {
 }
 
 /// Returns the story's branch and the time at which the visitor left it; `None` unless they are in a "what if".
-pub fn find_what_if(page: &RunPage) -> Option<(u32, Time)> {
+pub(crate) fn find_what_if(page: &RunPage) -> Option<(u32, Time)> {
     is_story(page).then(|| find_story(page.run)).flatten()
 }
 
@@ -180,7 +180,7 @@ pub fn find_what_if(page: &RunPage) -> Option<(u32, Time)> {
 /// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story. If
 /// that parent has no captions either, the branch must have begun as a "what if".
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn find_story(run: &Run) -> Option<(u32, Time)> {
+pub(crate) fn find_story(run: &Run) -> Option<(u32, Time)> {
     fn notes(recording: &Recording) -> Vec<&Timed> {
         recording.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()
     }

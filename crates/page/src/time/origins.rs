@@ -11,10 +11,10 @@ use crate::recording::saved::SavedBranch;
 use crate::words::language::phrase;
 
 /// The last release with each earlier version of the core. A deployment keeps it in the folder `v/NAME/`.
-pub const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
+pub(crate) const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 
 /// Warns once if the run has reached its limit of memory, and once as soon as a difference is detected.
-pub fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec<Effect>) {
+pub(crate) fn warn(run: &mut Run, notice: &mut Option<Notice>, effects: &mut Vec<Effect>) {
     if run.player.exceeds_memory_limit() && !run.is_large && !run.tracks_real_time() {
         run.is_large = true;
         *notice = Some(Notice { text: phrase!("open.memory").text().into(), offer: None });
@@ -41,7 +41,7 @@ fn find_release(run: &Run, effects: &mut Vec<Effect>) {
 }
 
 /// Adds a button to the warning that opens the run at `address`.
-pub fn add_release_button(run: &Run, notice: &mut Option<Notice>, address: String) {
+pub(crate) fn add_release_button(run: &Run, notice: &mut Option<Notice>, address: String) {
     if let Some(notice) = notice.as_mut().filter(|notice| run.told_of_origin && notice.offer.is_none()) {
         notice.offer = Some((phrase!("open.there").text(), Action::Page(PageAction::Visit(address))));
     }

@@ -25,7 +25,7 @@ pub fn items(typed: &str) -> Vec<Item> {
 }
 
 /// Returns items for the next and previous turning point of each kind.
-pub fn turning_point_items() -> Vec<Item> {
+pub(crate) fn turning_point_items() -> Vec<Item> {
     let both = |sort: Category| {
         let next = phrase!("go.next", what = name_category(sort));
         let previous = phrase!("go.previous", what = name_category(sort));
@@ -65,7 +65,7 @@ pub enum Destination {
 }
 
 /// Parses the argument of `go`.
-pub fn parse_destination(typed: &str) -> Option<Destination> {
+pub(crate) fn parse_destination(typed: &str) -> Option<Destination> {
     let words: Vec<&str> = typed.split_whitespace().collect();
     let sort = |name: &str| Category::ALL.into_iter().find(|sort| sort.name().eq_ignore_ascii_case(name));
     let direction = match *words.first()? {
@@ -115,7 +115,7 @@ fn parse_time(text: &str) -> Option<Time> {
 }
 
 /// Seeks to `target`, but not past `latest`. Returns an error message if the run has no such place.
-pub fn seek_to(player: &mut Player, target: SeekTarget, latest: Time) -> Result<(), String> {
+pub(crate) fn seek_to(player: &mut Player, target: SeekTarget, latest: Time) -> Result<(), String> {
     let event = match target {
         SeekTarget::Moment(time) => {
             player.seek(time.min(latest));

@@ -28,7 +28,7 @@ pub fn zoom(run: &mut Run, factor: f64, x: Option<f64>) {
 }
 
 /// Scrolls towards later times by `pixels`.
-pub fn pan(run: &mut Run, pixels: f64) {
+pub(crate) fn pan(run: &mut Run, pixels: f64) {
     run.hovered = None;
     if pixels < 0.0 {
         run.viewport.load_earlier(&run.player);
@@ -38,7 +38,7 @@ pub fn pan(run: &mut Run, pixels: f64) {
 
 /// Centres the picture on the time that is `fraction` (0 to 1) of the way through the run. If the playhead is at that
 /// time, the picture scrolls with the playhead again instead.
-pub fn center_on(run: &mut Run, fraction: f64) {
+pub(crate) fn center_on(run: &mut Run, fraction: f64) {
     let at = Time((fraction.clamp(0.0, 1.0) * run.latest.0 as f64) as u64);
     (run.hovered, run.viewport.is_panned) = (None, false);
     if at.0.abs_diff(run.now.0) > 1_000
@@ -50,7 +50,7 @@ pub fn center_on(run: &mut Run, fraction: f64) {
 
 /// Zooms to the most detailed level, from `Level::Steps` on, at which the whole run is in sight, or to the least
 /// detailed level if the run never fits. If the History is already zoomed out like this, returns to `Level::Steps`.
-pub fn toggle_whole_run(run: &mut Run) {
+pub(crate) fn toggle_whole_run(run: &mut Run) {
     let Run { viewport, player, hovered, .. } = run;
     (*hovered, viewport.is_panned) = (None, false);
     if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
@@ -98,7 +98,7 @@ pub fn drag(run: &mut Run, x: f64) {
 }
 
 /// Ends a press without an effect.
-pub fn cancel_press(viewport: &mut Viewport) {
+pub(crate) fn cancel_press(viewport: &mut Viewport) {
     viewport.gesture = Gesture::default();
 }
 

@@ -22,7 +22,7 @@ use crate::time::places;
 use crate::words::language::phrase;
 
 /// The moment before the first event, even if that is at time zero.
-pub const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
+pub(crate) const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
 
 /// How far past the end of the run to search for a turning point.
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
@@ -72,14 +72,14 @@ impl Run {
 
     /// Moves the player towards `goal` by one frame's budget of events.
     #[inline(never)]
-    pub fn continue_seek(&mut self, goal: Time) {
+    pub(crate) fn continue_seek(&mut self, goal: Time) {
         let reached = self.player.seek_towards(goal, EVENTS_PER_FRAME);
         self.set_seek_goal((!reached).then_some(goal));
         self.sync();
     }
 
     /// Starts a seek. A long one continues in later frames, because a shared run can have any length.
-    pub fn seek_towards(&mut self, to: Moment) {
+    pub(crate) fn seek_towards(&mut self, to: Moment) {
         let reached = self.player.seek_towards(to.at, MAX_SYNCHRONOUS_EVENTS);
         self.set_seek_goal((!reached).then_some(to.at));
         if reached {
@@ -95,7 +95,7 @@ impl Run {
     }
 
     /// Replays the future to rebuild the timeline, unless it is very long, and returns to `here`.
-    pub fn rebuild_timeline(&mut self, here: Moment) {
+    pub(crate) fn rebuild_timeline(&mut self, here: Moment) {
         if here.at < self.latest {
             self.player.seek_towards(self.latest, MAX_SYNCHRONOUS_EVENTS);
         }
@@ -104,7 +104,7 @@ impl Run {
 
     /// Ends an unfinished seek before a user action. A nearby target in the known run is reached first; otherwise
     /// the player stops short.
-    pub fn finish_seek(&mut self) {
+    pub(crate) fn finish_seek(&mut self) {
         if let Some(goal) = self.dragged_to() {
             self.player.seek_towards(goal, MAX_SYNCHRONOUS_EVENTS);
             self.now = self.player.now();
@@ -113,7 +113,7 @@ impl Run {
     }
 
     /// Toggles playback.
-    pub fn play_or_pause(&mut self) {
+    pub(crate) fn play_or_pause(&mut self) {
         self.set_seek_goal(self.dragged_to());
         if self.playback.playing {
             self.playback.pause(Pause::Chosen);
@@ -128,7 +128,7 @@ impl Run {
 
     /// Pauses because the user wants to look at a moment. In a lesson this doesn't count as a pause that the user chose, so
     /// the next action still plays on to show its effect.
-    pub fn pause_to_look(&mut self) {
+    pub(crate) fn pause_to_look(&mut self) {
         self.playback.pause(if self.is_in_lesson { Pause::Waiting } else { Pause::Chosen });
     }
 
@@ -152,7 +152,7 @@ impl Run {
     }
 
     /// Jumps to the next or previous automatic stop.
-    pub fn go_to_turning_point(&mut self, direction: Direction) {
+    pub(crate) fn go_to_turning_point(&mut self, direction: Direction) {
         self.finish_seek();
         let outcome = self.search_stop(direction, PressKind::TurningPoint);
         self.jump_to_outcome(outcome);
@@ -160,7 +160,7 @@ impl Run {
 
     /// Searches for the next or previous automatic stop. An unfinished search pauses playback, and the press is repeated in
     /// each frame until the search has finished.
-    pub fn search_stop(&mut self, direction: Direction, kind: PressKind) -> Outcome {
+    pub(crate) fn search_stop(&mut self, direction: Direction, kind: PressKind) -> Outcome {
         let waiting = self.take_waiting_press().map(|press| press.search);
         let begun = waiting.filter(|search| search.direction == direction && search.is_for(&self.player));
         let is_new = begun.is_none();
@@ -187,7 +187,7 @@ impl Run {
     }
 
     /// Jumps to the stop that a search has found, or reports that there is none.
-    pub fn jump_to_outcome(&mut self, outcome: Outcome) {
+    pub(crate) fn jump_to_outcome(&mut self, outcome: Outcome) {
         self.prepare_seek();
         match outcome {
             Outcome::Unfinished => {}
@@ -204,7 +204,7 @@ impl Run {
     }
 
     /// Goes to a stop and shows its sentence. Without a sentence, the headline describes the whole cluster.
-    pub fn go_to_stop(&mut self, position: Position, sentence: Option<String>) {
+    pub(crate) fn go_to_stop(&mut self, position: Position, sentence: Option<String>) {
         self.go_to_event(moment_of(position));
         self.viewport.is_panned = false;
         self.guide.shows_events = sentence.is_some();
@@ -214,7 +214,7 @@ impl Run {
     }
 
     /// Goes to the start of the run.
-    pub fn go_to_start(&mut self) {
+    pub(crate) fn go_to_start(&mut self) {
         self.prepare_seek();
         // In a lesson or a run of real servers, stop after the events at time zero. They set the run up, and the user must
         // not change them.
@@ -226,7 +226,7 @@ impl Run {
     }
 
     /// Goes to the latest moment reached.
-    pub fn go_to_latest(&mut self) {
+    pub(crate) fn go_to_latest(&mut self) {
         self.prepare_seek();
         self.seek_towards(Moment::end_of(self.latest));
         self.sync();
@@ -240,7 +240,7 @@ impl Run {
     }
 
     /// Goes to a moment, and describes the event that led to it.
-    pub fn go_to_event(&mut self, moment: Moment) {
+    pub(crate) fn go_to_event(&mut self, moment: Moment) {
         self.prepare_seek();
         self.seek_towards(moment);
         self.sync();
@@ -248,7 +248,7 @@ impl Run {
     }
 
     /// Goes to just after an event, and describes it.
-    pub fn go_to_event_id(&mut self, event: EventId) {
+    pub(crate) fn go_to_event_id(&mut self, event: EventId) {
         self.prepare_seek();
         self.player.seek_event(event);
         self.sync();
@@ -256,14 +256,14 @@ impl Run {
     }
 
     /// Goes to the moment before an invariant first broke.
-    pub fn go_before_violation(&mut self) {
+    pub(crate) fn go_before_violation(&mut self) {
         self.prepare_seek();
         before_violation(&mut self.player);
         self.sync();
     }
 
     /// Seeks to a named position, or reports that it does not exist.
-    pub fn go_to(&mut self, target: SeekTarget) {
+    pub(crate) fn go_to(&mut self, target: SeekTarget) {
         self.pause_to_look();
         self.finish_seek();
         let result = match target {

@@ -3,7 +3,7 @@
 use crate::examples::{EXAMPLES, Example};
 
 /// Finds a situation by a stored name: its id, or in an older bookmark its English title, from which the id was made.
-pub fn find_situation(name: &str) -> Option<&'static Example> {
+pub(crate) fn find_situation(name: &str) -> Option<&'static Example> {
     let id = name.replace(' ', "-");
     EXAMPLES.iter().find(|example| example.id.eq_ignore_ascii_case(&id))
 }

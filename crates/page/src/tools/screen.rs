@@ -100,14 +100,14 @@ impl<'a> Page<'a> {
     }
 
     /// Returns whether the visitor decides how the run goes on, and no lesson, article or script does.
-    pub fn is_visitors_run(&self) -> bool {
+    pub(crate) fn is_visitors_run(&self) -> bool {
         let has_lines_left = |run: &Run| run.script.as_ref().is_some_and(|script| script.next().is_some());
         self.lesson().is_none() && !self.surface.is_embedded && !self.run().is_some_and(has_lines_left)
     }
 }
 
 /// Closes the tool. Closing *Inside* or *Why?* also ends the selection that it was about.
-pub fn close_tool(screen: &mut Screen, selection: &mut Option<Selection>) {
+pub(crate) fn close_tool(screen: &mut Screen, selection: &mut Option<Selection>) {
     if matches!(screen.tool(), Some(Tool::Inside | Tool::Why)) {
         *selection = None;
     }
@@ -130,7 +130,7 @@ pub fn sync(run: &mut Run, screen: &mut Screen) {
 }
 
 /// Closes the selection's menu. *Inside* goes on showing the selection.
-pub fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>) {
+pub(crate) fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>) {
     screen.hides_menu = true;
     if screen.tool() != Some(Tool::Inside) {
         *selection = None;
@@ -138,12 +138,12 @@ pub fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>) {
 }
 
 /// Notes that the browser closed a dialog; another one may be open already.
-pub fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
+pub(crate) fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
     screen.dialog = screen.dialog.filter(|open| *open != dialog);
 }
 
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
-pub fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &str) {
+pub(crate) fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &str) {
     let text = phrase!("picture.failed", why = why).to_string();
     if screen.overlay() == Some(Overlay::Share) {
         screen.status = text;
@@ -155,7 +155,7 @@ pub fn report_unsaved_picture(run: &mut Run, screen: &mut Screen, why: &str) {
 /// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
 /// and last the presenter view. Escape never leaves a lesson, because that would lose work.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn message_for_escape(page: &Page, focus: Focus) -> Action {
+pub(crate) fn message_for_escape(page: &Page, focus: Focus) -> Action {
     let is_typing = focus == Focus::Text || page.run().is_some_and(|run| run.stage.mistake.is_some());
     if page.run().is_some_and(|run| run.skip().is_some()) {
         Action::Time(TimeAction::StopSkip)
@@ -176,7 +176,7 @@ pub fn message_for_escape(page: &Page, focus: Focus) -> Action {
 }
 
 /// Closes the dialog, or ends grouping, or else clears the selection.
-pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, effects: &mut Vec<Effect>) {
+pub(crate) fn escape(screen: &mut Screen, selection: &mut Option<Selection>, effects: &mut Vec<Effect>) {
     if screen.overlay().is_some() {
         screen.dialog = None;
     } else if screen.parting {
@@ -189,21 +189,21 @@ pub fn escape(screen: &mut Screen, selection: &mut Option<Selection>, effects: &
 }
 
 /// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
-pub fn go_to_command(role: &Role, cx: &mut Context) {
+pub(crate) fn go_to_command(role: &Role, cx: &mut Context) {
     if !cx.surface.is_embedded || role.lesson().is_some() {
         cx.effects.push(Effect::FocusCommand);
     }
 }
 
 /// Opens the tool *Commands*, and focuses the command field.
-pub fn go_to_console(role: &Role, cx: &mut Context) {
+pub(crate) fn go_to_console(role: &Role, cx: &mut Context) {
     cx.screen.open_tool(Tool::Commands);
     go_to_command(role, cx);
 }
 
 /// Resumes playback after a command, and uncovers the ring, so that the user can watch the result. If the user chose to
 /// pause, playback stays paused.
-pub fn watch_command(run: &mut Run, screen: &mut Screen) {
+pub(crate) fn watch_command(run: &mut Run, screen: &mut Screen) {
     commands::keep_watching(run);
     // A lesson controls playback itself, and counts every statement as an action.
     if !run.is_in_lesson {

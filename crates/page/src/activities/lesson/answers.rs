@@ -54,7 +54,7 @@ fn is_same_press(lesson: &LessonState, run: &Run, id: ServerId) -> bool {
 ///
 /// # Errors
 /// If the statement is what a double click does, and the server is the answer that is being shown.
-pub fn reject_double_click_on_answer(
+pub(crate) fn reject_double_click_on_answer(
     lesson: &LessonState,
     run: &Run,
     statement: &Statement,
@@ -71,7 +71,7 @@ pub fn reject_double_click_on_answer(
 }
 
 /// Takes a number that was typed as the answer. For any other text, the page asks for a number.
-pub fn type_number(lesson: &mut Rc<LessonState>, text: &str) -> Sequel {
+pub(crate) fn type_number(lesson: &mut Rc<LessonState>, text: &str) -> Sequel {
     let Some(ask) = open_question(lesson, AnswerMethod::Number) else { return Sequel::Nothing };
     let number = text.trim().parse::<u64>().ok();
     let choice = number.and_then(|number| ask.choice_of_number(number));
@@ -80,7 +80,7 @@ pub fn type_number(lesson: &mut Rc<LessonState>, text: &str) -> Sequel {
 }
 
 /// Adds a server to the answer, or removes it if it is there.
-pub fn toggle_pick(lesson: &mut Rc<LessonState>, id: ServerId) {
+pub(crate) fn toggle_pick(lesson: &mut Rc<LessonState>, id: ServerId) {
     if open_question(lesson, AnswerMethod::Servers).is_some() {
         let picked = Rc::make_mut(lesson).at.picked.get_or_insert_default();
         if !picked.remove(&id) {
@@ -90,7 +90,7 @@ pub fn toggle_pick(lesson: &mut Rc<LessonState>, id: ServerId) {
 }
 
 /// Adds a server to the answer, unless it is there already.
-pub fn add_pick(lesson: &mut Rc<LessonState>, id: ServerId) {
+pub(crate) fn add_pick(lesson: &mut Rc<LessonState>, id: ServerId) {
     if lesson.at.picked.as_ref().is_none_or(|picked| !picked.contains(&id)) {
         toggle_pick(lesson, id);
     }
@@ -104,7 +104,7 @@ pub fn picked_servers(page: &Page) -> Option<Vec<ServerId>> {
 }
 
 /// Takes the picked servers as the answer, even if there are none.
-pub fn answer_picked(lesson: &mut Rc<LessonState>) -> Sequel {
+pub(crate) fn answer_picked(lesson: &mut Rc<LessonState>) -> Sequel {
     let Some(ask) = open_question(lesson, AnswerMethod::Servers) else { return Sequel::Nothing };
     let picked = lesson.at.picked.clone().unwrap_or_default();
     let choice = ask.choice_of_servers(&picked);

@@ -44,7 +44,7 @@ pub fn write(lesson: &LessonState, run: &Run) -> Option<StepBookmark> {
 }
 
 /// Returns whether the run is more than the step's script, because the learner has acted or has let time pass.
-pub fn has_own_run(lesson: &LessonState, run: &Run) -> bool {
+pub(crate) fn has_own_run(lesson: &LessonState, run: &Run) -> bool {
     let has_gone_on = run.segment.as_ref().is_some_and(|segment| {
         segment.kind != SegmentKind::Script
             || run.latest > segment.end.0
@@ -83,7 +83,7 @@ pub fn restore(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, bo
 
 /// Puts the learner's actions, and the time that has passed, back into the run of a step that has just been restored.
 /// `text` is the saved run.
-pub fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
+pub(crate) fn restore_attempt(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str) {
     let Ok(attempt) = saved_run::read(text) else { return };
     let task = run.player.recording();
     let shared = task.acts.iter().zip(attempt.open.recording.acts.iter()).take_while(|(a, b)| a == b).count();

@@ -108,7 +108,7 @@ fn has_settled(cluster: &Cluster) -> bool {
 }
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
-pub fn show_effect(run: &mut Run, lesson: &LessonState, statement: &Statement, before: EventId) {
+pub(crate) fn show_effect(run: &mut Run, lesson: &LessonState, statement: &Statement, before: EventId) {
     let is_busy = run.playback.playing || run.is_batching;
     if is_busy || lesson.lesson.is_none() && lesson.sheet.is_none() {
         return;
@@ -137,14 +137,14 @@ pub fn show_effect(run: &mut Run, lesson: &LessonState, statement: &Statement, b
 }
 
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
-pub fn let_time_pass(run: &mut Run, lesson: &LessonState) {
+pub(crate) fn let_time_pass(run: &mut Run, lesson: &LessonState) {
     prepare_for_action(run);
     let (events, end) = play_ahead(&run.player, AwaitedEffect::Cluster, lesson.task());
     play(run, SegmentKind::ActionEffect, &events, end, None);
 }
 
 /// Returns where the effect that is playing will end; `None` if none is playing.
-pub fn find_end_of_effect(run: &Run) -> Option<Moment> {
+pub(crate) fn find_end_of_effect(run: &Run) -> Option<Moment> {
     let segment = run.segment.as_ref().filter(|it| it.kind == SegmentKind::ActionEffect)?;
     run.playback.playing.then_some(segment.end)
 }
@@ -214,7 +214,7 @@ fn stays_paused(playback: &Playback, player: &Player, lesson: &LessonState, answ
 }
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.
-pub fn prepare_for_action(run: &mut Run) {
+pub(crate) fn prepare_for_action(run: &mut Run) {
     if !run.is_within_segment() {
         return;
     }
@@ -231,7 +231,7 @@ pub fn prepare_for_action(run: &mut Run) {
 }
 
 /// Skips to the end of a delivery, so that the next typed line sees its result.
-pub fn finish_delivery(run: &mut Run) {
+pub(crate) fn finish_delivery(run: &mut Run) {
     let is_delivery = run.segment.as_ref().is_some_and(|segment| segment.kind == SegmentKind::Delivery);
     if is_delivery && run.is_within_segment() {
         run.finish_segment();

@@ -20,14 +20,14 @@ fn adopted_run_name(lesson_state: &LessonState) -> String {
 }
 
 /// Remembers the stop to which the learner returns if they take over the step's run now.
-pub fn mark_stop(lesson: &mut Rc<LessonState>, player: &Player) {
+pub(crate) fn mark_stop(lesson: &mut Rc<LessonState>, player: &Player) {
     if lesson.is_staged() {
         Rc::make_mut(lesson).at.left_at = Some(player.time_and_event_count());
     }
 }
 
 /// Makes the step's run the learner's own: names it and saves it.
-pub fn adopt_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+pub(crate) fn adopt_run(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
     if !lesson.is_staged() {
         return;
     }

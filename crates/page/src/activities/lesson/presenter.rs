@@ -32,7 +32,7 @@ pub struct SpeakerNotes {
 
 impl SpeakerNotes {
     /// Returns the notes for the open step of a lesson.
-    pub fn of_step(page: &Page) -> SpeakerNotes {
+    pub(crate) fn of_step(page: &Page) -> SpeakerNotes {
         let Some(lesson_state) = page.lesson() else { return SpeakerNotes::default() };
         let notes = slide::write_notes(lesson_state, page.visitor.locks);
         let (Some(lesson), Some(step)) = (&lesson_state.lesson, lesson_state.step()) else {

@@ -25,7 +25,7 @@ pub fn advance(run: &mut Run, wall: f64) -> bool {
 impl Run {
     /// Plays on for `wall` microseconds of real time, or with `None` skips to the next note or the end.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn play_on(&mut self, wall: Option<f64>) {
+    pub(crate) fn play_on(&mut self, wall: Option<f64>) {
         let Some(segment) = &mut self.segment else { return };
         if segment.advance(&mut self.player, wall, self.playback.slowdown()) {
             self.playback.pause(Pause::Waiting);
@@ -38,7 +38,7 @@ impl Run {
     }
 
     /// Skips to the end of the segment.
-    pub fn finish_segment(&mut self) {
+    pub(crate) fn finish_segment(&mut self) {
         if let Some(end) = self.segment.as_ref().map(|segment| segment.end) {
             play_to(&mut self.player, end);
             self.playback.pause(Pause::Waiting);
@@ -53,12 +53,12 @@ pub fn finish(run: &mut Run) {
 }
 
 /// Returns the events up to `end` by simulating a copy of the run.
-pub fn preview_events(player: &Player, end: Moment) -> Vec<Event> {
+pub(crate) fn preview_events(player: &Player, end: Moment) -> Vec<Event> {
     segment::preview_events(player, end, usize::MAX)
 }
 
 /// Plays forward to a moment.
-pub fn play_to(player: &mut Player, moment: Moment) {
+pub(crate) fn play_to(player: &mut Player, moment: Moment) {
     while player.time_and_event_count() < moment {
         step_towards(player, moment);
     }

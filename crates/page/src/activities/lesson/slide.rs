@@ -36,7 +36,7 @@ pub fn shows_reason(lesson: &LessonState) -> bool {
 
 /// Returns whether the latest event is a caption that the slide has as its text, so that the headline needn't repeat it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn has_caption_as_text(page: &RunPage) -> bool {
+pub(crate) fn has_caption_as_text(page: &RunPage) -> bool {
     let Some(lesson) = page.lesson() else { return false };
     let has_no_exercise = lesson.step().is_some_and(|step| matches!(step.part, Part::Read));
     lesson.is_staged() && has_no_exercise && page.run.player.events().last().is_some_and(is_note)
@@ -60,7 +60,7 @@ pub fn list_summary(lesson: &LessonState) -> Vec<Phrase> {
 }
 
 /// Returns the part of the explanation that the clicker goes to; `None` if there is none in that direction.
-pub fn find_explanation(lesson: &LessonState, direction: Direction) -> Option<Explanation> {
+pub(crate) fn find_explanation(lesson: &LessonState, direction: Direction) -> Option<Explanation> {
     if lesson.at.away || true_choices(lesson).is_empty() && !lesson.has_ended_plan() {
         return None;
     }

@@ -47,7 +47,7 @@ pub enum Sequel {
     Leave,
 }
 
-pub fn carry_out(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, sequel: Sequel) {
+pub(crate) fn carry_out(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, sequel: Sequel) {
     match sequel {
         Sequel::Nothing => {}
         Sequel::Play => load_step_run(lesson, run, cx, true),
@@ -207,7 +207,7 @@ fn go_back(lesson: &mut Rc<LessonState>) -> Sequel {
 }
 
 /// Shows the step's last stop: its end, with the answer and its explanation, or with the solution.
-pub fn show_outcome(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
+pub(crate) fn show_outcome(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context) {
     let is_slide = cx.surface.is_presenting;
     let open = Rc::make_mut(lesson);
     if open.is_asking() {
@@ -223,14 +223,14 @@ pub fn show_outcome(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Contex
 }
 
 /// Returns the id of the lesson after the open one.
-pub fn next_lesson(lesson_state: &LessonState, course: &Course) -> Option<String> {
+pub(crate) fn next_lesson(lesson_state: &LessonState, course: &Course) -> Option<String> {
     let (LoadState::Here(index), Some(lesson)) = (&course.index, &lesson_state.lesson) else { return None };
     let position = index.lessons.iter().position(|listed| listed.id == lesson.id)?;
     index.lessons.get(position + 1).map(|listed| listed.id.clone())
 }
 
 /// Opens a loaded lesson or challenge, if it is still wanted.
-pub fn on_loaded(
+pub(crate) fn on_loaded(
     lesson_state: &mut Rc<LessonState>,
     run: &mut Run,
     cx: &mut Context,
@@ -253,7 +253,7 @@ pub fn on_loaded(
 }
 
 /// Goes to another step, lesson or challenge within the open activity.
-pub fn go_on_to(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, link: Link) {
+pub(crate) fn go_on_to(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, link: Link) {
     cx.request(Request::FetchIndex);
     cx.screen.dialog = None;
     if let Some(lesson) = lesson_state
@@ -295,7 +295,7 @@ fn begin_challenge(lesson: &mut LessonState, sheet: Sheet) -> Sequel {
 }
 
 /// Opens a step of the current lesson.
-pub fn open_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
+pub(crate) fn open_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
     let Some(lesson) = lesson_state.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
         return;
     };
@@ -307,7 +307,7 @@ pub fn open_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Con
 }
 
 /// Like [`open_step`], also for the one step of a review.
-pub fn begin_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
+pub(crate) fn begin_step(lesson_state: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context, step: usize) {
     let Some(lesson) = lesson_state.lesson.clone() else { return };
     let begins_new_run = has_left_script(&run.player, lesson_state);
     // A lesson that has only just loaded has no servers yet.

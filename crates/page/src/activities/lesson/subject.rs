@@ -63,7 +63,7 @@ fn of_story(page: &RunPage, story: Story) -> Subject {
 }
 
 /// Stores with the open run the subjects that its script names.
-pub fn keep_comments(run: &mut Run, script: &str) {
+pub(crate) fn keep_comments(run: &mut Run, script: &str) {
     // A run that the page has saved brings its comments along.
     if run.branches.unknown_comments.is_empty() {
         for line in script.lines().filter(|line| read_subject(line).is_some()) {

@@ -25,7 +25,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 
 /// Updates the step's state from the run.
-pub fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn sync_step(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let is_over = run.segment.as_ref().is_some_and(|segment| segment.is_over(&run.player));
     if let Role::Lesson(lesson) = role {
         sync_lesson(lesson, run, cx);
@@ -115,7 +115,7 @@ fn actions(player: &Player, first: usize) -> impl Iterator<Item = &Timed> {
 }
 
 /// Returns how many actions were taken since the step began.
-pub fn count_actions(player: &Player, lesson: &LessonState) -> usize {
+pub(crate) fn count_actions(player: &Player, lesson: &LessonState) -> usize {
     actions(player, lesson.at.setup_statement_count).count()
 }
 
@@ -211,7 +211,7 @@ fn record_outcome(lesson_state: &LessonState, cx: &mut Context, outcome: StepOut
 ///
 /// # Errors
 /// If the action is only the second half of a double click on an answer.
-pub fn before_action(
+pub(crate) fn before_action(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
@@ -241,7 +241,7 @@ fn is_for_task(role: &Role, cx: &Context, statement: &Statement) -> bool {
 }
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.
-pub fn after_action(
+pub(crate) fn after_action(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,

@@ -25,7 +25,7 @@ pub fn send(live: &mut Live, statement: Statement) {
 
 /// Returns the next statement to send, if it is due.
 #[inline(never)]
-pub fn take_due(live: &mut Live, last_key: &mut Option<LastKey>, is_live: bool) -> Option<Statement> {
+pub(crate) fn take_due(live: &mut Live, last_key: &mut Option<LastKey>, is_live: bool) -> Option<Statement> {
     let outbox = &mut live.outbox;
     let may_be_word = matches!(last_key, Some(LastKey::Shortcut { .. }));
     let blocks = |sent| outbox.waited < MAX_WAIT || matches!(Order::of(sent), Some(Order::Process(..)));
@@ -39,7 +39,7 @@ pub fn take_due(live: &mut Live, last_key: &mut Option<LastKey>, is_live: bool) 
 }
 
 /// Keeps what the cluster has sent meanwhile, when the model from before a shortcut comes back.
-pub fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, run: &Run) {
+pub(crate) fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, run: &Run) {
     if let Some(before) = before {
         current.outbox.queue = before.outbox.queue;
         (current.answer, current.highlight) = (before.answer, before.highlight);
@@ -94,7 +94,7 @@ pub(crate) fn on_reply(
 }
 
 /// Says why a statement has opened a simulated branch of a real run.
-pub fn describe_fork(run: &Run, statement: &Statement) -> String {
+pub(crate) fn describe_fork(run: &Run, statement: &Statement) -> String {
     let why = match run.tracks_real_time() {
         true => phrase!("live.impossible", statement = statement.to_string()).to_string(),
         false => phrase!("live.past_real").text().into(),

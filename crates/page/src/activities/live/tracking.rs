@@ -10,7 +10,7 @@ const LINES_PER_BATCH: u32 = 16;
 /// A second limit, because some browsers have a coarse stopwatch.
 const MAX_BATCHES_PER_FRAME: u32 = if cfg!(test) { 40 } else { 500 };
 /// After this many microseconds without news, the page says that it waits.
-pub const MAX_SILENCE: f64 = 3_000_000.0;
+pub(crate) const MAX_SILENCE: f64 = 3_000_000.0;
 
 impl Live {
     /// Begins to replay the feed off screen.
@@ -35,7 +35,7 @@ impl Live {
     }
 
     /// Gives a player up to `max` more lines if it needs them to reach `goal`. Returns how far it can play.
-    pub fn supply(&mut self, player: &mut Player, goal: Time, max: u32) -> Time {
+    pub(crate) fn supply(&mut self, player: &mut Player, goal: Time, max: u32) -> Time {
         let Some(feed) = &mut self.feed else { return player.now() };
         if feed.read_until() <= goal
             && let Err(why) = feed.read(max)
@@ -48,20 +48,20 @@ impl Live {
 }
 
 /// Returns whether the open run, or the run that it branched from, is one of the watched cluster.
-pub fn is_of_this_cluster(page: &RunPage) -> bool {
+pub(crate) fn is_of_this_cluster(page: &RunPage) -> bool {
     let (feed, run) =
         (page.services.live.as_ref().and_then(|live| live.feed.as_ref()), page.run.player.recording());
     run.is_real() && feed.is_some_and(|feed| feed.recording().setup.seed == run.setup.seed)
 }
 
 /// Returns whether the open run is what the watched cluster did, up to its end.
-pub fn shows_real_run(page: &RunPage) -> bool {
+pub(crate) fn shows_real_run(page: &RunPage) -> bool {
     is_of_this_cluster(page) && page.run.player.recording().simulated_from().is_none()
 }
 
 /// Returns whether nothing can change until the servers send something.
 #[inline(never)]
-pub fn is_idle(page: &RunPage) -> bool {
+pub(crate) fn is_idle(page: &RunPage) -> bool {
     let Some(live) = &page.services.live else { return false };
     let has_played_all = live.feed.as_ref().is_none_or(|feed| page.run.player.now() >= feed.received_until());
     let is_cut_off = match live.connection {

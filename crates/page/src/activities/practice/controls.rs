@@ -120,7 +120,7 @@ fn has_unseen_mistake(round: &Round, is_presenting: bool) -> bool {
 
 /// Returns what a key means in a round, if anything: Y, N and the digits answer, and Enter goes on after a verdict.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn translate_key(press: &KeyPress, round: &Round) -> Option<Action> {
+pub(crate) fn translate_key(press: &KeyPress, round: &Round) -> Option<Action> {
     match press {
         KeyPress { key, on: Focus::Page, .. } if key == "Enter" && round.is_revealed() => {
             Some(Action::GoToStop(Direction::Onward))
@@ -142,7 +142,7 @@ pub fn translate_key(press: &KeyPress, round: &Round) -> Option<Action> {
 
 /// Returns a player at the end of the story of a case's mistake; `None` if that mistake only costs time. If the case
 /// itself leads to no harm, the story is the counterexample of the rule that the mistake breaks.
-pub fn tell_mistake(case: &Case, bank: &Bank) -> Option<Player> {
+pub(crate) fn tell_mistake(case: &Case, bank: &Bank) -> Option<Player> {
     let (told, opening) = match case.sequel {
         Some(_) => (case.clone(), phrase!("decide.story.opening")),
         None => {

@@ -34,7 +34,7 @@ use found_run::FoundRun;
 
 /// Returns a found run with captions, in the recording format; `None` if the run does its harm only while no time passes
 /// between its steps.
-pub fn write_story(found: &Recording, rule: Rule) -> Option<String> {
+pub(crate) fn write_story(found: &Recording, rule: Rule) -> Option<String> {
     let run = list_harms(rule).into_iter().rev().find_map(|harm| FoundRun::of(found, harm))?;
     let record = |run: &FoundRun| staging::record(run, &captions::write(run, rule)?);
     let extend = |run: &FoundRun| record(&overwrite::extend(run, 0)?);
@@ -56,7 +56,7 @@ fn loses_write(player: &Player) -> bool {
 /// Opens the close-up at the caption about the mistake, and where a forgetful disk then shows. Closes it at the story's
 /// other captions. Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn on_arrival(run: &mut Run, screen: &mut Screen, note_number: usize) {
+pub(crate) fn on_arrival(run: &mut Run, screen: &mut Screen, note_number: usize) {
     let Some((position, server)) = mistake_caption::find(&run.player) else { return };
     let rule = run.player.recording().ever_broken().broken().next();
     let is_mistake = position + 1 == note_number;

@@ -28,7 +28,7 @@ impl Alarm {
     }
 
     /// Returns whether a saved entry was lost, and that loss is still reported.
-    pub fn reports_loss(self, run: &Run) -> bool {
+    pub(crate) fn reports_loss(self, run: &Run) -> bool {
         let cluster = &run.frame.cluster;
         matches!(self, Alarm::Since(since) if since <= cluster.committed().lost_at())
             && cluster.has_lost_committed_entry()

@@ -111,7 +111,7 @@ pub fn describe_unlisted(page: &RunPage) -> Option<String> {
 
 /// Describes a command that waits in the queue.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn of_waiting(run: &Run, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
+pub(crate) fn of_waiting(run: &Run, Waiting { id, statement, line, .. }: &Waiting) -> Answer {
     let cluster = &run.frame.cluster;
     let scene = Scene::of(cluster);
     let detail = waiting::describe(&run.stage, cluster, statement);

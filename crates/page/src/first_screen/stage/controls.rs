@@ -25,9 +25,9 @@ use crate::tools::console::pasting;
 use crate::tools::screen;
 
 /// The beginning of the command that stores the visitor's name.
-pub const NAME_COMMAND: &str = "SET name ";
+pub(crate) const NAME_COMMAND: &str = "SET name ";
 
-pub fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, command: Command) {
+pub(crate) fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, command: Command) {
     match command {
         Command::Pressed(statement) => commands::press(run, role, cx, [statement]),
         Command::Shortcut(action) => run_shortcut(run, role, cx, action),
@@ -58,7 +58,7 @@ pub fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, command: Co
 }
 
 /// Closes the help and clears the command field's mistake, if `action` dismisses them.
-pub fn before_action(stage: &mut Stage, action: &Action) {
+pub(crate) fn before_action(stage: &mut Stage, action: &Action) {
     use Command::{Button, InConsole, Offered, Submit, Typed};
     if matches!(action, Action::Command(InConsole(_) | Typed(_) | Submit | Offered(_))) {
         stage.submissions += 1;

@@ -46,7 +46,7 @@ pub fn current(page: &Page) -> Option<Rc<LogEditor>> {
 
 /// Replaces the editor's table with the one that the user typed. If the text has an error, the last valid table is
 /// kept.
-pub fn retype(editor: &mut LogEditor, text: String) {
+pub(crate) fn retype(editor: &mut LogEditor, text: String) {
     let is_whole =
         |table: &Table| table.unknown.is_empty() && !table.logs.iter().flatten().any(|term| *term == 0);
     editor.error = match Table::read_as_written(&text) {

@@ -43,7 +43,7 @@ pub fn is_offered(page: &RunPage) -> bool {
 /// Goes back to just before nextIndex jumped, and plays from there with `back-up=entry`. The original run is kept as a
 /// branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn replay_by_entry(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn replay_by_entry(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let Some(jump) = first_jump(run) else { return };
     run.player.seek_event(EventId(jump.0 - 1));
     run.sync();

@@ -18,7 +18,7 @@ use crate::words::language::phrase;
 const MAX_FORESEEN_EVENTS: usize = 5_000;
 
 /// Starts the timers if the open "what if" needs them, says so, and waits for the next press. Returns whether it did.
-pub fn start_if_needed(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
+pub(crate) fn start_if_needed(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
     let start = Statement::Set(vec![Setting::Timers(true)]);
     if let Some(both) = cx.page(run, role).comparison_shown() {
         if both.what_if.is_none() || !both.players.iter().any(is_stuck) {

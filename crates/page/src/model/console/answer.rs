@@ -43,7 +43,7 @@ pub fn describe_call(call: &Call) -> (String, String) {
 }
 
 /// Says whether a watch goes on, and where it began.
-pub fn describe_watch(watch: &WatchProgress) -> String {
+pub(crate) fn describe_watch(watch: &WatchProgress) -> String {
     match watch.is_active {
         true => phrase!("watch.active", revision = watch.from).to_string(),
         false => phrase!("watch.ended", revision = watch.from).to_string(),
@@ -52,7 +52,7 @@ pub fn describe_watch(watch: &WatchProgress) -> String {
 
 /// Describes a watch's latest changes, oldest first. Earlier ones are only counted.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn list_changes(watch: &WatchProgress) -> Vec<String> {
+pub(crate) fn list_changes(watch: &WatchProgress) -> Vec<String> {
     let earlier = watch.events.len().saturating_sub(MAX_LISTED_CHANGES);
     let count = (earlier > 0).then(|| phrase!("watch.earlier", n = earlier));
     let listed = watch.events.from(earlier).map(|event| match &**event {

@@ -136,13 +136,13 @@ impl<'a> Listing<'a> {
     }
 
     /// Returns the commands up to the playhead that have an answer, newest first.
-    pub fn list_answered(self) -> impl Iterator<Item = Listed<'a>> {
+    pub(crate) fn list_answered(self) -> impl Iterator<Item = Listed<'a>> {
         self.list().filter(|it| it.has_answer() && !it.is_later && !it.is_undone)
     }
 
     /// Returns the recorded commands after the playhead, oldest first, as a new branch lists them.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn copy_later_lines(self) -> Vec<(usize, Unrecorded)> {
+    pub(crate) fn copy_later_lines(self) -> Vec<(usize, Unrecorded)> {
         let mut copies = Vec::new();
         for listed in self.list().filter(|it| it.is_later) {
             if let Source::Recorded(line) = &listed.source {
@@ -225,7 +225,7 @@ impl<'a> Listed<'a> {
         }
     }
 
-    pub fn has_answer(&self) -> bool {
+    pub(crate) fn has_answer(&self) -> bool {
         match &self.source {
             Source::Recorded(line) => !matches!(line.first().statement, Statement::Note(_)),
             Source::Unrecorded(command) => command.reply != CommandReply::None,

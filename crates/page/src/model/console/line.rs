@@ -106,14 +106,14 @@ impl Unrecorded {
     }
 
     /// Creates a typed command to the page.
-    pub fn for_page(text: &str, reply: CommandReply) -> Unrecorded {
+    pub(crate) fn for_page(text: &str, reply: CommandReply) -> Unrecorded {
         Unrecorded { is_for_page: true, ..Unrecorded::of_text(Author::Typed, text, reply) }
     }
 }
 
 impl Entry {
     /// Returns whether the entry comes after the playhead. A command that says nothing about the run never does.
-    pub fn is_after(&self, playhead: Position) -> bool {
+    pub(crate) fn is_after(&self, playhead: Position) -> bool {
         let is_about_run = match &self.content {
             EntryContent::Command(command) => match command.reply {
                 CommandReply::Mistake(..) => false,

@@ -42,7 +42,7 @@ impl Output {
         self.next_id
     }
 
-    pub fn first_listed(&self) -> usize {
+    pub(crate) fn first_listed(&self) -> usize {
         self.first_listed
     }
 
@@ -56,11 +56,11 @@ impl Output {
     }
 
     /// Returns the slot after all entries so far.
-    pub fn find_end(&self, position: Position) -> Slot {
+    pub(crate) fn find_end(&self, position: Position) -> Slot {
         Slot { position, next_id: self.next_id }
     }
 
-    pub fn add_command(&mut self, slot: Slot, command: Unrecorded) {
+    pub(crate) fn add_command(&mut self, slot: Slot, command: Unrecorded) {
         self.insert(slot, EntryContent::Command(Rc::new(command)));
     }
 
@@ -79,13 +79,13 @@ impl Output {
     }
 
     /// Treats all lines so far as those of a run that was opened. The field doesn't show them beside a story.
-    pub fn mark_as_reopened(&mut self) {
+    pub(crate) fn mark_as_reopened(&mut self) {
         self.first_entered = None;
         self.entries.iter_mut().for_each(|entry| entry.is_reopened = true);
     }
 
     /// Notes that a new line begins at this position of the recording, and has replaced all later statements.
-    pub fn enter_at(&mut self, statement: usize) {
+    pub(crate) fn enter_at(&mut self, statement: usize) {
         self.first_listed = self.first_listed.min(statement);
         self.first_entered = Some(self.first_entered.map_or(statement, |first| first.min(statement)));
         for Entry { position, .. } in &mut self.entries {
@@ -95,7 +95,7 @@ impl Output {
     }
 
     /// Notes that a statement was inserted (1) or deleted (-1) at this position of the recording.
-    pub fn shift_after(&mut self, statement: usize, by: isize) {
+    pub(crate) fn shift_after(&mut self, statement: usize, by: isize) {
         let counts =
             self.entries.iter_mut().flat_map(|it| [&mut it.position.executed, &mut it.position.recorded]);
         for count in counts.chain([&mut self.first_listed]).chain(&mut self.first_entered) {
@@ -107,7 +107,7 @@ impl Output {
 
     /// Strikes out what comes after the playhead, because a new branch begins there. `lines` are the commands that only
     /// the old branch has, each with the position of its statement.
-    pub fn strike_out_after(&mut self, playhead: Position, lines: Vec<(usize, Unrecorded)>) {
+    pub(crate) fn strike_out_after(&mut self, playhead: Position, lines: Vec<(usize, Unrecorded)>) {
         let first_new = self.next_id;
         for (recorded, command) in lines {
             self.add_command(self.find_end(Position { recorded, ..playhead }), command);
@@ -118,12 +118,12 @@ impl Output {
     }
 
     /// Removes what comes after the playhead.
-    pub fn remove_after(&mut self, playhead: Position) {
+    pub(crate) fn remove_after(&mut self, playhead: Position) {
         self.entries.retain(|entry| !entry.is_after(playhead));
     }
 
     /// Gives the reply of real servers to the commands with this statement that have none yet.
-    pub fn record_real_reply(&mut self, statement: &Statement, reply: &str) {
+    pub(crate) fn record_real_reply(&mut self, statement: &Statement, reply: &str) {
         for entry in &mut self.entries {
             if let EntryContent::Command(command) = &mut entry.content
                 && awaits_reply(command, statement)
@@ -134,7 +134,7 @@ impl Output {
     }
 
     /// Takes back a statement that was meant for real servers, and returns its line; `None` if it isn't listed.
-    pub fn take_unanswered(&mut self, statement: &Statement) -> Option<CommandLine> {
+    pub(crate) fn take_unanswered(&mut self, statement: &Statement) -> Option<CommandLine> {
         let (index, line) =
             self.entries.iter().enumerate().find_map(|(index, entry)| match &entry.content {
                 EntryContent::Command(it) if awaits_reply(it, statement) => {

@@ -16,7 +16,7 @@ pub fn print(statement: &Statement) -> String {
 }
 
 /// Prints an operation as it would be typed. The page chooses the server by itself, except for special reads.
-pub fn print_operation(operation: &Operation) -> String {
+pub(crate) fn print_operation(operation: &Operation) -> String {
     match operation.how == ReadMode::AsSet && operation.revision.is_none() {
         true => operation.command.to_string(),
         false => operation.to_string(),
@@ -66,7 +66,7 @@ fn can_become(typed: &Statement, has_client: bool, run: &Statement) -> bool {
 }
 
 /// Returns the server of a line such as `isolate S3`; `None` for any other line.
-pub fn read_isolated_server(text: &str) -> Option<ServerId> {
+pub(crate) fn read_isolated_server(text: &str) -> Option<ServerId> {
     let (word, server) = text.trim().split_once(' ')?;
     let number = server.trim().strip_prefix(['S', 's'])?.parse().ok()?;
     word.eq_ignore_ascii_case("isolate").then_some(ServerId(number))

@@ -19,7 +19,7 @@ pub struct Suggestions {
 
 impl Suggestions {
     /// Suggests `words` for the word at `start`, unless the only one is already typed in full.
-    pub fn of_words(line: &str, start: usize, mut words: Vec<String>) -> Suggestions {
+    pub(crate) fn of_words(line: &str, start: usize, mut words: Vec<String>) -> Suggestions {
         let typed = line.get(start..).unwrap_or("");
         if words.len() == 1 && words[0].eq_ignore_ascii_case(typed) {
             words.clear();
@@ -70,7 +70,7 @@ impl Suggestions {
     }
 
     /// Extends `line` by the suggestions' common prefix, or returns `None` if that adds nothing.
-    pub fn extend_by_common_prefix(&self, line: &str) -> Option<String> {
+    pub(crate) fn extend_by_common_prefix(&self, line: &str) -> Option<String> {
         let before = line.get(..self.start).filter(|_| !self.of_history && !self.words.is_empty())?;
         let longer = format!("{before}{}", common_prefix(&self.words));
         (longer.len() > line.len()).then_some(longer)

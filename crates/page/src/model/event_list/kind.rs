@@ -140,7 +140,7 @@ fn kind_of_note(note: &Note) -> Kind {
 }
 
 /// Returns the text of a user's note, or `None` for any other event.
-pub fn note_of(event: &Event) -> Option<&str> {
+pub(crate) fn note_of(event: &Event) -> Option<&str> {
     match &event.trigger {
         Trigger::Act(statement) => match &**statement {
             Statement::Note(text) => Some(text),

@@ -33,7 +33,7 @@ impl Item {
         Item::new(Subject::Run(name.into()))
     }
 
-    pub fn of_address(address: &str) -> Item {
+    pub(crate) fn of_address(address: &str) -> Item {
         Item::new(Subject::Address(address.into()))
     }
 
@@ -51,7 +51,7 @@ impl Item {
     }
 
     /// Gives the item's run its new name, if `new_names` has one for it.
-    pub fn rename_run(&mut self, new_names: &BTreeMap<&String, &String>) {
+    pub(crate) fn rename_run(&mut self, new_names: &BTreeMap<&String, &String>) {
         if let Subject::Run(name) = &mut self.subject
             && let Some(new) = new_names.get(&*name).map(|new| new.to_string())
         {

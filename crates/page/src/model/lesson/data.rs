@@ -62,7 +62,7 @@ impl Index {
 
     /// Returns the challenge for `day` among those whose lesson is finished, preferably one that breaks a rule. If there
     /// is none, it is the first lesson's.
-    pub fn fitting_challenge(&self, day: u32, progress: &Progress) -> Option<&IndexEntry> {
+    pub(crate) fn fitting_challenge(&self, day: u32, progress: &Progress) -> Option<&IndexEntry> {
         let is_finished = |id: &String| {
             let lesson = self.lessons.iter().find(|lesson| lesson.id == *id);
             lesson.and_then(|lesson| lesson.steps.last()).is_some_and(|last| progress.of(id, last).is_some())

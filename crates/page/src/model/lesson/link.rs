@@ -57,21 +57,21 @@ impl Link {
     }
 
     /// Returns the position of its step. Earlier releases left accents and no-break spaces out of a step's name.
-    pub fn find_step(&self, lesson: &Lesson) -> Option<usize> {
+    pub(crate) fn find_step(&self, lesson: &Lesson) -> Option<usize> {
         let (wanted, ids) = (self.step.as_ref()?, || lesson.steps.iter().map(|step| &step.id));
         let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "");
         ids().position(|id| id == wanted).or_else(|| ids().position(|id| letters(id) == letters(wanted)))
     }
 
     /// Appends the link to the fragment of a plan, or of a lesson that travels in its link.
-    pub fn append_to(&self, fragment: &str) -> String {
+    pub(crate) fn append_to(&self, fragment: &str) -> String {
         format!("{fragment}&{}", &self.fragment()[1..])
     }
 }
 
 /// Returns the challenges in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn read_homework(parameters: &Parameters) -> Vec<String> {
+pub(crate) fn read_homework(parameters: &Parameters) -> Vec<String> {
     let list = parameters.values("homework").next().unwrap_or_default();
     let mut ids: Vec<String> = Vec::new();
     for id in list.split(',').map(|id| trim_to_id(id.trim())).take(MAX_HOMEWORK_CHALLENGES) {
@@ -88,7 +88,7 @@ pub fn print_homework(ids: &[String]) -> String {
 }
 
 /// Returns whether a name is safe to use in a file's address.
-pub fn is_safe_name(value: &str) -> bool {
+pub(crate) fn is_safe_name(value: &str) -> bool {
     !value.is_empty() && value.chars().all(is_id_letter)
 }
 

@@ -122,7 +122,7 @@ pub struct TaskControl {
 
 impl StepState {
     /// Returns whether the learner answered with a server or a number, rather than by pressing a choice.
-    pub fn is_answered_freely(&self) -> bool {
+    pub(crate) fn is_answered_freely(&self) -> bool {
         self.typed.is_some() || self.pressed_server.is_some() || self.picked.is_some()
     }
 }

@@ -21,7 +21,7 @@ use crate::decide::{Mastery, Record, Topic};
 use crate::model::lesson::link::is_safe_name;
 
 /// The first line of a progress file.
-pub const FILE_HEADER: &str = "# Progress in the lessons of Raftarium";
+pub(crate) const FILE_HEADER: &str = "# Progress in the lessons of Raftarium";
 
 /// The steps that a learner has opened and the challenges they have solved.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -131,17 +131,17 @@ impl Progress {
     }
 
     /// Returns the lesson and step that were open last, if that is known.
-    pub fn left_at(&self) -> Option<(&str, &str)> {
+    pub(crate) fn left_at(&self) -> Option<(&str, &str)> {
         self.left_at.as_ref().map(|(lesson, step)| (lesson.as_str(), step.as_str()))
     }
 
     /// Records the step at which the learner will continue.
-    pub fn leave_at(&mut self, lesson: &str, step: &str) {
+    pub(crate) fn leave_at(&mut self, lesson: &str, step: &str) {
         self.left_at = Some((lesson.into(), step.into()));
     }
 
     /// Records a solution, if it takes fewer actions than the best so far.
-    pub fn solve(&mut self, challenge: &str, actions: usize, code: String) {
+    pub(crate) fn solve(&mut self, challenge: &str, actions: usize, code: String) {
         let best = self.solved.get(challenge).is_none_or(|(known, _)| actions < *known);
         if best {
             self.solved.insert(challenge.into(), (actions, code));
@@ -161,7 +161,7 @@ impl Progress {
     }
 
     /// Records that a missed question was answered correctly when it was asked again.
-    pub fn mark_reviewed(&mut self, lesson: &str, step: &str) {
+    pub(crate) fn mark_reviewed(&mut self, lesson: &str, step: &str) {
         self.reviewed.insert((lesson.into(), step.into()));
     }
 
@@ -171,7 +171,7 @@ impl Progress {
     }
 
     /// Returns whether a text is a progress file.
-    pub fn is_progress_file(text: &str) -> bool {
+    pub(crate) fn is_progress_file(text: &str) -> bool {
         text.lines().next().is_some_and(|line| line.trim_end() == FILE_HEADER)
     }
 
@@ -243,7 +243,7 @@ impl Progress {
     }
 
     /// Merges progress that was made after this one: its last step counts, and the earlier first answers stay.
-    pub fn merge_later(&mut self, text: &str) {
+    pub(crate) fn merge_later(&mut self, text: &str) {
         if Progress::is_progress_file(text) {
             let earlier = self.left_at.take();
             self.take_lines(text);
@@ -251,7 +251,7 @@ impl Progress {
         }
     }
 
-    pub fn has_same_codes(&self, other: &Progress) -> bool {
+    pub(crate) fn has_same_codes(&self, other: &Progress) -> bool {
         self.solved == other.solved
     }
 

@@ -58,12 +58,12 @@ fn solution(lesson: &LessonState) -> Option<&str> {
 }
 
 /// Returns the write that the open task is about; `None` unless its solution has exactly one `SET`.
-pub fn task_write(lesson: &LessonState) -> Option<(ClientId, Command)> {
+pub(crate) fn task_write(lesson: &LessonState) -> Option<(ClientId, Command)> {
     means::only_write(solution(lesson)?).map(|(client, operation)| (client, operation.command))
 }
 
 /// Makes the Write button send the open task's write.
-pub fn fit_to_task(lesson: &LessonState, mut offer: Offer) -> Offer {
+pub(crate) fn fit_to_task(lesson: &LessonState, mut offer: Offer) -> Offer {
     let is_challenge = lesson.sheet.is_some();
     if let Some(command) = solution(lesson).and_then(|it| means::fit_write(&mut offer, it, is_challenge)) {
         offer.title = phrase!("lesson.write", what = command_label(&command)).to_string();
@@ -72,7 +72,7 @@ pub fn fit_to_task(lesson: &LessonState, mut offer: Offer) -> Offer {
 }
 
 /// Gives a typed command to the client that the open task speaks of, unless the line names one.
-pub fn fit_typed(lesson: &LessonState, cluster: &Cluster, text: &str, line: &mut Line) {
+pub(crate) fn fit_typed(lesson: &LessonState, cluster: &Cluster, text: &str, line: &mut Line) {
     if let (Some(solution), Line::Act(statement)) = (solution(lesson), line)
         && !names_client(text, statement)
     {
@@ -81,7 +81,7 @@ pub fn fit_typed(lesson: &LessonState, cluster: &Cluster, text: &str, line: &mut
 }
 
 /// Returns whether a line begins with its client, as `c2: GET x` does.
-pub fn names_client(text: &str, statement: &Statement) -> bool {
+pub(crate) fn names_client(text: &str, statement: &Statement) -> bool {
     let begins_with = |name: String| text.trim_start().to_lowercase().starts_with(&name);
     matches!(statement, Statement::Ask { client, .. } if begins_with(client.to_string()))
 }

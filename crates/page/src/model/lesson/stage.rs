@@ -27,7 +27,7 @@ pub struct StagedRun {
 }
 
 /// Returns the scripts of all earlier steps, including their reveals and solutions.
-pub fn earlier_scripts(lesson: &Lesson, step: usize) -> Vec<&str> {
+pub(crate) fn earlier_scripts(lesson: &Lesson, step: usize) -> Vec<&str> {
     lesson.steps[..step].iter().flat_map(|step| [step.show.as_str(), reveal_or_solution(step)]).collect()
 }
 
@@ -35,7 +35,7 @@ pub fn earlier_scripts(lesson: &Lesson, step: usize) -> Vec<&str> {
 ///
 /// The set-up ends with the last `run until` or `settle` before any note. Showing it would contradict the text for
 /// several seconds: "S2 and S3 are down" beside a picture in which they still elect their first leader.
-pub fn split_setup(script: &str) -> (&str, &str) {
+pub(crate) fn split_setup(script: &str) -> (&str, &str) {
     let (mut offset, mut end) = (0, 0);
     for line in script.split_inclusive('\n') {
         let follows_setup = end > 0 && end == offset;
@@ -51,7 +51,7 @@ pub fn split_setup(script: &str) -> (&str, &str) {
 }
 
 /// Returns a step's reveal or solution.
-pub fn reveal_or_solution(step: &Step) -> &str {
+pub(crate) fn reveal_or_solution(step: &Step) -> &str {
     match &step.part {
         Part::Ask(ask) => &ask.reveal,
         Part::Do(task) => &task.solution,

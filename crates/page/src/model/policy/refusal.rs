@@ -38,7 +38,7 @@ impl Refusal {
     }
 
     /// Returns why a line is refused. Such a refusal always has words.
-    pub fn into_reason(self) -> String {
+    pub(crate) fn into_reason(self) -> String {
         self.describe().unwrap_or_default()
     }
 }

@@ -115,7 +115,7 @@ pub fn protected_invariant(rule: Rule) -> Option<Invariant> {
 
 /// Returns the invariants to break in turn: the one that a rule protects and, if that one is only about the shape of logs, the one
 /// whose violation harms the data.
-pub fn list_harms(rule: Rule) -> Vec<Invariant> {
+pub(crate) fn list_harms(rule: Rule) -> Vec<Invariant> {
     let protected = protected_invariant(rule);
     let further = matches!(protected, Some(Invariant::LeaderAppendOnly | Invariant::LogMatching));
     protected.into_iter().chain(further.then_some(Invariant::LeaderCompleteness)).collect()
@@ -153,11 +153,11 @@ mod by_id {
 
     use crate::raft::rules::Rule;
 
-    pub fn serialize<S: Serializer>(rule: &Rule, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(rule: &Rule, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(rule.id())
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Rule, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Rule, D::Error> {
         let id = String::deserialize(deserializer)?;
         Rule::named(&id).ok_or_else(|| de::Error::custom("unknown rule"))
     }

@@ -28,7 +28,7 @@ pub struct LostMark {
 }
 
 /// Returns the last dozen messages that were lost in these events.
-pub fn lost_in(events: &[Event]) -> Vec<LostMark> {
+pub(crate) fn lost_in(events: &[Event]) -> Vec<LostMark> {
     list_losses(events, &|_, _, _| true)
 }
 
@@ -38,7 +38,7 @@ pub fn lost_in(events: &[Event]) -> Vec<LostMark> {
 /// its mark would suggest that the fault is still there. While the clock is off, no mark ages. A loss at a cut then counts
 /// only during its own statement, and a loss at a crashed server only in its own event.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
-pub fn list_current_losses(events: &[Event], cluster: &Cluster) -> Vec<LostMark> {
+pub(crate) fn list_current_losses(events: &[Event], cluster: &Cluster) -> Vec<LostMark> {
     let is_note =
         |event: &Event| matches!(&event.trigger, Trigger::Act(it) if matches!(**it, Statement::Note(_)));
     let mut latest = events.iter().rev().filter(|event| !cluster.settings.timers && !is_note(event));

@@ -18,9 +18,9 @@ const EXTRA_SLOWDOWNS: [u32; 2] = [10, 3];
 /// From this slowdown on, there are many frames between two events.
 const MIN_ANIMATED_SLOWDOWN: u32 = 100;
 /// Index of the default speed, 1/100.
-pub const DEFAULT_SPEED: usize = 2;
+pub(crate) const DEFAULT_SPEED: usize = 2;
 /// Index of real time.
-pub const REAL_TIME: usize = SPEEDS.len() - 1;
+pub(crate) const REAL_TIME: usize = SPEEDS.len() - 1;
 
 /// Maximum real time for a period with nothing in flight, in microseconds.
 const QUIET_DURATION: f64 = 600_000.0;
@@ -145,7 +145,7 @@ impl Playback {
     }
 
     /// Removes a reason, and plays if it was the last one. Returns whether time has started.
-    pub fn lift(&mut self, reason: Pause) -> bool {
+    pub(crate) fn lift(&mut self, reason: Pause) -> bool {
         self.adopt_assignment();
         let was_last =
             std::mem::take(&mut self.reasons[reason as usize]) && self.reasons == Reasons::default();
@@ -154,19 +154,19 @@ impl Playback {
     }
 
     /// Lets the visitor's next action end a pause that they have chosen.
-    pub fn forget_choice(&mut self) {
+    pub(crate) fn forget_choice(&mut self) {
         if self.is_pause_chosen() {
             self.reasons[Pause::Chosen as usize] = false;
             self.reasons[Pause::Waiting as usize] = true;
         }
     }
 
-    pub fn is_pause_chosen(&self) -> bool {
+    pub(crate) fn is_pause_chosen(&self) -> bool {
         !self.playing && self.reasons[Pause::Chosen as usize]
     }
 
     /// Returns whether time moves, or will move once *Why?* and *Share* are closed.
-    pub fn plays_without_panels(&self) -> bool {
+    pub(crate) fn plays_without_panels(&self) -> bool {
         let mut copy = self.clone();
         copy.lift(Pause::Why);
         copy.lift(Pause::Share);
@@ -190,12 +190,12 @@ impl Playback {
     }
 
     /// Returns whether time is advancing.
-    pub fn is_advancing(&self) -> bool {
+    pub(crate) fn is_advancing(&self) -> bool {
         self.playing && !self.held
     }
 
     /// Returns whether time is moving at its real speed, with animations.
-    pub fn is_in_real_time(&self) -> bool {
+    pub(crate) fn is_in_real_time(&self) -> bool {
         self.is_advancing() && !self.reduced_motion && self.slowdown() == 1
     }
 
@@ -218,19 +218,19 @@ impl Playback {
     }
 
     /// Selects one of [`SPEEDS`], or the last one if `stop` is too large.
-    pub fn choose_speed(&mut self, stop: usize) {
+    pub(crate) fn choose_speed(&mut self, stop: usize) {
         (self.stop, self.extra_slowdown) = (stop.min(REAL_TIME), 1);
     }
 
     /// Selects the speed with this slowdown factor. Does nothing if there is none.
-    pub fn choose_slowdown(&mut self, slowdown: u32) {
+    pub(crate) fn choose_slowdown(&mut self, slowdown: u32) {
         if let Some(stop) = SPEEDS.iter().position(|speed| *speed == slowdown) {
             self.choose_speed(stop);
         }
     }
 
     /// Selects the slowest speed whose slowdown factor is at most `max`, which may be slower than all of [`SPEEDS`].
-    pub fn slow_down_by_at_most(&mut self, max: u64) {
+    pub(crate) fn slow_down_by_at_most(&mut self, max: u64) {
         let fits = |slowdown: u32| u64::from(slowdown) <= max;
         self.stop = SPEEDS.into_iter().position(fits).unwrap_or(REAL_TIME);
         self.extra_slowdown = EXTRA_SLOWDOWNS.into_iter().find(|extra| fits(SPEEDS[0] * extra)).unwrap_or(1);
@@ -242,7 +242,7 @@ impl Playback {
     }
 
     /// Ends the speed-up before the first leader.
-    pub fn end_fast_forward(&mut self) {
+    pub(crate) fn end_fast_forward(&mut self) {
         self.until_leader = None;
     }
 
@@ -283,7 +283,7 @@ impl Playback {
     }
 
     /// Makes a story wait until a text of this length has been read.
-    pub fn leave_time_to_read(&mut self, length: usize) {
+    pub(crate) fn leave_time_to_read(&mut self, length: usize) {
         self.is_scenario = true;
         self.reading_time_left = READING_TIME * length.max(1) as f64;
     }

@@ -13,7 +13,7 @@ const EVENTS_PER_FRAME: u64 = if cfg!(test) { 1_000 } else { 4_000 };
 const MAX_REPEATED_TIMEOUTS: u64 = 2;
 
 /// Returns the time by which a cluster that never settles has shown that for long enough.
-pub fn find_end_of_repeats(player: &Player) -> Time {
+pub(crate) fn find_end_of_repeats(player: &Player) -> Time {
     let changed_at = player.recording().acts.iter().next_back().map_or(Time(0), |act| act.at);
     let longest_timeout = player.checked().cluster.settings.server.election_timeout.1;
     changed_at + Micros(MAX_REPEATED_TIMEOUTS * longest_timeout.0)
@@ -40,7 +40,7 @@ impl StopSearch {
     }
 
     /// Returns whether the player still has the run and the position from which the search began.
-    pub fn is_for(&self, player: &Player) -> bool {
+    pub(crate) fn is_for(&self, player: &Player) -> bool {
         self.revision == player.edition() && self.search.origin() == player.time_and_event_count()
     }
 
@@ -54,7 +54,7 @@ impl StopSearch {
 
     /// Gives the player what a long search has simulated, so that going to the stop needn't simulate it again. The
     /// player keeps its position.
-    pub fn hand_over(self, player: &mut Player) {
+    pub(crate) fn hand_over(self, player: &mut Player) {
         let origin = self.search.origin();
         let copy = self.search.into_player();
         let knows_more = copy.timeline().last() > player.timeline().last();

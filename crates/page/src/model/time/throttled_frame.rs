@@ -53,12 +53,12 @@ impl ThrottledFrame {
     }
 
     /// Postpones the next update if a frame of `wall` microseconds was too slow for 60 Hz.
-    pub fn postpone_after(&mut self, wall: f64) {
+    pub(crate) fn postpone_after(&mut self, wall: f64) {
         self.delay = MAX_DELAY.min(self.delay + DELAY_PER_OVERRUN * (wall - FRAME).max(0.0));
     }
 
     /// Postpones the next update because clients send requests by themselves.
-    pub fn postpone_for_load(&mut self) {
+    pub(crate) fn postpone_for_load(&mut self) {
         self.delay = self.delay.max(MIN_DELAY_UNDER_LOAD);
     }
 
@@ -73,7 +73,7 @@ impl ThrottledFrame {
     }
 
     /// Returns the real microseconds until the next update is allowed.
-    pub fn until_next_update(&self) -> f64 {
+    pub(crate) fn until_next_update(&self) -> f64 {
         (INTERVAL + self.delay - self.age).max(0.0)
     }
 }

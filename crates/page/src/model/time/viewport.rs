@@ -173,7 +173,7 @@ impl Viewport {
     }
 
     /// Returns whether the scene was made when the page showed this frame.
-    pub fn is_made_for(&self, frame: &Rc<Frame>) -> bool {
+    pub(crate) fn is_made_for(&self, frame: &Rc<Frame>) -> bool {
         self.scene.as_ref().is_some_and(|scene| Rc::ptr_eq(&scene.made_for.0, frame))
     }
 
@@ -182,13 +182,13 @@ impl Viewport {
     }
 
     /// Converts a distance from the picture's beginning, in pixels of the screen, to a position in the figure.
-    pub fn position_at(&self, x: f64) -> i32 {
+    pub(crate) fn position_at(&self, x: f64) -> i32 {
         (self.left.floor() + (x / self.room.scale).clamp(-1e6, 1e6)) as i32
     }
 
     /// Returns whether the pointer is on the playhead. `x` is its distance from the picture's beginning, in screen
     /// pixels.
-    pub fn is_on_playhead(&self, x: f64) -> bool {
+    pub(crate) fn is_on_playhead(&self, x: f64) -> bool {
         (self.position_at(x) - self.playhead).abs() <= 10
     }
 
@@ -331,7 +331,7 @@ impl Viewport {
     }
 
     /// Scrolls towards later times by this many screen pixels, but not beyond the latest time that the run has reached.
-    pub fn pan(&mut self, pixels: f64, player: &Player, latest: Time) {
+    pub(crate) fn pan(&mut self, pixels: f64, player: &Player, latest: Time) {
         let Some(sheet) = self.sheet.as_deref_mut() else { return };
         let (left, length) = (self.left + (pixels / self.room.scale).clamp(-1e5, 1e5), self.room.length);
         sheet.fill_until(player, left as i32 + length);
@@ -342,7 +342,7 @@ impl Viewport {
     }
 
     /// Lays out an earlier part of the run if scrolling has reached the beginning of the layout.
-    pub fn load_earlier(&mut self, player: &Player) {
+    pub(crate) fn load_earlier(&mut self, player: &Player) {
         let is_at_edge =
             |it: &&Sheet| it.first_event() > EventId(0) && self.left <= f64::from(it.figure().begin);
         if self.sheet.as_deref().filter(is_at_edge).is_some() {
@@ -353,7 +353,7 @@ impl Viewport {
     }
 
     /// Puts the moment after an event into the middle of the picture.
-    pub fn look_at(&mut self, player: &Player, event: EventId, at: Time) {
+    pub(crate) fn look_at(&mut self, player: &Player, event: EventId, at: Time) {
         self.clear();
         self.is_panned = true;
         self.lay_out(player, Anchor { event, at, offset: f64::from(self.room.length) / 2.0 }, false);
@@ -361,7 +361,7 @@ impl Viewport {
 
     /// Changes the zoom level. The moment that is `x` screen pixels after the picture's beginning stays in its place.
     /// If `x` is `None`, the playhead stays in its place, or the middle of the picture if the playhead is out of sight.
-    pub fn set_level(&mut self, level: Level, x: Option<f64>, player: &Player) {
+    pub(crate) fn set_level(&mut self, level: Level, x: Option<f64>, player: &Player) {
         let anchor = self.anchor_at(x, player);
         (self.level, self.room.style.level) = (level, level);
         self.is_panned |= anchor.event < current_event(player);

@@ -22,7 +22,7 @@ impl Branches {
 
     /// Returns the parent for a branch created at `at` while branch `id` is open. That is `id` itself, or an
     /// ancestor if `at` is before `id` diverged.
-    pub fn parent_for(&self, mut id: u32, new: &Recording, at: Time) -> u32 {
+    pub(crate) fn parent_for(&self, mut id: u32, new: &Recording, at: Time) -> u32 {
         let shared = actions(new).count().saturating_sub(1);
         while let Some(branch) = self.get(id)
             && let Some((from, left)) = branch.left
@@ -35,7 +35,7 @@ impl Branches {
     }
 
     /// Makes the open branch, which is new, a "what if" of the branch `story`.
-    pub fn mark_what_if(&mut self, story: u32) {
+    pub(crate) fn mark_what_if(&mut self, story: u32) {
         let position = |id: u32| self.all.iter().position(|branch| branch.id == id);
         let Some((parent, at)) = self.get(self.open).and_then(|branch| branch.left) else { return };
         // A "what if" can begin before the story left its own parent, and must still lead back to the story.
@@ -60,7 +60,7 @@ fn common_prefix_len(one: &Recording, other: &Recording) -> usize {
 
 /// Removes a branch. The child that diverged last shares the most with it, so that child replaces it and
 /// becomes the parent of the others.
-pub fn remove_branch(all: &mut Vec<Branch>, id: u32) {
+pub(crate) fn remove_branch(all: &mut Vec<Branch>, id: u32) {
     let Some(index) = all.iter().position(|branch| branch.id == id) else { return };
     let removed = all.remove(index);
     let fork_time = |branch: &Branch| branch.left.filter(|(from, _)| *from == id).map(|(_, at)| at);

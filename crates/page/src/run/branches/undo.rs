@@ -40,7 +40,7 @@ impl UndoStep {
 }
 
 /// Discards the latest undo step, because its action failed.
-pub fn discard_step(run: &mut Run, role: &Role) {
+pub(crate) fn discard_step(run: &mut Run, role: &Role) {
     match run.step_scope {
         StepScope::Off => {}
         StepScope::Begun => run.step_scope = StepScope::Empty,
@@ -54,7 +54,7 @@ pub fn discard_step(run: &mut Run, role: &Role) {
 }
 
 /// Records where the latest action left the playhead, so that redo can return there.
-pub fn record_playhead(run: &mut Run) {
+pub(crate) fn record_playhead(run: &mut Run) {
     let here = run.moment();
     let is_own = !run.is_batching && run.step_scope != StepScope::Releasing;
     if let Some(before) = run.branches.undo_stack.last_mut().filter(|_| is_own) {
@@ -63,7 +63,7 @@ pub fn record_playhead(run: &mut Run) {
 }
 
 /// Lets the next action begin an undo step, although the message that is being applied may have one already.
-pub fn end_step(run: &mut Run) {
+pub(crate) fn end_step(run: &mut Run) {
     if matches!(run.step_scope, StepScope::Begun | StepScope::Filled) {
         run.step_scope = StepScope::Empty;
     }
@@ -80,7 +80,7 @@ fn begins_step(scope: &mut StepScope) -> bool {
 }
 
 /// Pushes an undo step, unless the message that is being applied has one. Call this before an action that can be undone.
-pub fn push_step(run: &mut Run, role: &Role, cx: &mut Context) {
+pub(crate) fn push_step(run: &mut Run, role: &Role, cx: &mut Context) {
     if run.is_batching || !begins_step(&mut run.step_scope) {
         run.branches.is_step_again = false;
         return;
@@ -101,7 +101,7 @@ fn trim_undo_stack(branches: &mut Branches) {
 
 /// Replaces the run by calling `begin`, as a step that can be undone. No step is recorded in a lesson or a
 /// script batch.
-pub fn replace_run<T>(
+pub(crate) fn replace_run<T>(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
@@ -122,13 +122,13 @@ pub fn replace_run<T>(
 }
 
 /// Returns what tells whether the visitor has gone elsewhere, or has done something that can be undone.
-pub fn find_position(page: &Page) -> UndoPosition {
+pub(crate) fn find_position(page: &Page) -> UndoPosition {
     let steps = page.run().map_or(0, |run| run.branches.undo_stack.len());
     (page.visit.place(), hash_text(page.run_name().unwrap_or_default()), steps)
 }
 
 /// Returns whether the visitor's latest step has written a caption, or has named a branch.
-pub fn has_written_words(run: &Run) -> bool {
+pub(crate) fn has_written_words(run: &Run) -> bool {
     let Some(before) = run.branches.undo_stack.last() else { return false };
     let is_renamed = |old: &Branch| run.branches.get(old.id).is_some_and(|now| now.name != old.name);
     let runs = before.branches.iter().map(|branch| &*branch.run).chain([&*before.run]);
@@ -198,7 +198,7 @@ fn restore(run: &mut Run, role: &Role, cx: &mut Context, state: UndoStep) {
 }
 
 /// Loads the recording, console and playhead from `state`, and resets the views.
-pub fn load_state(run: &mut Run, cx: &mut Context, state: &UndoStep) {
+pub(crate) fn load_state(run: &mut Run, cx: &mut Context, state: &UndoStep) {
     run.playback.pause(Pause::Waiting);
     cx.screen.notice = None;
     run.tracking = Tracking::Off;

@@ -20,7 +20,7 @@ use crate::words::language::scenario_text;
 
 /// Applies one of the page's own actions about time or the picture to the comparison.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn steer(both: &mut RunComparison, playback: &Playback, action: &Action) {
+pub(crate) fn steer(both: &mut RunComparison, playback: &Playback, action: &Action) {
     match action {
         Action::GoToStop(direction) => both.turn(*direction, playback),
         Action::Seek(SeekAction::Step(direction)) => both.move_playhead(&CompareAction::Step(*direction)),

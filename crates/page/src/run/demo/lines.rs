@@ -17,7 +17,7 @@ use crate::store::{decode_command, fnv};
 use crate::story::log::name_members;
 
 /// Each edit plays the run several times, so a run with more events would block the page.
-pub const MAX_EDITED_EVENTS: u64 = 50_000;
+pub(crate) const MAX_EDITED_EVENTS: u64 = 50_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
@@ -35,7 +35,7 @@ impl Line {
     }
 
     /// Makes this line come later.
-    pub fn postpone(&mut self, span: Micros) {
+    pub(crate) fn postpone(&mut self, span: Micros) {
         self.at = self.at + span;
     }
 }
@@ -54,7 +54,7 @@ pub struct Take {
 
 impl Take {
     /// Plays a recording. Returns `None` if it has too many events.
-    pub fn of_recording(recording: &Recording) -> Option<Take> {
+    pub(crate) fn of_recording(recording: &Recording) -> Option<Take> {
         let mut take = Take::of_lines(&recording.setup, &[])?;
         for act in recording.acts.iter() {
             take.play_recorded(act)?;
@@ -63,7 +63,7 @@ impl Take {
     }
 
     /// Plays lines. Returns `None` if they lead to too many events.
-    pub fn of_lines(setup: &Setup, lines: &[Line]) -> Option<Take> {
+    pub(crate) fn of_lines(setup: &Setup, lines: &[Line]) -> Option<Take> {
         let mut take = Take {
             player: Player::new(setup.clone()).ok()?,
             lines: Vec::new(),
@@ -86,7 +86,7 @@ impl Take {
     }
 
     /// Like [`Take::play`], for a statement of a recording that has had the same events so far.
-    pub fn play_recorded(&mut self, Timed { at, nth, statement, line }: &Timed) -> Option<()> {
+    pub(crate) fn play_recorded(&mut self, Timed { at, nth, statement, line }: &Timed) -> Option<()> {
         let events_before = nth.saturating_sub(self.count_events_at(*at));
         self.play(Line { at: *at, events_before, statement: statement.clone(), entered: line.clone() })
     }

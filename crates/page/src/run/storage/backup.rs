@@ -8,7 +8,7 @@ use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::stored::backup::StoredBackup;
 use crate::words::language::phrase;
 
-pub const FILE_NAME: &str = "raftarium backup.txt";
+pub(crate) const FILE_NAME: &str = "raftarium backup.txt";
 const HEADER_PREFIX: &str = "# A backup of Raftarium";
 /// New lines of progress and new kinds of lecture items need no new version, because they pass through unread.
 const VERSION: u32 = 1;
@@ -17,7 +17,7 @@ const MAX_RUNS: usize = 10_000;
 const MAX_PROGRESS_BYTES: usize = 1 << 20;
 
 /// Returns whether a text's first line says that it is a backup, or the progress file of an earlier release.
-pub fn has_header(text: &str) -> bool {
+pub(crate) fn has_header(text: &str) -> bool {
     text.starts_with(HEADER_PREFIX) || Progress::is_progress_file(text)
 }
 

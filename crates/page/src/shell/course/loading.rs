@@ -29,7 +29,7 @@ pub fn fetch(model: &mut Model, file: &str) {
 }
 
 /// Handles an answer from the server, unless drafts have replaced that file meanwhile.
-pub fn on_fetched(model: &mut Model, file: &str, text: Result<String, String>) {
+pub(crate) fn on_fetched(model: &mut Model, file: &str, text: Result<String, String>) {
     if model.services.drafts.as_ref().is_none_or(|drafts| drafts.file(file).is_none()) {
         on_file_loaded(model, file, text);
     }
@@ -52,7 +52,7 @@ pub fn reload(model: &mut Model) {
 }
 
 /// Handles a file that has arrived or failed to load.
-pub fn on_file_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
+pub(crate) fn on_file_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
     fn load<T>(text: Result<String, String>, read: fn(&str) -> Result<T, String>) -> LoadState<T> {
         text.and_then(|text| read(&text))
             .map_or_else(LoadState::Failed, |here| LoadState::Here(Rc::new(here)))
@@ -97,13 +97,13 @@ pub fn retry(model: &mut Model) {
 }
 
 /// Opens an entry of the glossary or the misconceptions, loading that list if needed.
-pub fn open_definition(model: &mut Model, list: &'static str, name: String) {
+pub(crate) fn open_definition(model: &mut Model, list: &'static str, name: String) {
     model.place.screen.aside = Some((list, name));
     request_definitions(model, list);
 }
 
 /// Starts to load the glossary or the list of misconceptions, unless that list has loaded or is loading already.
-pub fn request_definitions(model: &mut Model, list: &'static str) {
+pub(crate) fn request_definitions(model: &mut Model, list: &'static str) {
     let course = Rc::make_mut(&mut model.visitor.course);
     let words = if list == "glossary" { &mut course.glossary } else { &mut course.misconceptions };
     if matches!(words, LoadState::Not | LoadState::Failed(_)) {

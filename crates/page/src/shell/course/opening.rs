@@ -11,17 +11,17 @@ use crate::shell::course::loading::fetch;
 use crate::shell::model::Model;
 
 /// The fragment of the list of lessons.
-pub const LESSONS_FRAGMENT: &str = "#lessons";
+pub(crate) const LESSONS_FRAGMENT: &str = "#lessons";
 
 /// Opens the library at the lessons, and loads their list if it is not there.
-pub fn show_list(model: &mut Model) {
+pub(crate) fn show_list(model: &mut Model) {
     model.place.screen.open_library(LibraryTab::Lessons);
     request_index(model);
 }
 
 /// Leaves the lesson or challenge for the list that it is in. A puzzle's run returns to its puzzle, and a
 /// lesson that was opened from a case returns to that case.
-pub fn return_to_list(model: &mut Model) {
+pub(crate) fn return_to_list(model: &mut Model) {
     let page = model.page();
     let library_tab = match page.lesson() {
         Some(lesson) if lesson.is_review => Some(LibraryTab::Practice),
@@ -38,7 +38,7 @@ pub fn return_to_list(model: &mut Model) {
 }
 
 /// Loads the list if needed. The panel and the palette both use it.
-pub fn request_index(model: &mut Model) {
+pub(crate) fn request_index(model: &mut Model) {
     if matches!(model.visitor.course.index, LoadState::Not) {
         Rc::make_mut(&mut model.visitor.course).index = LoadState::Coming;
         fetch(model, "index");
@@ -52,7 +52,7 @@ pub fn open(model: &mut Model, link: Link) {
 }
 
 /// Opens a link as a part of this homework. Returns `false`, with a notice, if the open run can't be left.
-pub fn open_with_route(model: &mut Model, link: Link, homework: Vec<String>) -> bool {
+pub(crate) fn open_with_route(model: &mut Model, link: Link, homework: Vec<String>) -> bool {
     let is_open = model.page().lesson().is_some_and(|lesson| {
         !lesson.is_review
             && lesson.link.file == link.file
@@ -81,7 +81,7 @@ pub fn leave(model: &mut Model) {
 
 /// Opens a link, and begins the homework with these challenges. A link to any other lesson or challenge ends the
 /// homework.
-pub fn open_link(model: &mut Model, link: Link, homework: Vec<String>) {
+pub(crate) fn open_link(model: &mut Model, link: Link, homework: Vec<String>) {
     let is_homework = !homework.is_empty();
     if open_with_route(model, link, homework) && is_homework {
         model.place.lecture.cursor = None;

@@ -59,7 +59,7 @@ pub fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<()
 }
 
 /// Returns the link that holds the open lesson or challenge, or says why there is none. Returns `None` if it is ours.
-pub fn link_to_share(page: &Page) -> Option<Result<String, &'static str>> {
+pub(crate) fn link_to_share(page: &Page) -> Option<Result<String, &'static str>> {
     let (drafts, link) = (page.services.drafts.as_ref()?, page.lesson().map(|lesson| &lesson.link)?);
     let path =
         link.to_challenge().map_or(format!("{}/lesson.md", link.file), |id| format!("challenges/{id}.md"));
@@ -88,7 +88,7 @@ fn begin(model: &mut Model) -> &mut LessonPreview {
     Rc::make_mut(model.services.drafts.get_or_insert_default())
 }
 
-pub fn on_folder_read(model: &mut Model, report: &str) {
+pub(crate) fn on_folder_read(model: &mut Model, report: &str) {
     let value: Value = serde_json::from_str(report).unwrap_or_default();
     let name = value["name"].as_str().unwrap_or("lessons").to_string();
     let drafts = begin(model);
@@ -107,7 +107,7 @@ pub fn on_folder_read(model: &mut Model, report: &str) {
     }
 }
 
-pub fn show_preview(model: &mut Model, report: Option<&str>) {
+pub(crate) fn show_preview(model: &mut Model, report: Option<&str>) {
     let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
     if let Some(why) = value["refusal"].as_str().filter(|_| model.services.drafts.is_some()) {
         close(model);

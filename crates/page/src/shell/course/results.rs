@@ -66,7 +66,7 @@ pub fn read(model: &mut Model, text: String, homework: String, student_columns: 
 }
 
 /// Requests the challenges if the table is open and lacks them.
-pub fn load_editions(model: &mut Model) {
+pub(crate) fn load_editions(model: &mut Model) {
     if model.visitor.course.results.is_some()
         && matches!(model.visitor.course.editions, LoadState::Not | LoadState::Failed(_))
     {
@@ -77,7 +77,7 @@ pub fn load_editions(model: &mut Model) {
 
 /// Judges the next batch of codes, and makes the list of marks after the last one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn judge_next(course: &mut Rc<Course>) {
+pub(crate) fn judge_next(course: &mut Rc<Course>) {
     let course = Rc::make_mut(course);
     let (Some(results), LoadState::Here(sheets)) = (&mut course.results, &course.editions) else {
         return;

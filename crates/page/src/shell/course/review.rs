@@ -13,7 +13,7 @@ use crate::shell::course::opening;
 use crate::shell::model::Model;
 
 /// Loads the review question and the challenge for `day`. The missed questions rotate daily.
-pub fn begin_day(model: &mut Model, day: u32) {
+pub(crate) fn begin_day(model: &mut Model, day: u32) {
     if model.visitor.course.review_state.today == Some(day) {
         return;
     }
@@ -33,7 +33,7 @@ fn fetch_candidate(model: &mut Model) {
 }
 
 /// Prepares the missed question if this file is its lesson. If the question no longer exists, tries the next one.
-pub fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) {
+pub(crate) fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) {
     let review_state = &mut Rc::make_mut(&mut model.visitor.course).review_state;
     if let Some(waiting @ LoadState::Coming) = review_state.lessons.get_mut(file) {
         let lesson = text.and_then(|text| data::lesson(text).ok());
@@ -54,7 +54,7 @@ pub fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) {
 
 /// Requests the lessons in which questions were missed, unless they are there or on their way.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn load_missed(model: &mut Model) {
+pub(crate) fn load_missed(model: &mut Model) {
     let missed: Vec<String> =
         model.visitor.course.progress.missed().map(|(lesson, _)| lesson.clone()).collect();
     for lesson in missed {
@@ -69,7 +69,7 @@ pub fn load_missed(model: &mut Model) {
 
 /// Opens a question from the list of missed ones.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_missed(model: &mut Model, lesson: &str, step: &str) {
+pub(crate) fn open_missed(model: &mut Model, lesson: &str, step: &str) {
     let is_wanted = |it: &Review| it.lesson.id == lesson && it.lesson.steps[it.step].id == step;
     let Some(Review { lesson, step }) = model.visitor.course.list_missed().into_iter().find(is_wanted) else {
         return;
@@ -80,7 +80,7 @@ pub fn open_missed(model: &mut Model, lesson: &str, step: &str) {
     open_review(model);
 }
 
-pub fn open_review(model: &mut Model) {
+pub(crate) fn open_review(model: &mut Model) {
     let Some(Review { lesson, step }) = model.visitor.course.review_state.review.clone() else { return };
     model.open(Activity::Loading(Rc::new(LessonState {
         is_review: true,
@@ -88,7 +88,7 @@ pub fn open_review(model: &mut Model) {
     })));
 }
 
-pub fn open_daily(model: &mut Model) {
+pub(crate) fn open_daily(model: &mut Model) {
     Rc::make_mut(&mut model.visitor.course).review_state.wants_daily = true;
     opening::show_list(model);
     open_daily_if_wanted(model);
@@ -109,7 +109,7 @@ fn record_daily(model: &mut Model) {
 
 /// Records today's challenge if it is known by now, and opens it if it was asked for.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_daily_if_wanted(model: &mut Model) {
+pub(crate) fn open_daily_if_wanted(model: &mut Model) {
     record_daily(model);
     let daily =
         model.visitor.course.daily_challenge().filter(|_| model.visitor.course.review_state.wants_daily);

@@ -35,7 +35,7 @@ use crate::tools::route::Target;
 use crate::words::language::phrase;
 
 /// Presents a plan from its first item, or from the step that the address names.
-pub fn present_plan(model: &mut Model, minutes: u8, step: Option<Link>) {
+pub(crate) fn present_plan(model: &mut Model, minutes: u8, step: Option<Link>) {
     let list = plan::list_items(minutes);
     let wanted = step.map_or_else(|| list[0].clone(), |link| Item::of_address(&link.fragment()));
     let cursor = Cursor::new(Some(minutes), list[wanted.find_in(&list).unwrap_or(0)].clone());
@@ -293,7 +293,7 @@ fn enter_run(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direct
     }
 }
 
-pub fn go_to_compared_stop(run: &mut Run, role: &Role, cx: &mut Context, number: usize) {
+pub(crate) fn go_to_compared_stop(run: &mut Run, role: &Role, cx: &mut Context, number: usize) {
     let Some(mut comparison) = cx.page(run, role).comparison_shown().map(compare_runs::bookmark::write)
     else {
         return;

@@ -34,7 +34,7 @@ pub fn delete(model: &mut Model, name: String) {
 }
 
 /// Closes the open run without the changes that couldn't be saved. A version that was stored earlier stays.
-pub fn discard_changes(model: &mut Model) {
+pub(crate) fn discard_changes(model: &mut Model) {
     let Some(run) = model.activity().run() else { return };
     let name = run.name.clone();
     let text = saved_run::write(run);
@@ -50,7 +50,7 @@ pub fn discard_changes(model: &mut Model) {
 }
 
 /// Shows a run that has come back. Returns the message that opens it, if one is needed.
-pub fn show_restored(model: &mut Model, name: String, reopening: Reopening) -> Option<Action> {
+pub(crate) fn show_restored(model: &mut Model, name: String, reopening: Reopening) -> Option<Action> {
     model
         .place
         .screen

@@ -52,7 +52,7 @@ pub fn resume(run: &mut Run, role: &mut Role, cx: &mut Context, left: Option<(St
 
 /// Leaves the "what if" in which the last visit has ended, for the run's story.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn leave_abandoned_what_if(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn leave_abandoned_what_if(run: &mut Run, role: &mut Role, cx: &mut Context) {
     if notes::find_story(run).is_some() {
         open_story(run, role, cx);
         run.branches.clear_undo_stack();
@@ -61,7 +61,7 @@ pub fn leave_abandoned_what_if(run: &mut Run, role: &mut Role, cx: &mut Context)
 }
 
 /// Starts a new run from a script, such as an example's. Without a name, the script comes from the form for a new run.
-pub fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
+pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
     let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
         Some(example) => scenarios::open_situation(model, example, &name.unwrap_or_else(|| example.title())),
         None => open_script(model, name, script).unwrap_or_else(|why| {
@@ -102,7 +102,7 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
 }
 
 /// Opens a text that was read from storage or a file: a run, a link, a lesson or a backup.
-pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
+pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
     let arrival = model.place.lecture.fetching.take();
     match text.as_deref().map(|text| FileKind::parse(name, text)) {
         Ok(FileKind::Backup) => return progress_file::import(model, &text),
@@ -143,7 +143,7 @@ pub fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String
 }
 
 /// Replaces the text of the script that is being corrected, or with `None` closes it.
-pub fn edit_draft(model: &mut Model, text: Option<String>) {
+pub(crate) fn edit_draft(model: &mut Model, text: Option<String>) {
     let draft = &mut model.place.screen.script_draft;
     match (draft.take(), text) {
         (Some(old), Some(text)) => *draft = Some(ScriptDraft { text, ..old }),
@@ -160,7 +160,7 @@ pub fn edit_draft(model: &mut Model, text: Option<String>) {
 }
 
 /// Goes on with the correction of a script that was closed.
-pub fn restore_draft(model: &mut Model, name: String, text: String) {
+pub(crate) fn restore_draft(model: &mut Model, name: String, text: String) {
     model.place.screen.script_draft = Some(ScriptDraft { name, text });
     model.place.screen.notice = None;
     model.place.screen.open_library(LibraryTab::Runs);

@@ -69,7 +69,7 @@ pub(super) fn of_place(page: &Page) -> String {
 }
 
 /// Returns the number of covers that are open.
-pub fn count_covers(page: &Page) -> usize {
+pub(crate) fn count_covers(page: &Page) -> usize {
     let has_tool = page.surface.is_small && page.screen.tool().is_some() && !page.shows_puzzles();
     let is_item = page.comparison_shown().is_some() && page.lecture.is_at_comparison();
     usize::from(page.screen.overlay().is_some() && !is_item) + usize::from(has_tool)
@@ -261,7 +261,7 @@ fn open_route(model: &mut Model, fragment: &str, route: Route, open: fn(&mut Mod
 
 /// Opens the address with which the page was loaded. With `has_run`, the visitor's copy of a link's run is already open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
+pub(crate) fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
     let route = Route::parse(fragment);
     let is_run_link = matches!(route.target, Target::Run(_));
     let open = if has_run { sharing::reopen_route } else { sharing::open_route };

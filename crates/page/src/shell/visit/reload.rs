@@ -169,7 +169,7 @@ fn read_playhead(text: &str) -> Option<PlayheadBookmark> {
 
 /// Applies the bookmark of an earlier release, after the page has opened its address.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn restore_first_version(model: &mut Model, memory: &TabMemory) {
+pub(crate) fn restore_first_version(model: &mut Model, memory: &TabMemory) {
     if memory.has_same_address {
         first_bookmark::restore(model, &memory.text);
     }

@@ -144,7 +144,7 @@ fn run_script_line(
 }
 
 /// Returns the statements of parsed lines; `None` if one of the lines is no statement.
-pub fn list_statements(lines: &[Line]) -> Option<Vec<Statement>> {
+pub(crate) fn list_statements(lines: &[Line]) -> Option<Vec<Statement>> {
     lines
         .iter()
         .map(|line| if let Line::Act(statement) = line { Some(statement.clone()) } else { None })
@@ -261,7 +261,7 @@ fn report_mistake(run: &mut Run, role: &Role, cx: &mut Context, text: &str, erro
 }
 
 /// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
-pub fn describe_correction(Mistake { offer, alternative, reason, .. }: Mistake) -> Option<String> {
+pub(crate) fn describe_correction(Mistake { offer, alternative, reason, .. }: Mistake) -> Option<String> {
     let sentence = match alternative {
         Some(other) => phrase!("mistake.corrected.either", line = offer?, other = other, reason = reason),
         None => phrase!("mistake.corrected", line = offer?, reason = reason),
@@ -270,7 +270,7 @@ pub fn describe_correction(Mistake { offer, alternative, reason, .. }: Mistake) 
 }
 
 /// Removes a leading `/`. People often type the shortcut that opens the command line into it.
-pub fn without_slash(text: &str) -> &str {
+pub(crate) fn without_slash(text: &str) -> &str {
     text.strip_prefix('/').filter(|rest| !rest.starts_with('/')).unwrap_or(text)
 }
 
@@ -345,7 +345,7 @@ pub(super) fn print_line(run: &mut Run, line: LineContent) {
 }
 
 /// Lets time pass until this moment, and runs the waiting commands on the way.
-pub fn go_to(run: &mut Run, role: &mut Role, cx: &mut Context, time: Time) {
+pub(crate) fn go_to(run: &mut Run, role: &mut Role, cx: &mut Context, time: Time) {
     commands::release_until(run, role, cx, time);
     run.seek_towards(Moment::end_of(time));
     run.caption.allow_replacement();
@@ -471,7 +471,7 @@ fn help(topic: Option<&str>) -> Result<String, String> {
 }
 
 /// Returns the servers and clients that a statement may name.
-pub fn known_names(cluster: &Cluster) -> Names {
+pub(crate) fn known_names(cluster: &Cluster) -> Names {
     let mut names = Names::of_cluster(0);
     names.servers.extend(cluster.machines.keys());
     names.clients.extend(cluster.clients.keys().chain(cluster.loads.keys()));

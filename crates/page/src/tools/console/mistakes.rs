@@ -18,7 +18,7 @@ const MIN_MISSPELT_SETTING: usize = 5;
 type Correction = (String, String);
 
 /// Explains a line that doesn't parse. A correction is offered only if it parses itself.
-pub fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
+pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
     offer_correction(cluster, line, error, &describe(line, error))
 }
 
@@ -49,7 +49,7 @@ fn offer_correction(cluster: &Cluster, line: &str, error: &Error, reason: &str) 
 }
 
 /// Like [`of_syntax`], for a field that doesn't take `help`, and so must not recommend it.
-pub fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
+pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
     let reason = match error.cause {
         Cause::Unknown { what, .. } if !matches!(what, Vocabulary::Other) => {
             phrase!("mistake.unknown.other", word = error.quote_word(line)).to_string()
@@ -71,7 +71,7 @@ fn describe(line: &str, error: &Error) -> String {
 }
 
 /// Explains a read of a whole value that uses the command for another type; `None` for any other statement.
-pub fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistake> {
+pub(crate) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistake> {
     let Statement::Ask { operation, .. } = statement else { return None };
     let command = &operation.command;
     let reads_whole =
@@ -90,12 +90,12 @@ pub fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistake> {
 }
 
 /// Explains a `restart` of a running server; `None` for any other line.
-pub fn of_restart(cluster: &Cluster, line: &str) -> Option<Mistake> {
+pub(crate) fn of_restart(cluster: &Cluster, line: &str) -> Option<Mistake> {
     Some(Mistake::new(Some(script::spell_restart(cluster, line)?), phrase!("mistake.restart").to_string()))
 }
 
 /// Returns the command that reads a whole value of this type.
-pub fn read_of(kind: Kind, key: &[u8]) -> Command {
+pub(crate) fn read_of(kind: Kind, key: &[u8]) -> Command {
     let key = key.to_vec();
     match kind {
         Kind::String => Command::Get { key },

@@ -53,7 +53,7 @@ pub fn run(run: &mut Run, role: &mut Role, cx: &mut Context, text: &str, entranc
 }
 
 /// Runs the lines that the stage's mistake offers in place of the text on the command line.
-pub fn run_rest(run: &mut Run, role: &mut Role, cx: &mut Context, entrance: Entrance) {
+pub(crate) fn run_rest(run: &mut Run, role: &mut Role, cx: &mut Context, entrance: Entrance) {
     let Some((_, rest)) = run.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
     // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
     let text = cx.screen.field.input.clone();
@@ -80,7 +80,7 @@ fn find_unknown_name(run: &Run, text: &str) -> Option<Mistake> {
 }
 
 /// Like [`command::parse`], but a change of members may also name the servers that the changes before it will add.
-pub fn parse_after_queue(run: &Run, text: &str) -> Result<Vec<Line>, Error> {
+pub(crate) fn parse_after_queue(run: &Run, text: &str) -> Result<Vec<Line>, Error> {
     let cluster = &run.player.checked().cluster;
     command::parse(cluster, text).or_else(|error| {
         let lines = crate::script::parse_typed(text)?;

@@ -70,7 +70,7 @@ pub fn update(run: &mut Run, role: &mut Role, cx: &mut Context, lines: ScriptAct
 
 /// Reads the case number `case_index` of a script, and runs its set-up.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn read_case(text: &str, case_index: usize) -> Result<ScriptRunner, String> {
+pub(crate) fn read_case(text: &str, case_index: usize) -> Result<ScriptRunner, String> {
     let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
     let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
     let (set_up, rest) = lines.split_at(count_set_up_lines(&script, lines));
@@ -107,7 +107,7 @@ fn spell_statement(sources: &[Source], at: usize) -> String {
 
 /// Opens the run as a story once the script has ended, if it has captions.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn open_story_at_end(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn open_story_at_end(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let has_ended = run.script.as_ref().is_some_and(|script| script.next().is_none() && !run.runs_script());
     let has_story = has_ended && notes::exist(run);
     let progress = Rc::make_mut(&mut run.script_progress);
@@ -121,7 +121,7 @@ pub fn open_story_at_end(run: &mut Run, role: &mut Role, cx: &mut Context) {
 }
 
 /// Replaces the run with the script's cluster, and runs the script line by line.
-pub fn open_case(
+pub(crate) fn open_case(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
@@ -137,7 +137,7 @@ pub fn open_case(
 }
 
 /// Opens a script and runs it. Asks first if it is very long.
-pub fn open_and_run(run: &mut Run, role: &mut Role, cx: &mut Context, script: ScriptRunner) {
+pub(crate) fn open_and_run(run: &mut Run, role: &mut Role, cx: &mut Context, script: ScriptRunner) {
     let count = script.lines.len();
     run.script = Some(Rc::new(script));
     if count <= MAX_AUTORUN_LINES {
@@ -172,7 +172,7 @@ pub fn stop(run: &mut Run, cx: &mut Context) {
 
 /// Runs one frame's batch of lines.
 #[inline(never)]
-pub fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
+pub(crate) fn run_batch(run: &mut Run, role: &mut Role, cx: &mut Context) {
     let first = last_event_id(run);
     let mut lines = 0;
     while lines < MAX_LINES_PER_FRAME

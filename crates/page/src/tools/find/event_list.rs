@@ -68,6 +68,6 @@ pub fn sync(run: &mut Run, cx: &mut Context) {
 }
 
 /// Returns whether the list is still scanning the run and needs more animation frames.
-pub fn is_scanning(page: &RunPage) -> bool {
+pub(crate) fn is_scanning(page: &RunPage) -> bool {
     page.screen.tool() == Some(Tool::Events) && page.run.event_list.farther == ScanStatus::Looks
 }

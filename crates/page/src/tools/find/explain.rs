@@ -54,7 +54,7 @@ fn caption_subject(page: &RunPage) -> Option<Subject> {
 }
 
 /// Returns the selected message as the subject of *Why?*; `None` also if the answer could give a lesson's away.
-pub fn selected_message(page: &RunPage) -> Option<Subject> {
+pub(crate) fn selected_message(page: &RunPage) -> Option<Subject> {
     let Some(Selection::Message(id)) = page.run.selection else { return None };
     // A held message stays selected while the run plays on.
     let is_looked_at = page.has_menu() || !page.run.playback.playing;
@@ -74,7 +74,7 @@ pub fn subject(selection: Selection) -> Option<Subject> {
 }
 
 /// Explains `subject`, pauses the run and brings the answer into view.
-pub fn show_explanation(run: &mut Run, screen: &mut Screen, subject: Subject) {
+pub(crate) fn show_explanation(run: &mut Run, screen: &mut Screen, subject: Subject) {
     let events = match subject {
         Subject::Event(_) => run.player.kept_events(),
         _ => run.player.events(),

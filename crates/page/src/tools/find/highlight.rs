@@ -78,7 +78,7 @@ fn write_selectors(run: &Run, event: EventId) -> Option<Vec<String>> {
 
 /// Returns the latest events that stored, committed or applied an entry. Returns nothing during playback,
 /// because searching in every frame would be slow.
-pub fn events_of_entry<'a>(page: &RunPage<'a>, wanted: Index) -> Vec<&'a Event> {
+pub(crate) fn events_of_entry<'a>(page: &RunPage<'a>, wanted: Index) -> Vec<&'a Event> {
     let is_about = |detail: &EventDetail| match detail {
         EventDetail::Server(_, note) => entry_index(note) == Some(wanted),
         EventDetail::Applied { index, .. } => *index == wanted,
@@ -176,7 +176,7 @@ pub fn lane_of(event: &Event) -> Option<Party> {
 }
 
 /// Parses a `data-` attribute into the item it identifies.
-pub fn parse_attribute(run: &Run, attribute: &str, value: &str) -> Option<Selection> {
+pub(crate) fn parse_attribute(run: &Run, attribute: &str, value: &str) -> Option<Selection> {
     match attribute {
         "data-event" => Some(Selection::Event(EventId(value.parse().ok()?))),
         "data-message" => {
@@ -200,7 +200,7 @@ pub fn parse_attribute(run: &Run, attribute: &str, value: &str) -> Option<Select
 }
 
 /// Formats an item as `attribute=value`, or returns `None` for a link.
-pub fn format_attribute(selection: Selection) -> Option<String> {
+pub(crate) fn format_attribute(selection: Selection) -> Option<String> {
     Some(match selection {
         Selection::Server(id) => format!("data-server={id}"),
         Selection::Client(id) => format!("data-client={id}"),
@@ -218,7 +218,7 @@ impl Selection {
     }
 
     /// Returns whether the selected item exists in a frame of the player's run.
-    pub fn exists_in(self, frame: &Frame, player: &Player) -> bool {
+    pub(crate) fn exists_in(self, frame: &Frame, player: &Player) -> bool {
         let cluster = &frame.cluster;
         match self {
             Selection::Server(id) | Selection::Entry(id, _) => cluster.machines.contains_key(&id),

@@ -30,7 +30,7 @@ impl Palette {
         palette
     }
 
-    pub fn set_query(&mut self, query: String) {
+    pub(crate) fn set_query(&mut self, query: String) {
         let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
         if fitting.is_empty() && places::items(&query).is_empty() {
             fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
@@ -53,7 +53,7 @@ impl Palette {
 }
 
 /// Returns the name of the best match for `typed`, ignoring hints.
-pub fn best_match(page: &Page, typed: &str) -> Option<String> {
+pub(crate) fn best_match(page: &Page, typed: &str) -> Option<String> {
     let all = items::all(page);
     let found = fuzzy::matching(typed, &all, |item| (&item.name, ""));
     found.first().map(|item| item.name.clone())
@@ -67,7 +67,7 @@ pub struct ChosenAction {
 }
 
 /// Applies input to the palette. Returns the chosen action, if there is one.
-pub fn apply_input(screen: &mut Screen, change: PaletteAction) -> Option<ChosenAction> {
+pub(crate) fn apply_input(screen: &mut Screen, change: PaletteAction) -> Option<ChosenAction> {
     let palette = &mut screen.palette;
     match change {
         PaletteAction::Query(query) => Rc::make_mut(palette).set_query(query),

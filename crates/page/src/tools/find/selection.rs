@@ -13,12 +13,12 @@ use crate::why::Subject;
 use crate::words::language::phrase;
 
 /// Returns the item that a DOM attribute such as `data-server` names.
-pub fn find_by_attribute(run: &Run, at: Option<(&'static str, String)>) -> Option<Selection> {
+pub(crate) fn find_by_attribute(run: &Run, at: Option<(&'static str, String)>) -> Option<Selection> {
     at.and_then(|(attribute, value)| highlight::parse_attribute(run, attribute, &value))
 }
 
 /// Returns the message or the event at a point in the History.
-pub fn find_in_history(run: &Run, x: f64, y: f64) -> Option<Selection> {
+pub(crate) fn find_in_history(run: &Run, x: f64, y: f64) -> Option<Selection> {
     run.viewport.target_at(x, y, run.now).map(|target| match target {
         Target::Message { id, ended_in: None, .. } => Selection::Message(id),
         Target::Message { ended_in: Some(event), .. } | Target::Event(event) => Selection::Event(event),
@@ -26,7 +26,7 @@ pub fn find_in_history(run: &Run, x: f64, y: f64) -> Option<Selection> {
 }
 
 /// Returns whether a move of the pointer changes the History's highlights. Other views are highlighted by CSS.
-pub fn changes_highlights(before: Option<Selection>, after: Option<Selection>) -> bool {
+pub(crate) fn changes_highlights(before: Option<Selection>, after: Option<Selection>) -> bool {
     let in_history = |item: Option<Selection>| {
         matches!(item, Some(Selection::Event(_) | Selection::Message(_) | Selection::Entry(..)))
     };
@@ -59,7 +59,7 @@ pub fn select(run: &mut Run, cx: &mut Context, selection: Option<Selection>) {
 }
 
 /// Ends the pause for a selected message once it is no longer selected, unless the user has acted or stepped meanwhile.
-pub fn resume_after_message(run: &mut Run) {
+pub(crate) fn resume_after_message(run: &mut Run) {
     let is_selected = matches!(run.selection, Some(Selection::Message(_)));
     let paused_at = run.guide.message_selected_at.take_if(|_| !is_selected);
     if paused_at.is_some_and(|at| at == run.player.time_and_event_count()) {
@@ -68,7 +68,7 @@ pub fn resume_after_message(run: &mut Run) {
 }
 
 /// Selects the next link or message, if there is one.
-pub fn select_next(run: &mut Run, cx: &mut Context, kind: SelectableKind) {
+pub(crate) fn select_next(run: &mut Run, cx: &mut Context, kind: SelectableKind) {
     match actions::next_selection(run, kind) {
         None if kind == SelectableKind::Message => {
             run.caption.refuse(run.now, phrase!("message.no_message").text())
@@ -78,7 +78,7 @@ pub fn select_next(run: &mut Run, cx: &mut Context, kind: SelectableKind) {
     }
 }
 
-pub fn select_nth(run: &mut Run, cx: &mut Context, index: usize) {
+pub(crate) fn select_nth(run: &mut Run, cx: &mut Context, index: usize) {
     if let Some(id) = run.frame.cluster.machines.keys().nth(index) {
         select(run, cx, Some(Selection::Server(*id)));
     }

@@ -30,7 +30,7 @@ pub(crate) fn find_target(item: &Item) -> Option<Target> {
 }
 
 /// Returns an item's title; `None` if this release can't open the item.
-pub fn find_title(page: &Page, item: &Item) -> Option<String> {
+pub(crate) fn find_title(page: &Page, item: &Item) -> Option<String> {
     let title = match item.run_name() {
         Some(name) => show_name(name),
         None => name_target(page, find_target(item)?)?,

@@ -44,7 +44,7 @@ struct Place {
 }
 
 /// Draws the logs of all servers with a legend.
-pub fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_words: bool) -> Drawing {
+pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_words: bool) -> Drawing {
     draw_within(MAX_LETTERS, cluster, palette, has_paper_words)
 }
 

@@ -24,7 +24,7 @@ pub struct Palette {
 }
 
 /// The light theme.
-pub const LIGHT: Palette = Palette {
+pub(crate) const LIGHT: Palette = Palette {
     surface: "#fbfaf7",
     raised: "#ffffff",
     sunk: "#f1efe9",
@@ -39,7 +39,7 @@ pub const LIGHT: Palette = Palette {
 pub const PAPER: Palette = Palette { surface: "#ffffff", ..LIGHT };
 
 /// The dark theme.
-pub const DARK: Palette = Palette {
+pub(crate) const DARK: Palette = Palette {
     surface: "#0f1215",
     raised: "#171b20",
     sunk: "#0a0c0e",
@@ -63,7 +63,7 @@ pub fn for_theme(dark: bool) -> &'static Palette {
 }
 
 /// Returns the fill and text colour of a term.
-pub fn term_colours(term: Term) -> (&'static str, &'static str) {
+pub(crate) fn term_colours(term: Term) -> (&'static str, &'static str) {
     crate::story::colours::term_colours(term)
 }
 

@@ -62,12 +62,12 @@ impl FoundRun {
     }
 
     /// Returns the violation that is the harm; `None` if it hasn't happened yet.
-    pub fn find_violation<'a>(&self, checked: &'a CheckedCluster) -> Option<&'a Violation> {
+    pub(crate) fn find_violation<'a>(&self, checked: &'a CheckedCluster) -> Option<&'a Violation> {
         checked.witness.violations().iter().find(|violation| violation.invariant == self.harm)
     }
 
     /// Like [`FoundRun::replay`], with the aftermath.
-    pub fn replay_all(&self) -> Option<Vec<(Event, CheckedCluster)>> {
+    pub(crate) fn replay_all(&self) -> Option<Vec<(Event, CheckedCluster)>> {
         let mut played = self.replay()?;
         let mut checked = played.last()?.1.clone();
         for (at, statement) in &self.aftermath {
@@ -83,7 +83,7 @@ impl FoundRun {
     /// Not every breach is needed. Without `persist-vote`, for example, no vote reaches a disk in time, but only the vote that
     /// a crash erases matters. If several breaches can each replace the others, the result is the last step from which on the
     /// rule would still prevent the harm.
-    pub fn find_decisive_step(&self, rule: Rule) -> Option<usize> {
+    pub(crate) fn find_decisive_step(&self, rule: Rule) -> Option<usize> {
         let played = self.replay()?;
         let start = CheckedCluster::new(&self.setup).ok()?;
         let before = |step: usize| step.checked_sub(1).map_or(&start, |previous| &played[previous].1);

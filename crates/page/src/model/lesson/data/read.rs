@@ -66,7 +66,7 @@ pub fn definitions(text: &str) -> Result<Definitions, String> {
 }
 
 /// Wraps a text whose position in its file is unknown.
-pub fn passage(text: String) -> Passage {
+pub(crate) fn passage(text: String) -> Passage {
     text.into()
 }
 

@@ -151,14 +151,14 @@ pub fn completions(before: &str, cluster: &Cluster) -> Vec<String> {
 }
 
 /// Returns whether a help topic is about the page rather than the script language. `KEYS` in capitals is the store's.
-pub fn is_page_topic(topic: &str) -> bool {
+pub(crate) fn is_page_topic(topic: &str) -> bool {
     let own = ["page", "keys", "clear", "go", "isolate", "play", "redo", "status", "undo", "why"];
     topic != "KEYS" && own.iter().any(|own| topic.eq_ignore_ascii_case(own))
 }
 
 /// Returns the text of `help page`.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn describe_page() -> String {
+pub(crate) fn describe_page() -> String {
     let rows = [
         ("clear", phrase!("help.page.clear")),
         ("go PLACE", phrase!("help.page.go")),

@@ -125,7 +125,7 @@ impl Plan {
     }
 
     /// Returns all lines, with the page's suggestion in place of each wrong one; `None` unless each has exactly one.
-    pub fn with_suggestions(&self, run: &Run, text: &str) -> Option<Vec<PlannedLine>> {
+    pub(crate) fn with_suggestions(&self, run: &Run, text: &str) -> Option<Vec<PlannedLine>> {
         let has_one = |problem: &Problem| problem.offers.len() == 1 && !problem.has_no_end;
         if self.problems.len() >= MAX_PROBLEMS || !self.problems.iter().all(has_one) {
             return None;
@@ -155,7 +155,7 @@ impl Plan {
 
     /// Returns the label and the lines of the button that runs what can be run; `None` if that is nothing, or if the text
     /// wasn't read to its end.
-    pub fn into_offer(self) -> Option<(String, Rc<RunnableLines>)> {
+    pub(crate) fn into_offer(self) -> Option<(String, Rc<RunnableLines>)> {
         let Plan { mut lines, mut problems, kept_from } = self;
         if problems.len() >= MAX_PROBLEMS || problems.iter().any(|problem| problem.has_no_end) {
             return None;

@@ -53,7 +53,7 @@ pub fn matching<'a, T>(typed: &str, all: &'a [T], name_and_hint: impl Fn(&T) -> 
 
 /// Returns the items that match some of the longer words of a query, best first. This serves questions such as "why
 /// five servers", where no item contains all the words.
-pub fn matching_some_words<'a, T>(
+pub(crate) fn matching_some_words<'a, T>(
     typed: &str,
     all: &'a [T],
     name_and_hint: impl Fn(&T) -> (&str, &str),
