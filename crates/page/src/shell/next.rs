@@ -9,7 +9,7 @@ use crate::first_screen::stage::timers;
 use crate::first_screen::stops;
 use crate::model::action::Action;
 use crate::model::activity::Role;
-use crate::model::context::{Context, Request};
+use crate::model::context::Context;
 use crate::model::inside::InsideAction;
 use crate::model::layout::Narrator;
 use crate::model::page::RunPage;
@@ -60,8 +60,13 @@ pub fn turn(model: &mut Model, direction: Direction) -> Option<Action> {
         .filter(|_| direction == Direction::Onward)
     {
         return Some(msg);
+    } else if narrator == Some(Narrator::Lesson) {
+        return Some(match direction {
+            Direction::Onward => LessonAction::Next.into(),
+            Direction::Back => LessonAction::Back.into(),
+        });
     } else {
-        model.with_run(|run, role, cx| turn_in_activity(run, role, cx, narrator, direction));
+        model.with_run(|run, role, cx| turn_in_run(run, role, cx, direction));
     }
     None
 }
@@ -81,23 +86,13 @@ fn find_final_message(page: &RunPage, narrator: Option<Narrator>) -> Option<Acti
     next.msg.filter(|msg| !matches!(msg, Action::GoToStop(_)))
 }
 
-fn turn_in_activity(
-    run: &mut Run,
-    role: &mut Role,
-    cx: &mut Context,
-    narrator: Option<Narrator>,
-    direction: Direction,
-) {
+fn turn_in_run(run: &mut Run, role: &mut Role, cx: &mut Context, direction: Direction) {
     let has_line = run.script.as_ref().is_some_and(|script| script.next().is_some() && !run.runs_script());
-    match (narrator == Some(Narrator::Lesson), direction) {
-        (true, Direction::Onward) => cx.request(Request::Act(Action::Lesson(LessonAction::Next))),
-        (true, Direction::Back) => cx.request(Request::Act(Action::Lesson(LessonAction::Back))),
+    match direction {
         // Nothing comes after the present of real servers.
-        (false, Direction::Onward) if run.is_live() => {}
-        (false, Direction::Onward) if has_line => {
-            script_runner::update(run, role, cx, ScriptAction::Next);
-        }
-        (false, _) => story::go(run, role, cx, direction),
+        Direction::Onward if run.is_live() => {}
+        Direction::Onward if has_line => script_runner::update(run, role, cx, ScriptAction::Next),
+        Direction::Onward | Direction::Back => story::go(run, role, cx, direction),
     }
 }
 

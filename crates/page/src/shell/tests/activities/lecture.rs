@@ -17,6 +17,7 @@ use crate::model::lecture::LectureAction;
 use crate::model::lecture::item::Item;
 use crate::model::lesson::link::Link;
 use crate::model::plan;
+use crate::model::reply::Reply;
 use crate::model::runs::RunsAction;
 use crate::run::storage::{Storage, load_latest};
 use crate::shell::lecture::playing;
@@ -446,4 +447,19 @@ fn the_clicker_lets_an_election_finish_and_says_when_it_will_return() {
         find_way_back(&tab.model.run_page()).is_none() && said.contains("The next press returns"),
         "{said}"
     );
+}
+
+#[test]
+fn the_clicker_gets_past_a_lesson_that_fails_to_load() {
+    let mut tab = Tab::open_unanswered("", false);
+    for address in ["#lesson=02-leader-election", "#puzzle=3"] {
+        edit_lecture(&mut tab, LectureAction::Add(Item::of_address(address)));
+    }
+    edit_lecture(&mut tab, LectureAction::Present(0));
+    for file in tab.unanswered.replace(Vec::new()).unwrap() {
+        tab.send(Reply::CourseFile { file, text: Err("the server answers 500".into()) });
+    }
+    assert!(tab.model.open_lesson().error.is_some() && tab.model.activity().run().is_none());
+    tab.send(Action::GoToStop(Onward));
+    assert_eq!(tab.model.page().lecture_position(), Some(1));
 }
