@@ -33,8 +33,7 @@ use crate::story;
 
 /// The visitor's intent, which may be refused.
 ///
-/// Actions that are allowed under the same conditions share a group. So a new variant in the right group needs no rule of
-/// its own.
+/// Actions that are allowed under the same conditions share a group. `policy/needs.rs` says what each group needs.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     Command(Command),

@@ -98,12 +98,6 @@ impl<'a> Page<'a> {
         self.visitor.wants_paper_words.unwrap_or(is_practice)
             || is_chosen_by_lesson && !self.visitor.overrules_lessons
     }
-
-    /// Returns whether the visitor decides how the run goes on, and no lesson, article or script does.
-    pub(crate) fn is_visitors_run(&self) -> bool {
-        let has_lines_left = |run: &Run| run.script.as_ref().is_some_and(|script| script.next().is_some());
-        self.lesson().is_none() && !self.surface.is_embedded && !self.run().is_some_and(has_lines_left)
-    }
 }
 
 /// Closes the tool. Closing *Inside* or *Why?* also ends the selection that it was about.

@@ -328,7 +328,7 @@ impl Visitor {
             LinkOption::Present,
             LinkOption::Bare,
         ])?;
-        let lock = self.pick([Lock::Settings, Lock::Faults, Lock::Console, Lock::Hints, Lock::Solutions])?;
+        let lock = self.pick(Lock::ALL)?;
         let own = [
             ShareAction::ShowWith(option),
             ShareAction::Switch(option),

@@ -164,6 +164,8 @@ fn the_buttons_act_on_the_real_cluster_and_nothing_happens_unasked() {
     assert!(console_lines(&page.model).contains(&"SET x 1 → done".into()));
     page.send(BranchAction::Undo);
     assert!(page.notice().contains("can't be undone"));
+    page.send(Command::Typed("undo".into()));
+    assert!(console_lines(&page.model).last().unwrap().contains("can't be undone"));
 }
 
 #[test]

@@ -3,6 +3,8 @@
 
 use crate::base::selection::Selection;
 use crate::commands::{self, EnteredLine};
+use crate::model::action::Action;
+use crate::model::action::TimeAction;
 use crate::model::activity::Role;
 use crate::model::branches::BranchAction;
 use crate::model::console::line::{CommandReply, Unrecorded};
@@ -34,7 +36,11 @@ pub fn run(
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
     let is_playing = run.playback.playing;
     let mut reply = CommandReply::Done;
-    match (word.to_ascii_lowercase().as_str(), rest) {
+    let word = word.to_ascii_lowercase();
+    let refusal =
+        find_action(&word, rest).and_then(|action| cx.page(run, role).policy().resolve(&action).err());
+    match (word.as_str(), rest) {
+        _ if let Some(refusal) = refusal => reply = CommandReply::Mistake(None, refusal.into_reason()),
         _ if status::is_question(text) => reply = status::answer(run, role, cx),
         ("clear", "") => {
             run.clear_transcript();
@@ -62,6 +68,16 @@ pub fn run(
     let result = if let CommandReply::Mistake(_, why) = &reply { Err(why.clone()) } else { Ok(()) };
     run.list_command(Unrecorded::for_page(spelling, reply));
     Some(result)
+}
+
+/// Returns the action of the button that does what a page command does, so that the policy treats both alike.
+fn find_action(word: &str, rest: &str) -> Option<Action> {
+    match (word, rest) {
+        ("undo", "") => Some(BranchAction::Undo.into()),
+        ("redo", "") => Some(BranchAction::Redo.into()),
+        ("play" | "pause" | "stop", "") => Some(TimeAction::PlayOrPause.into()),
+        _ => None,
+    }
 }
 
 /// Checks the form of a page command without running it. Returns its usage as the error, or `None` if the line is not a
