@@ -270,8 +270,14 @@ impl Policy {
         self.deliver_command()
     }
 
-    #[inline(never)] // Keeps the parser out of the code that a first visit loads.
     fn resolve_script(&self, script: &str) -> Result<(), Refusal> {
+        // Free play refuses no line, so a first visit needn't load the parser.
+        let refuses_none = self.locks.is_empty() && self.limits.is_none() && self.takes_turns();
+        if refuses_none { Ok(()) } else { self.resolve_each_line(script) }
+    }
+
+    #[inline(never)] // Keeps the parser out of the code that a first visit loads.
+    fn resolve_each_line(&self, script: &str) -> Result<(), Refusal> {
         parse_lines(script).try_for_each(|line| self.resolve_line(&line).map(drop))
     }
 
