@@ -96,7 +96,8 @@ fn only_a_faulty_disk_is_blamed_for_a_lost_entry() {
     let check = |lines: &str, expected: &str| {
         let script =
             Script::parse(&format!("cluster 3\nset timers=off\ntimeout S1\nsettle\n{lines}")).unwrap();
-        let violations = format!("{:?}", run(&script, &mut FirstViolations::default()).violations);
+        let report = run(&script, &mut FirstViolations::default());
+        let violations = Vec::from_iter(report.violations.iter().map(|it| it.violation.text())).join("\n");
         assert!(violations.contains(expected), "{violations}");
     };
     check("disk S2 forgets\nSET x 1\nsettle\nkill S2", "S2's disk lost entry 2 of term 1");

@@ -1,11 +1,11 @@
 //! The answers to what the page has asked of the storage, the server, workers, real servers and the browser.
 
-use crate::model::activity::PlaceId;
 use crate::model::live::LiveReport;
 use crate::model::screen::LanguageChoice;
 use crate::model::search::worker::WorkerReport;
 use crate::model::storage::StorageReport;
 use crate::puzzle::Solution;
+use crate::stored::tab::PlaceId;
 
 /// Says who has asked for a reply. A reply is dropped if nobody holds its ticket any more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::model::activity::PlaceId;
 use crate::model::lecture::item::{Item, LectureEdit};
 use crate::model::lecture::{Cursor, NamedRun};
 use crate::model::runs::{SavedRunInfo, TextHash};
+use crate::stored::tab::PlaceId;
 
 /// A tab's side of the storage, above all the work that isn't stored yet. It belongs to the visitor, so no move drops it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -34,7 +34,7 @@ use crate::model::time::viewport::Scene;
 use crate::recording::Frame;
 use crate::shell::lecture::playing;
 use crate::shell::live::watching;
-use crate::shell::model::Model;
+use crate::shell::model::{LastKey, Model};
 use crate::shell::visit::{address, reload};
 use crate::shell::{self, actions, article, inputs, replies};
 use crate::sim::event::EventId;
@@ -73,7 +73,11 @@ fn apply_message(model: &mut Model, msg: Msg) -> bool {
     }
     let is_live = model.activity().run().is_some_and(Run::is_live);
     if let Some(live) = &mut model.services.live {
-        model.effects.extend(orders::take_due(live, &mut model.last_key, is_live).map(Effect::Order));
+        let may_be_word = matches!(model.last_key, Some(LastKey::Shortcut { .. }));
+        if let Some(statement) = orders::take_due(live, may_be_word, is_live) {
+            model.last_key.take_if(|_| may_be_word);
+            model.effects.push(Effect::Order(statement));
+        }
         // Side effects run after a render.
         needs_full_render |= model.effects.len() > effects;
     }

@@ -7,7 +7,7 @@ use crate::live::order::Order;
 use crate::model::console::line::LineContent;
 use crate::model::live::{Live, OrderReply};
 use crate::model::run::Run;
-use crate::shell::model::LastKey;
+
 use crate::sim::statement::Statement;
 use crate::words::language::phrase;
 
@@ -23,18 +23,18 @@ pub fn send(live: &mut Live, statement: Statement) {
     live.outbox.queue.push_back(statement);
 }
 
-/// Returns the next statement to send, if it is due.
+/// Returns the next statement to send, if it is due. `may_be_word` says whether the latest shortcut may yet be taken back.
 #[inline(never)]
-pub(crate) fn take_due(live: &mut Live, last_key: &mut Option<LastKey>, is_live: bool) -> Option<Statement> {
+pub(crate) fn take_due(live: &mut Live, may_be_word: bool, is_live: bool) -> Option<Statement> {
     let outbox = &mut live.outbox;
-    let may_be_word = matches!(last_key, Some(LastKey::Shortcut { .. }));
+
     let blocks = |sent| outbox.waited < MAX_WAIT || matches!(Order::of(sent), Some(Order::Process(..)));
     if is_live && may_be_word && outbox.waited < SHORTCUT_DELAY || outbox.sent.as_ref().is_some_and(blocks) {
         return None;
     }
     let statement = outbox.queue.pop_front()?;
     (outbox.sent, outbox.waited) = (Some(statement.clone()), 0.0);
-    last_key.take_if(|_| may_be_word);
+
     Some(statement)
 }
 
