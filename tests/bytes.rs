@@ -29,6 +29,8 @@ use raftarium_sim::world::World;
 
 /// Runs a target and checks that its peak memory is proportional to the input.
 fn check(target: fn(&[u8]), bytes: &[u8]) {
+    // The first error that is put into words loads the phrases, which stay for the whole program.
+    target(bytes);
     let peak = memory::peak(|| target(bytes));
     assert!(peak <= (128 << 10) + 256 * bytes.len(), "{peak} bytes of memory for {} bytes", bytes.len());
 }
