@@ -194,7 +194,8 @@ pub struct Branch {
     pub queue: Vec<Statement>,
     /// The commands that *Commands* lists.
     pub transcript: Vec<String>,
-    /// The part of `transcript` that has left statements in the recording.
+    /// The part of `transcript` that has left statements in the recording. It lacks captions, which a reopened run shows
+    /// only in the guide.
     pub recorded_commands: Vec<String>,
     /// Who made each waiting command, how it was spelt, and when.
     pub waiting_lines: Vec<(CommandLine, Time)>,
@@ -209,8 +210,10 @@ impl Branch {
         {
             let is_about_page = matches!(listed.source, Source::Unrecorded(it) if it.is_for_page || matches!(it.reply, CommandReply::Mistake(..)));
             let text = listed.text().or(listed.statement().map(Statement::to_string));
-            recorded_commands
-                .extend(text.clone().filter(|_| !matches!(listed.source, Source::Unrecorded(_))));
+            let is_caption = matches!(listed.statement(), Some(Statement::Note(_)));
+            recorded_commands.extend(
+                text.clone().filter(|_| !is_caption && !matches!(listed.source, Source::Unrecorded(_))),
+            );
             transcript.extend(text.filter(|_| !is_about_page));
         }
         transcript.reverse();
