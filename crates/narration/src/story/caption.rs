@@ -67,7 +67,7 @@ fn describe_setting(event: &Event) -> Option<Phrase> {
 
 /// Names a preset, or counts settings that are too many to list. Returns `None` if they fit.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn summarize_settings(settings: &[Setting]) -> Option<Phrase> {
+pub(super) fn summarize_settings(settings: &[Setting]) -> Option<Phrase> {
     let length: usize = settings.iter().map(|setting| setting.to_string().len() + ", ".len()).sum();
     (length > MAX_SETTINGS_CHARS).then(|| match Preset::with_settings(settings) {
         Some(preset) => phrase!("act.set.preset", name = preset.name()),

@@ -7,6 +7,7 @@ use crate::sim::event::Event;
 use crate::sim::settings::Setting;
 use crate::sim::statement::{Party, Statement};
 use crate::store::shown;
+use crate::story::caption::summarize_settings;
 use crate::story::writes::latest_write;
 use crate::words::language::{Phrase, phrase};
 use crate::words::{self};
@@ -27,7 +28,10 @@ pub(super) fn card(now: &Situation, statement: &Statement, event: Option<&Event>
     let explanation = explain_setting(statement);
     let line = if explanation.is_some() { Line::Text } else { Line::Nothing };
     let (title, text) = explanation.unwrap_or_else(|| {
-        let did = event.map(caption).filter(fits).unwrap_or_else(|| words::act(statement).text);
+        let summary =
+            if let Statement::Set(settings) = statement { summarize_settings(settings) } else { None };
+        let did = summary.map(|it| it.to_string()).or_else(|| event.map(caption).filter(fits));
+        let did = did.unwrap_or_else(|| words::act(statement).text);
         (name_action(statement), phrase!("card.did", what = did))
     });
     let status = describe_election(now, statement).unwrap_or_else(|| now.describe_leader());

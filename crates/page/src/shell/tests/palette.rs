@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::base::paper_rules::VARIABLES;
+use crate::first_screen::guide;
 use crate::model::action::{Action, SeekAction};
 use crate::model::figure_2::ROWS;
 use crate::model::keys::ACTIONS;
@@ -182,6 +183,8 @@ fn the_caption_names_a_preset_and_counts_other_long_lists_of_settings() {
         model.run().caption.told.text,
         "From now on, the cluster has the settings of the preset “Flaky”."
     );
+    let card = guide::advise(&model.run_page()).and_then(|(_, card)| card).unwrap();
+    assert_eq!(card.text.to_string(), model.run().caption.told.text);
     let almost_flaky = PRESETS[3].set.replace("loss=10%", "loss=11%");
     run_command_line(&mut model, &almost_flaky);
     assert_eq!(model.run().caption.told.text, "From now on, 8 settings have new values.");
