@@ -1,6 +1,6 @@
-//! The one path of a command, whether it was typed, pasted, pressed or sent by an article: [`execute`].
+//! The one path of a command, whether it was typed, pasted, pressed or sent by an article: `execute`.
 //!
-//! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call [`release_due`].
+//! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call `release_due`.
 
 mod newcomers;
 pub mod order;
@@ -324,7 +324,7 @@ pub(crate) fn release_due(run: &mut Run, role: &mut Role, cx: &mut Context) -> b
     has_run
 }
 
-/// Like [`release_due`], for a caller that syncs the model with the player afterwards.
+/// Like `release_due`, for a caller that syncs the model with the player afterwards.
 ///
 /// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
 /// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.

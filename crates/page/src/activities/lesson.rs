@@ -1,6 +1,6 @@
 //! The state of lessons and challenges in the page.
 //!
-//! Lessons are rendered at build time and loaded on demand ([`data`]). Opening a step [stages](stage) it: its run
+//! Lessons are rendered at build time and loaded on demand (`model/lesson/data.rs`). Opening a step stages it: its run
 //! becomes an ordinary recording, of which one segment is [shown](show). After every message, [`sync`] checks whether
 //! the segment has ended, which answer came true and whether the goal is reached. After each of the learner's actions,
 //! time runs until its effect is visible (`consequence`). Acting in a step without a task makes the run the learner's

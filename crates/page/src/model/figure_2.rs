@@ -107,7 +107,7 @@ pub fn find_library_tab(id: &str) -> LibraryTab {
     LibraryTab::Figure2(ROWS.iter().position(|row| row.id == id).map(|position| position as u8))
 }
 
-/// Returns the id of the row that a [`Shelf::Figure2`] marks.
+/// Returns the id of the row that a [`LibraryTab::Figure2`] marks.
 pub fn find_id(marked: Option<u8>) -> Option<&'static str> {
     Some(ROWS.get(usize::from(marked?))?.id)
 }

@@ -26,7 +26,7 @@ pub struct OwnLecture {
 
 /// The open place's part in a lecture, and what it edits of the visitor's own.
 ///
-/// An activity knows only its own stops. When it has none left, it calls [`Lecture::pass_on`], and
+/// An activity knows only its own stops. When it has none left, it calls `Lecture::pass_on`, and
 /// `tools/lecture/playing.rs` then opens the neighbouring item.
 #[derive(Clone, Debug, Default)]
 pub struct Lecture {

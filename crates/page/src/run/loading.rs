@@ -74,7 +74,7 @@ pub(crate) fn begin_with(run: &mut Run, role: &mut Role, cx: &mut Context, playe
     load_run(run, role, cx, player);
 }
 
-/// Like [`begin_with`], for a run that belongs to the open activity. A lesson's step waits for the learner's return.
+/// Like `begin_with`, for a run that belongs to the open activity. A lesson's step waits for the learner's return.
 pub fn load_run(run: &mut Run, role: &mut Role, cx: &mut Context, player: Player) {
     run.replace(player, cx.screen);
     if let Role::Lesson(lesson) = role {

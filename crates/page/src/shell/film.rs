@@ -48,7 +48,7 @@ impl Medium {
     }
 }
 
-/// One picture of a film. [`Film::model`] has its cluster.
+/// One picture of a film. [`Film::page`] has its cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shot {
     /// The latest stop, as a position in the list of stops, from 1.

@@ -18,7 +18,7 @@ use crate::raft::ServerId;
 
 /// The state of the whole page. Only the shell can reach its fields.
 ///
-/// Other code reads it through a [`Page`]. A handler gets its own activity and a [`Context`], through which it can request
+/// Other code reads it through a [`Page`]. A handler gets its own activity and a `Context`, through which it can request
 /// the rest. The shell carries those requests out after the handler has returned, so the place never changes under a handler.
 #[derive(Clone)]
 pub struct Model {

@@ -26,7 +26,7 @@ const MAX_STORED_BYTES: usize = 1 << 20;
 /// What a tab remembers from before the page was loaded.
 #[derive(Clone, Debug, Default)]
 pub struct TabMemory {
-    /// The text that [`write`] returned when the page closed.
+    /// The text that [`write()`] returned when the page closed.
     pub text: String,
     /// Whether the tab still has the address with which the page closed.
     pub has_same_address: bool,
