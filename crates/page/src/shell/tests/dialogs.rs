@@ -169,7 +169,7 @@ impl Visitor {
 
     fn change_network(&mut self, model: &Model) -> Option<Msg> {
         self.pick(
-            network::rows(&model.run_page())
+            network::rows(&model.page().with_run()?)
                 .into_iter()
                 .flat_map(|row| row.choices)
                 .chain(faults::list(&model.run_page())),
