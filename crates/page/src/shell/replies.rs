@@ -1,4 +1,4 @@
-//! Gives each reply to whoever holds its ticket. No reply ends a job, though an action that it leads to may.
+//! Applies a reply if its ticket is still valid. A reply never ends a job, but it can lead to an action that does.
 
 use crate::activities::puzzles;
 use crate::commands::statements;

@@ -44,7 +44,7 @@ pub(super) fn statement_span(text: &str) -> Span {
     ends.map_or(Span { column: 1, length: 1 }, |(first, last)| first.span.to(last.span))
 }
 
-/// Returns the words of a line's comment, without their quotes; none if it has no comment that begins with `# `.
+/// Returns the unquoted words of the comment that begins with `# `. Returns no words if the line has no such comment.
 pub(crate) fn list_comment_words(line: &str) -> Vec<String> {
     let Some(span) = line.contains(" # ").then(|| comment(line)).flatten() else { return Vec::new() };
     let text: String = line.chars().skip(span.column).collect();

@@ -129,7 +129,7 @@ fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
     assert_eq!(
         model.run().frame.event.as_ref().map(|event| event.id),
         Some(elected),
-        "the break stands in its place"
+        "the break is the event with that id now"
     );
     assert!(!has_leader(&model) && !model.run().playback.playing);
     assert_eq!(model.run().player.recording().acts.len(), acts + 1, "what was done later is done here too");

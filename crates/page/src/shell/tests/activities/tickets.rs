@@ -1,4 +1,4 @@
-//! Tests that a reply goes only to whoever holds its ticket.
+//! Tests that a reply is dropped once its ticket is no longer valid.
 
 use super::tab::Tab;
 use crate::model::live::{Connection, LiveReport};
