@@ -131,7 +131,7 @@ mod tests {
 
     #[test]
     fn locks_round_trip() {
-        for mask in 0..32 {
+        for mask in 0..=u8::MAX >> (8 - Lock::ALL.len()) {
             assert_eq!(Locks::read(&Locks(mask).print()), Locks(mask));
         }
         assert_eq!(Locks::read("settings,magic,"), Locks::default().with(Lock::Settings));
