@@ -43,6 +43,7 @@ pub use linearize::Verdict;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
+use crate::sim::impossible::SetupProblem;
 use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::statement::{Party, Refused, Setup, Statement};
@@ -67,8 +68,9 @@ impl CheckedCluster {
         let witness = InvariantChecker::new(setup, &cluster);
         match witness.violations().first().filter(|_| !cluster.is_replay()) {
             Some(violation) => {
-                let (id, text) = (violation.invariant.id(), violation.text());
-                Err(Refused::BadSetup(format!("the given state breaks {id}: {text}")))
+                let id = violation.invariant.id();
+                let finding = violation.finding.to_string();
+                Err(Refused::BadSetup(SetupProblem::BrokenInvariant { id, finding }))
             }
             None => Ok(CheckedCluster { cluster, witness }),
         }

@@ -4,6 +4,7 @@
 //! and clock, so a change in one place doesn't shift the random numbers elsewhere.
 
 pub mod event;
+pub mod impossible;
 pub mod packet;
 pub mod partition;
 pub mod settings;

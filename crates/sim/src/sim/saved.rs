@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use super::cluster::Cluster;
 use super::disk::PendingWrite;
 use super::event::EventId;
+use super::impossible::SetupProblem;
 use super::real::Replay;
 use super::rng::{RandomStream, StreamPurpose};
 use super::settings::Settings;
@@ -180,13 +181,11 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn from_saved(setup: &Setup) -> Result<Cluster, Refused> {
         if !setup.given.is_empty() {
-            return Err(Refused::BadSetup(
-                "a run begins either with `saved` or with `given`, not with both".into(),
-            ));
+            return Err(Refused::BadSetup(SetupProblem::GivenAndSaved));
         }
         let mut cluster = Cluster::empty(setup.seed, setup.settings.clone(), setup.rules);
         for saved in &setup.saved {
-            let (clock, state) = saved.decode().map_err(Refused::BadSetup)?;
+            let (clock, state) = saved.decode().map_err(Refused::BadReplay)?;
             cluster.replay.get_or_insert_with(|| Replay::new(clock).into());
             cluster.restore_machine(saved.server, state);
         }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::cluster::Cluster;
+use super::impossible::SetupProblem;
 use super::machine::Machine;
 use super::rng::{RandomStream, StreamPurpose};
 use super::settings::Share;
@@ -24,10 +25,7 @@ impl Cluster {
     /// If the number of servers is out of range, or what is given contradicts itself.
     pub fn new(setup: &Setup) -> Result<Cluster, Refused> {
         if !(1..=MAX_SERVERS).contains(&setup.servers) {
-            return Err(Refused::BadSetup(format!(
-                "a cluster has 1 to {MAX_SERVERS} servers, not {}",
-                setup.servers
-            )));
+            return Err(Refused::BadSetup(SetupProblem::ServerCount(setup.servers)));
         }
         if !setup.saved.is_empty() {
             return Cluster::from_saved(setup);
@@ -38,9 +36,7 @@ impl Cluster {
             let mut of_this = setup.given.iter().filter(|given| given.server == id);
             let given = of_this.next();
             if of_this.next().is_some() {
-                return Err(Refused::BadSetup(format!(
-                    "what {id} holds is given already: put all of it in one line"
-                )));
+                return Err(Refused::BadSetup(SetupProblem::GivenTwice(id)));
             }
             let first = Configuration::of_voters(setup.servers);
             let durable = given
@@ -49,10 +45,10 @@ impl Cluster {
             cluster.boot(id, false, given.and_then(|given| given.commit));
         }
         if let Some(given) = setup.given.iter().find(|given| given.server.0 > setup.servers) {
-            return Err(Refused::BadSetup(format!(
-                "there is no {} in a cluster of {}",
-                given.server, setup.servers
-            )));
+            return Err(Refused::BadSetup(SetupProblem::UnknownServer {
+                server: given.server,
+                count: setup.servers,
+            }));
         }
         cluster.take_events();
         Ok(cluster)
@@ -108,19 +104,19 @@ fn disk_from_given(given: &Given, first: &Configuration) -> Result<Durable, Refu
     let prefix = given.snapshot.unwrap_or_default();
     let terms = || [prefix.1].into_iter().chain(given.log.iter().map(|entries| entries.term));
     if let Some((before, after)) = terms().zip(terms().skip(1)).find(|(before, after)| before > after) {
-        return Err(Refused::BadSetup(format!(
-            "{id} cannot hold an entry of term {after} after one of term {before}: terms never fall in a log"
-        )));
+        return Err(Refused::BadSetup(SetupProblem::FallingTerms { server: id, before, after }));
     }
     let last_term = given.log.last().map_or(prefix.1, |entries| entries.term);
     let current_term = given.term.unwrap_or(last_term);
     if let Some(term) = terms().find(|term| *term > current_term) {
-        return Err(Refused::BadSetup(format!(
-            "{id} is in term {current_term} and cannot hold an entry of term {term}"
-        )));
+        return Err(Refused::BadSetup(SetupProblem::EntryAboveTerm {
+            server: id,
+            current: current_term,
+            entry: term,
+        }));
     }
     if let Some(vote) = given.vote.filter(|vote| !first.voters.contains(vote)) {
-        return Err(Refused::BadSetup(format!("{id} cannot have voted for {vote}: there is no such server")));
+        return Err(Refused::BadSetup(SetupProblem::UnknownVote { server: id, vote }));
     }
     let configuration = Arc::new(first.clone());
     let prefix = Prefix { index: prefix.0, term: prefix.1, configuration };
@@ -133,9 +129,7 @@ fn disk_from_given(given: &Given, first: &Configuration) -> Result<Durable, Refu
     }
     if let Some(commit) = given.commit.filter(|commit| *commit > log.last_index()) {
         let last = log.last_index();
-        return Err(Refused::BadSetup(format!(
-            "{id} cannot have committed index {commit}: its log ends at {last}"
-        )));
+        return Err(Refused::BadSetup(SetupProblem::CommitBeyondLog { server: id, commit, last }));
     }
     Ok(Durable { current_term, voted_for: given.vote, log, snapshot })
 }

@@ -6,6 +6,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::impossible::{MessageProblem, SetupProblem};
 use super::load::Load;
 use super::packet::Pattern;
 use super::real::RealEvent;
@@ -289,11 +290,9 @@ pub enum Refused {
         server: ServerId,
         why: ChangeRefusal,
     },
-    /// `cluster`, `given` or `saved` describes an impossible state. Like the next two, it holds English for authors of scripts.
-    BadSetup(String),
-    /// `send` can't make this message.
-    BadMessage(String),
-    /// An event of real servers doesn't fit the run.
+    BadSetup(SetupProblem),
+    BadMessage(MessageProblem),
+    /// A disk or an event of real servers doesn't fit the run. Only a damaged recording has one, so the text is English.
     BadReplay(String),
 }
 

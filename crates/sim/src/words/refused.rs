@@ -6,6 +6,7 @@ use super::language::{Phrase, phrase, verbatim};
 use crate::check::MAX_SETTLE_STEPS;
 use crate::raft::ServerId;
 use crate::raft::note::ChangeRefusal;
+use crate::sim::impossible::{MessageProblem, SetupProblem};
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::Refused;
 
@@ -41,10 +42,51 @@ impl Refused {
             Self::NotSettled => phrase!("refusal.not_settled", n = MAX_SETTLE_STEPS),
             Self::UnknownDisk(id) => phrase!("refusal.unknown_disk", s = id),
             Self::ByServer { server, ref why } => describe_by_server(server, why),
-            Self::BadSetup(ref english) | Self::BadMessage(ref english) | Self::BadReplay(ref english) => {
-                verbatim(english)
-            }
+            Self::BadSetup(ref problem) => describe_setup(problem),
+            Self::BadMessage(ref problem) => describe_message(problem),
+            Self::BadReplay(ref english) => verbatim(english),
         }
+    }
+}
+
+fn describe_setup(problem: &SetupProblem) -> Phrase {
+    match *problem {
+        SetupProblem::ServerCount(count) => {
+            phrase!("bad_setup.count", max = u32::from(MAX_SERVERS), n = u32::from(count))
+        }
+        SetupProblem::GivenTwice(s) => phrase!("bad_setup.twice", s = s),
+        SetupProblem::UnknownServer { server, count } => {
+            phrase!("bad_setup.unknown", s = server, n = u32::from(count))
+        }
+        SetupProblem::FallingTerms { server, before, after } => {
+            phrase!("bad_setup.falling", s = server, after = after, before = before)
+        }
+        SetupProblem::EntryAboveTerm { server, current, entry } => {
+            phrase!("bad_setup.above", s = server, current = current, entry = entry)
+        }
+        SetupProblem::UnknownVote { server, vote } => phrase!("bad_setup.vote", s = server, vote = vote),
+        SetupProblem::CommitBeyondLog { server, commit, last } => {
+            phrase!("bad_setup.commit", s = server, commit = commit, last = last)
+        }
+        SetupProblem::GivenAndSaved => phrase!("bad_setup.both"),
+        SetupProblem::BrokenInvariant { id, ref finding } => {
+            phrase!("bad_setup.broken", id = id, finding = finding)
+        }
+    }
+}
+
+fn describe_message(problem: &MessageProblem) -> Phrase {
+    match *problem {
+        MessageProblem::ToItself(s) => phrase!("bad_message.itself", s = s),
+        MessageProblem::SecondLeader { receiver, term } => {
+            phrase!("bad_message.leader", s = receiver, term = term)
+        }
+        MessageProblem::EntryAboveTerm => phrase!("bad_message.above"),
+        MessageProblem::MatchBeyondLog { receiver, match_index, last } => {
+            phrase!("bad_message.match", index = match_index, s = receiver, last = last)
+        }
+        MessageProblem::UnsupportedKind(kind) => phrase!("bad_message.kind", kind = kind),
+        MessageProblem::SnapshotWithData => phrase!("bad_message.data"),
     }
 }
 

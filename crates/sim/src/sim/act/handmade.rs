@@ -11,6 +11,7 @@ use crate::raft::server::Server;
 use crate::raft::{Index, Micros, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventDetail;
+use crate::sim::impossible::MessageProblem;
 use crate::sim::packet::Body;
 use crate::sim::statement::{HandMade, Refused};
 
@@ -20,7 +21,7 @@ impl Cluster {
         let HandMade { from, to, .. } = *hand_made;
         self.require_running(to)?;
         if from == to {
-            return Err(Refused::BadMessage(format!("{from} does not send messages to itself")));
+            return Err(Refused::BadMessage(MessageProblem::ToItself(from)));
         }
         let Some(host) = self.machines.get(&to).and_then(|machine| machine.host.as_ref()) else {
             return Ok(());
@@ -40,19 +41,17 @@ fn check(message: &Message, receiver: &Server) -> Result<(), Refused> {
     let (id, last) = (receiver.id, receiver.log.last_index());
     match message {
         Message::AppendEntries(m) if receiver.is_leader() && m.term == receiver.current_term => {
-            Err(Refused::BadMessage(format!(
-                "{id} leads term {}: no other server can send AppendEntries of that term",
-                m.term
-            )))
+            Err(Refused::BadMessage(MessageProblem::SecondLeader { receiver: id, term: m.term }))
         }
         Message::AppendEntries(m) if m.entries.iter().any(|e| e.term > m.term) => {
-            Err(Refused::BadMessage("an entry's term cannot be above its message's".into()))
+            Err(Refused::BadMessage(MessageProblem::EntryAboveTerm))
         }
         Message::AppendEntriesReply(m) if receiver.is_leader() && m.match_index > last => {
-            Err(Refused::BadMessage(format!(
-                "matchIndex={} is beyond {id}'s log, which ends at {last}",
-                m.match_index
-            )))
+            Err(Refused::BadMessage(MessageProblem::MatchBeyondLog {
+                receiver: id,
+                match_index: m.match_index,
+                last,
+            }))
         }
         _ => Ok(()),
     }
@@ -86,7 +85,7 @@ impl Fields<'_> {
                 let index = self.index("index");
                 Message::ReadIndexReply(ReadIndexReply { term: self.term(), index, read: 0 })
             }
-            kind => return Err(Refused::BadMessage(format!("a {kind} cannot be made by hand"))),
+            kind => return Err(Refused::BadMessage(MessageProblem::UnsupportedKind(kind))),
         })
     }
 
@@ -138,9 +137,7 @@ impl Fields<'_> {
 
     fn snapshot(&self) -> Result<InstallSnapshot, Refused> {
         if self.number("data") > 0 {
-            return Err(Refused::BadMessage(
-                "a snapshot made by hand has no data: it is of an empty store".into(),
-            ));
+            return Err(Refused::BadMessage(MessageProblem::SnapshotWithData));
         }
         Ok(InstallSnapshot {
             term: self.term(),
