@@ -30,6 +30,13 @@ pub(crate) struct ButtonProps {
     /// The state of a toggle; `None` for an ordinary button.
     #[prop_or_default]
     pub is_pressed: Option<bool>,
+    /// Whether what the button unfolds is open; `None` for an ordinary button.
+    #[prop_or_default]
+    pub is_expanded: Option<bool>,
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
+    #[prop_or_default]
+    pub autofocus: bool,
     /// The value of the attribute `data-opens`, if the button has it.
     #[prop_or_default]
     pub opens: Option<AttrValue>,
@@ -43,8 +50,9 @@ pub(crate) fn ActionButton(props: &ButtonProps) -> Html {
     let is_allowed = use_policy().allows(&props.msg);
     let onclick = send_on_click(props.msg.clone(), &props.send);
     html! {
-        <button class={props.class.clone()} title={props.title.clone()} aria-label={props.label.clone()} data-opens={props.opens.clone()}
-            aria-pressed={props.is_pressed.map(|it| it.to_string())} disabled={!(props.is_enabled && is_allowed)} {onclick}>
+        <button type="button" id={props.id.clone()} class={props.class.clone()} title={props.title.clone()} aria-label={props.label.clone()} data-opens={props.opens.clone()}
+            aria-pressed={props.is_pressed.map(|it| it.to_string())} aria-expanded={props.is_expanded.map(|it| it.to_string())}
+            autofocus={props.autofocus} disabled={!(props.is_enabled && is_allowed)} {onclick}>
             { props.children.clone() }
         </button>
     }

@@ -7,23 +7,24 @@ use crate::raft::rules::{Rule, Rules};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
 use crate::ui::base::paper_rules;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::branches::{Branch, BranchAction, Branches};
 use crate::ui::state::model::compare_runs::CompareAction;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::ActionButton;
 use crate::words::language::phrase;
 use crate::words::rule_order::{self, TAUGHT_RULES};
 
 /// Like [`view`]. `moves` says whether Undo and Redo can lead to another place when the run has no step for them.
 pub(crate) fn draw(branches: &Branches, moves: (bool, bool), rules: Rules, send: &Callback<Msg>) -> Html {
-    let fork = |fork: BranchAction| send.reform(move |_: MouseEvent| fork.clone().into());
     let steps = branches.can_undo_and_redo();
     let can_undo = steps.0 || moves.0;
     let can_redo = steps.1 || moves.1;
     html! {
         <div class="branches">
             <div class="row first">
-                <button class="btn" disabled={!can_undo} onclick={fork(BranchAction::Undo)}>{ phrase!("branches.undo").text() }</button>
-                <button class="btn" disabled={!can_redo} onclick={fork(BranchAction::Redo)}>{ phrase!("branches.redo").text() }</button>
+                <ActionButton class="btn" is_enabled={can_undo} msg={Action::from(BranchAction::Undo)} send={send.clone()}>{ phrase!("branches.undo").text() }</ActionButton>
+                <ActionButton class="btn" is_enabled={can_redo} msg={Action::from(BranchAction::Redo)} send={send.clone()}>{ phrase!("branches.redo").text() }</ActionButton>
             </div>
             if branches.all.len() < 2 {
                 <p>{ phrase!("branches.no_other").text() }</p>
@@ -37,12 +38,10 @@ pub(crate) fn draw(branches: &Branches, moves: (bool, bool), rules: Rules, send:
 
 fn branch_row(depth: usize, branch: &Branch, branches: &Branches, send: &Callback<Msg>) -> Html {
     let (id, is_open) = (branch.id, branch.id == branches.open);
-    let fork = |fork: BranchAction| send.reform(move |_: MouseEvent| fork.clone().into());
     let rename = send.reform(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         BranchAction::Name(id, field.value()).into()
     });
-    let compare = send.reform(move |_: MouseEvent| CompareAction::Branch(id).into());
     let left = branch.left.map_or(phrase!("branches.from_start").text().into(), |(_, at)| {
         phrase!("branches.left", time = clock::seconds(at)).to_string()
     });
@@ -51,9 +50,9 @@ fn branch_row(depth: usize, branch: &Branch, branches: &Branches, send: &Callbac
         <li key={id} class={format!("depth-{}", depth.min(5))}>
             <input type="text" value={name.clone()} aria-label={phrase!("branches.name", name = name.as_str()).to_string()} onchange={rename} maxlength="60" autocomplete="off" />
             <small>{ left }</small>
-            <button class="btn" disabled={is_open} aria-label={phrase!("branches.open.named", name = name.as_str()).to_string()} onclick={fork(BranchAction::Open(id))}>{ if is_open { phrase!("branches.open_now").text() } else { phrase!("branches.open").text() } }</button>
-            <button class="btn" disabled={is_open} aria-label={phrase!("branches.compare.named", name = name.as_str()).to_string()} onclick={compare}>{ phrase!("branches.compare").text() }</button>
-            <button class="btn" disabled={is_open} aria-label={phrase!("runs.delete.named", name = name.as_str()).to_string()} onclick={fork(BranchAction::Delete(id))}>{ phrase!("branches.delete").text() }</button>
+            <ActionButton class="btn" is_enabled={!is_open} label={phrase!("branches.open.named", name = name.as_str()).to_string()} msg={Action::from(BranchAction::Open(id))} send={send.clone()}>{ if is_open { phrase!("branches.open_now").text() } else { phrase!("branches.open").text() } }</ActionButton>
+            <ActionButton class="btn" is_enabled={!is_open} label={phrase!("branches.compare.named", name = name.as_str()).to_string()} msg={Action::from(CompareAction::Branch(id))} send={send.clone()}>{ phrase!("branches.compare").text() }</ActionButton>
+            <ActionButton class="btn" is_enabled={!is_open} label={phrase!("runs.delete.named", name = name.as_str()).to_string()} msg={Action::from(BranchAction::Delete(id))} send={send.clone()}>{ phrase!("branches.delete").text() }</ActionButton>
         </li>
     }
 }

@@ -73,7 +73,7 @@ pub(crate) fn words_switch(class: &'static str, send: &Callback<Msg>) -> Html {
 /// Draws a row of tabs. Each has its label, whether it is the open tab, and the message that opens it.
 pub(crate) fn tabs(tabs: Vec<(&'static str, bool, Action)>, send: &Callback<Msg>) -> Html {
     let tab = |(label, is_open, msg): (&'static str, bool, Action)| {
-        html! { <button aria-pressed={is_open.to_string()} autofocus={is_open} onclick={send_on_click(msg, send)}>{ label }</button> }
+        html! { <ActionButton is_pressed={is_open} autofocus={is_open} {msg} send={send.clone()}>{ label }</ActionButton> }
     };
     html! { <div class="tabs">{ for tabs.into_iter().map(tab) }</div> }
 }

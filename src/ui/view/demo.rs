@@ -13,6 +13,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::stops::{Control, Stop, Stops};
 use crate::ui::state::time::notes;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::guide::narration::draw_control;
@@ -70,7 +71,7 @@ impl DemoLines {
             items.push(html! {
                 <li key="ending" class="is-caption">
                     <button class="line" {onclick}><span>{ title }</span></button>
-                    <button class="btn plain" aria-label={label} onclick={send_on_click(DemoAction::DeleteEnding.into(), &self.send)}>{ phrase!("runs.delete").text() }</button>
+                    <ActionButton class="btn plain" label={label} msg={Action::from(DemoAction::DeleteEnding)} send={self.send.clone()}>{ phrase!("runs.delete").text() }</ActionButton>
                 </li>
             });
         }
@@ -109,7 +110,7 @@ impl DemoLines {
         // A second press on *Insert below* closes the field again.
         let is_inserting = self.draft.as_ref().is_some_and(|it| it.position == position + 1 && !it.replaces);
         let control = |word: Phrase, label: Phrase, msg: DemoAction| {
-            html! { <button class="btn plain" aria-label={label.to_string()} onclick={send_on_click(msg.into(), &self.send)}>{ word.text() }</button> }
+            html! { <ActionButton class="btn plain" label={label.to_string()} msg={Action::from(msg)} send={self.send.clone()}>{ word.text() }</ActionButton> }
         };
         let reword = Draft { position, is_caption: *is_caption, replaces: true, ..Draft::default() };
         let insert = Draft { position: position + 1, is_caption: !is_caption, ..Draft::default() };
@@ -127,7 +128,7 @@ impl DemoLines {
                     <p class="doubt">
                         <span><b aria-hidden="true">{ "⚠\u{fe0e} " }</b>{ sentence(mark) }</span>
                         if let Some(id) = earlier_leader {
-                            <button class="btn" onclick={send_on_click(DemoAction::KeepWinner(position).into(), &self.send)}>{ phrase!("demo.keep_winner", s = *id).to_string() }</button>
+                            <ActionButton class="btn" msg={Action::from(DemoAction::KeepWinner(position))} send={self.send.clone()}>{ phrase!("demo.keep_winner", s = *id).to_string() }</ActionButton>
                         }
                         if *is_caption { { button("btn", phrase!("demo.confirm").text(), DemoAction::Confirm(position).into(), &self.send) } }
                     </p>
@@ -194,14 +195,14 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
     let field = node.clone();
     let refocus = move |_| _ = field.cast::<HtmlInputElement>().map(|field| field.focus());
     let kind = |is_caption: bool, label: Phrase| {
-        let msg = DemoAction::Write(Some(Draft {
+        let msg: Action = DemoAction::Write(Some(Draft {
             is_caption,
             is_kind_chosen: true,
             mistake: String::new(),
             ..draft.clone()
         }))
         .into();
-        html! { <button class="btn" type="button" aria-pressed={(draft.is_caption == is_caption).to_string()} onclick={send_on_click(msg, send)}>{ label.text() }</button> }
+        html! { <ActionButton class="btn" is_pressed={draft.is_caption == is_caption} {msg} send={send.clone()}>{ label.text() }</ActionButton> }
     };
     let hint = if draft.is_caption { phrase!("captions.field") } else { phrase!("demo.action.field") };
     html! {

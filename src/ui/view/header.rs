@@ -24,7 +24,8 @@ use crate::ui::state::model::sharing::ShareAction;
 use crate::ui::state::model::stops::Control;
 use crate::ui::state::shell::lecture::playing;
 use crate::ui::state::time::notes;
-use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::button::{button, icon_button};
 use crate::ui::view::compare_runs::what_if;
 use crate::ui::view::demo::{self, DemoLines};
 use crate::ui::view::guide::narration::draw_control;
@@ -141,9 +142,9 @@ fn Links(LinksProps { title, unsaved, is_assigned, is_modified, send }: &LinksPr
     html! {
         <>
             if let Some(run) = unsaved {
-                <button class="run-name unkept" title={phrase!("top.open_rename").text()} onclick={send_on_click(Action::Show(Dialog::Runs), send)}>
+                <ActionButton class="run-name unkept" title={phrase!("top.open_rename").text()} msg={Action::Show(Dialog::Runs)} send={send.clone()}>
                     <span>{ show_name(run) }</span>{ " " }{ phrase!("top.unsaved").text() }
-                </button>
+                </ActionButton>
             }
             if *is_assigned { { button("btn assigned", phrase!("top.assignment").text(), Action::Page(PageAction::ShowLocks), send) } }
             { button("btn plain link start-over", phrase!("top.start_over").text(), Action::Open(OpenAction::OpeningScreen), send) }
@@ -152,9 +153,9 @@ fn Links(LinksProps { title, unsaved, is_assigned, is_modified, send }: &LinksPr
             { button("btn plain spare", phrase!("top.present").text(), Action::Page(PageAction::Present), send) }
             { button("btn plain spare", phrase!("top.share").text(), Action::Share(ShareAction::Show), send) }
             { icon_button("btn plain spare", OutlineIcon::SEARCH.view(), phrase!("top.search").text(), Action::Show(Dialog::Palette), send) }
-            <button class="btn plain open-menu" aria-label={phrase!("top.menu").text()} onclick={send_on_click(Action::Show(Dialog::Menu), send)}>
+            <ActionButton class="btn plain open-menu" label={phrase!("top.menu").text()} msg={Action::Show(Dialog::Menu)} send={send.clone()}>
                 { OutlineIcon::MENU.view() }<span>{ phrase!("top.menu").text() }</span>
-            </button>
+            </ActionButton>
         </>
     }
 }

@@ -44,6 +44,7 @@ use crate::ui::state::model::lesson::{LessonAction, LessonState};
 use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::Page;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
@@ -274,8 +275,7 @@ fn button(
     word: impl Into<AttrValue>,
     learn: LessonAction,
 ) -> Html {
-    let press = send.reform(move |_: MouseEvent| learn.clone().into());
-    html! { <button class={classes!("btn", class)} onclick={press}>{ word.into() }</button> }
+    html! { <ActionButton class={classes!("btn", class)} msg={Action::Lesson(learn)} send={send.clone()}>{ word.into() }</ActionButton> }
 }
 
 /// Runs a statement on the learner's behalf.

@@ -21,6 +21,7 @@ use crate::ui::state::model::lesson::LessonAction;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::screen::Dialog;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::guide::narration::draw_control;
@@ -111,9 +112,9 @@ fn describe_sides(cluster: &Cluster) -> String {
 fn harm_mark(send: &Callback<Msg>) -> Html {
     let name = phrase!("harm.reopen").text();
     html! {
-        <button class="btn harm-mark" aria-label={name} title={name} onclick={send_on_click(Action::Ring(RingAction::ReopenAlarm), send)}>
+        <ActionButton class="btn harm-mark" label={name} title={name} msg={Action::Ring(RingAction::ReopenAlarm)} send={send.clone()}>
             { OutlineIcon::WARNING.view() }<span>{ name }</span>
-        </button>
+        </ActionButton>
     }
 }
 

@@ -15,7 +15,8 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::screen::Dialog;
-use crate::ui::view::button::{icon_button, send_on_click, words_switch};
+use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::button::{icon_button, words_switch};
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
 use crate::ui::view::{demo, embed, live, overview, tool};
 use crate::words::language::phrase;
@@ -65,9 +66,9 @@ fn caption_button(send: &Callback<Msg>) -> Html {
     let msg = Action::Events(EventListAction::Write);
     let title = tooltip(phrase!("captions.add").text(), &msg);
     html! {
-        <button class="btn plain spare add-caption" {title} onclick={send_on_click(msg, send)}>
+        <ActionButton class="btn plain spare add-caption" {title} {msg} send={send.clone()}>
             { OutlineIcon::PENCIL.view() }<span>{ phrase!("captions.short").text() }</span>
-        </button>
+        </ActionButton>
     }
 }
 
@@ -83,7 +84,7 @@ struct Props {
 fn Dock(Props { layout, has_run, send }: &Props) -> Html {
     let item = |class: &'static str, icon: OutlineIcon, name: &'static str, is_open: Option<bool>, msg| {
         html! {
-            <button {class} aria-pressed={is_open.map(|it| it.to_string())} onclick={send_on_click(msg, send)}>{ icon.view() }<span>{ name }</span></button>
+            <ActionButton {class} is_pressed={is_open} {msg} send={send.clone()}>{ icon.view() }<span>{ name }</span></ActionButton>
         }
     };
     let toggle = |class, icon, it: Tool| {

@@ -19,7 +19,8 @@ use crate::ui::state::model::action::{Action, RingAction, ToolAction};
 use crate::ui::state::model::layout::{Picture, Section, Tool};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::{Page, RunPage};
-use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
+use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::button::{button, icon_button, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{self, sentence};
 use crate::ui::view::figures::Figures;
@@ -199,7 +200,7 @@ fn fold(
     };
     html! {
         <div class="fold" id={is_open.then_some(OPEN_FOLD_ID)}>
-            <h3><button aria-expanded={is_open.to_string()} onclick={send_on_click(msg, send)}>{ OutlineIcon::CHEVRON.view() }{ title }</button></h3>
+            <h3><ActionButton is_expanded={is_open} {msg} send={send.clone()}>{ OutlineIcon::CHEVRON.view() }{ title }</ActionButton></h3>
             if is_open { { content() }<ScrollToOpenFold /> }
         </div>
     }

@@ -13,7 +13,8 @@ use crate::ui::state::model::action::{Action, SeekAction, TimeAction};
 use crate::ui::state::model::keys::tooltip;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::time::playback::{Pace, SPEEDS};
-use crate::ui::view::button::{icon_button, send_on_click};
+use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::button::icon_button;
 use crate::ui::view::transport::reels::Clock;
 use crate::words::language::phrase;
 
@@ -36,9 +37,9 @@ pub fn PlaybackButtons(props: &Props) -> Html {
     let class = classes!("btn", "play", if props.playing { "plain" } else { "primary" });
     html! {
         <>
-            <button {class} id="play" title={tooltip(word, &Action::Time(TimeAction::PlayOrPause))} onclick={send_on_click(Action::Time(TimeAction::PlayOrPause), send)}>
+            <ActionButton {class} id="play" title={tooltip(word, &Action::Time(TimeAction::PlayOrPause))} msg={Action::Time(TimeAction::PlayOrPause)} send={send.clone()}>
                 { icon }<span>{ word }</span>
-            </button>
+            </ActionButton>
             <span class="stepper">
                 { turning_point_button(Direction::Back, send) }
                 { icon_button("btn plain", icons::previous(), phrase!("time.previous_event").text(), Action::Seek(SeekAction::Step(Direction::Back)), send) }

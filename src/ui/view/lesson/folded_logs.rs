@@ -7,7 +7,7 @@ use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::activities::lesson::subject::{LogSummary, summarize_logs};
 use crate::ui::state::model::action::{Action, PageAction};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::button::send_on_click;
+use crate::ui::view::action_button::ActionButton;
 use crate::words::language::phrase;
 
 /// Draws the line, which unfolds the logs when it is pressed.
@@ -19,8 +19,8 @@ pub(crate) fn view(cluster: &Cluster, send: &Callback<Msg>) -> Html {
         LogSummary::Different => phrase!("log.folded.different"),
     };
     html! {
-        <button class="folded-logs" aria-expanded="false" onclick={send_on_click(Action::Page(PageAction::UnfoldLogs), send)}>
+        <ActionButton class="folded-logs" is_expanded=false msg={Action::Page(PageAction::UnfoldLogs)} send={send.clone()}>
             <b>{ phrase!("log.title").text() }</b>{ " " }<span>{ summary.to_string() }</span>{ OutlineIcon::CHEVRON.view() }
-        </button>
+        </ActionButton>
     }
 }

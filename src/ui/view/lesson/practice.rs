@@ -4,10 +4,12 @@ use yew::prelude::*;
 
 use crate::decide::Mastery;
 use crate::ui::state::activities::lesson::LoadState;
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::course::{Course, Review};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::practice::PracticeAction;
-use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::action_button::ActionButton;
+use crate::ui::view::button::button;
 use crate::ui::view::lesson::review::draw_question;
 use crate::ui::view::practice::skills;
 use crate::ui::view::puzzles::{self, use_stylesheet};
@@ -76,7 +78,7 @@ fn missed(course: &Course, send: &Callback<Msg>) -> Html {
     let draw = |review: &Review| {
         html! {
             <li>
-                <button onclick={send_on_click(review.ask_again().into(), send)}><small>{ &review.lesson.title }</small>{ draw_question(review) }</button>
+                <ActionButton msg={Action::from(review.ask_again())} send={send.clone()}><small>{ &review.lesson.title }</small>{ draw_question(review) }</ActionButton>
             </li>
         }
     };

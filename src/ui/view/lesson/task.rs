@@ -10,13 +10,14 @@ use crate::recording::link::locks::Lock;
 use crate::script::{Line, print_span};
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::controls::label_delivery;
-use crate::ui::state::model::action::{FieldAction, ToolAction};
+use crate::ui::state::model::action::{Action, FieldAction, ToolAction};
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{SolutionState, StepState};
 use crate::ui::state::model::lesson::requests::delivery_statements;
 use crate::ui::state::model::lesson::{LessonAction, LessonState};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::lesson::controls::{TaskControls, statement_button};
 use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, button, homework, prose};
@@ -41,7 +42,7 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
             }
             <p class="row">
                 if !props.locks.has(Lock::Console) {
-                    <button class="btn" onclick={send.reform(|_| FieldAction::Focus.into())}>{ phrase!("task.type").text() }</button>
+                    <ActionButton class="btn" msg={Action::from(FieldAction::Focus)} send={send.clone()}>{ phrase!("task.type").text() }</ActionButton>
                 }
                 { help_buttons(task, at, props) }
             </p>

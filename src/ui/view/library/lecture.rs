@@ -19,6 +19,7 @@ use crate::ui::state::run::storage::load_latest;
 use crate::ui::state::shell::lecture::playing;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::{items, link};
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::runs::import_button;
 use crate::words::language::{Phrase, phrase};
@@ -151,7 +152,7 @@ fn row(page: &Page, position: usize, send: &Callback<Msg>) -> Html {
     let item = &list[position];
     let title = items::describe(page, item);
     let control = |sign: &'static str, label: Phrase, msg: LectureAction, disabled: bool| {
-        html! { <button class="btn" {disabled} aria-label={label.to_string()} title={label.to_string()} onclick={send_on_click(msg.into(), send)}>{ sign }</button> }
+        html! { <ActionButton class="btn" is_enabled={!disabled} label={label.to_string()} title={label.to_string()} msg={Action::from(msg)} send={send.clone()}>{ sign }</ActionButton> }
     };
     let shift = |direction| LectureAction::Move(item.clone(), direction);
     let checked = item.find_in(&page.lecture.ticked).is_some();

@@ -12,6 +12,7 @@ use crate::ui::state::model::action::Action;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleAction};
 use crate::ui::state::run::assignment::append_locks;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
 
@@ -139,13 +140,13 @@ fn reasons(answer: &Answer) -> Html {
 /// Draws a button for each run. With `is_next`, the first is the thing to do.
 fn runs(table: &Table, answer: &Answer, is_next: bool, send: &Callback<Msg>) -> Html {
     let run = |(nth, (label, run)): (usize, &(String, Run))| {
-        let onclick = send_on_click(Action::Puzzle(PuzzleAction::Watch(*run)), send);
+        let msg = Action::Puzzle(PuzzleAction::Watch(*run));
         let title = if let Run::Election(server) = run {
             Some(phrase!("puzzle.watch.try", s = table.name(*server)).to_string())
         } else {
             None
         };
-        html! { <button class={classes!("btn", (is_next && nth == 0).then_some("primary"))} aria-label={title.clone()} {title} {onclick}>{ icons::play() }{ label }</button> }
+        html! { <ActionButton class={classes!("btn", (is_next && nth == 0).then_some("primary"))} label={title.clone()} {title} {msg} send={send.clone()}>{ icons::play() }{ label }</ActionButton> }
     };
     answer.runs.iter().enumerate().map(run).collect()
 }

@@ -17,6 +17,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::model::stage::SkipTarget;
 use crate::ui::state::time::notes;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
     count_fitting, mark_pointed_key, move_focus_with_arrows, tab_index, use_measure,
@@ -211,11 +212,11 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     };
     let agreement = if quiz { "hidden" } else { name_agreement(data.agreement) };
     html! {
-        <button class="brief-data" onclick={send_on_click(Action::Tool(ToolAction::Open(Tool::Data)), send)}>
+        <ActionButton class="brief-data" msg={Action::Tool(ToolAction::Open(Tool::Data))} send={send.clone()}>
             <b>{ phrase!("data.title").text() }</b><>{ for values.into_iter().map(value) }</>
             if omitted > 0 { <small>{ format!("+{}", phrase!("data.keys", n = omitted)) }</small> }
             <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
-        </button>
+        </ActionButton>
     }
 }
 

@@ -22,6 +22,7 @@ use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::run::Run;
 use crate::ui::state::model::stage::{Help, Mistake};
 use crate::ui::state::model::transcript::{Answer, Content, Item};
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{help_line, item, line, sentence};
 use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
@@ -141,9 +142,9 @@ fn transcript_switch(is_open: bool, send: &Callback<Msg>) -> Html {
         Action::Tool(ToolAction::OpenSection(Section::Transcript))
     };
     html! {
-        <button class="link-button earlier" aria-expanded={is_open.to_string()} onclick={send_on_click(msg, send)}>
+        <ActionButton class="link-button earlier" is_expanded={is_open} {msg} send={send.clone()}>
             { phrase!("field.earlier").text() }
-        </button>
+        </ActionButton>
     }
 }
 

@@ -17,6 +17,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::RunPage;
 use crate::ui::state::run::action_list::Symbol;
 use crate::ui::state::run::zone::Zone;
+use crate::ui::view::action_button::ActionButton;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::diagram::forward;
 use crate::ui::view::inspector::packet::name_entries;
@@ -85,8 +86,7 @@ pub(crate) fn PressMenu(Props { menu, sentence, servers, is_expanded, side, send
     let (main, more): (Vec<&MenuItem>, Vec<_>) = menu.items.iter().partition(|item| item.is_main);
     let has_more = !more.is_empty();
     let item = |MenuItem { symbol, label, action, .. }: &MenuItem| {
-        let run = send_on_click(action.clone(), send);
-        html! { <button onclick={run}>{ icon(*symbol).view() }{ label }</button> }
+        html! { <ActionButton msg={action.clone()} send={send.clone()}>{ icon(*symbol).view() }{ label }</ActionButton> }
     };
     html! {
         <div class="menu-area" ref={area}>

@@ -9,9 +9,10 @@ use crate::sim::packet::Packet;
 use crate::sim::statement::Party;
 use crate::story::inside::messages::{self, Summary};
 use crate::story::inside::{Cause, CloseUp};
+use crate::ui::state::model::action::Action;
 use crate::ui::state::model::inside::InsideAction;
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::button::send_on_click;
+use crate::ui::view::action_button::ActionButton;
 use crate::words::language::{Phrase, phrase};
 
 /// The number of messages that are listed. A stuck disk holds back ever more.
@@ -54,7 +55,7 @@ fn receiver_link(id: ServerId, msg: InsideAction, send: &Callback<Msg>) -> Html 
 }
 
 fn link(text: &str, name: &Phrase, msg: InsideAction, send: &Callback<Msg>) -> Html {
-    html! { <button class="btn" aria-label={name.to_string()} title={name.to_string()} onclick={send_on_click(msg.into(), send)}>{ text }</button> }
+    html! { <ActionButton class="btn" label={name.to_string()} title={name.to_string()} msg={Action::from(msg)} send={send.clone()}>{ text }</ActionButton> }
 }
 
 /// Draws what stays inside the server: messages that wait for the disk or vanish in a crash, and a read that waits.
