@@ -16,7 +16,6 @@ use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::model::layout::{Narrator, Picture, SurfaceKind, Tool};
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::lesson::requests;
-use crate::ui::state::model::live::Tracking;
 use crate::ui::state::model::page::{Page, RunPage};
 use crate::ui::state::model::run::Run;
 use crate::ui::state::run::set_button::NextSetCommand;
@@ -128,7 +127,6 @@ impl App {
             ("has-remark", has_remark),
             ("awaits-answer", self.awaits_answer(page.run)),
             ("awaits-play", awaits_play),
-            ("awaits-live", page.run.tracking == Tracking::Soon),
             ("is-modified", is_modified(cluster)),
             ("hectic", page.run.min_visible_flight().0 > 0 && !cluster.loads.is_empty()),
         ])

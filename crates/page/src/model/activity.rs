@@ -18,6 +18,8 @@ pub enum Activity {
     Run(Box<Run>, Role),
     /// A lesson or a challenge whose file hasn't arrived, or can't be played.
     Loading(Rc<LessonState>),
+    /// Real servers whose recording hasn't arrived, or is still being replayed.
+    Connecting,
     Puzzle(Rc<Puzzles>),
     /// *Be a server*.
     Practice(Rc<Round>),
@@ -58,6 +60,7 @@ impl Activity {
         match self {
             Activity::Run(run, role) => ActivityRef::Run(run, role),
             Activity::Loading(lesson) => ActivityRef::Loading(lesson),
+            Activity::Connecting => ActivityRef::Connecting,
             Activity::Puzzle(puzzles) => ActivityRef::Puzzle(puzzles),
             Activity::Practice(round) => ActivityRef::Practice(round),
         }
@@ -75,6 +78,7 @@ impl Activity {
         match self {
             Activity::Run(_, Role::Lesson(lesson)) | Activity::Loading(lesson) => Some(Rc::make_mut(lesson)),
             Activity::Run(_, Role::FreePlay | Role::Story(_) | Role::Live)
+            | Activity::Connecting
             | Activity::Puzzle(_)
             | Activity::Practice(_) => None,
         }
@@ -82,6 +86,10 @@ impl Activity {
 
     pub fn is_own(&self) -> bool {
         matches!(self, Activity::Run(_, role) if role.is_own())
+    }
+
+    pub(crate) fn is_connecting(&self) -> bool {
+        matches!(self, Activity::Connecting)
     }
 
     /// Gives a lesson that is loading a run. Returns `false`, and does nothing, for any other activity.

@@ -35,6 +35,8 @@ pub enum Request {
     Go(Move),
     /// Goes to a new place with this activity.
     Open(Activity),
+    /// Moves the open activity to a new place, and leaves this one, which it has just replaced, in the old place.
+    SetAside(Activity),
     /// Acts as if the visitor had pressed a control.
     Act(Action),
     /// Goes to the neighbouring item of the lecture.
@@ -77,7 +79,11 @@ impl Context<'_> {
     /// Returns a name for a new run that no run has, not even one that is still to be saved.
     pub(crate) fn name_new_run(&self, open: &Run) -> String {
         let is_closing = |name: &str| {
-            self.requests.iter().any(|it| matches!(it, Request::SaveClosed(run) if run.name == name))
+            self.requests.iter().any(|request| match request {
+                Request::SaveClosed(run) => run.name == name,
+                Request::SetAside(Activity::Run(run, _)) => run.name == name,
+                _ => false,
+            })
         };
         name_new_run(|name| name == open.name || self.visitor.saved_runs.has(name) || is_closing(name))
     }

@@ -101,8 +101,6 @@ pub struct Loading {
 pub enum Tracking {
     #[default]
     Off,
-    /// Tracking starts once the recording is loaded. Another run is still on screen.
-    Soon,
     /// Tracking is on, and last moved the playhead to this time. Any other seek turns it off.
     At(Time),
 }

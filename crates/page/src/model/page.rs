@@ -35,6 +35,7 @@ pub struct Page<'a> {
 pub enum ActivityRef<'a> {
     Run(&'a Run, &'a Role),
     Loading(&'a Rc<LessonState>),
+    Connecting,
     Puzzle(&'a Rc<Puzzles>),
     Practice(&'a Rc<Round>),
 }
@@ -67,7 +68,10 @@ impl<'a> Page<'a> {
     pub fn with_run(&self) -> Option<RunPage<'a>> {
         match self.activity {
             ActivityRef::Run(run, role) => Some(RunPage::new(run, role, *self)),
-            ActivityRef::Loading(_) | ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => None,
+            ActivityRef::Loading(_)
+            | ActivityRef::Connecting
+            | ActivityRef::Puzzle(_)
+            | ActivityRef::Practice(_) => None,
         }
     }
 
@@ -84,7 +88,7 @@ impl<'a> Page<'a> {
         match self.activity {
             ActivityRef::Run(_, role) => role.lesson(),
             ActivityRef::Loading(lesson) => Some(lesson),
-            ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => None,
+            ActivityRef::Connecting | ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => None,
         }
     }
 

@@ -240,7 +240,7 @@ impl Run {
         self.dragged_to().map_or_else(|| self.player.moment(), Moment::end_of)
     }
 
-    /// Returns whether the page is live, or about to be.
+    /// Returns whether the playhead keeps up with real servers.
     pub fn tracks_real_time(&self) -> bool {
         self.tracking != Tracking::Off
     }

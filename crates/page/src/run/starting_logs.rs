@@ -7,6 +7,7 @@ use crate::model::notice::Notice;
 use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::model::runs::show_name;
+use crate::model::time::playback::Pause;
 use crate::puzzle::find_earliest_term;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Term};
@@ -125,17 +126,20 @@ pub fn setup(run: Option<&Run>, logs: &StartingLogs, mut given: Option<Given>) -
     setup
 }
 
-/// Creates the player of a run in which the servers of `down` have crashed.
+/// Creates a paused run in which the servers of `down` have crashed.
 ///
 /// # Errors
 ///
 /// If the set-up contradicts itself.
-pub fn begin(setup: Setup, down: &[usize]) -> Result<Player, String> {
+pub fn begin(setup: Setup, down: &[usize]) -> Result<Run, String> {
     let mut player = Player::new(setup).map_err(|refused| refused.to_string())?;
     for server in down {
         player.act(Statement::Kill(ServerId(*server as u16 + 1))).map_err(|refused| refused.to_string())?;
     }
-    Ok(player)
+    let mut run = Run::new(player);
+    run.playback.pause(Pause::Chosen);
+    run.sync();
+    Ok(run)
 }
 
 /// Returns the notice for a run that starts from logs, in place of the open one.

@@ -105,6 +105,6 @@ pub fn turn(model: &mut Model, direction: Direction) {
     model.with_activity(|activity, cx| match activity {
         Activity::Puzzle(open) => puzzles::turn(Rc::make_mut(open), cx, direction),
         Activity::Practice(round) => controls::turn(Rc::make_mut(round), cx, direction),
-        Activity::Run(..) | Activity::Loading(_) => {}
+        Activity::Run(..) | Activity::Loading(_) | Activity::Connecting => {}
     });
 }

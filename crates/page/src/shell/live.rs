@@ -5,7 +5,7 @@ pub mod watching;
 use crate::activities::live::{highlight, orders, tracking};
 use crate::model::activity::{Activity, Move, Role};
 use crate::model::console::line::LineContent;
-use crate::model::live::{Connection, LiveAction, LiveReport, Tracking};
+use crate::model::live::{Connection, LiveAction, LiveReport};
 use crate::model::notice::Notice;
 use crate::model::run::Run;
 use crate::shell::course::preview;
@@ -23,7 +23,8 @@ pub fn open(model: &mut Model) {
         return warn(model, phrase!("live.embedded_page").text().into());
     }
     preview::close(model);
-    if !matches!(model.page().role(), Some(Role::Live)) && !model.open(Activity::fresh(Role::Live)) {
+    let is_open = matches!(model.activity(), Activity::Connecting | Activity::Run(_, Role::Live));
+    if !is_open && !model.open(Activity::Connecting) {
         return;
     }
     if model.services.live.is_none() {
@@ -35,19 +36,18 @@ pub fn open(model: &mut Model) {
 /// Handles a report from the cluster. Returns the statements that only the simulator can run, if there are any.
 #[inline(never)]
 pub fn update(model: &mut Model, report: LiveReport) -> Option<Vec<Statement>> {
+    let is_connecting = model.activity().is_connecting();
     let run = model.place.activity.run_mut();
     let live = model.services.live.as_mut()?;
     match report {
         LiveReport::Run(text) => live.begin(&text),
         LiveReport::More(text) => drop(live.receive(&text)),
         LiveReport::Waiting(why) => live.connection = Connection::Waiting(why),
-        LiveReport::Differs(why) if run.as_ref().is_some_and(|run| run.tracking == Tracking::Soon) => {
-            live.early_difference = Some(why)
-        }
+        LiveReport::Differs(why) if is_connecting => live.early_difference = Some(why),
         LiveReport::Differs(why) => report_difference(model, &why),
         LiveReport::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
             model.services.live = None;
-            if matches!(model.page().role(), Some(Role::Live)) {
+            if is_connecting {
                 model.go(Move::Abandon);
             }
             warn(model, phrase!("link.no_servers").text().into());

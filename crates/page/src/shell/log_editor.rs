@@ -7,8 +7,6 @@ use crate::model::activity::{Activity, Role};
 use crate::model::log_editor::{LogEditor, LogEditorAction};
 use crate::model::notice::Notice;
 use crate::model::puzzles::PuzzleAction;
-use crate::model::run::Run;
-use crate::model::time::playback::Pause;
 use crate::puzzle::Table;
 use crate::run::starting_logs::{self, announce, begin};
 use crate::shell::model::Model;
@@ -77,11 +75,8 @@ fn edit(editor: &mut LogEditor, msg: LogEditorAction) {
 /// If the set-up contradicts itself, or the open run can't be saved. In both cases the open run stays open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn start_run(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), String> {
-    let player = begin(setup, down)?;
+    let run = Box::new(begin(setup, down)?);
     let notice = announce(&model.page());
-    let mut run = Box::new(Run::new(player));
-    run.playback.pause(Pause::Chosen);
-    run.sync();
     if !model.open(Activity::Run(run, Role::FreePlay)) {
         return Err(model.place.screen.status.clone());
     }

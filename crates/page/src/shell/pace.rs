@@ -1,14 +1,16 @@
 //! Tells the frame scheduler whether and how fast time passes.
 
 use crate::activities::live::tracking;
-use crate::model::page::{Page, RunPage};
+use crate::model::page::{ActivityRef, Page, RunPage};
 use crate::model::time::lost::MAX_DETAILED_MESSAGES;
 use crate::tools::find::event_list;
 
 impl Page<'_> {
     /// Returns whether the page needs further frames.
     pub fn needs_frames(&self) -> bool {
-        self.with_run().is_some_and(|page| page.is_moving())
+        let is_replaying = matches!(self.activity, ActivityRef::Connecting)
+            && self.services.live.as_ref().is_some_and(|live| live.loading.is_some());
+        is_replaying || self.with_run().is_some_and(|page| page.is_moving())
     }
 
     /// Returns the playback rate if it is slow and steady enough for browser animations.

@@ -46,7 +46,7 @@ impl Model {
     ) -> Option<T> {
         self.with_activity(|activity, cx| match activity {
             Activity::Run(run, role) => Some(handle(run, role, cx)),
-            Activity::Loading(_) | Activity::Puzzle(_) | Activity::Practice(_) => None,
+            Activity::Loading(_) | Activity::Connecting | Activity::Puzzle(_) | Activity::Practice(_) => None,
         })
     }
 
@@ -81,6 +81,7 @@ fn carry_out_one(model: &mut Model, request: Request) {
     match request {
         Request::Go(to) => _ = model.go(to),
         Request::Open(activity) => _ = model.open(activity),
+        Request::SetAside(earlier) => set_aside(model, earlier),
         Request::Act(action) => actions::act(model, action),
         Request::PassOn(direction) => _ = model.place.lecture.pass_on(direction),
         Request::Save => saving::schedule_save(model),
@@ -100,5 +101,15 @@ fn carry_out_one(model: &mut Model, request: Request) {
             Rc::make_mut(&mut model.visitor.course).record(achievement);
             progress_file::save(&mut model.effects, &model.visitor.course);
         }
+    }
+}
+
+/// Moves on from `earlier` to the open activity, so that Back returns to `earlier`. If `earlier` can't be left, it stays open.
+fn set_aside(model: &mut Model, earlier: Activity) {
+    let later = std::mem::replace(&mut model.place.activity, earlier);
+    let notice = model.place.screen.notice.take();
+    if model.open(later) {
+        model.place.screen.notice = notice;
+        saving::schedule_save(model);
     }
 }

@@ -131,13 +131,13 @@ fn undo_shortcut(model: &mut Model, before: Model) {
             Some(later) if is_same_place && later.name == run.name => run.seen = later.seen,
             Some(_) | None => {}
         }
-        if let Some(mut live) = after.services.live.take() {
-            orders::take_back_shortcut(&mut live, model.services.live.take(), run);
-            model.services.live = Some(live);
-        }
         // Both models share the operation log, so it still contains the undone events. Rebuild it.
         run.operation_log = Default::default();
         run.operation_log.0.borrow_mut().sync(run.player.events());
+    }
+    if let Some(mut live) = after.services.live.take() {
+        orders::take_back_shortcut(&mut live, model.services.live.take(), &model.place.activity);
+        model.services.live = Some(live);
     }
     model.surface.revision = after.surface.revision;
     model.visitor.saved_runs = after.visitor.saved_runs;

@@ -308,7 +308,8 @@ fn sync_run(run: &mut Run, role: &mut Role, cx: &mut Context, wall: Option<f64>)
 }
 
 fn tick(model: &mut Model, wall: f64) {
-    if model.try_with_run(|run, role, cx| advance_run(run, role, cx, wall)).unwrap_or_default() {
+    let is_for_real_servers = model.try_with_run(|run, role, cx| advance_run(run, role, cx, wall));
+    if is_for_real_servers.unwrap_or(model.activity().is_connecting()) {
         watching::tick(model, wall);
     }
 }

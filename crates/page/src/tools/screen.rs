@@ -41,7 +41,7 @@ impl<'a> Page<'a> {
             ActivityRef::Puzzle(open) => {
                 (matches!(open.mode, Mode::Own { .. }) && !self.surface.is_presenting).then_some(Tool::Editor)
             }
-            ActivityRef::Loading(_) | ActivityRef::Practice(_) => None,
+            ActivityRef::Loading(_) | ActivityRef::Connecting | ActivityRef::Practice(_) => None,
         };
         Layout {
             surface,
@@ -54,6 +54,7 @@ impl<'a> Page<'a> {
 
     fn narrator(&self, surface: SurfaceKind, picture: Picture) -> Option<Narrator> {
         match self.activity {
+            ActivityRef::Connecting => None,
             ActivityRef::Practice(_) => Some(Narrator::Case),
             ActivityRef::Puzzle(_) => Some(Narrator::Puzzle),
             ActivityRef::Loading(_) | ActivityRef::Run(_, Role::Lesson(_)) => Some(Narrator::Lesson),

@@ -1,8 +1,8 @@
 //! Says whether the page shows real servers, their past or a simulation.
 
 use crate::activities::live::tracking::{MAX_SILENCE, is_of_this_cluster};
-use crate::model::live::{Connection, Highlight, Live, Tracking};
-use crate::model::page::Page;
+use crate::model::live::{Connection, Highlight, Live};
+use crate::model::page::{ActivityRef, Page};
 use crate::model::run::Run;
 use crate::raft::Micros;
 use crate::sim::event::{Event, Trigger};
@@ -95,9 +95,11 @@ impl Banner {
 #[inline(never)]
 fn describe(page: &Page) -> Banner {
     let live = page.services.live.as_deref();
-    let tracked = page.with_run().zip(live).filter(|(page, _)| page.run.tracks_real_time());
+    let is_present =
+        matches!(page.activity, ActivityRef::Connecting) || page.run().is_some_and(Run::tracks_real_time);
+    let tracked = live.filter(|_| is_present);
     let (showing, text) =
-        tracked.map_or_else(|| describe_other_run(page), |(page, live)| describe_present(page.run, live));
+        tracked.map_or_else(|| describe_other_run(page), |live| describe_present(page.run(), live));
     let is_on_root = page
         .run()
         .is_some_and(|run| run.branches.all.first().is_none_or(|root| root.id == run.branches.open));
@@ -106,13 +108,13 @@ fn describe(page: &Page) -> Banner {
     Banner {
         showing,
         text,
-        answer: tracked.map(|(_, live)| live.answer.clone()).unwrap_or_default(),
+        answer: tracked.map(|live| live.answer.clone()).unwrap_or_default(),
         highlight: live.filter(|_| can_replay).and_then(|live| live.highlight.clone()),
         can_return: live.is_some() && tracked.is_none(),
     }
 }
 
-fn describe_present(run: &Run, live: &Live) -> (DisplayMode, String) {
+fn describe_present(run: Option<&Run>, live: &Live) -> (DisplayMode, String) {
     match &live.connection {
         Connection::Lost => (DisplayMode::Disconnected, phrase!("live.connection_real").text().into()),
         Connection::Waiting(why) => (DisplayMode::Waiting, why.clone()),
@@ -123,8 +125,8 @@ fn describe_present(run: &Run, live: &Live) -> (DisplayMode, String) {
     }
 }
 
-fn describe_progress(run: &Run, live: &Live) -> (DisplayMode, String) {
-    let Some(feed) = live.feed.as_ref().filter(|_| run.tracking != Tracking::Soon) else {
+fn describe_progress(run: Option<&Run>, live: &Live) -> (DisplayMode, String) {
+    let (Some(run), Some(feed)) = (run, &live.feed) else {
         return (DisplayMode::Connecting, phrase!("live.reading_journals").text().into());
     };
     let delay = feed.received_until().max(run.now) - run.now;

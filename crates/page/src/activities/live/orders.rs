@@ -4,6 +4,7 @@
 
 use crate::base::clock;
 use crate::live::order::Order;
+use crate::model::activity::Activity;
 use crate::model::console::line::LineContent;
 use crate::model::live::{Live, OrderReply};
 use crate::model::run::Run;
@@ -39,13 +40,16 @@ pub(crate) fn take_due(live: &mut Live, may_be_word: bool, is_live: bool) -> Opt
 }
 
 /// Keeps what the cluster has sent meanwhile, when the model from before a shortcut comes back.
-pub(crate) fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, run: &Run) {
+pub(crate) fn take_back_shortcut(current: &mut Live, before: Option<Box<Live>>, activity: &Activity) {
     if let Some(before) = before {
         current.outbox.queue = before.outbox.queue;
         (current.answer, current.highlight) = (before.answer, before.highlight);
     }
-    let is_other_run = current.feed.as_ref().is_some_and(|feed| !feed.continues(run.player.recording()));
-    if is_other_run && run.tracks_real_time() {
+    let is_outdated = |run: &Run| {
+        let is_other_run = current.feed.as_ref().is_some_and(|feed| !feed.continues(run.player.recording()));
+        is_other_run && run.tracks_real_time()
+    };
+    if activity.is_connecting() || activity.run().is_some_and(is_outdated) {
         current.load();
     }
 }

@@ -2,7 +2,6 @@
 
 use super::{Awaited, Owner, Policy, RunOrigin, TaskLimits};
 use crate::model::activity::{Role, Story};
-use crate::model::live::Tracking;
 use crate::model::page::{ActivityRef, Page};
 
 impl Page<'_> {
@@ -29,14 +28,12 @@ fn find_owner(page: &Page) -> Owner {
     let (run, role) = match page.activity {
         ActivityRef::Run(run, role) => (run, role),
         ActivityRef::Loading(_) => return Owner::Loading(Awaited::Lesson),
+        ActivityRef::Connecting => return Owner::Loading(Awaited::RealServers),
         ActivityRef::Puzzle(_) | ActivityRef::Practice(_) => return Owner::NoRun,
     };
     let has_lines_left = run.script.as_ref().is_some_and(|script| script.next().is_some());
     match role {
         Role::Lesson(_) => Owner::Task,
-        Role::Live if run.tracking == Tracking::Soon || !run.player.recording().is_real() => {
-            Owner::Loading(Awaited::RealServers)
-        }
         Role::Live if run.is_live() => Owner::RealServers {
             has_orders: page.services.live.as_ref().is_some_and(|live| !live.answer.is_empty()),
         },

@@ -69,6 +69,9 @@ pub(crate) fn link_to_share(page: &Page) -> Option<Result<String, &'static str>>
 
 /// Puts real servers and the course's progress out of reach, and returns the drafts.
 fn begin(model: &mut Model) -> &mut LessonPreview {
+    if model.activity().is_connecting() {
+        model.go(Move::Abandon);
+    }
     model.with_run(|_, role, _| {
         if matches!(role, Role::Live) {
             *role = Role::FreePlay;

@@ -264,6 +264,7 @@ fn enter(model: &mut Model, direction: Direction) {
         ActivityRef::Puzzle(_) if shows_answer => exercises::with_puzzle(model, puzzles::show_last_answer),
         ActivityRef::Run(_, Role::Lesson(_) | Role::Live)
         | ActivityRef::Loading(_)
+        | ActivityRef::Connecting
         | ActivityRef::Practice(_)
         | ActivityRef::Puzzle(_) => {}
     }

@@ -42,50 +42,64 @@ pub fn start(model: &mut Model) {
         let why = model.place.screen.status.clone();
         return warn(model, why);
     }
-    let is_same_cluster = model.page().with_run().is_some_and(|page| is_of_this_cluster(&page));
-    if is_same_cluster {
-        model.with_run(|run, role, cx| {
-            *role = Role::Live;
-            if let Some(root) = run.branches.all.first() {
-                branches::change(run, role, cx, BranchAction::Open(root.id));
-            }
-        });
-    } else if !matches!(model.page().role(), Some(Role::Live)) {
-        model.open(Activity::fresh(Role::Live));
+    let is_real = model.try_with_run(open_real_branch) == Some(true);
+    if !is_real && !model.activity().is_connecting() {
+        model.open(Activity::Connecting);
     }
     let is_continued = model.page().with_run().is_some_and(|page| own_feed(&page).is_some());
-    let (Some(run), Some(live)) = (model.place.activity.run_mut(), &mut model.services.live) else { return };
-    if is_continued {
-        run.player.seek(run.latest);
-        run.playback.choose_speed(REAL_TIME);
-    }
-    (run.job, run.script, run.explanation, run.selection) = Default::default();
-    run.playback.play();
-    run.guide.idle_time = None;
-    run.tracking = if is_continued { Tracking::At(run.player.now()) } else { Tracking::Soon };
+    let Some(live) = &mut model.services.live else { return };
     model.place.screen.notice = None;
     model.place.screen.dialog = None;
     (live.answer, live.replays_highlight) = (String::new(), false);
     if !is_continued {
         live.load();
     }
-    run.sync();
+    if let Some(run) = model.place.activity.run_mut() {
+        if is_continued {
+            run.player.seek(run.latest);
+        }
+        (run.job, run.script, run.explanation, run.selection) = Default::default();
+        track(run);
+        run.sync();
+    }
+}
+
+/// Opens the branch with what the watched cluster did. Returns `false` if the run has no such branch.
+fn open_real_branch(run: &mut Run, role: &mut Role, cx: &mut Context) -> bool {
+    if is_of_this_cluster(&cx.page(run, role))
+        && let Some(root) = run.branches.all.first()
+    {
+        branches::change(run, role, cx, BranchAction::Open(root.id));
+    }
+    let is_real = shows_real_run(&cx.page(run, role));
+    if is_real {
+        *role = Role::Live;
+    }
+    is_real
+}
+
+/// Lets the playhead keep up with the servers from where it is.
+fn track(run: &mut Run) {
+    run.playback.choose_speed(REAL_TIME);
+    run.playback.play();
+    run.guide.idle_time = None;
+    run.tracking = Tracking::At(run.player.now());
 }
 
 /// Lets `wall` microseconds pass in the present or the past of real servers.
 #[inline(never)]
 pub fn tick(model: &mut Model, wall: f64) {
-    if model.activity().run().is_some_and(Run::tracks_real_time) {
+    if model.activity().run().is_none_or(Run::tracks_real_time) {
         advance(model, wall)
     } else {
         play_past(model, wall)
     }
 }
 
-/// Lets `wall` microseconds pass while the page tracks the real time.
+/// Lets `wall` microseconds pass while the page tracks the real time, or connects.
 #[inline(never)]
 fn advance(model: &mut Model, wall: f64) {
-    let (Some(run), Some(live)) = (model.place.activity.run_mut(), &mut model.services.live) else { return };
+    let Some(live) = &mut model.services.live else { return };
     live.silence += wall.min(MAX_FRAME);
     live.outbox.waited += wall.min(MAX_FRAME);
     let Some(feed) = &live.feed else { return };
@@ -97,6 +111,7 @@ fn advance(model: &mut Model, wall: f64) {
         }
         return;
     }
+    let Some(run) = model.place.activity.run_mut() else { return };
     if backlog > MAX_BACKLOG_BYTES && live.connection == Connection::Open {
         live.connection = Connection::Reopening;
         model.effects.push(live.connect(0));
@@ -112,6 +127,11 @@ fn advance(model: &mut Model, wall: f64) {
 
 /// Replaces the model's player, disturbing the viewer as little as possible.
 fn show_loaded(model: &mut Model, player: Player) {
+    if model.activity().is_connecting() {
+        let mut run = Box::new(Run::fresh());
+        run.fit(&model.visitor, &model.surface, &model.services);
+        model.place.activity = Activity::Run(run, Role::Live);
+    }
     let has_set_aside =
         model.try_with_run(|run, role, cx| replace_by_loaded(run, role, cx, player)) == Some(true);
     let (Some(run), Some(live)) = (model.place.activity.run_mut(), &mut model.services.live) else { return };
@@ -157,9 +177,6 @@ pub fn sync(model: &mut Model) {
     // A highlight is about the latest recording of the real servers, and no other run.
     let setup = live.feed.as_ref().map(|feed| &feed.recording().setup);
     live.highlight.take_if(|_| setup != Some(&run.player.recording().setup));
-    if run.tracking == Tracking::Soon && run.playback.playing {
-        return;
-    }
     run.tracking = Tracking::Off;
     let Some(end) = end else { return };
     let is_beyond = run.player.now() > end;
@@ -211,9 +228,8 @@ fn replace_by_loaded(run: &mut Run, role: &mut Role, cx: &mut Context, player: P
         cx.screen.notice =
             Some(Notice::new(text.into(), phrase!("live.open").text(), Action::Branch(BranchAction::Undo)));
     }
-    run.playback.choose_speed(REAL_TIME);
+    track(run);
     run.playback.end_fast_forward();
-    run.tracking = Tracking::At(run.player.now());
     run.caption.update(&run.frame, run.player.events(), false);
     run.sync();
     has_set_aside

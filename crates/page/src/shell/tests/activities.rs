@@ -101,7 +101,7 @@ impl Kind {
             Activity::Run(_, Role::FreePlay) => Kind::FreePlay,
             Activity::Run(_, Role::Story(_)) => Kind::Story,
             Activity::Run(_, Role::Lesson(_)) | Activity::Loading(_) => Kind::Lesson,
-            Activity::Run(_, Role::Live) => Kind::Live,
+            Activity::Run(_, Role::Live) | Activity::Connecting => Kind::Live,
             Activity::Puzzle(_) => Kind::Puzzle,
             Activity::Practice(_) => Kind::Practice,
         }

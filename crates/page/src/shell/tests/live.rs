@@ -537,3 +537,16 @@ fn a_real_run_opens_without_a_pass_over_its_data_for_each_early_event() {
     assert!(!origin.trail.is_empty());
     assert_eq!(Origin::read(&origin.to_string()), Some(origin));
 }
+
+#[test]
+fn there_is_no_run_until_the_recording_of_the_servers_has_been_replayed() {
+    let mut page = LiveFixture::new();
+    page.model = connecting();
+    assert!(page.model.activity().is_connecting() && !page.model.page().needs_frames());
+    page.lines_sent = 0;
+    page.stream(1);
+    assert!(page.model.activity().is_connecting() && page.model.page().needs_frames());
+    assert_eq!(showing(&page.model), Some(DisplayMode::Connecting));
+    watch(&mut page.model, 1);
+    assert!(page.model.run().is_live());
+}

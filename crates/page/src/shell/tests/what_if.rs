@@ -10,6 +10,7 @@ use crate::first_screen::stage::{faults, repair};
 use crate::model::action::{
     Action, Command, OpenAction, RingAction, SeekAction, StoryAction, TimeAction, ToolAction, UserAction,
 };
+use crate::model::activity::Move;
 use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
 use crate::model::palette::PaletteAction;
@@ -300,6 +301,8 @@ fn a_typed_given_changes_one_of_the_present_logs() {
     );
     enter(&mut model, "given S3 log=1,1,1");
     assert_eq!(logs(&model), "1,1,down/1,1,3/1,1,1/1,1/1,1");
+    assert!(model.go(Move::Leave), "the earlier run has a place of its own");
+    assert_eq!(statements(&model).last().unwrap(), "kill S1");
 }
 
 #[test]

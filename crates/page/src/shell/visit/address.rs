@@ -46,6 +46,7 @@ pub(super) fn of_place(page: &Page) -> String {
         ActivityRef::Puzzle(_) => return puzzle.unwrap_or_default(),
         ActivityRef::Practice(round) => return append_locks(&round.source.fragment(), page.visitor.locks),
         ActivityRef::Loading(lesson) => &Role::Lesson(lesson.clone()),
+        ActivityRef::Connecting => &Role::Live,
         ActivityRef::Run(_, role) => role,
     };
     let fragment = match role {

@@ -106,6 +106,7 @@ pub(super) fn describe(activity: ActivityRef) -> Kind {
     let role = match activity {
         ActivityRef::Run(_, role) => role,
         ActivityRef::Loading(_) => return Kind::Course,
+        ActivityRef::Connecting => return Kind::Live,
         ActivityRef::Puzzle(_) => return Kind::Puzzles,
         ActivityRef::Practice(_) => return Kind::Decide,
     };
@@ -185,9 +186,8 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
     } else if stored_role.is_some() {
         open_run(model, bookmark);
         model.with_run(|run, role, cx| restore_screen(run, role, cx, bookmark));
-    } else if matches!(model.page().role(), Some(Role::Live)) {
-        bookmark.view.iter().for_each(|view| model.with_run(|run, _, cx| restore_tools(run, cx, view)));
-        model.visit.here.pending = bookmark.real_past.map(|_| bookmark.clone());
+    } else if model.activity().is_connecting() {
+        model.visit.here.pending = Some(bookmark.clone());
     }
     if let Some(codes) = bookmark.result_codes.clone() {
         results::read(model, codes, bookmark.marked_homework.clone(), bookmark.student_columns.clone());
@@ -301,17 +301,19 @@ pub(super) fn finish(model: &mut Model) {
     });
 }
 
-/// Goes back to the moment at which the real servers were left. If their recording no longer has that moment, or the
-/// visitor has done something else meanwhile, the present stays.
+/// Restores the tools, and goes back to the moment at which the real servers were left. If their recording no longer has that
+/// moment, the present stays.
 fn return_to_real_past(model: &mut Model) {
     let Some(run) = model.place.activity.run_mut() else { return };
-    let is_loading = run.tracks_real_time() && !run.is_live();
-    let Some(bookmark) = model.visit.here.pending.take_if(|_| !is_loading) else { return };
-    let (Some((position, setup)), Some(view)) = (bookmark.real_past, &bookmark.view) else { return };
-    if run.is_live() && position.0 <= run.latest && setup == hash_setup(&run.player) {
-        run.go_to_event(moment_of(position));
-        model.with_run(|run, role, cx| restore_view(run, role, cx, view));
-        watching::sync(model);
+    let Some(bookmark) = model.visit.here.pending.take() else { return };
+    let Some(view) = &bookmark.view else { return };
+    match bookmark.real_past {
+        Some((position, setup)) if position.0 <= run.latest && setup == hash_setup(&run.player) => {
+            run.go_to_event(moment_of(position));
+            model.with_run(|run, role, cx| restore_view(run, role, cx, view));
+            watching::sync(model);
+        }
+        _ => model.with_run(|run, _, cx| restore_tools(run, cx, view)),
     }
 }
 

@@ -3,10 +3,12 @@
 pub mod page_commands;
 mod status;
 
+use std::mem::replace;
+
 use crate::activities::lesson;
 use crate::base::clock;
 use crate::commands::{self, EnteredLine, Manner, queue};
-use crate::model::activity::Role;
+use crate::model::activity::{Activity, Role};
 use crate::model::console::line::{CommandReply, ErrorSpan, LineContent, Unrecorded};
 use crate::model::context::{Context, Request};
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
@@ -16,7 +18,6 @@ use crate::model::policy::Refusal;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
 use crate::model::stage::{Help, Mistake, Stage};
-use crate::model::time::playback::Pause;
 use crate::raft::{Micros, Time};
 use crate::recording::{Author, Moment, Player};
 use crate::run::{autosave, branches, loading, starting_logs};
@@ -390,12 +391,12 @@ fn set_initial_state(run: &mut Run, role: &mut Role, cx: &mut Context, given: Gi
     let given = starting_logs::with_known_commands(given, &present);
     if run.now > Time(0) && role.lesson().is_none() && run.script.is_none() {
         let setup = starting_logs::setup(Some(run), &present, Some(given));
-        let player = starting_logs::begin(setup, &present.table.down)?;
-        let notice = starting_logs::announce(&cx.page(run, role));
-        let is_worth_keeping = autosave::needs_saving(&cx.page(run, role));
-        replace_run(run, role, cx, player, is_worth_keeping);
-        run.playback.pause(Pause::Chosen);
-        cx.screen.notice = Some(notice);
+        let mut later = starting_logs::begin(setup, &present.table.down)?;
+        later.name = cx.name_new_run(run);
+        cx.screen.notice = Some(starting_logs::announce(&cx.page(run, role)));
+        // The further lines of a paste are for the new run, so the run changes now, and the place afterwards.
+        let earlier = Activity::Run(Box::new(replace(run, later)), replace(role, Role::FreePlay));
+        cx.request(Request::SetAside(earlier));
         return Ok(Done::NewRun);
     }
     // The lines of a set-up arrive one at a time, so add this server's state to the states that earlier lines gave.

@@ -117,7 +117,9 @@ fn find_open(page: &Page) -> Option<Item> {
         ActivityRef::Run(_, Role::Story(Story::Scenario(scenario))) => scenario.fragment(),
         ActivityRef::Run(_, Role::Story(Story::Situation(example))) => format!("#situation={}", example.id),
         ActivityRef::Run(_, Role::Story(Story::Mistake(number))) => Source::Single(*number).fragment(),
-        ActivityRef::Run(_, Role::Story(Story::Solution) | Role::Live) => return None,
+        ActivityRef::Run(_, Role::Story(Story::Solution) | Role::Live) | ActivityRef::Connecting => {
+            return None;
+        }
     };
     Some(Item::of_address(&address))
 }

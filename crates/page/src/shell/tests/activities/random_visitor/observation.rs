@@ -16,7 +16,6 @@ use crate::model::job::Job as PageJob;
 use crate::model::layout::SurfaceKind;
 use crate::model::lesson::LoadState;
 use crate::model::lesson::place::SolutionState;
-use crate::model::live::Tracking;
 use crate::model::queue::Queue;
 use crate::model::run::Run as PageRun;
 use crate::model::transcript::ItemKey;
@@ -52,14 +51,11 @@ impl Activity {
     fn of(model: &Model) -> Activity {
         let (run, role) = match model.activity() {
             PageActivity::Run(run, role) => (run, role),
-            PageActivity::Loading(_) => return Activity::Loading,
+            PageActivity::Loading(_) | PageActivity::Connecting => return Activity::Loading,
             PageActivity::Puzzle(_) => return Activity::Puzzle,
             PageActivity::Practice(_) => return Activity::Practice,
         };
         match role {
-            Role::Live if run.tracking == Tracking::Soon || !run.player.recording().is_real() => {
-                Activity::Loading
-            }
             Role::Live => Activity::Live,
             Role::Lesson(lesson) if lesson.is_staged() && lesson.task().is_some() => Activity::Task,
             Role::Lesson(_) => Activity::Lesson,

@@ -62,6 +62,7 @@ pub fn check_pause(change: &Change) -> Result<(), Violation> {
 pub fn check_paused_frames(change: &Change) -> Result<(), Violation> {
     let before = change.before;
     let is_paused = change.intent.action == Aim::Wait && !before.is_playing && before.job.is_none();
+    let is_paused = is_paused && before.run.is_some();
     let summary = format!("time moves while {:?} is paused", before.activity);
     require(!is_paused || before.now == change.after.now, summary, || change.show_both())
 }
