@@ -15,6 +15,7 @@ use crate::model::console::line::{CommandReply, LineContent, Unrecorded};
 use crate::model::context::Context;
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::model::lesson::requests::names_client;
+use crate::model::named_clients::{NamedClients, mentions};
 use crate::model::queue::{Waiting, WaitingId};
 use crate::model::run::Run;
 use crate::model::stage::Stage;
@@ -23,7 +24,6 @@ use crate::recording::{Author, CommandLine, Moment};
 use crate::run::{apply, branches};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
-use crate::story;
 use crate::time::seek::is_present;
 use crate::words::language::phrase;
 
@@ -94,10 +94,15 @@ pub(crate) fn execute(
     run: &mut Run,
     role: &mut Role,
     cx: &mut Context,
-    line: EnteredLine,
+    mut line: EnteredLine,
     manner: Manner,
 ) -> Result<Outcome, String> {
-    let manner = if cx.page(run, role).policy().takes_turns() { manner } else { Manner::Exact };
+    let is_free_play = cx.page(run, role).policy().takes_turns();
+    let keeps_clients = manner == Manner::Exact || line.names_client;
+    if is_free_play && keeps_clients && !cx.visitor.runs_lines_exactly {
+        avoid_named_clients(run, &mut line);
+    }
+    let manner = if is_free_play { manner } else { Manner::Exact };
     if manner == Manner::Exact || line.names_client || !takes_turns(&line.statements) {
         return run_now(run, role, cx, line, manner, Micros(0));
     }
@@ -108,6 +113,28 @@ pub(crate) fn execute(
         result = result.and(run_in_turn(run, role, cx, line));
     }
     result
+}
+
+/// Gives a line's requests to another client if the visitor has named theirs, but not in this line.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn avoid_named_clients(run: &mut Run, line: &mut EnteredLine) {
+    let named = run.stage.named_clients.updated(&run.player);
+    let cluster = &run.player.checked().cluster;
+    let other = match line.author {
+        // Typed requests keep their order by waiting at one client.
+        Author::Typed => named.list_lendable(cluster).next(),
+        Author::Pressed | Author::Page => named.list_idle(cluster).next(),
+        Author::Script => None,
+    };
+    let typed = line.text.as_deref().filter(|_| line.author == Author::Typed).unwrap_or_default();
+    for statement in &mut line.statements {
+        if let Statement::Ask { client, .. } = statement
+            && named.contains(*client)
+            && !mentions(typed, *client)
+        {
+            *client = other.unwrap_or(*client);
+        }
+    }
 }
 
 /// Runs the statements of a button or a gesture, each as a line of its own.
@@ -212,7 +239,8 @@ fn run_statement(
     let is_managed = manner == Manner::Managed;
     let chooses_client = is_managed && !names_client;
     if chooses_client {
-        address_request(&mut statement, &run.stage, cluster);
+        run.stage.named_clients = run.stage.named_clients.updated(&run.player);
+        address_request(&mut statement, &run.stage, &run.stage.named_clients, cluster);
     }
     if line.author != Author::Script {
         order::record_request(&mut run.stage, cluster, &statement, !chooses_client);
@@ -227,6 +255,9 @@ fn run_statement(
     run.last_statement =
         LastStatement { asker: run.last_statement.asker, ..LastStatement::since(&run.player) };
     let outcome = statements::apply(run, role, cx, statement, line)?;
+    if chooses_client {
+        run.stage.named_clients.add_latest(&run.player);
+    }
     newcomers.into_iter().for_each(|newcomers| newcomers.place(run, role, cx));
     run.stage.queue.leaving.extend(leaving);
     Ok(outcome)
@@ -286,9 +317,15 @@ fn report_finished_paste(run: &mut Run) {
 }
 
 /// Chooses the client and the server for a request. Any other statement stays as it is.
-pub(crate) fn address_request(statement: &mut Statement, stage: &Stage, cluster: &Cluster) {
+pub(crate) fn address_request(
+    statement: &mut Statement,
+    stage: &Stage,
+    named: &NamedClients,
+    cluster: &Cluster,
+) {
     if let Statement::Ask { client, operation } = statement {
-        *client = queue::watcher(cluster, &operation.command).unwrap_or_else(|| story::idle_client(cluster));
+        let watcher = queue::watcher(cluster, named, &operation.command);
+        *client = watcher.or_else(|| named.list_idle(cluster).next()).unwrap_or(*client);
         // A client never repeats a request that names its server.
         if operation.how == ReadMode::AsSet {
             operation.at = operation.at.or(queue::target(stage, cluster));

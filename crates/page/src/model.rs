@@ -29,6 +29,7 @@ pub mod lesson_preview;
 pub mod live;
 pub mod log_editor;
 pub mod msg;
+pub mod named_clients;
 pub mod notice;
 pub mod operation_log;
 pub mod page;

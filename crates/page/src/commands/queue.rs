@@ -9,6 +9,7 @@
 use crate::commands::order::own_clients;
 use crate::commands::waiting;
 use crate::facts::{self, ChangeRequest, prospects};
+use crate::model::named_clients::NamedClients;
 use crate::model::notice::Notice;
 use crate::model::queue::{Waiting, WaitingId};
 use crate::model::stage::Stage;
@@ -137,10 +138,13 @@ fn is_request(statement: &Statement) -> bool {
 }
 
 /// Returns the client that has the user's watches, if `command` begins or ends one. `UNWATCH` only ends its own client's.
-pub(crate) fn watcher(cluster: &Cluster, command: &Command) -> Option<ClientId> {
-    let client =
-        own_clients(cluster).find(|client| !client.watches.is_empty() || is_starting_watch(client))?;
-    matches!(command, Command::Watch { .. } | Command::Unwatch).then_some(client.id)
+pub(crate) fn watcher(cluster: &Cluster, named: &NamedClients, command: &Command) -> Option<ClientId> {
+    let watchers =
+        own_clients(cluster).filter(|client| !client.watches.is_empty() || is_starting_watch(client));
+    let id = watchers.map(|client| client.id).min_by_key(|id| named.contains(*id))?;
+    // If only a named client watches, `UNWATCH` can mean no other.
+    (matches!(command, Command::Watch { .. }) && !named.contains(id) || *command == Command::Unwatch)
+        .then_some(id)
 }
 
 fn is_starting_watch(client: &Client) -> bool {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::model::log_editor::LogEditor;
+use crate::model::named_clients::NamedClients;
 use crate::model::queue::Queue;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
@@ -16,6 +17,8 @@ pub struct Stage {
     pub queue: Queue,
     /// When each request that names its client was entered, by client and sequence number.
     pub named_requests: BTreeMap<(ClientId, u64), Time>,
+    /// The named clients as of the latest command. Bring them up to date before use.
+    pub named_clients: NamedClients,
     /// Whether the field asks for a name, which then needs no quotes.
     pub asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.

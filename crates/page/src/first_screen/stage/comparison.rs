@@ -9,12 +9,13 @@ use crate::model::compare_runs::{Pressed, RunComparison, WhatIfAction};
 use crate::model::context::{Context, Request};
 use crate::model::lesson::requests::names_client;
 use crate::model::msg::Effect;
+use crate::model::named_clients::NamedClients;
 use crate::model::policy::{Policy, Refusal};
 use crate::model::run::Run;
 use crate::model::stage::{Mistake, Stage};
+use crate::recording::Player;
 use crate::run::compare_runs::what_if::Order;
 use crate::script::Line;
-use crate::sim::cluster::Cluster;
 use crate::sim::packet::Pattern;
 use crate::sim::statement::Statement;
 use crate::tools::console::{command, mistakes};
@@ -60,7 +61,7 @@ pub fn update(run: &mut Run, role: &Role, cx: &mut Context, msg: WhatIfAction) {
 
 /// Runs lines in both runs. `side` is the run in which they were chosen.
 fn run_lines(both: &mut RunComparison, policy: &Policy, side: usize, lines: &str) {
-    let mut orders = both.players.each_ref().map(|player| read(&player.checked().cluster, policy, lines));
+    let mut orders = both.players.each_ref().map(|player| read(player, policy, lines));
     // In the other run, the same number may belong to quite another message.
     if orders[side].iter().flatten().any(|statement| matches!(statement.handles(), Some(Pattern::Number(_))))
     {
@@ -72,7 +73,8 @@ fn run_lines(both: &mut RunComparison, policy: &Policy, side: usize, lines: &str
 }
 
 /// Returns what the lines mean in one cluster, which has its own leader and its own free clients.
-fn read(cluster: &Cluster, policy: &Policy, lines: &str) -> Order {
+fn read(player: &Player, policy: &Policy, lines: &str) -> Order {
+    let cluster = &player.checked().cluster;
     let only_actions = || phrase!("compare.only_actions").to_string();
     let mut statements = Vec::new();
     for text in lines.lines().map(command::without_slash) {
@@ -85,7 +87,12 @@ fn read(cluster: &Cluster, policy: &Policy, lines: &str) -> Order {
             }
             policy.check_statement_locks(&statement).map_err(Refusal::into_reason)?;
             if !names_client(text, &statement) {
-                commands::address_request(&mut statement, &Stage::default(), cluster);
+                commands::address_request(
+                    &mut statement,
+                    &Stage::default(),
+                    &NamedClients::of(player),
+                    cluster,
+                );
             }
             statements.push(statement);
         }

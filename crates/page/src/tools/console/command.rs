@@ -14,6 +14,7 @@ use crate::model::context::{Context, Request};
 use crate::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::model::layout::Tool;
 use crate::model::lesson::requests;
+use crate::model::named_clients::mentions;
 use crate::model::policy::Refusal;
 use crate::model::run::Run;
 use crate::model::screen::Screen;
@@ -197,7 +198,13 @@ fn run_parsed(
     }
     let mut result = Ok(());
     for line in lines {
-        let text = line.to_string();
+        let text = match &line {
+            // A printed line leaves c1 out.
+            Line::Act(Statement::Ask { client, operation }) if mentions(text, *client) => {
+                format!("{client}: {operation}")
+            }
+            other => other.to_string(),
+        };
         result = result.and(run_command(run, role, cx, &text, &text, vec![line], exact));
     }
     result
