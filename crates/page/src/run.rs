@@ -14,6 +14,7 @@ pub mod notes;
 pub mod plan;
 pub mod rewiring;
 pub mod saved_run;
+pub mod schedule;
 pub mod set_button;
 pub mod starting_logs;
 pub mod storage;

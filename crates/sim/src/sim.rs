@@ -8,6 +8,7 @@ pub mod impossible;
 pub mod packet;
 pub mod partition;
 pub mod settings;
+mod share;
 pub mod statement;
 
 pub mod clock;
@@ -36,6 +37,7 @@ pub mod observed;
 pub mod parties;
 pub mod real;
 pub mod saved;
+pub mod schedule;
 pub mod setup;
 pub mod shared_memory;
 pub mod watch;

@@ -10,6 +10,7 @@ pub mod kinds;
 mod actions;
 mod initial_state;
 mod messages;
+mod schedule;
 mod settings;
 mod setup;
 mod unrestricted;

@@ -31,6 +31,8 @@ const PICTURES: [(&str, &[Disc]); SCENARIOS.len()] = [
         "M16 34L42 52L78 16M16 34L78 16",
         &[(16, 34, "hue-1", true), (42, 52, "hue-1", false), (78, 16, "hue-1", false)],
     ),
+    ("M46 32h28v22H46zM52 32v-8a8 8 0 0 1 16-2M60 40v6", &[(21, 42, "hue-1", true)]),
+    ("M54 34a10 10 0 1 0 2 8M55 27v8h-8", &[(16, 40, "hue-2", true), (76, 40, "hue-2", false)]),
     ("M42 12h34v11H42zM42 28h34v11H42zM42 44h34v11H42zM82 7L37 60", &[(20, 38, "hue-2", true)]),
 ];
 

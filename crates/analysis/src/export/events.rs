@@ -38,6 +38,7 @@ fn trigger_to_json(trigger: &Trigger) -> Value {
         Trigger::Written(server) => json!({ "kind": "written", "server": server.to_string() }),
         Trigger::Timer(server) => json!({ "kind": "timer", "server": server.to_string() }),
         Trigger::Load(client) => json!({ "kind": "load", "client": client.to_string() }),
+        Trigger::Schedule => json!({ "kind": "schedule" }),
         Trigger::ClientTimer(client) => json!({ "kind": "client-timer", "client": client.to_string() }),
     }
 }

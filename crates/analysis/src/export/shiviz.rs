@@ -71,6 +71,7 @@ fn involved_hosts(event: &Event) -> Vec<Party> {
         Trigger::Arrival(packet) => vec![packet.to],
         Trigger::Written(server) | Trigger::Timer(server) => vec![(*server).into()],
         Trigger::ClientTimer(client) | Trigger::Load(client) => vec![(*client).into()],
+        Trigger::Schedule => Vec::new(),
         Trigger::Act(statement) => {
             let named = match &**statement {
                 Statement::Kill(server) | Statement::Start(server) | Statement::Wipe(server) => vec![*server],

@@ -15,6 +15,7 @@ use crate::raft::server::{Role, Server};
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
+use crate::sim::schedule::Schedule;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{ClientId, Ends, Operation, Party, ReadMode, Statement};
 use crate::store::Command;
@@ -43,6 +44,7 @@ const CLIENT: ClientId = ClientId(9);
 
 /// Heals a majority, if there is one, and returns the first requirement that it fails.
 pub(super) fn check(run: &mut FuzzRun) -> Option<Fault> {
+    stop_schedule(run);
     let Some(healthy) = choose_majority(run).filter(|_| !run.waived.progress) else {
         *run.counts.progress.entry("not promised").or_default() += 1;
         return None;
@@ -172,6 +174,14 @@ pub(super) fn is_majority(healthy: &BTreeSet<ServerId>, active_configurations: &
 }
 
 // Ending the faults.
+
+/// Switches off the faults that come and go, and lets them mend what they have broken.
+fn stop_schedule(run: &mut FuzzRun) {
+    for stop in run.checked.cluster.schedule().map(Schedule::list_stops).unwrap_or_default() {
+        run.execute(stop);
+    }
+    while run.checked.cluster.is_schedule_due() && run.step() {}
+}
 
 /// Ends all faults of these servers and of the network.
 pub(super) fn heal_servers(run: &mut FuzzRun, healthy: &BTreeSet<ServerId>) {

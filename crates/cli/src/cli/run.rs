@@ -15,7 +15,7 @@ use crate::export::history;
 use crate::script::file::{MAX_SCRIPT_BYTES, ScriptErrors, Source};
 use crate::script::run::{Failure, Observer, Unexpected};
 use crate::script::{self, Script};
-use crate::sim::event::{Event, Trigger};
+use crate::sim::event::Event;
 use crate::store::text::quoted;
 use crate::why::{RootCause, explain_main_problem};
 
@@ -187,7 +187,7 @@ impl Observer for Reporter<'_> {
         if let Some(table) = &mut self.table {
             table.record_event(event, &watched.cluster);
         }
-        if watched.cluster.given.is_some() && matches!(event.trigger, Trigger::Act(_)) {
+        if watched.cluster.given.is_some() && event.user_statement().is_some() {
             self.acts.push(event.clone());
         }
         let rules = watched.cluster.rules;

@@ -28,6 +28,7 @@ fn format_trigger(trigger: &Trigger) -> String {
         Trigger::Written(server) => format!("a write of {server} is done"),
         Trigger::Timer(server) => format!("a timer of {server} fires"),
         Trigger::Load(client) => format!("it is {client}'s turn to ask"),
+        Trigger::Schedule => "a fault that comes and goes changes nothing".into(),
         Trigger::ClientTimer(client) => format!("{client} has waited long enough"),
     }
 }

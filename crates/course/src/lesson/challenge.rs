@@ -124,9 +124,13 @@ impl Challenge {
         let among = |list: &[String]| list.iter().any(|word| starts_with_words(&text, word));
         let is_allowed = match &self.only {
             Some(only) => among(only),
-            None => !FORBIDDEN_STATEMENTS.iter().any(|word| starts_with_words(&text, word)),
+            // A fault that comes and goes would be many actions for the price of one.
+            None => {
+                !FORBIDDEN_STATEMENTS.iter().any(|word| starts_with_words(&text, word))
+                    && !statement.starts_schedule()
+            }
         };
-        if is_allowed && !among(&self.without) {
+        if is_allowed && !among(&self.without) && !schedules_any(statement, &self.without) {
             Ok(())
         } else {
             Err(Breach::ForbiddenByChallenge(statement.clone().into()))
@@ -138,6 +142,12 @@ impl Challenge {
 pub(super) fn statement_text(statement: &Statement) -> String {
     let Statement::Ask { operation, .. } = statement else { return statement.to_string() };
     if operation.command.reads_only() { "command read" } else { "command write" }.into()
+}
+
+/// Returns whether a statement may make the cluster run one from this list later, as `rolling-restart` does with `kill S1`.
+pub(super) fn schedules_any(statement: &Statement, list: &[String]) -> bool {
+    let verbs = statement.list_scheduled_verbs();
+    list.iter().any(|words| verbs.iter().any(|verb| starts_with_words(words, verb)))
 }
 
 /// Returns whether a statement begins with these whole words.

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::breach::Breach;
-use super::challenge::{starts_with_words, statement_text};
+use super::challenge::{schedules_any, starts_with_words, statement_text};
 use crate::script::{Line, parse_line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Operation, Statement};
@@ -42,7 +42,7 @@ impl Means {
         };
         // A real server's statement can do what a forbidden one does, under another name.
         let evades_limits = matches!(statement, Statement::Real(_)) && !self.without.is_empty();
-        if texts.iter().all(is_allowed) && !evades_limits {
+        if texts.iter().all(is_allowed) && !evades_limits && !schedules_any(statement, &self.without) {
             return Ok(());
         }
         Err(Breach::ForbiddenByTask(statement.clone().into()))
@@ -121,6 +121,18 @@ pub fn fit_write(offer: &mut Offer, solution: &str, is_challenge: bool) -> Optio
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_fault_that_comes_and_goes_is_no_way_round_a_limit() {
+        let allows = |without: &str, line: &str| {
+            let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
+            Means { without: vec![without.into()], ..Means::default() }.check_allowed(&statement).is_ok()
+        };
+        assert!(!allows("kill S2", "rolling-restart") && !allows("kill", "random-faults"));
+        assert!(!allows("transfer", "rolling-restart handover") && allows("transfer", "rolling-restart"));
+        assert!(!allows("cut", "flap S1 - S2") && allows("kill", "random-faults split"));
+        assert!(!allows("set heartbeat", "like etcd"));
+    }
 
     #[test]
     fn a_real_servers_statement_is_no_way_round_a_limit() {

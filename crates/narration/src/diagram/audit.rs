@@ -91,9 +91,9 @@ impl<'a> Change<'a> {
     fn replay(event: &'a Event, checked: &'a mut CheckedCluster) -> Change<'a> {
         let before = servers(&checked.cluster);
         let waiting = count_waiting(&checked.cluster);
-        match &event.trigger {
-            Trigger::Act(statement) => drop(checked.act(statement)),
-            _ => drop(checked.step()),
+        match event.user_statement() {
+            Some(statement) => drop(checked.act(statement)),
+            None => drop(checked.step()),
         }
         let has_read_inbox = count_waiting(&checked.cluster) < waiting;
         Change { event, before, checked, has_read_inbox }

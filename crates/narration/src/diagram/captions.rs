@@ -329,6 +329,10 @@ fn needs_caption(statement: &Statement) -> bool {
         | DiskFault(..)
         | ClockJump { .. }
         | Link(..)
+        | Flap(..)
+        | FlapOff(_)
+        | RollingRestart(_)
+        | RandomFaults(_)
         | Transfer { .. }
         | Add { .. }
         | Promote { .. }

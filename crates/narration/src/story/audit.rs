@@ -33,7 +33,7 @@ use crate::check::CheckedCluster;
 use crate::raft::{ServerId, Time};
 use crate::recording::Player;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Event;
+use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::{Setup, Statement};
 use crate::words::language::{Language, Phrase, Slot, phrase};
 use entries::Entries;
@@ -255,6 +255,9 @@ impl Visit<'_> {
     fn step(&mut self) -> Result<(), String> {
         let before = self.run.checked.cluster.clone();
         let Some(event) = self.run.checked.step() else { return Ok(()) };
+        if event.cause.is_some() && matches!(event.trigger, Trigger::Act(_)) {
+            self.played.clear();
+        }
         self.run.add_events([event]);
         remedies::check_what_if(&before, &self.run.checked.cluster, &self.run.events)?;
         self.check()?;
@@ -268,12 +271,14 @@ impl Visit<'_> {
     fn check(&mut self) -> Result<(), String> {
         let Run { checked, events, statements, record, .. } = &self.run;
         let (cluster, scene) = (&checked.cluster, Scene::of(&checked.cluster));
+        // A forecast holds until something else breaks or is mended, by hand or by itself.
+        let frozen = cluster.schedule().map(|_| cluster.without_schedule());
         let latest: Vec<_> =
             statements.iter().rev().take(MAX_STATEMENTS).map(|(at, act)| (*at, act)).collect();
         let action = LastAction::find(cluster, &latest, events);
         let card = action.map(|action| Card::of(cluster, &action, &next(cluster, &self.tried)));
         let (verdict, meaning) = describe_health(cluster, &scene);
-        let (facts, is_card_new) = (Facts::of(cluster, record), card != self.card);
+        let (facts, is_card_new) = (Facts::of(frozen.as_ref().unwrap_or(cluster), record), card != self.card);
         let moment = Moment {
             facts,
             events,
@@ -304,13 +309,14 @@ impl Visit<'_> {
     /// Runs the checks that read many events. They run only in the pause between two of the visitor's actions.
     fn check_pause(&self) -> Result<(), String> {
         let Run { checked, events, record, statements, .. } = &self.run;
-        let (facts, violations) = (Facts::of(&checked.cluster, record), checked.witness.violations());
+        let frozen = checked.cluster.without_schedule();
+        let (facts, violations) = (Facts::of(&frozen, record), checked.witness.violations());
         remedies::check_answers(&facts, violations, events)?;
         if record.is_tampered || checked.cluster.rules.are_modified() {
             return Ok(());
         }
         remedies::check_short_answer(&facts, violations, events)?;
-        if violations.is_empty() {
+        if violations.is_empty() && checked.cluster.schedule().is_none() {
             remedies::check_settings(&checked.cluster, events, &self.untouched, statements)?;
         }
         // The health line may report trouble only if some statement has changed a setting or a link's, clock's or

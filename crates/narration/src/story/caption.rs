@@ -6,7 +6,7 @@ use crate::facts::{self, ChangeState, Majority, Reply};
 use crate::raft::message::Message;
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
-use crate::script::presets::Preset;
+use crate::script::presets::{LIKE_ETCD, Preset};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::settings::{Setting, Share};
@@ -71,6 +71,7 @@ pub(super) fn summarize_settings(settings: &[Setting]) -> Option<Phrase> {
     let length: usize = settings.iter().map(|setting| setting.to_string().len() + ", ".len()).sum();
     (length > MAX_SETTINGS_CHARS).then(|| match Preset::with_settings(settings) {
         Some(preset) => phrase!("act.set.preset", name = preset.name()),
+        None if settings == LIKE_ETCD => phrase!("act.set.etcd"),
         None => phrase!("act.set.many", n = settings.len()),
     })
 }

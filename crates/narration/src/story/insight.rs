@@ -13,7 +13,7 @@ use crate::facts::{self, ChangeObstacle, ChangeState, Trace};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, Trigger};
+use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, ReadMode, Statement};
 use crate::why::entry::{Verdict, entry_status};
 use crate::why::{self, Explanation, RootCause, Subject, defeats, elections, stalls};
@@ -194,7 +194,7 @@ fn latest_action(events: &[Event]) -> Option<&Event> {
         .iter()
         .rev()
         .take(MAX_EVENTS_SINCE_ACTION)
-        .find(|event| matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry()))
+        .find(|event| event.user_statement().is_some_and(|it| !it.is_expiry()))
 }
 
 /// Explains the answer to a read that got an old value, if that read is the user's latest action.

@@ -9,7 +9,7 @@ use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::facts::ProcessState;
 use crate::facts::prospects::Doubt;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, Trigger};
+use crate::sim::event::Event;
 use crate::sim::statement::Statement;
 use crate::words::language::{phrase, scenario_text};
 
@@ -49,7 +49,7 @@ impl TriedActions {
     pub fn of(events: &[Event]) -> TriedActions {
         let mut tried = TriedActions::default();
         for event in events {
-            if let Trigger::Act(statement) = &event.trigger {
+            if let Some(statement) = event.user_statement() {
                 tried.record(statement);
             }
         }

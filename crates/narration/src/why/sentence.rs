@@ -55,7 +55,8 @@ pub(super) fn describe_other_cause(cluster: &Cluster, event: &Event) -> Phrase {
             phrase!("unruled.expiry")
         }
         Trigger::Act(_) if cluster.is_replay() => phrase!("unruled.real"),
-        Trigger::Act(_) => phrase!("unruled.hand"),
+        Trigger::Act(_) if event.user_statement().is_some() => phrase!("unruled.hand"),
+        Trigger::Act(_) | Trigger::Schedule => phrase!("unruled.schedule"),
         _ if lost => phrase!("unruled.network"),
         Trigger::ClientTimer(_) | Trigger::Load(_) => phrase!("unruled.client"),
         _ => phrase!("unruled.round"),

@@ -63,6 +63,10 @@ impl Order {
             | Statement::ClockJump { .. }
             | Statement::DiskFault(..)
             | Statement::Link(..)
+            | Statement::Flap(..)
+            | Statement::FlapOff(_)
+            | Statement::RollingRestart(_)
+            | Statement::RandomFaults(_)
             | Statement::Timeout(_)
             | Statement::Beat(_)
             | Statement::Sync(_)

@@ -11,6 +11,7 @@ use crate::raft::ServerId;
 use crate::recording::{Author, CommandLine};
 use crate::run::{branches, rewiring};
 use crate::sim::cluster::Cluster;
+use crate::sim::schedule::Schedule;
 use crate::sim::statement::Statement;
 use crate::story::sides::{Side, is_gone, sides};
 
@@ -24,6 +25,10 @@ impl Newcomers {
     /// Looks at a statement that is about to run. Returns `None` if the network isn't split, or if no server arrives.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(cluster: &Cluster, statement: &Statement) -> Option<Newcomers> {
+        // A split that heals by itself wouldn't heal the cuts that are made here.
+        if cluster.schedule().is_some_and(Schedule::has_cuts) {
+            return None;
+        }
         let statement = cluster.resolve_leader(statement).ok()?;
         let (named, asked) = match &*statement {
             Statement::Add { server, at, .. } => (vec![*server], *at),

@@ -11,6 +11,7 @@ pub mod log_editor;
 pub mod menu;
 pub mod network;
 pub mod repair;
+pub mod schedule;
 pub mod skip;
 pub mod timers;
 pub mod transcript;

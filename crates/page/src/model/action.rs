@@ -118,6 +118,8 @@ pub enum Command {
     Shortcut(UserAction),
     /// The statements that fix a problem. *Why?* closes, and the run plays on.
     Remedy(Vec<Statement>),
+    /// The statements that start a fault that comes and goes. The run plays on in real time.
+    InRealTime(Vec<Statement>),
     /// One of the three buttons under the ring. The run plays on.
     Button(story::Action),
     /// The ring's empty seat. The run plays on.

@@ -256,7 +256,7 @@ impl Policy {
     fn resolve_command(&self, command: &Command) -> Result<Delivery, Refusal> {
         match command {
             Command::Pressed(statement) => return self.resolve_statement(statement),
-            Command::Remedy(statements) => {
+            Command::Remedy(statements) | Command::InRealTime(statements) => {
                 statements.iter().try_for_each(|statement| self.resolve_statement(statement).map(drop))?
             }
             Command::Scripted(text) | Command::InConsole(text) | Command::Offered(text) => {

@@ -244,7 +244,8 @@ fn delivered_by_hand(event: &Event) -> Option<MessageId> {
         | Trigger::Written(_)
         | Trigger::Timer(_)
         | Trigger::ClientTimer(_)
-        | Trigger::Load(_) => None,
+        | Trigger::Load(_)
+        | Trigger::Schedule => None,
     }
 }
 

@@ -12,6 +12,7 @@ use crate::run::zone::Zone;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
+use crate::sim::schedule::Rhythm;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::story::{self, Action as Button};
@@ -267,7 +268,18 @@ pub fn of_link(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Vec<ListedActi
         first,
         second,
         latency(cluster, both).enabled_if(!(there && back)),
+        flap(cluster, both),
     ]
+}
+
+/// Returns the action that lets a link flap, or ends its flapping.
+pub fn flap(cluster: &Cluster, link: Ends) -> ListedAction {
+    if cluster.schedule().is_some_and(|schedule| schedule.flaps(Some(link))) {
+        return ListedAction::new(Symbol::Heal, phrase!("menu.flap.off"), [Statement::FlapOff(Some(link))]);
+    }
+    ListedAction::new(Symbol::Cut, phrase!("menu.flap"), [Statement::Flap(link, Rhythm::FLAP)])
+        .with_hint(phrase!("help.faults.flap"))
+        .enabled_if(!cluster.network.is_cut(link.from, link.to))
 }
 
 fn direction(from: Party, to: Party, is_cut: bool) -> ListedAction {

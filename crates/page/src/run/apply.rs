@@ -10,7 +10,7 @@ use crate::model::page::RunPage;
 use crate::model::run::Run;
 use crate::recording::CommandLine;
 use crate::run::{branches, notes};
-use crate::sim::event::{EventId, Trigger};
+use crate::sim::event::EventId;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::Statement;
 use crate::time::notes::{are_told, find_story_to_keep, is_item_without_captions};
@@ -161,7 +161,7 @@ impl Departure {
 /// Returns whether the next event is a statement with the same timestamp as the playhead.
 fn has_simultaneous_statement_ahead(run: &Run) -> bool {
     let next = run.player.kept_events().get(run.player.events().len());
-    next.is_some_and(|next| next.at == run.now && matches!(next.trigger, Trigger::Act(_)))
+    next.is_some_and(|next| next.at == run.now && next.user_statement().is_some())
 }
 
 /// Shows in the caption why a statement was refused, and returns that reason.

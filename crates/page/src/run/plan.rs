@@ -1,6 +1,8 @@
 //! The parameters of a new run.
 
-use crate::script::presets::PRESETS;
+use crate::script::presets::{PRESETS, Preset};
+use crate::sim::load::Load;
+use crate::sim::settings::Settings;
 
 /// The choices for a new cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,8 +29,16 @@ impl Plan {
     pub fn script(&self) -> String {
         let Plan { servers, clients, seed, preset } = self;
         let set = PRESETS.get(*preset).map_or("", |preset| preset.set);
-        let loads = (1..=*clients).map(|client| format!("load c{client} rate=10/s\n"));
-        format!("cluster {servers}\nseed {seed}\n{set}\n{}", loads.collect::<String>())
+        let mut script = format!("cluster {servers}\nseed {seed}\n{set}\n");
+        if *clients > 0 {
+            let mut settings = Settings::default();
+            _ = settings.set_all(&PRESETS.get(*preset).map(Preset::settings).unwrap_or_default());
+            let rate = Load::sustainable(settings.link.latency.1, settings.fsync.1).rate;
+            // A client that began before the first election would miss its first turns.
+            script += "run until leader within 60s\n";
+            script.extend((1..=*clients).map(|client| format!("load c{client} rate={rate}/s\n")));
+        }
+        script
     }
 }
 

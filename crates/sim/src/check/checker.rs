@@ -408,7 +408,7 @@ fn affected_server(event: &Event) -> Option<ServerId> {
             Party::Client(_) => None,
         },
         Trigger::Written(id) | Trigger::Timer(id) => Some(*id),
-        Trigger::Act(_) | Trigger::ClientTimer(_) | Trigger::Load(_) => None,
+        Trigger::Act(_) | Trigger::ClientTimer(_) | Trigger::Load(_) | Trigger::Schedule => None,
     }
 }
 

@@ -66,6 +66,22 @@ pub const SCENARIOS: &[Scenario] = &[
         slowdown: 30,
         script: include_str!("scenarios/regions.raft"),
     },
+    Scenario {
+        id: "expired-lock",
+        title: "The lock that expired",
+        text: "A lock's holder stalls, and writes too late.",
+        what_to_watch: "Watch whose report stays.",
+        slowdown: 10,
+        script: include_str!("scenarios/expired-lock.raft"),
+    },
+    Scenario {
+        id: "rolling-restart",
+        title: "A rolling restart",
+        text: "Each server restarts in turn, first without a handover.",
+        what_to_watch: "Watch how long the clients wait.",
+        slowdown: 1,
+        script: include_str!("scenarios/rolling-restart.raft"),
+    },
     FIGURE_8,
 ];
 
@@ -108,6 +124,7 @@ mod tests {
     use super::*;
     use crate::check::CheckedCluster;
     use crate::raft::note::Note;
+    use crate::recording::{Player, Recording};
     use crate::script::Script;
     use crate::script::run::{Observer, run};
     use crate::sim::event::{Event, Trigger};
@@ -180,6 +197,23 @@ mod tests {
     fn without_local_reads_the_old_leader_stays_silent() {
         let ending = "run 400ms\nexpect c3 reply pending\nexpect safe";
         check_without("stale-read", "set reads=local", "run until c3 reply", ending);
+    }
+
+    #[test]
+    fn only_the_restart_without_a_handover_lets_a_client_wait_for_long() {
+        let script = Scenario::find_by_id("rolling-restart").expect("it is there").script;
+        let (recording, end) = Recording::of_text(script).unwrap();
+        let second = recording.acts.iter().filter(|act| act.statement.starts_schedule()).nth(1).unwrap().at;
+        let mut player = Player::open(recording).unwrap();
+        player.run_to(end);
+        let cluster = &player.checked().cluster;
+        let mut longest = [0; 2];
+        for call in cluster.clients.values().flat_map(|client| client.closed.iter()) {
+            let half = &mut longest[usize::from(call.invoked_at >= second)];
+            *half = (call.end.as_ref().unwrap().at - call.invoked_at).0.max(*half);
+        }
+        assert!(longest[0] > 1_000_000 && longest[1] < 200_000, "{longest:?}");
+        assert!(!cluster.has_scheduled_faults());
     }
 
     #[test]

@@ -186,7 +186,8 @@ impl Player {
         let (at, nth) = (self.now(), self.checked.cluster.events_now());
         self.recording.acts.push(Timed::new(at, nth, statement));
         self.execute_next_statement();
-        while self.settling.is_some() && self.step() {}
+        // A fault that the statement starts or stops acts at once, even if the run is paused.
+        while (self.settling.is_some() || self.checked.cluster.is_schedule_due()) && self.step() {}
         match &self.recording.acts[self.executed_statements - 1].statement {
             Statement::Settle(among) if !self.checked.is_settled(among) => Err(Refused::NotSettled),
             _ => Ok(()),

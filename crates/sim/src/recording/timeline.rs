@@ -85,6 +85,9 @@ impl Timeline {
         self.extend_to(event.at);
         self.turns.extend(turns::of(event, broke));
         if let Trigger::Act(statement) = &event.trigger {
+            // A partition is also over once its links have been healed one by one.
+            let is_healed = matches!(**statement, Statement::Heal(_)) && !after.network.any_cut();
+            let statement = if is_healed { &Statement::Heal(None) } else { &**statement };
             cuts::record_statement(&mut self.cuts, statement, event.at);
         }
         event.news.iter().for_each(|news| self.record_detail(event, after, news));

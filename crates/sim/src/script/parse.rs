@@ -12,6 +12,7 @@ pub(super) mod membership;
 pub(super) mod message;
 pub(super) mod options;
 mod redis;
+pub(super) mod schedule;
 pub(super) mod setup;
 pub(super) mod time;
 

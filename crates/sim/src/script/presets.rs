@@ -2,7 +2,9 @@
 
 use super::line::Line;
 use super::parse::parse_line;
-use crate::sim::settings::Setting;
+use crate::raft::Micros;
+use crate::raft::options::{BackUp, Membership};
+use crate::sim::settings::{Reads, Setting};
 use crate::sim::statement::Statement;
 use crate::words::language::{Phrase, phrase, verbatim};
 
@@ -37,6 +39,35 @@ pub const PRESETS: &[Preset] = &[
         text: || phrase!("preset.flaky"),
         set: "set latency=5..60ms loss=10% duplicate=5% election-timeout=300..600ms heartbeat=50ms fsync=1..20ms clock-drift=1% client-timeout=1s",
     },
+];
+
+/// What `like etcd` sets. The comments name the sources: files of etcd v3.6.0 under `server/`, and `raft.go` of its Raft
+/// library. The network, the disks and the clients aren't etcd's to choose, so they stay as they are.
+pub const LIKE_ETCD: [Setting; 16] = [
+    // `ElectionMs` and `TickMs` in embed/config.go. raft.go draws each timeout from one to two times `ElectionMs`.
+    Setting::ElectionTimeout(Micros::millis(1_000), Micros::millis(2_000)),
+    Setting::Heartbeat(Micros::millis(100)),
+    // `PreVote` in embed/config.go, and `raftConfig` in etcdserver/bootstrap.go. In raft.go, `CheckQuorum` brings stickiness.
+    Setting::Prevote(true),
+    Setting::Checkquorum(true),
+    Setting::Stickiness(true),
+    // `raftConfig` leaves `ReadOnlySafe`. raft.go begins a term with an empty entry, and backs up with `findConflictByTerm`.
+    Setting::Reads(Reads::Index),
+    Setting::Noop(true),
+    Setting::BackUp(BackUp::Term),
+    Setting::Membership(Membership::Single),
+    // etcdserver/raft.go sends before it saves, and has `maxInflightMsgs`. It limits a message's bytes, not its entries.
+    Setting::EarlySend(true),
+    Setting::MaxInflight(512),
+    Setting::MaxBatch(10_000),
+    // `DefaultSnapshotCount` in etcdserver/server.go.
+    Setting::SnapshotEvery(10_000),
+    // `DefaultAutoCompactionRetention` keeps all revisions. This is as many as we allow.
+    Setting::Revisions(1_000_000),
+    // The leader revokes a lease through the log.
+    Setting::Expiry(true),
+    // etcd has no sessions, and its clients don't retry writes. Ours do, so they would write twice without sessions.
+    Setting::Sessions(true),
 ];
 
 impl Preset {
@@ -82,6 +113,18 @@ mod tests {
             settings.set_all(&preset.settings()).unwrap();
             assert_eq!(words::concerns_for_settings(&settings, 5, &[]), [], "{}", preset.name());
         }
+    }
+
+    #[test]
+    fn like_etcd_is_a_set_of_its_defaults_that_causes_no_warning() {
+        let line = parse_line("like etcd").unwrap().unwrap().to_string();
+        let start =
+            "set election-timeout=1..2s heartbeat=100ms prevote=on checkquorum=on stickiness=on reads=index ";
+        assert!(line.starts_with(start) && line.ends_with(" sessions=on"), "{line}");
+        assert_eq!(parse_line(&line), parse_line("Like etcd"));
+        let mut settings = Settings::default();
+        settings.set_all(&LIKE_ETCD).unwrap();
+        assert_eq!(words::concerns_for_settings(&settings, 5, &[]), []);
     }
 
     #[test]

@@ -10,6 +10,7 @@ use crate::raft::message::{KINDS, Message};
 use crate::raft::{Micros, ServerId};
 use crate::sim::load::Load;
 use crate::sim::packet::{Between, FieldTest, Pattern};
+use crate::sim::schedule::{FaultKinds, RandomFaults, Rhythm, RollingRestart};
 use crate::sim::statement::{
     ClientId, DiskFault, Ends, Given, GivenEntries, HandMade, Operation, ReadMode, Statement,
 };
@@ -71,6 +72,22 @@ impl Display for Statement {
             Statement::Heal(None) => f.write_str("heal"),
             Statement::Heal(Some(ends)) => write!(f, "heal {ends}"),
             Statement::Link(ends, settings) => write!(f, "link {ends} {}", joined(settings, " ")),
+            Statement::Flap(ends, rhythm) => write!(f, "flap {ends} {rhythm}"),
+            Statement::FlapOff(None) => f.write_str("flap off"),
+            Statement::FlapOff(Some(ends)) => write!(f, "flap {ends} off"),
+            Statement::RollingRestart(None) => f.write_str("rolling-restart off"),
+            Statement::RollingRestart(Some(RollingRestart { rhythm, hands_over })) => {
+                write!(f, "rolling-restart {}{rhythm}", if *hands_over { "handover " } else { "" })
+            }
+            Statement::RandomFaults(None) => f.write_str("random-faults off"),
+            Statement::RandomFaults(Some(RandomFaults { kinds, every })) => {
+                let kinds = match kinds {
+                    FaultKinds::Crashes => "crash",
+                    FaultKinds::Splits => "split",
+                    FaultKinds::Both => "crash split",
+                };
+                write!(f, "random-faults {kinds} every={}", print_span(*every))
+            }
             Statement::Timeout(party) => write!(f, "timeout {party}"),
             Statement::Beat(id) => write!(f, "beat {id}"),
             Statement::Sync(id) => write!(f, "sync {id}"),
@@ -104,6 +121,12 @@ impl Display for Statement {
             | Statement::Remove { .. }
             | Statement::Reconfigure { .. } => write_membership_change(self, f),
         }
+    }
+}
+
+impl Display for Rhythm {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        write!(f, "down={} up={}", print_span(self.down), print_span(self.up))
     }
 }
 

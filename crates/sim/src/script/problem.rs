@@ -57,6 +57,8 @@ pub enum Problem {
     OpenQuote,
     ClientWithoutColon(ClientId),
     ClientWithoutCommand,
+    /// `pause` names a client.
+    PausedClient,
     /// `KEYS` has a pattern that is more than a prefix.
     KeysPattern,
     /// The word is an option for reads, but `command` writes.
@@ -139,6 +141,7 @@ impl Problem {
             Self::OpenQuote => phrase!("message.open_quote"),
             Self::ClientWithoutColon(client) => phrase!("message.put_colon", c = *client),
             Self::ClientWithoutCommand => phrase!("message.expected_command"),
+            Self::PausedClient => phrase!("mistake.paused_client"),
             Self::KeysPattern => phrase!("message.keys_prefix"),
             Self::OnlyForReads { word, command } => phrase!("message.for_reads", w = word, c = *command),
             Self::UnsupportedCommand { word, closest } => {

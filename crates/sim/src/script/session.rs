@@ -134,7 +134,15 @@ impl Session {
     /// Runs a line like [`run_line`](Session::run_line), and appends its statement to `acts` if it caused an event.
     pub fn record(&mut self, line: &Line, acts: &mut Vec<Timed>, observer: &mut EventCallback) -> LineResult {
         self.start_line(line);
-        self.finish_line(line, acts, observer)
+        let result = self.finish_line(line, acts, observer);
+        // A fault that a statement starts or stops acts before the next line, unless the lines count their events.
+        let is_statement = matches!(line, Line::Act(_) | Line::At { nth: None, line: Some(_), .. });
+        while is_statement && self.watched.as_ref().is_some_and(|it| it.cluster.is_schedule_due()) {
+            if let Err(why) = self.step_once(observer) {
+                return LineResult::Failed(why);
+            }
+        }
+        result
     }
 
     /// Forgets the effects of the previous statement, unless the line asks about them.

@@ -6,7 +6,7 @@
 use super::cursor::Cursor;
 use super::error::Error;
 use super::line::Line;
-use super::parse::{fault, load, membership, message, setup, time};
+use super::parse::{fault, load, membership, message, schedule, setup, time};
 use crate::sim::statement::Statement;
 use crate::words::language::translate_row;
 
@@ -133,6 +133,15 @@ pub const STATEMENTS: &[StatementInfo] = &[
         parse: fault::set,
     },
     StatementInfo {
+        name: "like",
+        usage: "like etcd",
+        summary: "Sets the timeouts and options that etcd 3.6 has by default. Sessions stay on, because our clients retry writes and etcd's don't. `help etcd` says what else differs.",
+        examples: &["like etcd"],
+        chapter: Chapter::SetUp,
+        arguments: &[Word("etcd")],
+        parse: fault::like,
+    },
+    StatementInfo {
         name: "given",
         usage: "given S1 [term=6] [log=1,1,4] [vote=S2] [commit=2] [snapshot=5:2]",
         summary: "Sets a server's initial state. In a log, 2*99 is ninety-nine entries of term 2 and \"1:SET x 1\" is an entry of term 1 with a command. Entries without a command are no-ops.",
@@ -197,7 +206,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
         examples: &["pause S1"],
         chapter: Chapter::Faults,
         arguments: &[Server],
-        parse: |words| fault::server(words, Statement::Pause),
+        parse: fault::pause,
     },
     StatementInfo {
         name: "resume",
@@ -265,7 +274,7 @@ pub const STATEMENTS: &[StatementInfo] = &[
     StatementInfo {
         name: "heal",
         usage: "heal [S1 - S2]",
-        summary: "Undoes all partitions and cuts, or those of one link.",
+        summary: "Undoes all partitions, cuts and flapping, or those of one link.",
         examples: &["heal", "heal S1 - S2", "heal S1 -> S2"],
         chapter: Chapter::Faults,
         arguments: LINK,
@@ -279,6 +288,33 @@ pub const STATEMENTS: &[StatementInfo] = &[
         chapter: Chapter::Faults,
         arguments: &[Server, Client, Arrow, LinkSetting],
         parse: fault::link,
+    },
+    StatementInfo {
+        name: "flap",
+        usage: "flap S1 - S2 [down=2s] [up=2s] | off",
+        summary: "Cuts and heals a link again and again, beginning with a cut. `flap off` or `heal` ends that.",
+        examples: &["flap S1 - S2", "flap S1 -> S2 down=500ms up=1s", "flap S1 - S2 off", "flap off"],
+        chapter: Chapter::Faults,
+        arguments: &[Server, Client, Arrow, Sample(&["down=2s", "up=2s"]), Word("off")],
+        parse: schedule::flap,
+    },
+    StatementInfo {
+        name: "rolling-restart",
+        usage: "rolling-restart [handover] [down=1s] [up=1s] | off",
+        summary: "Stops and starts each server in turn. The next turn waits until that server has caught up, and a majority would remain. With `handover`, a leader first hands over, and stays up for a second to redirect its clients.",
+        examples: &["rolling-restart", "rolling-restart handover down=3s", "rolling-restart off"],
+        chapter: Chapter::Faults,
+        arguments: &[Word("handover"), Sample(&["down=1s", "up=1s"]), Word("off")],
+        parse: schedule::rolling_restart,
+    },
+    StatementInfo {
+        name: "random-faults",
+        usage: "random-faults [crash] [split] [every=4s] | off",
+        summary: "Crashes and restarts servers, and splits and heals the network, at random. Name one kind to get only that. The run's seed decides the times and the victims.",
+        examples: &["random-faults", "random-faults split every=10s", "random-faults off"],
+        chapter: Chapter::Faults,
+        arguments: &[Word("crash"), Word("split"), Sample(&["every=4s"]), Word("off")],
+        parse: schedule::random_faults,
     },
     StatementInfo {
         name: "timeout",
@@ -318,11 +354,15 @@ pub const STATEMENTS: &[StatementInfo] = &[
     },
     StatementInfo {
         name: "load",
-        usage: "load c2 [rate=20/s] [mix=get:4,set:1] [keys=3] | off",
+        usage: "load c2 [rate=5/s] [mix=get:4,set:1] [keys=3] | off",
         summary: "Makes a client send random commands. Set the rate, the mix of commands, and the number of keys \
                   per type. The client skips a turn while it waits for an answer. Commands: get set del incr \
                   append cas hset hget sset shas multi. The default is rate=10/s mix=get:1,set:1 keys=3.",
-        examples: &["load c2 rate=20/s mix=get:4,set:1", "load c3 mix=incr,multi:2 keys=1", "load c2 off"],
+        examples: &[
+            "load c2 rate=5/s mix=get:4,set:1",
+            "load c3 rate=2/s mix=incr,multi:2 keys=1",
+            "load c2 off",
+        ],
         chapter: Chapter::Faults,
         arguments: &[Client, NewClient, Word("off"), ArgumentKind::Load],
         parse: load::load,

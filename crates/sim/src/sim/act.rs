@@ -46,6 +46,9 @@ impl Cluster {
         match self.perform(statement) {
             Ok(()) => {
                 self.end_event(None, Trigger::Act(Arc::new(statement.clone())));
+                if self.schedule.is_some() {
+                    self.reconcile_schedule(statement);
+                }
                 Ok(())
             }
             Err(refused) => {
@@ -55,7 +58,7 @@ impl Cluster {
         }
     }
 
-    fn perform(&mut self, statement: &Statement) -> ActResult {
+    pub(super) fn perform(&mut self, statement: &Statement) -> ActResult {
         match statement {
             Statement::Set(settings) => self.set(settings),
             Statement::Break(rules) => self.switch_rules(rules, false),
@@ -72,6 +75,10 @@ impl Cluster {
             Statement::Partition(groups) => self.partition(groups),
             Statement::Cut(ends) => self.cut(*ends),
             Statement::Link(ends, settings) => self.link(*ends, settings),
+            Statement::Flap(ends, rhythm) => self.start_flapping(*ends, *rhythm),
+            Statement::FlapOff(ends) => self.stop_flapping(*ends),
+            Statement::RollingRestart(options) => self.set_rolling_restart(*options),
+            Statement::RandomFaults(options) => self.set_random_faults(*options),
             Statement::Timeout(Party::Server(id)) => self.timeout(*id),
             Statement::Timeout(Party::Client(id)) => self.timeout_client(*id),
             Statement::Beat(id) => self.force_heartbeat(*id),

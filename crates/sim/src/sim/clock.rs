@@ -1,6 +1,6 @@
 //! A server's local clock, which may run fast or slow.
 
-use super::settings::Share;
+use super::share::Share;
 use crate::raft::{Micros, Time};
 
 /// A clock with its own offset and rate.

@@ -20,6 +20,7 @@ use super::network::{Flight, Network};
 use super::observed::Repeat;
 use super::packet::{Body, ClientReply, MessageId, Packet, WatchReply};
 use super::real::Replay;
+use super::schedule::state::Schedule;
 use super::settings::Settings;
 use super::statement::{ClientId, DiskFault, Given, Party};
 use crate::host::{Action, Answer, Host, HostContext};
@@ -43,6 +44,8 @@ pub struct Cluster {
     pub clients: BTreeMap<ClientId, Client>,
     /// The load generators.
     pub loads: BTreeMap<ClientId, Generator>,
+    /// The faults that come and go; `None` until the first one.
+    pub(super) schedule: Option<Arc<Schedule>>,
     /// Links and messages.
     pub network: Network,
     pub(super) seed: u64,
@@ -87,6 +90,7 @@ enum NextEvent {
     WatchTimer(ClientId, u64),
     Load(ClientId),
     Expiry(ServerId),
+    Schedule,
 }
 
 /// The event that is happening.
@@ -109,6 +113,7 @@ impl Cluster {
             machines: BTreeMap::new(),
             clients: BTreeMap::new(),
             loads: BTreeMap::new(),
+            schedule: None,
             network: Network::new(seed),
             seed,
             given: None,
@@ -152,6 +157,7 @@ impl Cluster {
             NextEvent::WatchTimer(id, number) => self.fire_watch_timer(id, number),
             NextEvent::Load(id) => self.send_next_load_operation(id),
             NextEvent::Expiry(id) => self.propose_expiry(id),
+            NextEvent::Schedule => self.run_schedule(),
         }
         true
     }
@@ -238,7 +244,9 @@ impl Cluster {
         let expiry = expiry.map(|(at, id)| (at, u64::MAX, NextEvent::Expiry(id)));
         let timers = timers.chain(clients).chain(watches).chain(loads).chain(expiry);
         let timers = timers.filter(|_| self.settings.timers);
-        let first = queued.into_iter().chain(timers).min_by_key(|(at, order, _)| (*at, *order));
+        // A fault comes first at its time, and even with `timers=off`, so that no setting can move it.
+        let fault = self.schedule().and_then(|it| it.next_at(self)).map(|at| (at, 0, NextEvent::Schedule));
+        let first = queued.into_iter().chain(timers).chain(fault).min_by_key(|(at, order, _)| (*at, *order));
         first.map(|(at, _, next)| (at.max(self.now), next))
     }
 

@@ -22,7 +22,7 @@ pub struct Event {
     pub id: EventId,
     /// The simulation time.
     pub at: Time,
-    /// The event that caused it, or `None` for a statement.
+    /// The event that caused it, or `None` for a statement of the user.
     pub cause: Option<EventId>,
     /// What triggered the event.
     pub trigger: Trigger,
@@ -35,7 +35,7 @@ pub struct Event {
 /// What triggers an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trigger {
-    /// A statement.
+    /// A statement: of the user, or of [a fault that comes and goes](super::schedule).
     Act(Arc<Statement>),
     /// A message arrived, or was lost on arrival.
     Arrival(Arc<Packet>),
@@ -47,6 +47,8 @@ pub enum Trigger {
     ClientTimer(ClientId),
     /// A load generator's next operation is due.
     Load(ClientId),
+    /// A fault that comes and goes was due, but could change nothing.
+    Schedule,
 }
 
 /// One consequence of an event.
@@ -142,6 +144,14 @@ pub enum Outcome {
 }
 
 impl Event {
+    /// Returns the statement that triggered the event, unless a fault that comes and goes ran it.
+    pub fn user_statement(&self) -> Option<&Statement> {
+        match &self.trigger {
+            Trigger::Act(statement) if self.cause.is_none() => Some(statement),
+            _ => None,
+        }
+    }
+
     /// Returns the messages sent during the event, including lost ones.
     pub fn sent(&self) -> impl Iterator<Item = &Arc<Packet>> {
         self.news.iter().filter_map(|news| match news {

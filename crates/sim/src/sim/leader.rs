@@ -74,7 +74,11 @@ fn without_repeats(mut statement: Statement, leader: ServerId) -> Result<Stateme
         other => other.handles(),
     };
     let is_loop = match &statement {
-        Statement::Cut(ends) | Statement::Heal(Some(ends)) | Statement::Link(ends, _) => ends.from == ends.to,
+        Statement::Cut(ends)
+        | Statement::Heal(Some(ends))
+        | Statement::Link(ends, _)
+        | Statement::Flap(ends, _)
+        | Statement::FlapOff(Some(ends)) => ends.from == ends.to,
         Statement::Send(message) => message.from == message.to,
         _ => matches!(pattern, Some(Pattern::Fits { between: Some(between), .. })
             if between.from.is_some() && between.from == between.to),

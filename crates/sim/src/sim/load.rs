@@ -109,6 +109,18 @@ impl Default for Load {
     }
 }
 
+impl Load {
+    /// Returns the default mix at a rate at which a healthy cluster answers each request before the next turn. The arguments
+    /// are the longest times of a message and of a write.
+    pub fn sustainable(latency: Micros, write: Micros) -> Load {
+        // A request takes up to four round trips: to a server that redirects it, to the leader, for an earlier entry that
+        // the leader is still sending, and for its own entry. Each of these entries is written twice.
+        let longest = 8 * latency.0 + 4 * write.0;
+        let rate = [5, 2].into_iter().find(|rate| longest * u64::from(*rate) < 1_000_000).unwrap_or(1);
+        Load { rate, ..Load::default() }
+    }
+}
+
 impl Generator {
     /// Schedules the next operation one interval from now.
     pub(super) fn restart(&mut self, now: Time, since: EventId) {
@@ -138,6 +150,12 @@ impl Generator {
 }
 
 impl Cluster {
+    /// Returns the [sustainable](Load::sustainable) load for the cluster's slowest link.
+    pub fn sustainable_load(&self) -> Load {
+        let own = self.network.own_settings().map(|(_, link)| link.latency.1);
+        Load::sustainable(own.fold(self.settings.link.latency.1, Micros::max), self.settings.fsync.1)
+    }
+
     /// Starts or replaces a client's load.
     pub(super) fn begin_load(&mut self, id: ClientId, load: Load) {
         let stream = RandomStream::new(self.seed, StreamPurpose::Load(id));

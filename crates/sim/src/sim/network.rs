@@ -188,7 +188,7 @@ impl Network {
 }
 
 impl Ends {
-    fn directions(self) -> impl Iterator<Item = (Party, Party)> {
+    pub(super) fn directions(self) -> impl Iterator<Item = (Party, Party)> {
         let back = self.both.then_some((self.to, self.from));
         std::iter::once((self.from, self.to)).chain(back)
     }

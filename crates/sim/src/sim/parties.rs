@@ -41,7 +41,11 @@ impl Visitor<'_> {
             | Statement::Sync(id)
             | Statement::Snapshot(id) => (self.server)(id),
             Statement::Partition(groups) => groups.iter_mut().flatten().for_each(&mut self.server),
-            Statement::Cut(ends) | Statement::Heal(Some(ends)) | Statement::Link(ends, _) => {
+            Statement::Cut(ends)
+            | Statement::Heal(Some(ends))
+            | Statement::Link(ends, _)
+            | Statement::Flap(ends, _)
+            | Statement::FlapOff(Some(ends)) => {
                 self.party(&mut ends.from);
                 self.party(&mut ends.to);
             }
@@ -72,6 +76,9 @@ impl Visitor<'_> {
             // The names of real servers are part of their saved state, so they must not be replaced.
             Statement::Real(_) => {}
             Statement::Heal(None)
+            | Statement::FlapOff(None)
+            | Statement::RollingRestart(_)
+            | Statement::RandomFaults(_)
             | Statement::Release(None)
             | Statement::Set(_)
             | Statement::Break(_)

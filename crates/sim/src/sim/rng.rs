@@ -27,6 +27,8 @@ pub enum StreamPurpose {
     Link(Party, Party),
     /// The commands of a load generator.
     Load(ClientId),
+    /// The times and victims of random faults.
+    Faults,
 }
 
 impl RandomStream {
@@ -37,6 +39,7 @@ impl RandomStream {
             StreamPurpose::Disk(id) => 2 << 60 | u64::from(id.0),
             StreamPurpose::Clock(id) => 3 << 60 | u64::from(id.0),
             StreamPurpose::Load(id) => 5 << 60 | u64::from(id.0),
+            StreamPurpose::Faults => 6 << 60,
             StreamPurpose::Link(from, to) => 4 << 60 | party_number(from) << 29 | party_number(to),
         };
         RandomStream(Pcg32::new(seed, stream))
@@ -53,7 +56,7 @@ impl RandomStream {
     }
 
     /// Draws a number below `n`. Taking the high half of a product keeps it nearly uniform.
-    fn below(&mut self, n: u64) -> u64 {
+    pub(super) fn below(&mut self, n: u64) -> u64 {
         ((u128::from(self.0.next_u64()) * u128::from(n)) >> 64) as u64
     }
 }

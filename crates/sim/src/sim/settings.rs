@@ -4,6 +4,8 @@ use super::statement::Refused;
 use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes, Membership, Options};
 
+pub use super::share::Share;
+
 /// Everything that `set NAME=VALUE` can set, with the values a run begins with.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
@@ -43,10 +45,6 @@ pub struct LinkSettings {
     /// The chance that a message arrives twice.
     pub duplicate: Share,
 }
-
-/// A fraction in parts per million: 20 % is 200,000.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Share(pub u32);
 
 /// How reads are served (D 6.4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

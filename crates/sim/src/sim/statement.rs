@@ -11,6 +11,7 @@ use super::load::Load;
 use super::packet::Pattern;
 use super::real::RealEvent;
 use super::saved::Saved;
+use super::schedule::options::{RandomFaults, Rhythm, RollingRestart};
 use super::settings::{Setting, Settings};
 use crate::raft::message::Field;
 use crate::raft::note::ChangeRefusal;
@@ -119,6 +120,14 @@ pub enum Statement {
     Heal(Option<Ends>),
     /// `link S1 -> S2 latency=100ms loss=20%`
     Link(Ends, Vec<Setting>),
+    /// `flap S1 - S2 down=2s up=2s`
+    Flap(Ends, Rhythm),
+    /// `flap S1 - S2 off`, `flap off`
+    FlapOff(Option<Ends>),
+    /// `rolling-restart handover down=1s up=1s`; `None` is `rolling-restart off`.
+    RollingRestart(Option<RollingRestart>),
+    /// `random-faults crash split every=4s`; `None` is `random-faults off`.
+    RandomFaults(Option<RandomFaults>),
     /// `timeout S3`, `timeout c1`
     Timeout(Party),
     /// `beat S1`
@@ -269,6 +278,10 @@ pub enum Refused {
     LeaseNeedsTimer(ServerId),
     NoOpenRequest(ClientId),
     NoLoad(ClientId),
+    NoFlap,
+    NoRandomFaults,
+    NoRollingRestart,
+    RollingRestartUnderWay,
     /// A change or a transfer needs a leader.
     NoLeaderToAsk,
     /// The statement says `leader`.

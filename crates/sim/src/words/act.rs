@@ -5,6 +5,7 @@ use super::{CitedPhrase, Sentence, message, span};
 use crate::raft::{Micros, ServerId};
 use crate::sim::packet::{Packet, Pattern};
 use crate::sim::real::RealEvent;
+use crate::sim::schedule::FaultKinds;
 use crate::sim::statement::{DiskFault, Ends, Party, Statement};
 
 /// A disk whose writes take at least this long is described as stuck.
@@ -63,6 +64,22 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
         Statement::Heal(None) => phrase!("act.heal"),
         Statement::Heal(Some(ends)) => phrase!("act.heal.link", between = link_ends(*ends)),
         Statement::Link(ends, _) => phrase!("act.link", between = link_ends(*ends)),
+        Statement::Flap(ends, rhythm) => {
+            phrase!("act.flap", between = link_ends(*ends), down = span(rhythm.down), up = span(rhythm.up))
+        }
+        Statement::FlapOff(Some(ends)) => phrase!("act.flap.off.link", between = link_ends(*ends)),
+        Statement::FlapOff(None) => phrase!("act.flap.off"),
+        Statement::RollingRestart(Some(plan)) if plan.hands_over => {
+            phrase!("act.rolling.handover", down = span(plan.rhythm.down))
+        }
+        Statement::RollingRestart(Some(plan)) => phrase!("act.rolling", down = span(plan.rhythm.down)),
+        Statement::RollingRestart(None) => phrase!("act.rolling.off"),
+        Statement::RandomFaults(Some(faults)) => match faults.kinds {
+            FaultKinds::Crashes => phrase!("act.random.crashes", every = span(faults.every)),
+            FaultKinds::Splits => phrase!("act.random.splits", every = span(faults.every)),
+            FaultKinds::Both => phrase!("act.random", every = span(faults.every)),
+        },
+        Statement::RandomFaults(None) => phrase!("act.random.off"),
         Statement::Timeout(Party::Server(s)) => phrase!("act.timeout", s = *s),
         Statement::Timeout(Party::Client(c)) => phrase!("act.timeout.client", c = *c),
         Statement::Beat(s) => phrase!("act.beat", s = *s),

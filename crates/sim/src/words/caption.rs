@@ -189,6 +189,7 @@ fn describe_trigger(event: &Event) -> CitedPhrase {
         Trigger::Written(s) => phrase!("write.ended", s = *s).citing("Figure 2"),
         Trigger::Timer(s) => phrase!("timer.nothing", s = *s).uncited(),
         Trigger::ClientTimer(c) => phrase!("client.waited", c = *c).uncited(),
+        Trigger::Schedule => phrase!("schedule.idle").uncited(),
         Trigger::Load(c) => phrase!("load.waits", c = *c).uncited(),
     }
 }

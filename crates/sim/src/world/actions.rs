@@ -1,6 +1,6 @@
 //! Generates actions that keep Raft's guarantees. Many are refused, which tests the refusals too.
 
-use super::Dice;
+use super::{Dice, schedule};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::load::{Kind, Load};
@@ -47,6 +47,9 @@ pub(super) enum Action {
     Hold,
     Release,
     ChangeLoad,
+    ChangeFlap,
+    ChangeRollingRestart,
+    ChangeRandomFaults,
 }
 
 use Action::*;
@@ -78,8 +81,12 @@ pub(super) const ACTION_GROUPS: [&[Action]; 22] = [
 ];
 
 /// Additional actions for one world in four.
-pub(super) const RARE_ACTIONS: [&[Action]; 3] =
-    [&[DiskFault, RepairDisk, Start], &[ClockJump], &[Demote, Promote]];
+pub(super) const RARE_ACTIONS: [&[Action]; 4] = [
+    &[DiskFault, RepairDisk, Start],
+    &[ClockJump],
+    &[Demote, Promote],
+    &[ChangeFlap, ChangeRollingRestart, ChangeRandomFaults],
+];
 
 /// A disk fault that blocks the server, sometimes for longer than an election timeout.
 const BLOCKING_DISK: Fault = Fault::Blocks(Micros(0), Micros(500_000));
@@ -129,6 +136,12 @@ pub(super) fn random_statement(dice: &mut Dice, cluster: &Cluster, action: Actio
         Hold => hold_messages(dice),
         Release => Statement::Release(None),
         ChangeLoad => change_load(dice),
+        ChangeFlap => {
+            let ends = pick_link(dice, cluster)?;
+            schedule::change_flap(dice, ends)
+        }
+        ChangeRollingRestart => schedule::change_rolling_restart(dice, cluster),
+        ChangeRandomFaults => schedule::change_random_faults(dice),
     })
 }
 

@@ -60,6 +60,9 @@ pub(super) fn random_statement(dice: &mut Dice, cluster: &Cluster, kind: Kind) -
         Kind::Reconfigure => action(Action::Reconfigure),
         Kind::Snapshot => action(Action::Snapshot),
         Kind::Load => action(Action::ChangeLoad),
+        Kind::Flap => action(Action::ChangeFlap),
+        Kind::RollingRestart => action(Action::ChangeRollingRestart),
+        Kind::RandomFaults => action(Action::ChangeRandomFaults),
         Kind::Timeout if dice.one_in(3) => actions::random_statement(dice, cluster, Action::ClientTimeout),
         Kind::Timeout => Some(Statement::Timeout(Party::Server(id))),
         Kind::Set => {

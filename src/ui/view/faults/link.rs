@@ -11,6 +11,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::state::model::action::{Action, Command};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::policy::Policy;
+use crate::ui::state::run::action_list;
 use crate::ui::view::action_button::{ActionButton, use_policy};
 use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::words::language::phrase;
@@ -108,8 +109,8 @@ fn to_settings(settings: &LinkSettings) -> [Setting; 3] {
 }
 
 fn controls(cluster: &Cluster, ends: Ends, policy: &Policy, send: &Callback<Msg>) -> Html {
-    let button = |label: &'static str, title: &str, statement: Statement| {
-        html! { <ActionButton key={label} class="btn" title={title.to_string()} msg={Action::Command(Command::Pressed(statement))} send={send.clone()}>{ label }</ActionButton> }
+    let button = |label: &str, title: &str, statement: Statement| {
+        html! { <ActionButton key={label} class="btn" title={title.to_string()} msg={Action::Command(Command::Pressed(statement))} send={send.clone()}>{ label.to_string() }</ActionButton> }
     };
     let cut = cluster.network.is_cut(ends.from, ends.to);
     let cut = match cut {
@@ -124,6 +125,8 @@ fn controls(cluster: &Cluster, ends: Ends, policy: &Policy, send: &Callback<Msg>
         let settings = parse_settings(set);
         (!settings.is_empty()).then(|| button(label, title, Statement::Link(ends, settings)))
     };
+    let flap = Some(action_list::flap(cluster, ends)).filter(|it| it.is_enabled);
+    let flap = flap.map(|it| button(&it.label, it.hint, it.statements[0].clone()));
     let defaults = Statement::Link(ends, to_settings(&cluster.settings.link).to_vec());
     let may_set = policy.allows_statement(&defaults);
     let typed = send.reform(move |event: Event| {
@@ -134,6 +137,7 @@ fn controls(cluster: &Cluster, ends: Ends, policy: &Policy, send: &Callback<Msg>
         <>
             <div class="link-deeds">
                 { cut }
+                { for flap }
                 { for list_presets().iter().filter_map(preset_button) }
                 { button(phrase!("links.reset").text(), phrase!("links.reset.hint").text(), defaults) }
             </div>

@@ -325,12 +325,13 @@ fn task_topics(page: &Page, send: &Callback<Msg>) -> Html {
 
 fn overview(page: &RunPage, send: &Callback<Msg>) -> Html {
     let add = format!("add [{}]", page.run.stage.unused_server(&page.run.frame.cluster));
-    let topics: [(_, &[&str]); 5] = [
+    let topics: [(_, &[&str]); 6] = [
         (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),
         (phrase!("help.sets"), &["SSET likes [chess]", "SMEMBERS [likes]"]),
-        (phrase!("help.expiry"), &["SET code 42 TTL [2s]", "TTL [code]"]),
+        (phrase!("help.expiry"), &["SET code 42 TTL [2s]", "TTL [code]", "help [locks]"]),
         (phrase!("help.servers"), &[&add, "kill [S1]", "start [S1]", "partition [S1 S2 | S3 S4 S5]", "heal"]),
+        (phrase!("help.faults"), &["flap [S1 - S2]", "rolling-restart", "random-faults", "help [faults]"]),
     ];
     let topic = |(title, commands): (_, &[&str])| {
         let mut buttons = Vec::new();

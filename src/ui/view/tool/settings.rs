@@ -10,6 +10,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::moment::Moment;
 use crate::ui::state::first_screen::stage::network::{self, Choice, Row};
+use crate::ui::state::first_screen::stage::schedule;
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::page::{Page, RunPage};
@@ -22,8 +23,13 @@ use crate::ui::view::tool::{fold, unless_locked};
 use crate::words::language::phrase;
 
 pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
-    let row = |Row { title, choices }: &Row| {
-        html! { <fieldset><legend>{ *title }</legend>{ for choices.iter().map(|it| choice(it, send)) }</fieldset> }
+    let row = |Row { title, choices, note }: &Row| {
+        html! {
+            <fieldset>
+                <legend>{ *title }</legend><>{ for choices.iter().map(|it| choice(it, send)) }</>
+                if !note.is_empty() { <small>{ note }</small> }
+            </fieldset>
+        }
     };
     let moment = || Moment(page.run.frame.clone());
     let faults = || {
@@ -47,6 +53,7 @@ pub(super) fn view(page: &RunPage, send: &Callback<Msg>) -> Html {
             <div class="panel network-choices">
                 if !servers.is_empty() { <SplitChoice moment={moment()} {servers} send={send.clone()} /> }
                 <>{ for network::rows(page).iter().map(row) }</>
+                <>{ for schedule::rows(page).iter().map(row) }</>
             </div>
             { fold(Section::Faults, phrase!("tool.links_machines").text(), page, send, faults) }
             { fold(Section::AllSettings, phrase!("network.all_settings").text(), page, send, settings) }

@@ -58,7 +58,8 @@ impl<'a> Trial<'a> {
         statements: &'a [Statement],
         leaving: &'a [ServerId],
     ) -> Option<Trial<'a>> {
-        let mut copy = original.clone();
+        // A repair is judged by the present faults, and not by those that will come or go by themselves.
+        let mut copy = original.without_schedule();
         if copy.is_replay() {
             copy.act(&RealEvent::Off.into()).ok()?;
         }

@@ -6,7 +6,8 @@ use crate::raft::rules::Rule;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Pattern;
-use crate::sim::statement::{DiskFault, Statement};
+use crate::sim::schedule::{RandomFaults, Rhythm, RollingRestart};
+use crate::sim::statement::{DiskFault, Ends, Statement};
 use crate::story::{Action, offer};
 
 /// A list of actions, each of which is a list of statements. Time passes between two actions.
@@ -32,10 +33,11 @@ impl Visitor {
         let other = self.pick(&ids);
         let leader = cluster.leader().unwrap_or(other);
         let write = offer(cluster, Action::Write).statements;
-        match self.below(4) {
+        match self.below(5) {
             0 => self.outlive_voters(&ids, write),
             1 => self.stop_disk(leader, other, write),
             2 => self.hold_messages(other, write),
+            3 => self.schedule_faults(leader, other, write),
             _ => self.mend_rule(leader, &ids, write),
         }
     }
@@ -70,6 +72,27 @@ impl Visitor {
         let request =
             if kind.starts_with("Append") { write } else { vec![Statement::Transfer { to, at: None }] };
         vec![[vec![hold], request].concat(), Vec::new(), vec![Statement::Release(None)]]
+    }
+
+    /// Starts a fault that comes and goes, writes and waits while it acts, and switches it off.
+    fn schedule_faults(&mut self, leader: ServerId, other: ServerId, write: Vec<Statement>) -> Episode {
+        let period = Micros::millis(self.pick(&[100, 400]));
+        let rhythm = Rhythm { down: period, up: period };
+        let (start, stop) = match self.below(3) {
+            0 if leader != other => {
+                let ends = Ends { from: leader.into(), to: other.into(), both: self.below(2) == 0 };
+                (Statement::Flap(ends, rhythm), Statement::FlapOff(None))
+            }
+            1 => {
+                let restart = RollingRestart { rhythm, hands_over: self.below(2) == 0 };
+                (Statement::RollingRestart(Some(restart)), Statement::RollingRestart(None))
+            }
+            _ => {
+                let faults = RandomFaults { every: Micros(2 * period.0), ..RandomFaults::default() };
+                (Statement::RandomFaults(Some(faults)), Statement::RandomFaults(None))
+            }
+        };
+        vec![vec![start], write, Vec::new(), Vec::new(), vec![stop]]
     }
 
     /// Switches a rule off while the leader is alone and gets a write, and then mends the rule and the network.

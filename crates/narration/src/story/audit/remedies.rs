@@ -10,7 +10,7 @@ use crate::raft::Time;
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, Trigger};
+use crate::sim::event::Event;
 use crate::sim::settings::Share;
 use crate::sim::statement::{DiskFault, Statement};
 use crate::story::{Reason, reason};
@@ -210,9 +210,9 @@ pub(super) fn check_what_if(before: &Cluster, after: &Cluster, events: &[Event])
     let replay = |switch: fn(Vec<Rule>) -> Statement, rule: Rule| {
         let mut copy = before.clone();
         let _ = copy.act(&switch(vec![rule]));
-        match &event.trigger {
-            Trigger::Act(statement) => drop(copy.act(statement)),
-            _ => drop(copy.step()),
+        match event.user_statement() {
+            Some(statement) => drop(copy.act(statement)),
+            None => drop(copy.step()),
         }
         copy.take_events().pop().map(|event| event.news)
     };

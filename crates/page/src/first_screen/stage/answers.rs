@@ -4,6 +4,7 @@ use crate::commands::{order, waiting};
 use crate::facts::{
     self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
 };
+use crate::first_screen::stage::network;
 use crate::model::action::{self, Action, QueueAction};
 use crate::model::activity::Role;
 use crate::model::console::answer::{describe_watch, list_changes};
@@ -14,9 +15,11 @@ use crate::model::demo::Mark;
 use crate::model::page::RunPage;
 use crate::model::queue::Waiting;
 use crate::model::run::Run;
+use crate::model::time::playback::REAL_TIME;
 use crate::model::transcript::Answer;
 use crate::raft::Time;
 use crate::recording::{Author, Player, Timed};
+use crate::script::presets::LIKE_ETCD;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{EventId, Trigger};
@@ -220,6 +223,29 @@ fn of_recorded(run: &Run, line: &RecordedLine, command: &Listed) -> Option<Answe
     change(cluster, statement, command.at, event)
         .or_else(|| newest.filter(|it| **it == Statement::Heal(None)).and_then(|_| lasting_loss(cluster)))
         .or_else(|| lasting_disk_speeds(cluster, newest?))
+        .or_else(|| etcd_differences(newest?))
+        .or_else(|| scheduled_fault(run, newest?))
+}
+
+/// Returns the answer to `like etcd`; `None` for any other statement.
+fn etcd_differences(statement: &Statement) -> Option<Answer> {
+    matches!(statement, Statement::Set(settings) if *settings == LIKE_ETCD).then(|| Answer {
+        detail: network::describe_etcd(),
+        is_explained: true,
+        ..result(phrase!("result.done"))
+    })
+}
+
+/// Returns the answer to a statement that starts a fault that comes and goes, which takes minutes in slow motion.
+fn scheduled_fault(run: &Run, statement: &Statement) -> Option<Answer> {
+    let speed_up =
+        || (phrase!("result.real_time").to_string(), Action::Time(action::TimeAction::Speed(REAL_TIME)));
+    statement.starts_schedule().then(|| Answer {
+        detail: words::act(statement).text,
+        offer: (run.playback.slowdown() > 1).then(speed_up),
+        can_change: true,
+        ..result(phrase!("result.done"))
+    })
 }
 
 /// Returns why the cluster refuses the statement at this position of an edited run; `None` if it doesn't.

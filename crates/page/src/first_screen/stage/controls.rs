@@ -15,6 +15,7 @@ use crate::model::page::Page;
 use crate::model::run::Run;
 use crate::model::screen::Dialog;
 use crate::model::stage::{Mistake, SkipTarget, Stage};
+use crate::model::time::playback::REAL_TIME;
 use crate::recording::Author;
 use crate::run::actions;
 use crate::script::{self, Line};
@@ -32,6 +33,7 @@ pub(crate) fn run_command(run: &mut Run, role: &mut Role, cx: &mut Context, comm
         Command::Pressed(statement) => commands::press(run, role, cx, [statement]),
         Command::Shortcut(action) => run_shortcut(run, role, cx, action),
         Command::Remedy(statements) => guide::apply_remedy(run, role, cx, statements),
+        Command::InRealTime(statements) => run_in_real_time(run, role, cx, statements),
         Command::Button(button) => press_button(run, role, cx, button),
         Command::AddServer => {
             if let Some(server) = next_server(run) {
@@ -94,6 +96,13 @@ fn run_shortcut(run: &mut Run, role: &mut Role, cx: &mut Context, action: UserAc
             run.caption.refuse(run.now, why);
         }
     }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn run_in_real_time(run: &mut Run, role: &mut Role, cx: &mut Context, statements: Vec<Statement>) {
+    commands::press(run, role, cx, statements);
+    run.playback.choose_speed(REAL_TIME);
+    run.playback.play();
 }
 
 /// Runs the action of one of the three buttons, and resumes playback.

@@ -6,10 +6,12 @@
 use std::mem::discriminant;
 
 use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
-use crate::first_screen::stage::network::{Choice, custom_links, link_values, set_everywhere};
+use crate::first_screen::stage::network::{Choice, custom_links, link_values, list_defaults, set_everywhere};
+use crate::first_screen::stage::schedule;
 use crate::model::page::RunPage;
 use crate::model::run::first_setup;
 use crate::raft::Micros;
+use crate::script::presets::LIKE_ETCD;
 use crate::script::settings::{all, changed_settings, name_and_value};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
@@ -39,8 +41,9 @@ pub fn list(page: &RunPage) -> Vec<Choice> {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(page: &RunPage) -> Vec<Choice> {
     let cluster = &page.run.frame.cluster;
-    let faults = others(cluster)
+    let faults = schedule::list_active(page)
         .into_iter()
+        .chain(others(cluster))
         .chain(machines(cluster))
         .chain(links(cluster))
         .chain(settings(cluster, &page.run.player.recording().setup));
@@ -52,7 +55,12 @@ fn settings(cluster: &Cluster, setup: &Setup) -> Vec<Fault> {
     let defaults = all(&Settings::default());
     let mut faults = Vec::new();
     let mut restarts = Vec::new();
-    for setting in changed_settings(&cluster.settings) {
+    let mut changed = changed_settings(&cluster.settings);
+    if LIKE_ETCD.iter().all(|it| all(&cluster.settings).contains(it)) {
+        changed.retain(|it| !LIKE_ETCD.contains(it));
+        faults.push((phrase!("etcd.like"), vec![Statement::Set(list_defaults(&LIKE_ETCD))]));
+    }
+    for setting in changed {
         let default =
             defaults.into_iter().find(|it| discriminant(it) == discriminant(&setting)).unwrap_or(setting);
         match describe(setting) {

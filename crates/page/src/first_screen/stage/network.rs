@@ -1,16 +1,21 @@
 //! The choices of *Network and size*.
 
+use std::mem::discriminant;
+
 use crate::facts::Connection;
 use crate::model::action::{Action, Command, OpenAction, ToolAction};
 use crate::model::page::{Page, RunPage};
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};
 use crate::run::rewiring::split_off;
+use crate::script::presets::LIKE_ETCD;
+use crate::script::settings;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{LinkSettings, Setting, Settings, Share};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::story::sides::is_gone;
-use crate::words::language::phrase;
+use crate::words::join_sentences;
+use crate::words::language::{Phrase, phrase};
 
 const LOSS_PERCENTS: [u32; 5] = [0, 10, 30, 50, 100];
 const DUPLICATE_PERCENTS: [u32; 3] = [0, 20, 100];
@@ -21,6 +26,14 @@ const SIZES: [u16; 7] = [1, 2, 3, 4, 5, 7, 9];
 pub struct Row {
     pub title: &'static str,
     pub choices: Vec<Choice>,
+    /// The text under the buttons; empty if there is none.
+    pub note: String,
+}
+
+impl Row {
+    pub(super) fn new(title: Phrase, choices: Vec<Choice>) -> Row {
+        Row { title: title.text(), choices, note: String::new() }
+    }
 }
 
 /// A button that changes the cluster.
@@ -74,7 +87,11 @@ pub fn rows(page: &RunPage) -> Vec<Row> {
     let size = |servers: u16| {
         Choice::of_message(page, servers.to_string(), Action::Open(OpenAction::FreshCluster(servers)))
     };
-    let row = |title: &'static str, choices: &[Choice]| Row { title, choices: choices.to_vec() };
+    let row = |title: &'static str, choices: &[Choice]| Row {
+        title,
+        choices: choices.to_vec(),
+        note: String::new(),
+    };
     // A new cluster would end a lesson or a challenge.
     let mut rows = Vec::from_iter(
         page.lesson().is_none().then(|| row(phrase!("network.size").text(), &SIZES.map(size))),
@@ -90,8 +107,33 @@ pub fn rows(page: &RunPage) -> Vec<Row> {
             phrase!("network.repair").text(),
             &repairs.map(|(label, it)| setting(label.to_string(), Setting::BackUp(it))),
         ),
+        timing(page),
     ]);
     rows
+}
+
+/// Returns the choice between our own timeouts and options, and etcd's.
+fn timing(page: &RunPage) -> Row {
+    let present = settings::all(&page.run.frame.cluster.settings);
+    let choice = |label: Phrase, wanted: &[Setting]| Choice {
+        is_current: Some(wanted.iter().all(|it| present.contains(it))),
+        ..Choice::of_statements(page, label.to_string(), &[Statement::Set(wanted.to_vec())])
+    };
+    let etcd = choice(phrase!("etcd.like"), &LIKE_ETCD);
+    let note = if etcd.is_current == Some(true) { describe_etcd() } else { String::new() };
+    let choices = vec![choice(phrase!("network.normal"), &list_defaults(&LIKE_ETCD)), etcd];
+    Row { note, ..Row::new(phrase!("etcd.choice"), choices) }
+}
+
+/// Says what `like etcd` sets, and what still differs.
+pub(super) fn describe_etcd() -> String {
+    join_sentences([phrase!("etcd.sets").text(), phrase!("etcd.differences").text()])
+}
+
+/// Returns the default values of these settings.
+pub(super) fn list_defaults(changed: &[Setting]) -> Vec<Setting> {
+    let is_changed = |default: &Setting| changed.iter().any(|it| discriminant(it) == discriminant(default));
+    settings::all(&Settings::default()).into_iter().filter(is_changed).collect()
 }
 
 /// Returns the button that opens the log editor.
@@ -150,7 +192,7 @@ pub(super) fn custom_links(cluster: &Cluster) -> Vec<(Ends, &LinkSettings)> {
 /// A link that was once slowed down has its own copy of all link settings, which the `set` statement doesn't change.
 /// Such a link gets the new value too, unless its value of this setting already differs from the network's.
 pub(super) fn set_everywhere(cluster: &Cluster, setting: Setting) -> Vec<Statement> {
-    let is_same_kind = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
+    let is_same_kind = |other: &Setting| discriminant(other) == discriminant(&setting);
     let old = link_values(&cluster.settings.link).into_iter().find(is_same_kind);
     let copies = custom_links(cluster)
         .into_iter()

@@ -48,9 +48,7 @@ impl Kind {
     pub fn covers(self, event: &Event) -> bool {
         match self {
             Kind::TurningPoints => words::weight(event) == Weight::Turning,
-            Kind::ByHand => {
-                matches!(&event.trigger, Trigger::Act(it) if !it.is_expiry())
-            }
+            Kind::ByHand => event.user_statement().is_some_and(|it| !it.is_expiry()),
             Kind::Notes => note_of(event).is_some(),
             Kind::Faults if is_fault(&event.trigger) => true,
             _ => event.news.iter().any(|detail| kind_of(detail) == Some(self)),
@@ -63,6 +61,10 @@ fn is_fault(trigger: &Trigger) -> bool {
     matches!(
         **statement,
         Statement::Partition(_)
+            | Statement::Flap(..)
+            | Statement::FlapOff(_)
+            | Statement::RollingRestart(_)
+            | Statement::RandomFaults(_)
             | Statement::Cut(_)
             | Statement::Heal(_)
             | Statement::Wipe(_)

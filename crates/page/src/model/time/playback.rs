@@ -262,7 +262,7 @@ impl Playback {
         let wall = wall.clamp(0.0, MAX_FRAME_DURATION);
         let violations = violation_count(player);
         if self.pace(player) == Pace::Still {
-            self.advance_stepwise(player, wall);
+            self.advance_stepwise(player, wall, violations);
         } else {
             self.advance_smoothly(player, wall, violations);
         }
@@ -288,13 +288,18 @@ impl Playback {
         self.reading_time_left = READING_TIME * length.max(1) as f64;
     }
 
-    fn advance_stepwise(&mut self, player: &mut Player, wall: f64) {
+    fn advance_stepwise(&mut self, player: &mut Player, wall: f64, violations: usize) {
         self.event_age += wall;
-        if self.event_age >= REDUCED_MOTION_INTERVAL {
-            self.event_age = 0.0;
-            player.step();
-            self.wait_at_note(player);
+        if self.event_age < REDUCED_MOTION_INTERVAL {
+            return;
         }
+        let age = std::mem::take(&mut self.event_age);
+        // Hundreds of events lie between two faults that come and go, so real time moves in jumps.
+        if self.slowdown() == 1 && player.checked().cluster.has_scheduled_faults() {
+            return self.advance_smoothly(player, age, violations);
+        }
+        player.step();
+        self.wait_at_note(player);
     }
 
     /// Advances one event at a time, because each event may change the pace.

@@ -116,6 +116,7 @@ fn related_selectors(event: &Event) -> Vec<String> {
     let mut highlighted = event_selectors(event.id);
     match &event.trigger {
         Trigger::Arrival(packet) => highlighted.extend(message_selectors(packet)),
+        Trigger::Schedule => {}
         Trigger::Act(_) => highlighted.push(format!("[data-said=\"{}\"]", event.id.0)),
         Trigger::Timer(id) | Trigger::Written(id) => highlighted.extend(party_selectors((*id).into())),
         Trigger::ClientTimer(id) | Trigger::Load(id) => highlighted.extend(party_selectors((*id).into())),
@@ -168,6 +169,7 @@ pub fn lane_of(event: &Event) -> Option<Party> {
         Trigger::Arrival(packet) => Some(packet.to),
         Trigger::Timer(id) | Trigger::Written(id) => Some((*id).into()),
         Trigger::ClientTimer(id) | Trigger::Load(id) => Some((*id).into()),
+        Trigger::Schedule => None,
         Trigger::Act(statement) => match &**statement {
             Statement::Ask { client, .. } => Some((*client).into()),
             _ => servers(event).next().map(Party::Server),

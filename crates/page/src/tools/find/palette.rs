@@ -5,6 +5,7 @@ pub mod fuzzy;
 mod glossary;
 pub mod items;
 pub mod links;
+mod schedule;
 pub mod starting_points;
 
 use std::rc::Rc;

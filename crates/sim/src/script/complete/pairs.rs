@@ -38,7 +38,7 @@ pub fn settings(of_link: bool) -> Vec<Pair> {
 pub fn load() -> Vec<Pair> {
     let pair = |name: &str, values: Vec<String>| Pair { name: name.into(), values, sample: "" };
     vec![
-        pair("rate", vec!["10/s".into()]),
+        pair("rate", vec!["5/s".into()]),
         pair("mix", Kind::ALL.map(|(_, kind)| kind.to_string()).to_vec()),
         pair("keys", vec!["3".into()]),
     ]

@@ -17,7 +17,7 @@ pub(super) struct Subject {
     examples: &'static [(&'static str, Text)],
 }
 
-const SUBJECTS: [Subject; 5] = [
+const SUBJECTS: [Subject; 8] = [
     Subject {
         names: &["strings", "string", "values", "value"],
         heading: || phrase!("help.values"),
@@ -53,7 +53,7 @@ const SUBJECTS: [Subject; 5] = [
         ],
     },
     Subject {
-        names: &["expiry", "expiration", "ttls", "time to live", "locks", "lock"],
+        names: &["expiry", "expiration", "ttls", "time to live"],
         heading: || phrase!("help.expiry"),
         introduction: || phrase!("help.expiry.intro"),
         examples: &[
@@ -61,9 +61,19 @@ const SUBJECTS: [Subject; 5] = [
             ("TTL code", || phrase!("help.expiry.2")),
             ("EXPIRE code 5s", || phrase!("help.expiry.3")),
             ("PERSIST code", || phrase!("help.expiry.4")),
-            ("SET lock me NX TTL 30s", || phrase!("help.expiry.lock")),
-            ("SET lock me IFEQ me TTL 30s", || phrase!("help.expiry.renew")),
-            ("DELEX lock IFEQ me", || phrase!("help.expiry.unlock")),
+        ],
+    },
+    Subject {
+        names: &["locks", "lock", "fencing", "fence", "guard", "stall"],
+        heading: || phrase!("help.locks"),
+        introduction: || phrase!("help.locks.intro"),
+        examples: &[
+            ("c2: SET lock ada NX TTL 2s", || phrase!("help.expiry.lock")),
+            ("c2: SET lock ada IFEQ ada TTL 2s", || phrase!("help.expiry.renew")),
+            ("run 3s", || phrase!("help.locks.stall")),
+            ("c3: SET lock bob NX TTL 30s", || phrase!("help.locks.second")),
+            ("c2: MULTI CAS lock ada ada; SET report late EXEC", || phrase!("help.locks.guard")),
+            ("c3: DELEX lock IFEQ bob", || phrase!("help.expiry.unlock")),
         ],
     },
     Subject {
@@ -77,6 +87,35 @@ const SUBJECTS: [Subject; 5] = [
             ("transfer S6", || phrase!("help.servers.4")),
             ("remove S3", || phrase!("help.servers.5")),
         ],
+    },
+    Subject {
+        names: &[
+            "faults",
+            "fault",
+            "flapping",
+            "rolling",
+            "rolling restart",
+            "random",
+            "random faults",
+            "chaos",
+        ],
+        heading: || phrase!("help.faults"),
+        introduction: || phrase!("help.faults.intro"),
+        examples: &[
+            ("load c2 rate=5/s", || phrase!("help.faults.load")),
+            ("flap S1 - S2", || phrase!("help.faults.flap")),
+            ("set prevote=on stickiness=on", || phrase!("help.faults.prevote")),
+            ("flap off", || phrase!("help.faults.off")),
+            ("rolling-restart handover", || phrase!("help.faults.rolling")),
+            ("random-faults", || phrase!("help.faults.random")),
+            ("run 10s", || phrase!("help.faults.run")),
+        ],
+    },
+    Subject {
+        names: &["etcd", "like etcd"],
+        heading: || phrase!("etcd.like"),
+        introduction: || phrase!("etcd.differences"),
+        examples: &[("like etcd", || phrase!("etcd.sets"))],
     },
 ];
 

@@ -10,6 +10,7 @@ use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::line::Line;
 use crate::script::measures::MAX_DURATION;
+use crate::script::presets::LIKE_ETCD;
 use crate::script::problem::{Expected, Problem};
 use crate::script::text::Word;
 use crate::script::{measures, settings, values};
@@ -24,6 +25,24 @@ const MAX_CLOCK_RATE: Share = Share(10_000_000);
 pub fn set(words: &mut Cursor) -> Result<Line, Error> {
     let all = words.parse_remaining("NAME=VALUE", |word| settings::setting(word, false))?;
     Ok(Line::Act(Statement::Set(all)))
+}
+
+/// `like etcd`. It stands for a `set`, so a recording keeps its values even if a later release has others.
+pub fn like(words: &mut Cursor) -> Result<Line, Error> {
+    if !words.keyword("etcd") {
+        return Err(words.peek().map_or_else(|| words.missing("etcd"), |word| words.unexpected(word)));
+    }
+    Ok(Line::Act(Statement::Set(LIKE_ETCD.to_vec())))
+}
+
+/// `pause S1`
+pub fn pause(words: &mut Cursor) -> Result<Line, Error> {
+    match words.peek() {
+        Some(word) if matches!(values::party(word), Ok(Party::Client(_))) => {
+            Err(word.error(Problem::PausedClient))
+        }
+        _ => server(words, Statement::Pause),
+    }
 }
 
 /// `break RULE …` and `mend RULE …`

@@ -49,6 +49,9 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
     if let Some(successor) = strip_hand_over(first, rest) {
         return rewritten(&[&[Word::typed("transfer", first.span)], successor].concat());
     }
+    if let Some((name, options)) = join_statement_name(first, rest) {
+        return rewritten(&[&[name], options].concat());
+    }
     let text = first.unquoted_text()?;
     if text.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name).is_some()) {
         return rewritten(&[&[Word::typed("set", first.span)], words].concat());
@@ -76,6 +79,8 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         "transfer" if rest.first().is_some_and(|word| word.is("to")) => servers(&rest[1..]),
         "partition" => normalize_groups(&rest),
         "cut" | "heal" | "link" => normalize_link(&rest, "-"),
+        "flap" => normalize_schedule(&normalize_link(&rest, "-")),
+        "rolling-restart" | "random-faults" => normalize_schedule(&rest),
         "hold" | "release" | "drop" | "deliver" | "delay" | "duplicate" | "send" => {
             normalize_link(&rest, "->")
         }
@@ -106,6 +111,30 @@ fn strip_hand_over<'a>(first: &Word, rest: &'a [Word]) -> Option<&'a [Word]> {
     }
     let (second, after) = rest.split_first()?;
     (first.is("hand") && second.is("over") || first.is("make") && second.is("leader")).then_some(after)
+}
+
+/// Returns the statement that two words name, as `rolling restart` does, and the words after them.
+fn join_statement_name<'a>(first: &Word, rest: &'a [Word]) -> Option<(Word, &'a [Word])> {
+    let (second, after) = rest.split_first()?;
+    let info = StatementInfo::named(&format!("{}-{}", first.unquoted_text()?, second.unquoted_text()?))?;
+    Some((Word::typed(info.name, first.span), after))
+}
+
+/// Normalizes the options of a fault that comes and goes: `on`, `crashes and splits`, `every 2s`.
+fn normalize_schedule(words: &[Word]) -> Vec<Word> {
+    let mut all: Vec<Word> = Vec::new();
+    for word in words.iter().filter(|word| !["on", "and", "with"].iter().any(|filler| word.is(filler))) {
+        let text = word.unquoted_text().unwrap_or_default().to_lowercase();
+        let name = all.pop_if(|last| ["every", "down", "up"].iter().any(|name| last.is(name)));
+        all.push(match (name, text.as_str()) {
+            (Some(name), _) => Word::typed(&format!("{}={text}", name.name()), name.span),
+            (None, "crashes" | "kill") => Word::typed("crash", word.span),
+            (None, "splits" | "partition" | "partitions") => Word::typed("split", word.span),
+            (None, "transfer" | "hand-over") => Word::typed("handover", word.span),
+            (None, _) => word.clone(),
+        });
+    }
+    all
 }
 
 /// Splits `kill S1, S2` or `kill S1; heal` into statements. Empty if the line is not of that form.

@@ -38,6 +38,8 @@ fn to_statement(event: &Event) -> Statement {
     let campaigns = event.notes().any(|(_, note)| matches!(note, Note::ElectionStarted { .. }));
     match &event.trigger {
         Trigger::Act(statement) => (**statement).clone(),
+        // The caller leaves it out.
+        Trigger::Schedule => Statement::Settle(Vec::new()),
         Trigger::Arrival(packet) => Statement::Deliver(Pattern::Number(packet.id)),
         Trigger::Written(server) => Statement::Sync(*server),
         Trigger::Timer(server) if campaigns => Statement::Timeout((*server).into()),

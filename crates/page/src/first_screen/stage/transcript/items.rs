@@ -137,6 +137,14 @@ fn describe_press(statement: &Statement) -> Option<Phrase> {
         Statement::Add { server, .. } => phrase!("console.you.add", s = server),
         Statement::Remove { server, .. } => phrase!("console.you.remove", s = server),
         Statement::Transfer { to, .. } => phrase!("console.you.transfer", s = to),
+        Statement::Flap(..) | Statement::RollingRestart(Some(_)) | Statement::RandomFaults(Some(_)) => {
+            phrase!("console.you.schedule")
+        }
+        Statement::FlapOff(_) | Statement::RollingRestart(None) | Statement::RandomFaults(None) => {
+            phrase!("console.you.schedule.off")
+        }
+        Statement::Load { client, load: Some(_) } => phrase!("console.you.load", c = client),
+        Statement::Load { client, load: None } => phrase!("console.you.load.off", c = client),
         Statement::Set(_) | Statement::Link(..) => phrase!("console.you.set"),
         _ => phrase!("console.you.other"),
     })

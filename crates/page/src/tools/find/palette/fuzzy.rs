@@ -8,6 +8,7 @@ use std::cmp::Reverse;
 /// Pairs of a word that users may type and the word that the items use.
 const SYNONYMS: &[(&str, &str)] = &[
     ("back", "previous"),
+    ("chaos", "random"),
     ("chart", "figures"),
     ("course", "lesson"),
     ("disconnect", "cut"),
@@ -15,6 +16,7 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("embed", "share"),
     ("exercise", "challenge"),
     ("fork", "branch"),
+    ("flapping", "flap"),
     ("fullscreen", "present"),
     ("image", "picture"),
     ("invariant", "violation"),

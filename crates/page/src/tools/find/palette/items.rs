@@ -26,7 +26,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
 use crate::time::places;
-use crate::tools::find::palette::{files, glossary, links, starting_points};
+use crate::tools::find::palette::{files, glossary, links, schedule, starting_points};
 use crate::words::language::{Phrase, TableText, phrase};
 use crate::words::rule_order;
 
@@ -50,6 +50,7 @@ pub fn all(page: &Page) -> Vec<Item> {
     items.extend(speeds());
     items.extend(cluster.machines.keys().flat_map(|id| server_items(cluster, *id)));
     items.extend(links::all(cluster));
+    items.extend(schedule::all(run));
     items.extend(themes(page));
     items.push(words_item(page));
     items.extend(languages(page));
@@ -339,7 +340,11 @@ fn templates() -> Vec<Item> {
 fn help() -> Vec<Item> {
     let statements = STATEMENTS.iter().map(|info| info.name);
     let commands = USAGES.iter().map(|usage| usage.name);
-    let topics = TOPICS.into_iter().chain(["page"]).chain(statements).chain(commands);
+    let topics = TOPICS
+        .into_iter()
+        .chain(["page", "locks", "fencing", "faults", "etcd"])
+        .chain(statements)
+        .chain(commands);
     let item = |topic: &str| {
         Item::new(
             phrase!("message.group_help").text(),

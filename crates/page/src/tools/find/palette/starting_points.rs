@@ -17,14 +17,14 @@ use crate::model::practice::PracticeAction;
 use crate::model::puzzles::PuzzleAction;
 use crate::model::runs::show_name;
 use crate::run::plan::{CLUSTER_SIZES, Plan};
-use crate::script::presets::PRESETS;
+use crate::script::presets::{LIKE_ETCD, PRESETS};
 use crate::sim::statement::Statement;
 use crate::tools::scenario::is_figure_8;
 use crate::words::language::{Phrase, phrase, scenario_text};
 
 /// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in
 /// every language.
-const TECHNICAL_NAMES: [(&str, &str); 8] = [
+const TECHNICAL_NAMES: [(&str, &str); 9] = [
     ("02-leader-election", "RequestVote"),
     ("05-replication", "AppendEntries"),
     ("13-reads", "ReadIndex"),
@@ -32,6 +32,7 @@ const TECHNICAL_NAMES: [(&str, &str); 8] = [
     ("16-pre-vote", "PreVote, CheckQuorum"),
     ("six-hour-outage", "PreVote"),
     ("stale-read", "ReadIndex"),
+    ("expired-lock", "fencing"),
     ("set reads=index", "ReadIndex"),
 ];
 
@@ -79,6 +80,12 @@ pub fn all(page: &Page) -> Vec<Item> {
         .chain(teaching())
         .chain(sizes())
         .chain(presets())
+        .chain([Item::new(
+            phrase!("message.group_settings").text(),
+            phrase!("etcd.like").text(),
+            phrase!("etcd.sets").text(),
+            Action::Command(Command::Pressed(Statement::Set(LIKE_ETCD.to_vec()))),
+        )])
         .chain(branches(page))
         .collect()
 }

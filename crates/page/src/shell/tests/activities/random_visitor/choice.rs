@@ -38,7 +38,7 @@ const OTHER_ADDRESSES: [&str; 11] = [
     "#lessons",
 ];
 
-const LINES: [&str; 22] = [
+const LINES: [&str; 27] = [
     "SET x 1",
     "SET x 2",
     "SET lock me TTL 3600s",
@@ -53,6 +53,11 @@ const LINES: [&str; 22] = [
     "partition S1 | S2 S3",
     "heal",
     "set prevote=on",
+    "like etcd",
+    "flap S1 - S2 down=100ms up=100ms",
+    "rolling-restart handover",
+    "random-faults every=200ms",
+    "random-faults off",
     "break persist-vote",
     "note \"Look\"",
     "run 100ms",

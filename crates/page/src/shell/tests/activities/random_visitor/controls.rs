@@ -9,7 +9,7 @@ use crate::base::direction::Direction;
 use crate::base::selection::Selection;
 use crate::facts::{self, TimeLeft};
 use crate::first_screen::guide;
-use crate::first_screen::stage::{self, faults, menu, network, skip};
+use crate::first_screen::stage::{self, faults, menu, network, schedule, skip};
 use crate::lesson::means::needs_action_buttons;
 use crate::model::action::{
     Action, Command, FieldAction, LeaveAction, OpenAction, PageAction, QueueAction, SeekAction, TimeAction,
@@ -224,6 +224,16 @@ fn add_action_buttons(offers: &mut Offers, model: &Model) {
             }
         }
     }
+    if model.place.screen.tool() == Some(Tool::Settings) {
+        for row in schedule::rows(&model.run_page()) {
+            for choice in row.choices.into_iter().filter(|choice| choice.is_current != Some(true)) {
+                choice
+                    .msg
+                    .into_iter()
+                    .for_each(|msg| offers.add(format!("{}: {}", row.title, choice.label), msg));
+            }
+        }
+    }
     for choice in faults::list(&model.run_page()) {
         choice.msg.into_iter().for_each(|msg| offers.add(choice.label.clone(), msg));
     }
@@ -305,7 +315,7 @@ fn find_intent(model: &Model, msg: &Action) -> Intent {
     };
     let statements = match msg {
         Action::Command(Command::Pressed(statement)) => vec![statement.clone()],
-        Action::Command(Command::Remedy(statements)) => statements.clone(),
+        Action::Command(Command::Remedy(statements) | Command::InRealTime(statements)) => statements.clone(),
         Action::Command(Command::Shortcut(action)) => of_shortcut(*action),
         Action::Command(Command::Button(action)) => model
             .page()
