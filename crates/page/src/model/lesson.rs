@@ -16,6 +16,7 @@ use crate::lesson::means::Means;
 use crate::lesson::view::View;
 use crate::model::lesson::link::Link;
 use crate::model::lesson::place::{AnswerState, StepState};
+use crate::model::lesson::progress::Progress;
 use crate::model::puzzles::Puzzles;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
@@ -172,6 +173,17 @@ impl LessonState {
     pub fn homework_position(&self) -> Option<usize> {
         let open = self.link.to_challenge()?;
         self.homework.iter().position(|id| id == open)
+    }
+
+    /// Returns the code that the current attempt has earned, if any.
+    pub(crate) fn earned_code(&self) -> Option<&String> {
+        self.at.reached.as_ref()?.as_ref().ok()?.1.as_ref()
+    }
+
+    /// Returns the number of actions and the code of the open challenge's best solution; `None` if there is none, or if
+    /// the current attempt has earned a code.
+    pub fn earlier_solution<'a>(&self, progress: &'a Progress) -> Option<&'a (usize, String)> {
+        progress.solution(&self.sheet.as_ref()?.challenge.id).filter(|_| self.earned_code().is_none())
     }
 
     /// Returns whether the open lesson is shown in everyday words.

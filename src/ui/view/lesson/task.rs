@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::lesson::Challenge;
 use crate::lesson::data::Task;
 use crate::lesson::describe::describe;
 use crate::lesson::means::{needs_action_buttons, parse_lines, strip_expectations};
-use crate::lesson::{Challenge, Grade};
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, print_span};
 use crate::sim::statement::Statement;
@@ -62,7 +62,8 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
     let at = &props.lesson_state.at;
     let challenge = props.lesson_state.sheet.as_ref().map(|sheet| &sheet.challenge);
     let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
-    let verdict = html! { <>{ verdict(task, challenge, props) }{ homework::codes(&props.lesson_state, &props.course) }{ next_challenge(props) }</> };
+    let earlier = challenge.map(|challenge| earlier_solution(challenge, props));
+    let verdict = html! { <>{ verdict(task, challenge, props) }{ for earlier }{ homework::codes(&props.lesson_state, &props.course) }{ next_challenge(props) }</> };
     let help = html! {
         <>
             if at.solution != SolutionState::Closed { <pre>{ strip_expectations(&task.solution).trim_end().to_owned() }</pre> }
@@ -165,7 +166,8 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
 }
 
 /// Draws whether the goal was reached and, if so, the task's explanation.
-fn verdict(task: &Task, challenge: Option<&Challenge>, Props { lesson_state, send, .. }: &Props) -> Html {
+fn verdict(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
+    let Props { lesson_state, send, .. } = props;
     let at = &lesson_state.at;
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {
@@ -183,23 +185,42 @@ fn verdict(task: &Task, challenge: Option<&Challenge>, Props { lesson_state, sen
         }
         (Some(Ok((grade, code))), Some(challenge)) => html! {
             <>
-                <p><b>{ phrase!("task.solved").text() }</b>{ describe_grade(grade, challenge.par) }</p>
+                <p><b>{ phrase!("task.solved").text() }</b>{ describe_grade(grade.actions, challenge.par) }</p>
                 { for then() }
-                if let Some(code) = code.as_ref().filter(|_| lesson_state.homework_position().is_none()) {
-                    <label class="code-of">{ phrase!("task.result_code").text() }<textarea readonly=true rows="3" value={code.clone()} /></label>
-                    <p class="row">
-                        { button(send, "", phrase!("task.copy_code").text(), LessonAction::CopyCode) }
-                        { button(send, "", phrase!("task.copy_link").text(), LessonAction::CopyResultLink) }
-                        <span role="status">{ at.copy_status.unwrap_or_default() }</span>
-                    </p>
-                }
+                if let Some(code) = code { { result_code(code, props) } }
             </>
         },
     }
 }
 
-fn describe_grade(grade: &Grade, par: usize) -> String {
-    let n = grade.actions;
+/// Draws the best solution so far, unless this attempt has earned a code.
+fn earlier_solution(challenge: &Challenge, props: &Props) -> Html {
+    let Some((actions, code)) = props.lesson_state.earlier_solution(&props.course.progress) else {
+        return Html::default();
+    };
+    html! {
+        <>
+            <p><b>{ phrase!("task.solved_earlier").text() }</b>{ describe_grade(*actions, challenge.par) }</p>
+            { result_code(code, props) }
+        </>
+    }
+}
+
+/// Draws a result code with the buttons that copy it. Homework is handed in as a whole.
+fn result_code(code: &str, Props { lesson_state, send, .. }: &Props) -> Html {
+    html! {
+        if lesson_state.homework_position().is_none() {
+            <label class="code-of">{ phrase!("task.result_code").text() }<textarea readonly=true rows="3" value={code.to_owned()} /></label>
+            <p class="row">
+                { button(send, "", phrase!("task.copy_code").text(), LessonAction::CopyCode) }
+                { button(send, "", phrase!("task.copy_link").text(), LessonAction::CopyResultLink) }
+                <span role="status">{ lesson_state.at.copy_status.unwrap_or_default() }</span>
+            </p>
+        }
+    }
+}
+
+fn describe_grade(n: usize, par: usize) -> String {
     let phrase = match n.cmp(&par) {
         std::cmp::Ordering::Less => phrase!("task.below_par", n = n, par = par),
         std::cmp::Ordering::Equal => phrase!("task.at_par", n = n),

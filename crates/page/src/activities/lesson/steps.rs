@@ -486,14 +486,10 @@ fn return_to_step(lesson: &mut Rc<LessonState>, run: &mut Run, cx: &mut Context)
     }
 }
 
-/// Returns the result code of the open challenge; `None` until it is solved.
-fn result_code(lesson: &LessonState) -> Option<String> {
-    lesson.at.reached.clone()?.ok()?.1
-}
-
 /// Copies the open challenge's result code, or with `is_link` a link that checks it.
 fn copy_code(lesson: &mut Rc<LessonState>, cx: &mut Context, is_link: bool) {
-    let Some(code) = result_code(lesson) else { return };
+    let earlier = lesson.earlier_solution(&cx.visitor.course.progress).map(|(_, code)| code);
+    let Some(code) = lesson.earned_code().or(earlier).cloned() else { return };
     cx.effects.push(match is_link {
         true => Effect::CopyAddress { fragment: format!("{VERIFY_FRAGMENT}={code}"), frame: None },
         false => Effect::Copy(code),

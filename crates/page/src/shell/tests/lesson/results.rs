@@ -63,6 +63,29 @@ fn copying_a_code_says_whether_it_worked() {
 }
 
 #[test]
+fn a_solved_challenge_shows_the_code_of_its_best_solution_again() {
+    let earlier =
+        |model: &Model| model.open_lesson().earlier_solution(&model.visitor.course.progress).cloned();
+    let solve = |model: &mut Model, lines: &[&str]| {
+        lines.iter().for_each(|line| enter_line(model, line));
+        assert_eq!(earlier(model), None, "the attempt has a code of its own");
+        model.open_lesson().earned_code().unwrap().clone()
+    };
+    let mut model = open(Link::challenge("everybody-wins"));
+    assert_eq!(earlier(&model), None);
+    let best = solve(&mut model, &["timeout S1", "timeout S3"]);
+    learn(&mut model, LessonAction::Again);
+    assert_ne!(solve(&mut model, &["kill S2", "timeout S1", "timeout S3"]), best);
+
+    learn(&mut model, LessonAction::Open(Link::challenge("elect-s3")));
+    assert_eq!(earlier(&model), None);
+    learn(&mut model, LessonAction::Open(Link::challenge("everybody-wins")));
+    assert_eq!(earlier(&model), Some((2, best.clone())));
+    update(&mut model, LessonAction::CopyCode);
+    assert!(model.effects.iter().any(|effect| matches!(effect, Effect::Copy(text) if *text == best)));
+}
+
+#[test]
 fn a_shared_link_checks_its_code() {
     let mut model = open(Link::challenge("everybody-wins"));
     enter_line(&mut model, "timeout S1");
