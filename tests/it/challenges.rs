@@ -5,8 +5,10 @@
 use std::path::Path;
 
 use raftarium_cli::cli::lesson::{lists, read};
+use raftarium_course::lesson::code::Code;
 use raftarium_course::lesson::course::Course;
 use raftarium_course::lesson::read::Sheet;
+use raftarium_course::lesson::verdict::verify_code;
 use raftarium_course::lesson::{Goal, Passage, Stage};
 
 /// Each challenge with what its text says about the start, and what its hints and praise say about the solution's end.
@@ -113,4 +115,26 @@ fn what_each_challenge_says_about_its_cluster_is_true() {
         false_claims.extend(find_false_claims(sheet(id), actions, claims));
     }
     assert!(false_claims.is_empty(), "{false_claims:#?}");
+}
+
+#[test]
+fn a_code_for_a_goal_that_was_tightened_since_stays_valid_and_reaches_todays_goal() {
+    let files = read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")).unwrap();
+    let (course, _) = Course::read(&files, &lists());
+    let editions = || course.challenges.iter().chain(&course.earlier_editions).map(|sheet| &sheet.challenge);
+    let codes = include_str!("../specimens/1884b4c1/codes.txt");
+    for id in [
+        "commit-alone",
+        "leave-one-behind",
+        "lose-an-uncommitted-write",
+        "outlive-two",
+        "unknown-and-impossible",
+    ] {
+        let text = codes.lines().find(|line| line.starts_with(&format!("{id}."))).unwrap();
+        let today = editions().find(|challenge| challenge.id == id).unwrap();
+        let code = Code::read(text).unwrap();
+        assert!(!code.is_for(today), "{id}");
+        let confirmed = verify_code(editions(), text).unwrap();
+        assert_eq!(code.confirm(today), Ok(confirmed.grade), "{id}");
+    }
 }

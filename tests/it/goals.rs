@@ -1,5 +1,9 @@
 //! Checks that each goal means what its text says, by trying runs that the author didn't write.
 
+mod closing_sentences;
+mod dead_ends;
+mod transcript;
+
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -55,17 +59,28 @@ const ORDERED_TASKS: &[(&str, &str)] = &[
     ("unknown-and-impossible", "The order matters"),
 ];
 
-/// Runs that contradict their challenge's text, and must not solve it.
+/// Runs that contradict their task's text, and must not solve it.
 const WRONG_RUNS: &[(&str, &str)] = &[
+    ("01-one-server: S1 holds x=1", "INCR x; SET y 5; run 1s"),
+    ("01-one-server: S1 state=crashed last=2", "kill S1; DECR x; SET y 5; run 3s"),
+    ("07-partitions: c2 write x=C OK", "c3: SET x C @S3; c2: SET y 1 @S3; run 1s"),
+    (
+        "18-in-the-wild: c1 write x=1 OK",
+        "cut c1 - S1; cut c1 - S2; cut c1 - S3; disk S1 usual; disk S2 usual; c2: SET y 1; run 3s",
+    ),
     ("commit-alone", "SET x 1; run 100ms; hold AppendEntries; timeout S2; run 3s"),
+    ("commit-alone", "cut S1 -> c1; partition S1 | S2 S3; SET x 1 @S1; run 1s; SET y 2 @S3; run 1s"),
+    ("commit-alone", "partition S1 | S2 S3; run 1s; SET x 1 @S1; run 1s"),
     ("grow-to-five", "disk S2 fails; add S4; run 500ms; add S5; run 500ms"),
     ("keep-the-leader", "set timers=off; set election-timeout=10s timers=on; run 4s"),
+    ("leave-one-behind", "partition S1 S2 | S3; INCR x; INCR x; INCR x; UNWATCH; run 1s"),
     ("lose-an-uncommitted-write", "SET x 2 @S1; settle; heal; timeout S2; settle"),
     ("make-logs-differ", "snapshot S2; SET x 1; settle; partition S1 | S2 S3; timeout S2; settle"),
     (
         "outlive-two",
         "partition S1 S2 | S3 S4 S5; run 1s; SET x 2 @leader; run until reply OK; run 100ms; kill S1; kill S2",
     ),
+    ("outlive-two", "kill S1; kill S2; INCR x; SET y 1; run 3s"),
     ("split-a-vote", "timeout S1; run 100ms"),
     (
         "stale-lease",
@@ -74,6 +89,11 @@ const WRONG_RUNS: &[(&str, &str)] = &[
     ("stop-the-service", "kill S1; kill S2; kill S3; kill S4; kill S5; SET x 2; run 1s"),
     ("stop-the-service", "run 60ms; kill S1; kill S2; run 20ms; SET x 2; run 3s"),
     ("unknown-and-impossible", "cut c1 -> S1; SET x 1 @S1; c2: SET y 1; run 600ms"),
+    ("unknown-and-impossible", "SET x 1; run 200ms; kill S1; SET x 1 @S1; run 2s"),
+    (
+        "unknown-and-impossible",
+        "partition S1 | S2 S3; c2: SET y 1 @S1; run 50ms; cut c1 -> S1; SET x 1 @S1; run 2s",
+    ),
     ("vote-twice", "disk S2 forgets; timeout S1; settle S1 S2; kill S2; start S2; timeout S3; settle S2 S3"),
 ];
 
@@ -94,19 +114,23 @@ struct Exercise<'a> {
     name: String,
     /// The file that has its text.
     text: &'a str,
+    /// What the learner reads once the goal is reached.
+    closing: &'a str,
     assignment: Assignment<'a>,
     start: Attempt<'a>,
 }
 
 fn each_exercise(mut visit: impl FnMut(&Exercise)) {
     let files = read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")).unwrap();
-    let (course, _) = Course::read(&files, &lists());
+    let (course, faults) = Course::read(&files, &lists());
+    assert_eq!(faults, []);
     each_task(&course, |stage, task, challenge| {
         let folder = task.solution.file.split('/').next().unwrap();
         let name = challenge.map_or(format!("{folder}: {}", task.goals[0].said.text), |it| it.id.clone());
         let assignment = task.assignment(challenge);
         let text = &files[&*task.text.file];
-        visit(&Exercise { name, text, assignment, start: stage.begin_attempt(assignment).unwrap() });
+        let closing = task.explanation.as_ref().map_or("", |it| &it.text);
+        visit(&Exercise { name, text, closing, assignment, start: stage.begin_attempt(assignment).unwrap() });
     });
 }
 
@@ -124,11 +148,11 @@ fn solves(start: &Attempt, run: &[Line]) -> bool {
     attempt.is_solved
 }
 
-/// Removes each line without which a run still reaches the goal.
-fn shorten(start: &Attempt, mut run: Vec<Line>) -> Vec<Line> {
+/// Removes each line without which a run still shows the same.
+fn shorten(mut run: Vec<Line>, still_shows: impl Fn(&[Line]) -> bool) -> Vec<Line> {
     for position in (0..run.len()).rev() {
         let line = run.remove(position);
-        if !solves(start, &run) {
+        if !still_shows(&run) {
             run.insert(position, line);
         }
     }
@@ -171,10 +195,10 @@ impl<'a> Exercise<'a> {
         Some(mended)
     }
 
-    /// Returns a random statement that the task allows, or else a wait.
-    fn draw_line(&self, random: &mut Pcg32) -> Line {
+    /// Returns a random one of the statements that the task allows, or else a wait.
+    fn draw_line(&self, random: &mut Pcg32, statements: &str) -> Line {
         let servers = Vec::from_iter(self.start.checked.cluster.machines.keys().map(ToString::to_string));
-        let templates = Vec::from_iter(STATEMENTS.split("; "));
+        let templates = Vec::from_iter(statements.split("; "));
         for _ in 0..100 {
             let mut names = servers.clone();
             names.rotate_left(pick(random, servers.len()));
@@ -200,7 +224,7 @@ impl<'a> Exercise<'a> {
         let mut run = if pick(random, 2) == 0 { self.solution() } else { Vec::new() };
         let additions = if run.is_empty() { max } else { pick(random, 3) };
         for _ in 0..additions {
-            run.insert(pick(random, run.len() + 1), self.draw_line(random));
+            run.insert(pick(random, run.len() + 1), self.draw_line(random, STATEMENTS));
         }
         for _ in 0..pick(random, 3) {
             run.insert(pick(random, run.len() + 1), draw_wait(random));
@@ -240,7 +264,7 @@ fn random_runs_neither_beat_par_nor_break_a_guarantee_without_the_broken_rule() 
             if let Some(max) = exercise.par().checked_sub(1) {
                 let run = exercise.draw_run(&mut random, max);
                 if tried.insert(print_run(&run)) && solves(start, &run) {
-                    let run = shorten(start, run);
+                    let run = shorten(run, |run| solves(start, run));
                     if !exercise.is_right_shortcut(&run) {
                         findings.insert(format!("{name}, below par: {}", print_run(&run)));
                     }
@@ -249,7 +273,8 @@ fn random_runs_neither_beat_par_nor_break_a_guarantee_without_the_broken_rule() 
             if let Some(mended) = &mended {
                 let run = exercise.draw_run(&mut random, exercise.par() + 2);
                 if solves(mended, &run) {
-                    findings.insert(format!("{name}, though mended: {}", print_run(&shorten(mended, run))));
+                    let run = shorten(run, |run| solves(mended, run));
+                    findings.insert(format!("{name}, though mended: {}", print_run(&run)));
                 }
             }
         }
@@ -261,7 +286,7 @@ fn random_runs_neither_beat_par_nor_break_a_guarantee_without_the_broken_rule() 
 fn the_solution_still_wins_after_a_press_on_write_unless_the_text_gives_the_order() {
     let mut spoiled = BTreeSet::new();
     each_exercise(|exercise| {
-        let Exercise { name, text, assignment, start } = exercise;
+        let Exercise { name, text, assignment, start, .. } = exercise;
         if !needs_action_buttons(assignment.solution) {
             return;
         }

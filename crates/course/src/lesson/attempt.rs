@@ -14,6 +14,7 @@ use crate::raft::Micros;
 use crate::script::Line;
 use crate::script::condition::{Scene, StatementEffects};
 use crate::script::line::Condition;
+use crate::sim::event::Event;
 use crate::sim::statement::{ClientId, Statement};
 use crate::words::language::phrase;
 
@@ -43,6 +44,8 @@ pub struct Attempt<'a> {
     /// The client of the latest request, to which `reply` refers.
     asker: Option<ClientId>,
     actions: usize,
+    /// What has happened since the attempt began.
+    pub events: Vec<Event>,
     /// Whether all goals have held at one moment.
     pub is_solved: bool,
 }
@@ -58,7 +61,7 @@ impl Assignment<'_> {
     pub fn why_too_late(&self, checked: &CheckedCluster, actions: usize) -> Option<String> {
         match self.max_actions().filter(|max| actions > *max) {
             Some(max) => Some(phrase!("late.actions", n = actions, max = max).to_string()),
-            None => self.goals.iter().find_map(|goal| why_too_late(&goal.condition, checked)),
+            None => why_too_late(self, checked),
         }
     }
 
@@ -74,7 +77,7 @@ impl<'a> Attempt<'a> {
         asker: Option<ClientId>,
         actions: usize,
     ) -> Attempt<'a> {
-        Attempt { assignment, checked, asker, actions, is_solved: false }
+        Attempt { assignment, checked, asker, actions, events: Vec::new(), is_solved: false }
     }
 
     /// Returns whether the goal can certainly no longer be reached.
@@ -135,9 +138,11 @@ impl<'a> Attempt<'a> {
     }
 
     fn act(&mut self, statement: &Statement) {
-        if self.assignment.check_allowed(statement).is_err() || self.checked.act(statement).is_err() {
+        if self.assignment.check_allowed(statement).is_err() {
             return;
         }
+        let Ok(events) = self.checked.act(statement) else { return };
+        self.events.extend(events);
         self.actions += usize::from(!matches!(statement, Statement::Note(_)));
         if let Statement::Ask { client, .. } = statement {
             self.asker = Some(*client);
@@ -160,7 +165,7 @@ impl<'a> Attempt<'a> {
     }
 
     fn step(&mut self) {
-        self.checked.step();
+        self.events.extend(self.checked.step());
         self.check_goals();
     }
 

@@ -2,10 +2,11 @@
 
 use crate::check::invariants::Invariant;
 use crate::script::line::{
-    Claim, ClaimSubject, Condition, ExpectedFate, FieldClaim, Reply, ServerField, Value,
+    Claim, ClaimSubject, Condition, ExpectedFate, FieldClaim, Reply, ServerField, Value, WriteProperty,
 };
 use crate::sim::packet::Comparison;
 use crate::sim::statement::ClientId;
+use crate::store::text;
 use crate::words::language::{Phrase, phrase};
 use crate::words::name_state;
 
@@ -21,10 +22,15 @@ pub fn describe(condition: &Condition) -> String {
             (ClaimSubject::One(id), [field]) => {
                 phrase!("goal.clause", who = *id, what = describe_field(field, negated))
             }
+            // `all` means the running servers, so they are all crashed only if there are none.
+            (
+                ClaimSubject::All,
+                [FieldClaim { comparison: Comparison::Is, value: Value::Word("crashed"), .. }],
+            ) => {
+                phrase!("goal.none_runs", not = not)
+            }
             _ => {
-                let fields = fields.iter().map(|field| describe_field(field, false));
-                let all = fields.reduce(|one, other| phrase!("goal.and", one = one, other = other));
-                let what = all.map(|all| all.to_string()).unwrap_or_default();
+                let what = join(fields.iter().map(|field| describe_field(field, false)).collect());
                 whole(phrase!("goal.clause", who = describe_subject(*who), what = what))
             }
         },
@@ -44,6 +50,13 @@ pub fn describe(condition: &Condition) -> String {
             ExpectedFate::Happened => phrase!("goal.happened", c = *id),
             ExpectedFate::RuledOut => phrase!("goal.ruled_out", c = *id),
         }),
+        Claim::Write(client, properties) => {
+            let what = join(properties.iter().map(describe_property).collect());
+            match client {
+                Some(id) => phrase!("goal.write_of", not = not, c = *id, what = what),
+                None => phrase!("goal.write", not = not, what = what),
+            }
+        }
         Claim::Safe => phrase!("goal.safe", not = not),
         Claim::Violated(Invariant::ElectionSafety) if !negated => phrase!("goal.two_leaders"),
         Claim::Violated(Invariant::LeaderCompleteness) if !negated => phrase!("goal.incomplete"),
@@ -55,6 +68,32 @@ pub fn describe(condition: &Condition) -> String {
         }
     };
     phrase.to_string()
+}
+
+/// Joins the things that are said of one subject, with commas and a last "and".
+pub(super) fn join(mut parts: Vec<Phrase>) -> String {
+    let Some(last) = parts.pop() else { return String::new() };
+    match parts.into_iter().reduce(|one, other| phrase!("goal.comma", one = one, other = other)) {
+        Some(others) => phrase!("goal.and", one = others, other = last).to_string(),
+        None => last.to_string(),
+    }
+}
+
+/// Returns what a property says about a write, without naming the write.
+pub(super) fn describe_property(property: &WriteProperty) -> Phrase {
+    match property {
+        WriteProperty::Sets(key, value) => {
+            phrase!("goal.write.sets", key = text::word(key), value = text::word(value))
+        }
+        WriteProperty::Ok => phrase!("goal.write.ok"),
+        WriteProperty::Pending => phrase!("goal.write.pending"),
+        WriteProperty::Unknown => phrase!("goal.write.unknown"),
+        WriteProperty::Fate(ExpectedFate::Open) => phrase!("goal.write.open"),
+        WriteProperty::Fate(ExpectedFate::Happened) => phrase!("goal.write.happened"),
+        WriteProperty::Fate(ExpectedFate::RuledOut) => phrase!("goal.write.ruled_out"),
+        WriteProperty::Entry(index, id) => phrase!("goal.write.entry", index = *index, s = *id),
+        WriteProperty::Forgotten => phrase!("goal.write.forgotten"),
+    }
 }
 
 fn describe_subject(who: ClaimSubject) -> String {
@@ -133,6 +172,13 @@ mod tests {
             ("not S2 vote!=S1", "S2 has voted for S1"),
             ("S1 role!=leader last=2", "S1 is not a leader and has a log that ends at entry 2"),
             ("S4 voters=S4,S5 joint=none", "S4 has S4, S5 as its voters and has no joint change under way"),
+            ("not all state=crashed", "at least one server is running"),
+            ("write x=0 OK", "a write sets x to 0 and has got its OK"),
+            ("not write happened", "no write has happened"),
+            (
+                "c1 write unknown ruled-out entry 2 at S1",
+                "a write of c1 has been given up, can no longer happen and is entry 2 in S1's log",
+            ),
             ("not c2 reply OK", "c2 has not been told OK"),
         ] {
             let goal = Goal::try_from(Passage::from(text.to_owned())).unwrap();

@@ -1,22 +1,38 @@
 //! Recognises a goal that can never hold again, because terms only grow, committed entries stay, and a broken promise
 //! stays broken.
 
+mod crashes;
+mod entries;
+mod writes;
+
+use super::Goal;
+use super::attempt::Assignment;
 use super::describe::describe;
 use crate::check::CheckedCluster;
 use crate::facts::{SavedEntries, are_majority};
-use crate::raft::log::Payload;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::script::line::{Claim, ClaimSubject, Condition, FieldClaim, ServerField, Value};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Comparison;
-use crate::store::decode_command;
 use crate::words::language::phrase;
 
-/// Returns why a condition can never hold again; `None` if that isn't certain.
-pub(super) fn why_too_late(condition: &Condition, checked: &CheckedCluster) -> Option<String> {
+/// Returns why a task's goals can never all hold again; `None` if that isn't certain.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn why_too_late(assignment: &Assignment, checked: &CheckedCluster) -> Option<String> {
+    let goals = assignment.goals;
+    let of_goal = goals.iter().find_map(|goal| why_out_of_reach(&goal.condition, goals, checked));
+    of_goal.or_else(|| crashes::why_too_late(assignment, &checked.cluster))
+}
+
+/// Returns why a condition can never hold again together with `goals`; `None` if that isn't certain.
+fn why_out_of_reach(condition: &Condition, goals: &[Goal], checked: &CheckedCluster) -> Option<String> {
     let cluster = &checked.cluster;
     match &condition.claim {
+        Claim::Write(client, properties) if condition.negated => {
+            writes::find_forbidden_write(cluster, *client, properties)
+        }
+        Claim::Write(client, properties) => writes::find_wrong_entry(cluster, *client, properties, goals),
         _ if condition.negated => None,
         Claim::Safe if !checked.witness.violations().is_empty() => {
             Some(phrase!("late.one_rafts").text().into())
@@ -26,18 +42,18 @@ pub(super) fn why_too_late(condition: &Condition, checked: &CheckedCluster) -> O
                 fields.iter().any(|it| it.comparison == Comparison::Is && it.value == Value::Word(word))
             };
             let goal = || describe(condition);
-            fields.iter().find_map(|field| {
-                match first_unwanted_entry(cluster, *id, field, must_be("crashed")) {
-                    Some(entry) if must_be("crashed") => {
-                        Some(phrase!("late.crash", s = *id, entry = entry).to_string())
-                    }
-                    Some(entry) => {
-                        Some(phrase!("late.has", s = *id, entry = entry, goal = goal()).to_string())
-                    }
-                    None => passed_term(cluster, *id, field, must_be("leader"))
-                        .or_else(|| spent_vote(cluster, *id, fields))
-                        .map(|fact| phrase!("late.fact", fact = fact, goal = goal()).to_string()),
+            fields.iter().find_map(|field| match first_unwanted_entry(cluster, *id, field) {
+                Some(entry) if must_be("crashed") => {
+                    Some(phrase!("late.crash", s = *id, entry = entry).to_string())
                 }
+                Some(entry) if field.field == ServerField::Last => {
+                    Some(phrase!("late.longer", s = *id, entry = entry).to_string())
+                }
+                Some(entry) => Some(phrase!("late.has", s = *id, entry = entry, goal = goal()).to_string()),
+                None => passed_term(cluster, *id, field, must_be("leader"))
+                    .or_else(|| spent_vote(cluster, *id, fields))
+                    .map(|fact| phrase!("late.fact", fact = fact, goal = goal()).to_string())
+                    .or_else(|| entries::find_missing_entry(cluster, *id, field)),
             })
         }
         _ => None,
@@ -84,14 +100,9 @@ fn spent_vote(cluster: &Cluster, id: ServerId, claims: &[FieldClaim]) -> Option<
 
 /// Describes the first entry on a server's disk that a claim about its log rules out for good.
 ///
-/// Usually that entry must be committed. If the server had to crash before it, it is enough that the entry before is committed:
+/// Usually that entry must be committed. If the log is too long, it is enough that the entry before is committed:
 /// a leader may still replace the unwanted entry, but the log never ends before its index again.
-fn first_unwanted_entry(
-    cluster: &Cluster,
-    id: ServerId,
-    claim: &FieldClaim,
-    must_crash: bool,
-) -> Option<String> {
+fn first_unwanted_entry(cluster: &Cluster, id: ServerId, claim: &FieldClaim) -> Option<String> {
     let log = &cluster.machines.get(&id)?.disk.durable.log;
     let index = match (claim.field, claim.comparison, &claim.value) {
         (ServerField::Last, ..) => Index(upper_limit(claim)?.checked_add(1)?),
@@ -103,24 +114,14 @@ fn first_unwanted_entry(
         _ => return None,
     };
     let entry = log.get(index)?;
-    let kept = if must_crash && claim.field == ServerField::Last { index.previous() } else { index };
+    let kept = if claim.field == ServerField::Last { index.previous() } else { index };
     let term = log.term(kept)?;
     // Some entry with this index is committed, so it is the one that a majority holds.
     let has_copy =
         |id| cluster.machines.get(&id).is_some_and(|it| it.disk.durable.log.term(kept) == Some(term));
     let is_committed = kept <= cluster.highest_applied()
         && are_majority(SavedEntries::of(cluster).configuration()?, has_copy);
-    if !is_committed || cluster.rules.are_modified() {
-        return None;
-    }
-    let request = match &entry.payload {
-        Payload::Command(bytes) => decode_command(bytes).ok(),
-        Payload::Noop | Payload::Configuration(_) => None,
-    };
-    Some(match request {
-        Some((request, _)) => phrase!("late.command", command = &request.command, index = index).to_string(),
-        None => phrase!("late.entry", index = index, term = entry.term).to_string(),
-    })
+    (is_committed && !cluster.rules.are_modified()).then(|| entries::describe_entry(index, entry))
 }
 
 #[cfg(test)]
@@ -139,7 +140,7 @@ mod tests {
             assert!(checked.act(&statement).is_ok(), "{line}");
         }
         let Ok(Some(Line::Expect(goal))) = parse_line("expect S2 last=3") else { panic!() };
-        let reason = why_too_late(&goal, &checked).expect("two of the three voters have entry 4");
+        let reason = why_out_of_reach(&goal, &[], &checked).expect("two of the three voters have entry 4");
         assert!(reason.contains("SET x 1 (entry 4)"), "{reason}");
     }
 }

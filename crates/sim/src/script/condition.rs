@@ -8,8 +8,10 @@ mod replies;
 mod server;
 mod stored_values;
 mod watch_events;
+mod writes;
 
 pub use replies::format_outcome;
+pub use writes::SentWrite;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -97,6 +99,7 @@ impl Scene<'_> {
             }
             Claim::Reply(client, reply) => self.check_reply(*client, reply),
             Claim::Fate(client, is) => self.check_fate(*client, *is),
+            Claim::Write(client, properties) => writes::check(self.cluster, *client, properties),
             Claim::Told(client, expected) => self.check_watch_events(*client, expected),
             Claim::Sent(pattern, count) => self.check_sent(pattern, *count),
             Claim::Fired(rule, server) => self.check_fired(*rule, *server),

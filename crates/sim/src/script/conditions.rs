@@ -66,6 +66,13 @@ pub const CONDITIONS: &[ConditionInfo] = &[
         examples: &["c1 fate open", "c1 fate happened", "c1 fate ruled-out"],
     },
     ConditionInfo {
+        usage: "[c1] write PROPERTY …",
+        summary: "One and the same write has all these properties: x=1 if it sets that value; `OK`, `pending` or \
+                  `unknown`; a fate; `entry 2 at S1` if it is that entry of S1's log; and `forgotten` if the leader \
+                  was elected after the write had ended, and lacks it.",
+        examples: &["write x=1 OK", "write OK forgotten", "c1 write unknown ruled-out entry 2 at S1"],
+    },
+    ConditionInfo {
         usage: "c2 told ITEM …",
         summary: "All watch events that a client received, in order: x=1 as in `holds`, -x for a deleted key, `compacted` for a gap, or `none`.",
         examples: &["c2 told x=1 x=2 -x", "c2 told none", "c2 told compacted x"],

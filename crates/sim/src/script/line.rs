@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::check::invariants::Invariant;
 use crate::raft::rules::Rule;
-use crate::raft::{Micros, ServerId, Term, Time};
+use crate::raft::{Index, Micros, ServerId, Term, Time};
 use crate::sim::packet::{Comparison, Pattern};
 use crate::sim::saved::Saved;
 use crate::sim::statement::{ClientId, Given, Statement};
@@ -80,6 +80,8 @@ pub enum Claim {
     Told(ClientId, Vec<ExpectedWatchEvent>),
     /// `c1 fate open`: the fate of its latest operation with an unknown outcome.
     Fate(ClientId, ExpectedFate),
+    /// `write x=1 OK`, `c1 write unknown ruled-out`: one and the same write has all these properties.
+    Write(Option<ClientId>, Vec<WriteProperty>),
     /// `sent MSG`, `sent MSG count<=3`
     Sent(Pattern, Option<(Comparison, u64)>),
     /// `fired RULE at S1`
@@ -196,6 +198,35 @@ impl ExpectedFate {
     pub fn word(self) -> &'static str {
         ExpectedFate::ALL.iter().find(|(is, _)| *is == self).map_or("", |(_, word)| word)
     }
+}
+
+/// Something that is true of one write.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WriteProperty {
+    /// `x=1`: it sets this key to this string.
+    Sets(Bytes, Bytes),
+    /// `OK`: its client was told OK.
+    Ok,
+    /// `pending`: its client is waiting for the answer.
+    Pending,
+    /// `unknown`: it has ended, and its client doesn't know whether it took effect.
+    Unknown,
+    /// `open`, `happened`, `ruled-out`
+    Fate(ExpectedFate),
+    /// `entry 2 at S1`: that entry of the server's log holds it.
+    Entry(Index, ServerId),
+    /// `forgotten`: the leader was elected after the write had ended, and lacks it.
+    Forgotten,
+}
+
+impl WriteProperty {
+    /// The properties that are a keyword of their own, with those keywords.
+    pub(super) const KEYWORDS: [(WriteProperty, &str); 4] = [
+        (WriteProperty::Ok, "OK"),
+        (WriteProperty::Pending, "pending"),
+        (WriteProperty::Unknown, "unknown"),
+        (WriteProperty::Forgotten, "forgotten"),
+    ];
 }
 
 /// An expected watch event.

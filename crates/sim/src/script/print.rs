@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use super::line::{Claim, ClaimSubject, Condition, ExpectedWatchEvent, Item, Line, Reply};
+use super::line::{Claim, ClaimSubject, Condition, ExpectedWatchEvent, Item, Line, Reply, WriteProperty};
 use super::measures::{print_range, print_share, print_span};
 use super::parse::ask::DEFAULT_CLIENT;
 use super::readings::is_read_as_setting;
@@ -285,6 +285,8 @@ impl Display for Claim {
                 write!(f, "reply {reply}")
             }
             Claim::Fate(client, is) => write!(f, "{client} fate {}", is.word()),
+            Claim::Write(None, properties) => write!(f, "write {}", joined(properties, " ")),
+            Claim::Write(Some(client), properties) => write!(f, "{client} write {}", joined(properties, " ")),
             Claim::Told(client, events) if events.is_empty() => write!(f, "{client} told none"),
             Claim::Told(client, events) => write!(f, "{client} told {}", joined(events, " ")),
             Claim::Sent(pattern, count) => {
@@ -296,6 +298,23 @@ impl Display for Claim {
             Claim::Safe => f.write_str("safe"),
             Claim::Violated(invariant) => write!(f, "violated {}", invariant.id()),
             Claim::Linearizable => f.write_str("linearizable"),
+        }
+    }
+}
+
+impl Display for WriteProperty {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            WriteProperty::Sets(key, value) => Item::Key(key.clone(), Some(value.clone())).fmt(f),
+            WriteProperty::Fate(fate) => f.write_str(fate.word()),
+            WriteProperty::Entry(index, id) => write!(f, "entry {} at {id}", index.0),
+            WriteProperty::Ok
+            | WriteProperty::Pending
+            | WriteProperty::Unknown
+            | WriteProperty::Forgotten => {
+                let keyword = WriteProperty::KEYWORDS.iter().find(|(property, _)| property == self);
+                f.write_str(keyword.map_or("", |(_, word)| word))
+            }
         }
     }
 }

@@ -170,7 +170,10 @@ mod tests {
         check("expect S2 role=", "role · follower, candidate, precandidate, leader or learner");
         check("expect S2 next(S1)=", "next(S2) · next(S2): the leader's nextIndex for S2");
         check("expect c1 told", "expect [not] c2 told ITEM …");
-        check("run until c1", "run until [c2] reply ANSWER · c1 fate FATE · c2 told ITEM …");
+        check(
+            "run until c1",
+            "run until [c2] reply ANSWER · c1 fate FATE · [c1] write PROPERTY … · c2 told ITEM …",
+        );
         check("run until fired commit-own-term at", "run until fired RULE at S1");
     }
 }

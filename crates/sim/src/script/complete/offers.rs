@@ -189,6 +189,7 @@ impl CandidateSource<'_> {
             .chain(to_candidates(&ERROR_CODES))
             .chain(to_candidates(&ExpectedFate::ALL.map(|(_, word)| word)))
             .chain(to_candidates(&Invariant::ALL.map(Invariant::id)))
+            .chain(rest.last().filter(|word| word.is("entry")).map(|_| Candidate::of("2")))
             .chain(rules)
             .chain(to_candidates(&["->", "-"]))
             .chain(self.messages(rest, typed))
@@ -226,9 +227,23 @@ fn items(key: &[u8], value: &Contents, bare: bool) -> Vec<Item> {
 }
 
 /// The keywords of conditions that have several words.
-const CONDITION_KEYWORDS: [&str; 13] = [
-    "not", "leader", "all", "reply", "sent", "fired", "violated", "holds", "lacks", "told", "fate", "at",
+const CONDITION_KEYWORDS: [&str; 16] = [
+    "not",
+    "leader",
+    "all",
+    "reply",
+    "write",
+    "sent",
+    "fired",
+    "violated",
+    "holds",
+    "lacks",
+    "told",
+    "fate",
+    "at",
     "error",
+    "entry",
+    "forgotten",
 ];
 /// Answers that are words.
 const ANSWER_KEYWORDS: [&str; 7] = ["OK", "nil", "yes", "no", "none", "pending", "unknown"];

@@ -110,7 +110,7 @@ fn conditions_and_messages_are_completed_word_by_word() {
     check("expect sent Req", &["RequestVote", "RequestVoteReply"]);
     check("expect sent RequestVote voteG", &[]);
     check("expect sent RequestVote c", &["candidateId=", "count="]);
-    check("expect c1 ", &["reply", "told", "fate"]);
+    check("expect c1 ", &["reply", "write", "told", "fate"]);
     check("expect c1 fate ", &["open", "happened", "ruled-out"]);
     check("expect reply ", &["error", "OK", "nil", "yes", "no", "none", "pending", "unknown"]);
     check("expect reply error W", &["WRONGTYPE"]);

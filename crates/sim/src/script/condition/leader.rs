@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::Scene;
 use crate::raft::ServerId;
-use crate::script::line::{Claim, ClaimSubject, FieldClaim, ServerField, Value};
+use crate::script::line::{Claim, ClaimSubject, FieldClaim, ServerField, Value, WriteProperty};
 use crate::sim::statement::Refused;
 
 impl Scene<'_> {
@@ -42,6 +42,13 @@ impl Claim {
             }
             Claim::Sent(pattern, _) => pattern.each_server(visit),
             Claim::Fired(_, id) => visit(id),
+            Claim::Write(_, properties) => {
+                for property in properties {
+                    if let WriteProperty::Entry(_, id) = property {
+                        visit(id);
+                    }
+                }
+            }
             Claim::Reply(..)
             | Claim::Told(..)
             | Claim::Fate(..)

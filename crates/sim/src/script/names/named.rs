@@ -68,8 +68,10 @@ impl NamedParties {
     }
 
     fn condition(&mut self, condition: &Condition) {
-        if let Claim::Reply(Some(client), _) | Claim::Fate(client, _) | Claim::Told(client, _) =
-            &condition.claim
+        if let Claim::Reply(Some(client), _)
+        | Claim::Write(Some(client), _)
+        | Claim::Fate(client, _)
+        | Claim::Told(client, _) = &condition.claim
         {
             self.needed.push((*client).into());
         }

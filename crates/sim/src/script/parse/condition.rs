@@ -2,12 +2,14 @@
 
 use crate::check::invariants::Invariant;
 use crate::raft::rules::{RULES, Rule};
-use crate::raft::{Micros, ServerId};
+use crate::raft::{Index, Micros, ServerId};
 use crate::script::cause::{Cause, Vocabulary};
 use crate::script::cursor::Cursor;
 use crate::script::error::Error;
 use crate::script::fields;
-use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply};
+use crate::script::line::{
+    Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply, WriteProperty,
+};
 use crate::script::problem::Expected;
 use crate::script::suggest;
 use crate::script::text::{self, Word};
@@ -34,6 +36,7 @@ fn claim(words: &mut Cursor) -> Result<Claim, Error> {
         "leader" => leader(words),
         "all" => server_claim(ClaimSubject::All, words),
         "reply" => Ok(Claim::Reply(None, reply(words)?)),
+        "write" => Ok(Claim::Write(None, write_properties(words)?)),
         "sent" => Ok(Claim::Sent(message::pattern(words)?, message::count(words)?)),
         "fired" => fired(words),
         "violated" => words.parse_next("an invariant", invariant).map(Claim::Violated),
@@ -45,7 +48,10 @@ fn claim(words: &mut Cursor) -> Result<Claim, Error> {
                     Ok(Claim::Fate(id, words.parse_next("a fate", fate)?))
                 }
                 Party::Client(id) if words.keyword("told") => Ok(Claim::Told(id, watch_events(words)?)),
-                Party::Client(_) => Err(words.expected_here("`reply`, `told` or `fate`")),
+                Party::Client(id) if words.keyword("write") => {
+                    Ok(Claim::Write(Some(id), write_properties(words)?))
+                }
+                Party::Client(_) => Err(words.expected_here("`reply`, `write`, `told` or `fate`")),
             }
         }
         _ => Err(words.with_usage(unknown_condition(first))),
@@ -70,8 +76,19 @@ fn unknown_condition(word: &Word) -> Error {
         let error = word.error(format!("unknown condition {}; did you mean {meant}?", word.name()));
         return Error { cause: Cause::Unknown { what: Vocabulary::Condition, meant: Some(meant) }, ..error };
     }
-    let known =
-        ["S1", "leader", "all", "reply", "sent", "fired", "refused", "safe", "violated", "linearizable"];
+    let known = [
+        "S1",
+        "leader",
+        "all",
+        "reply",
+        "write",
+        "sent",
+        "fired",
+        "refused",
+        "safe",
+        "violated",
+        "linearizable",
+    ];
     suggest::unknown(word, Vocabulary::Condition, "unknown condition", &known)
 }
 
@@ -97,6 +114,41 @@ fn fate(word: &Word) -> Result<ExpectedFate, Error> {
     let known = ExpectedFate::ALL.map(|(_, name)| name);
     let found = ExpectedFate::ALL.iter().find(|(_, name)| word.is(name)).map(|(is, _)| *is);
     found.ok_or_else(|| suggest::unknown(word, Vocabulary::Other, "unknown fate", &known))
+}
+
+/// Parses one or more properties of a write.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn write_properties(words: &mut Cursor) -> Result<Vec<WriteProperty>, Error> {
+    let mut properties = Vec::new();
+    while properties.is_empty() || words.peek().is_some() {
+        properties.push(if words.keyword("entry") {
+            let index = words.parse_next("an index", |word| values::number(word, 1, values::MAX_NUMBER))?;
+            if !words.keyword("at") {
+                return Err(words.expected_here("`at` and a server"));
+            }
+            WriteProperty::Entry(Index(index), words.server()?)
+        } else {
+            words.parse_next("a property, such as OK or x=1", one_word_property)?
+        });
+    }
+    Ok(properties)
+}
+
+fn one_word_property(word: &Word) -> Result<WriteProperty, Error> {
+    if let Some((key, value)) = word.split_once(b'=') {
+        return match key.bytes() {
+            key if key.is_empty() => Err(word.error("expected a key")),
+            key => Ok(WriteProperty::Sets(key, value.value())),
+        };
+    }
+    let fates = ExpectedFate::ALL.map(|(fate, name)| (WriteProperty::Fate(fate), name));
+    let all = [&WriteProperty::KEYWORDS[..], &fates].concat();
+    let found =
+        all.iter().find(|(_, name)| word.is(&name.to_lowercase())).map(|(property, _)| property.clone());
+    found.ok_or_else(|| {
+        let known: Vec<&str> = all.iter().map(|(_, name)| *name).chain(["entry"]).collect();
+        suggest::unknown(word, Vocabulary::Other, "unknown property", &known)
+    })
 }
 
 /// Parses watch events: `x=1 -y`, or `none`.

@@ -345,6 +345,11 @@ fn normalize_condition(words: &[Word]) -> Vec<Word> {
     let words = words.iter().filter(|word| !word.unquoted_text().is_some_and(|text| is_filler(&text)));
     let mut all: Vec<Word> = Vec::new();
     for word in words {
+        // The keys after `write` are no fields of a server, even if they are called `status` or `leader`.
+        if all.iter().take(3).any(|word| word.is("write")) {
+            all.push(word.clone());
+            continue;
+        }
         // `S1.term=1`
         let dotted = word
             .split_once(b'.')
