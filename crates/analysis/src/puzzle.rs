@@ -49,7 +49,7 @@ impl Solution {
         let past = past::search(&table, past::MAX_LATER_TERMS).await;
         let mut solution = Solution { table, past, safety: None, failed_in_time: None };
         if solution.table.unknown.is_empty() && !matches!(solution.past, Past::Flawed(_)) {
-            solution.safety = Some(future::search(&solution.table.logs).await);
+            solution.safety = Some(future::search(&solution.table.logs, solution.current_term()).await);
         }
         if solution.needs_later_term()
             && let Past::NoVotes(_, failed) = past::search(&solution.table, 0).await
@@ -61,8 +61,14 @@ impl Solution {
 
     /// Returns whether the logs can happen only after a term that left no entry in them.
     pub fn needs_later_term(&self) -> bool {
+        self.current_term() > table::highest_term(&self.table.logs)
+    }
+
+    /// Returns the last term that has had a leader by now. The next election opens the term after it.
+    fn current_term(&self) -> usize {
         let highest = table::highest_term(&self.table.logs);
-        matches!(&self.past, Past::Possible(history) if history.last().is_some_and(|it| it.term > highest))
+        let Past::Possible(history) = &self.past else { return highest };
+        history.last().map_or(highest, |reign| reign.term.max(highest))
     }
 }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use super::MAX_STEPS;
 use super::prefixes::{Prefixes, bit, members};
 use super::slices::pause_after;
-use super::table::{Log, MAX_SERVERS, Reign, Table, count_shared, highest_term, majority, may_vote};
+use super::table::{Log, MAX_SERVERS, Reign, Table, count_shared, majority, may_vote};
 
 /// What may become of a table's entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,14 +47,14 @@ impl Safety {
     }
 }
 
-/// Judges the entries of logs that have no [flaw](super::past::find_flaw).
-pub(super) async fn search(logs: &[Log]) -> Safety {
+/// Judges the entries of logs that have no [flaw](super::past::find_flaw). The next election comes after `term`.
+pub(super) async fn search(logs: &[Log], term: usize) -> Safety {
     let mut safe = logs[Table::of(logs.to_vec()).electable()[0]].clone();
     while !is_proved_safe(logs, &safe) {
         safe.pop();
     }
     let prefixes = Prefixes::of(logs);
-    let mut losses = find_losses(logs, &prefixes, &safe).await;
+    let mut losses = find_losses(logs, &prefixes, &safe, term).await;
     losses.sort_by_key(|Loss { entry, .. }| {
         (!entry.starts_with(&safe), logs.iter().filter(|log| !log.starts_with(entry)).count())
     });
@@ -82,7 +82,7 @@ struct Reached {
 }
 
 /// Searches breadth first for leaders that lack entries, until only the safe ones are left.
-async fn find_losses(logs: &[Log], prefixes: &Prefixes, safe: &[usize]) -> Vec<Loss> {
+async fn find_losses(logs: &[Log], prefixes: &Prefixes, safe: &[usize], term: usize) -> Vec<Loss> {
     let (all, servers) = (&prefixes.0, logs.len());
     let start = std::array::from_fn(|server| logs.get(server).map_or(0, |log| prefixes.number_of(log)));
     let (mut queue, mut seen) = (vec![Reached { logs: start, parent: 0, leader: 0 }], BTreeSet::new());
@@ -97,7 +97,7 @@ async fn find_losses(logs: &[Log], prefixes: &Prefixes, safe: &[usize]) -> Vec<L
             for entry in members(open & !path).map(|lost| &all[lost].log) {
                 if count_shared(entry, own) + 1 == entry.len() {
                     losses.retain(|later| !later.entry.starts_with(entry));
-                    let history = trace(&queue, at, leader, prefixes, logs);
+                    let history = trace(&queue, at, leader, prefixes, servers, term);
                     losses.push(Loss { entry: entry.clone(), history });
                 }
             }
@@ -120,8 +120,15 @@ async fn find_losses(logs: &[Log], prefixes: &Prefixes, safe: &[usize]) -> Vec<L
 }
 
 /// Returns the reigns that lead to the table at `at`, and then the election of `last_leader`.
-fn trace(queue: &[Reached], at: usize, last_leader: usize, prefixes: &Prefixes, logs: &[Log]) -> Vec<Reign> {
-    let table = |at: usize| prefixes.logs(&queue[at].logs[..logs.len()]);
+fn trace(
+    queue: &[Reached],
+    at: usize,
+    last_leader: usize,
+    prefixes: &Prefixes,
+    servers: usize,
+    after_term: usize,
+) -> Vec<Reign> {
+    let table = |at: usize| prefixes.logs(&queue[at].logs[..servers]);
     let way = std::iter::successors(Some(at), |at| Some(queue[*at].parent)).take_while(|at| *at > 0);
     let mut moves: Vec<_> = way.map(|at| (queue[at].leader, queue[at].parent, at)).collect();
     moves.reverse();
@@ -130,5 +137,5 @@ fn trace(queue: &[Reached], at: usize, last_leader: usize, prefixes: &Prefixes, 
         let election = Table::of(table(same[0].1)).election_of(same[0].0);
         Reign { term, after: table(same[same.len() - 1].2), ..election }
     };
-    moves.chunk_by(|a, b| a.0 == b.0).zip(highest_term(logs) + 1..).map(reign).collect()
+    moves.chunk_by(|a, b| a.0 == b.0).zip(after_term + 1..).map(reign).collect()
 }

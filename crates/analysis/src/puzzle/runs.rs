@@ -36,7 +36,7 @@ impl Solution {
         let logs = &self.table.logs;
         let empty = || Writer::new(&vec![Log::new(); logs.len()], 0);
         let given = || {
-            let mut writer = Writer::new(logs, highest_term(logs));
+            let mut writer = Writer::new(logs, self.current_term());
             self.table.down.iter().for_each(|server| writer.add(format!("kill {}", name(*server))));
             writer
         };

@@ -14,6 +14,15 @@ fn solve(text: &str) -> Solution {
 }
 
 #[test]
+fn the_future_begins_after_a_term_that_left_no_entry() {
+    let solution = solve("1 2 / 1 2 / 1 2 / 1 / 1 3");
+    assert_eq!(solution.answers()[0].verdict, "These logs can happen, but not by term 3.");
+    assert_eq!(solution.chapters(Run::Loss(0)).unwrap()[1].title, "Term 5");
+    assert!(solution.script(Run::Election(4)).unwrap().contains("given S5 term=4 "));
+    assert_eq!([Run::Loss(0), Run::Election(4)].map(|run| solution.confirm(run)), [Ok(()), Ok(())]);
+}
+
+#[test]
 fn each_verdict_is_given() {
     for (text, reason) in [
         ("1 _ 2 / 1 / 1", ("gap", None)),

@@ -85,7 +85,7 @@ fn compare(servers: usize, terms: usize, max_length: usize) -> usize {
     }
     let mut known = BTreeMap::new();
     for logs in &levels[terms - 2] {
-        let safety = finish(future::search(logs));
+        let safety = finish(future::search(logs, terms));
         assert_eq!(
             (safety.safe, safety.undecided),
             (kept(logs, terms - 1, terms, max_length, &mut known), None),
