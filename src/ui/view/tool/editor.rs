@@ -8,7 +8,7 @@ use gloo_timers::callback::Interval;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::puzzle::{Answer, Solution, Table, name, run_slice};
+use crate::puzzle::{Answer, Solution, Table, run_slice};
 use crate::raft::Term;
 use crate::recording::link::locks::Lock;
 use crate::story::log::name_term;
@@ -130,7 +130,7 @@ fn Grid(GridProps { editor, edit }: &GridProps) -> Html {
             (table.down.contains(&server), edit.reform(move |_| LogEditorAction::ToggleDown(server)));
         html! {
             <tr>
-                <th scope="row">{ name(server) }</th>
+                <th scope="row">{ table.name(server) }</th>
                 { for indexes.clone().map(|index| cell(table, server, index, *chosen, edit)) }
                 <td><label><input type="checkbox" checked={is_down} onchange={toggle} />{ phrase!("editor.down").text() }</label></td>
             </tr>
@@ -167,8 +167,8 @@ fn cell(
         None => LogEditorAction::Truncate { server, index },
     });
     let label = match term {
-        Some(term) => phrase!("editor.entry", s = name(server), index = index, term = term),
-        None => phrase!("editor.no_entry", s = name(server), index = index),
+        Some(term) => phrase!("editor.entry", s = table.name(server), index = index, term = term),
+        None => phrase!("editor.no_entry", s = table.name(server), index = index),
     };
     let class = term.map(|term| hue(Term(term as u64)));
     let face = term.map(|term| name_term(Term(term as u64))).unwrap_or_default();

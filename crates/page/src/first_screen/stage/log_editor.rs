@@ -8,7 +8,7 @@ use crate::model::log_editor::LogEditor;
 use crate::model::page::Page;
 use crate::model::puzzles::Mode;
 use crate::model::run::Run;
-use crate::puzzle::{Table, name};
+use crate::puzzle::Table;
 use crate::run::starting_logs;
 use crate::words::language::{Phrase, phrase};
 
@@ -51,8 +51,7 @@ pub(crate) fn retype(editor: &mut LogEditor, text: String) {
         |table: &Table| table.unknown.is_empty() && !table.logs.iter().flatten().any(|term| *term == 0);
     editor.error = match Table::read_as_written(&text) {
         Ok(table) if is_whole(&table) => {
-            // Drop the typed row labels, because the servers of a run are always called S1, S2 and so on.
-            editor.logs.table = Table { labels: Vec::new(), ..table };
+            editor.logs.table = table;
             None
         }
         Ok(_) => Some(phrase!("editor.not_whole").to_string()),
@@ -61,8 +60,17 @@ pub(crate) fn retype(editor: &mut LogEditor, text: String) {
     editor.text = text;
 }
 
+/// Returns the table as text, with the labels that were typed.
 pub fn print(table: &Table) -> String {
-    let row = |server| format!("{}: {}", name(server), table.words(server).join(" "));
+    let row = |server: usize| {
+        let words = table.words(server).join(" ");
+        match table.labels.get(server) {
+            // A number in brackets would be read as an entry.
+            Some(label) if label.starts_with(char::is_numeric) => format!("{label}: {words}"),
+            _ if table.name(server).starts_with('(') => format!("{} {words}", table.name(server)),
+            _ => format!("{}: {words}", table.name(server)),
+        }
+    };
     (0..table.logs.len()).map(row).collect::<Vec<_>>().join("\n")
 }
 

@@ -3,6 +3,7 @@
 use super::*;
 use crate::activities::puzzles::find_neighbour;
 use crate::model::action::{Action, PageAction, TimeAction};
+use crate::model::log_editor::LogEditorAction;
 use crate::model::msg::Msg;
 use crate::model::puzzles::{Disclosure, Mode, PuzzleAction};
 use crate::model::reply::Reply;
@@ -30,6 +31,26 @@ fn a_mistake_keeps_the_address_and_hides_the_answers() {
     assert!(matches!(model.page().puzzles().unwrap().mode, Mode::Own { error: Some(_), .. }));
     assert_eq!(table(&model), "1,2/1");
     assert_eq!(model.page().puzzles().unwrap().answer(), None);
+}
+
+#[test]
+fn a_press_in_the_grid_keeps_the_labels() {
+    for (typed, expected, link) in [
+        ("(a) 1 1 2\n(b) 1 1 down\n(c) 1", "(a) 1 1 2\n(b) 1 1 down\n(c) 1 1", "a:1,1,2/b:1,1,down/c:1,1"),
+        ("Ann: 1 2\nBob: 1\nCy: -", "Ann: 1 2\nBob: 1\nCy: 1 1", "Ann:1,2/Bob:1/Cy:1,1"),
+        (
+            "node 0: 1\nnode 1: 1\nnode 2: 1",
+            "node 0: 1\nnode 1: 1\nnode 2: 1 1",
+            "node,0:1/node,1:1/node,2:1,1",
+        ),
+        ("0: 1\n1: -\n2: 1", "0: 1\n1: -\n2: 1 1", "0:1/1:-/2:1,1"),
+    ] {
+        let mut model = page_fixture::at_address("#logs");
+        update(&mut model, PuzzleAction::Type(typed.into()));
+        update(&mut model, Action::LogEditor(LogEditorAction::SetTerm { server: 2, index: 2, term: 1 }));
+        let Mode::Own { text, .. } = &model.page().puzzles().unwrap().mode else { panic!() };
+        assert_eq!((text.as_str(), table(&model).as_str()), (expected, link));
+    }
 }
 
 #[test]
